@@ -5,8 +5,8 @@ use std::collections::BTreeMap;
 use std::rc::Rc;
 
 use app_state::{
-    Action, ClockAction, ClusterAction, FrameClock, Pace, Preset, READING_MS, RunAction, Speed,
-    TravelAction,
+    Action, ClockAction, ClusterAction, FrameClock, Notice, Pace, Preset, READING_MS, RunAction,
+    Speed, TravelAction, Unattainable,
 };
 use cluster::{Cluster, Command, Settings};
 use diagnosis::Report;
@@ -272,7 +272,12 @@ fn the_presenters_own_action_is_narrated_for_the_reading_time() {
         let mut player = Player::with_leader(5 + seed as usize % 3, seed);
         for control in &controls {
             player.play_until(|cluster| cluster.leader().is_some());
-            player.app.apply(control.clone());
+            player.app.try_apply(control.clone());
+            // Messages in flight can rule out a tie, and then the notice says so.
+            if player.app.0.ui().notice() == Some(&Notice::Unattainable(Unattainable::NoTie)) {
+                break;
+            }
+            assert_eq!(player.app.0.ui().notice(), None);
             let place = player.app.0.position() - 1;
             player.real_us = 0;
             while player.app.0.report().is_some_and(|report| report.moment.place == place) {

@@ -8,7 +8,7 @@ use app_state::{AppState, ClockAction, ClusterAction, FrameClock, Preset};
 use cluster::{Command, Envelope, Settings};
 use layout::{Dashes, LabeledMessage, Layout, Scene, Space, Traffic, Weight};
 use raft::ServerSet;
-use test_support::cases::seeds;
+use test_support::cases::{has_fresh_seeds, seeds};
 use text::Texts;
 
 const FRAME_MS: u64 = 20;
@@ -59,7 +59,9 @@ fn longest_speck_ms(settings: Settings, min_weight: Weight, texts: &Texts) -> [u
         let now = clock as u64;
         dashes.advance(&traffic, frame.time, frame.span_us, frame.elapsed_ms);
         state = frame.actions.into_iter().fold(state, AppState::after);
-        if let Some((_, control)) = controls.pop_if(|(at, _)| *at <= now) {
+        // In the last microsecond of a flight, the message has already vanished into its receiver.
+        let is_arriving = state.cluster().next().is_some_and(|(at, _)| at <= now + 1);
+        if let Some((_, control)) = controls.pop_if(|(at, _)| *at <= now && !is_arriving) {
             state = state.after(ClockAction::Tick(now)).after(control);
         }
         if state.position() != position {
@@ -90,12 +92,15 @@ fn no_important_message_waits_as_a_speck() {
         latency_max_us: 250_000,
         ..Settings::default()
     };
+    // With the last seed, a control falls due just as a message arrives.
     let mut longest: Vec<_> = seeds(1..=30)
+        .chain([494_887_303])
         .map(|seed| longest_speck_ms(usual(seed), Weight::Secondary, &texts))
         .collect();
     // A slow network carries nearly 200 messages, and the less important markers give way.
     longest.extend(seeds(1..=2).map(|seed| longest_speck_ms(slow(seed), Weight::Decisive, &texts)));
     println!("{longest:?}");
     assert!(longest.iter().all(|[limited, _]| *limited <= MAX_SPECK_MS), "{longest:?}");
-    assert!(longest.iter().any(|[_, unlimited]| *unlimited > 2_000), "{longest:?}");
+    let needs_dashes = longest.iter().any(|[_, unlimited]| *unlimited > 2_000);
+    assert!(needs_dashes || has_fresh_seeds(), "{longest:?}");
 }

@@ -10,12 +10,16 @@ use super::presenter::{FIRST_EXPERT, Presenter};
 
 const SEQUENCES: u64 = 100;
 
+/// Sequences that reach rare states, such as a step that leads back into a recorded batch.
+const RARE_SEEDS: &[u64] = &[20_248];
+
 const BATCHES: [Action; 2] =
     [Action::Cluster(ClusterAction::DeliverAll), Action::Cluster(ClusterAction::DropAll)];
 
 /// Calls `check` with the state after each control, and a description of how it was reached.
 pub fn explore(mut check: impl FnMut(&AppState, &str)) {
-    for seed in seeds(0..SEQUENCES).map(|it| it % FIRST_EXPERT) {
+    let usual = seeds(0..SEQUENCES).map(|it| it % FIRST_EXPERT);
+    for seed in usual.chain(RARE_SEEDS.iter().copied()) {
         let mut presenter = Presenter::new(seed);
         let mut state = presenter.open().after(ClockAction::Tick(400_000));
         for nth in 0..14 {

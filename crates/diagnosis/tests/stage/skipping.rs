@@ -1,6 +1,6 @@
 //! The laws of Skip heartbeats, checked after every control of the random sequences.
 
-use app_state::{AppState, ClockAction, ClusterAction, Preset, TravelAction, UiAction};
+use app_state::{AppState, ClockAction, ClusterAction, Preset, TravelAction, UiAction, UndoLabel};
 use cluster::{Cluster, Command, Settings};
 use diagnosis::{Milestone, OutcomeKind, Report, message_of};
 use expect_test::expect;
@@ -26,6 +26,12 @@ fn step_skips_only_routine_and_refusals_and_ends_with_the_marked_message() {
     explore(|state, context| {
         let mut state = skipping(state).after(TravelAction::Seek(u64::MAX));
         for _ in 0..3 {
+            // Step replays a recorded batch as a whole, and marks its first message.
+            if let Some((_, UndoLabel::DeliveredAll(_) | UndoLabel::DroppedAll(_))) =
+                state.upcoming_command()
+            {
+                break;
+            }
             let after = state.clone().after(ClockAction::Step);
             let steps = after.position() - state.position();
             let Some(last) = after.timeline().latest().filter(|_| steps > 0) else { break };
