@@ -126,7 +126,11 @@ impl Run {
 
     fn send(&mut self, request: Command) {
         let retries = self.plan.settings.client_retry_us.is_some();
-        if !retries || self.cluster.clients().waiting() < RETRYING_CLIENTS {
+        let clients = self.cluster.clients();
+        // Without a no-op, a new leader's reads wait for a write, so they must not occupy every client.
+        let is_only_write = matches!(request, Command::Request(..))
+            && clients.pending().all(|(_, value)| value.is_none());
+        if !retries || is_only_write || clients.waiting() < RETRYING_CLIENTS {
             self.apply(request);
         }
     }

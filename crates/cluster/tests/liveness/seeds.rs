@@ -13,7 +13,7 @@ use super::run::Run;
 const MAX_EXAMPLES: usize = 5;
 
 /// Seeds that reach rare states, such as a leader that adds a server with a newer term.
-const RARE_SEEDS: &[u64] = &[1_798_610_946_000_044];
+const RARE_SEEDS: &[u64] = &[207_000_314, 301_024_118, 1_798_610_946_000_044];
 
 /// How a run ended.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]

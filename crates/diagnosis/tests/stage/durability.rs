@@ -151,7 +151,8 @@ fn an_entry_that_was_committed_under_an_undone_change_is_safe() {
         timeout S2\ndeliver all\ndeliver all\ndeliver S2->S1\ndrop all\nexpect S1 members S1 S2 S3 S4";
     expect![[r#"
         “a” at index 2 cannot be lost: it is committed, so every future leader will have it.
-    "#]].assert_eq(&answers(script, &[(2, 1)]));
+    "#]]
+    .assert_eq(&answers(script, &[(2, 1)]));
 }
 
 /// The second question of the quiz in Ongaro's user study. Only the first two entries are safe.
