@@ -5,7 +5,7 @@ use raft::{Index, RoleKind, Server, ServerId, ServerSet, Term};
 
 use crate::election::{SplitVote, candidates, is_ignored};
 use crate::quorum::{Count, contenders, reaches_majority, support};
-use crate::reach::{entries_in_flight, may_still_reply, may_win, reached, servers_where};
+use crate::reach::{answers_read_soon, entries_in_flight, may_win, reached, servers_where};
 use crate::stall::Stall;
 use crate::timing::ShortTimeout;
 
@@ -69,16 +69,9 @@ impl Isolation {
         });
         let mut pending =
             cluster.clients().pending().filter(|(id, _)| *id == leader.id()).peekable();
-        let expects_replies = || {
-            leader
-                .peers()
-                .difference(reached(cluster, leader.id()))
-                .iter()
-                .any(|it| may_still_reply(cluster, it, leader.id()))
-        };
         if pending.peek().is_some()
             && pending.all(|(_, value)| value.is_none())
-            && !expects_replies()
+            && !answers_read_soon(cluster, leader.id())
         {
             Self::Reading
         } else if Count::new(cluster, leader.configuration(), listeners).is_majority() {

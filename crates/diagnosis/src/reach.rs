@@ -2,8 +2,11 @@
 
 use std::rc::Rc;
 
-use cluster::{Cluster, Envelope, Fate, Node};
+use cluster::{ClientEvent, Cluster, Command, Envelope, Event, EventKind, Fate, Node, ReadEvent};
 use raft::{Index, Message, Server, ServerId, ServerSet};
+
+/// The most steps for which [`answers_read_soon`] looks ahead.
+const MAX_STEPS_AHEAD: usize = 400;
 
 /// Returns the running servers that can answer an RPC from `from`, which takes an open link in each
 /// direction. The set includes `from`.
@@ -35,6 +38,26 @@ pub(crate) fn may_still_reply(cluster: &Cluster, callee: ServerId, caller: Serve
     let has_request =
         || is_in_flight(caller, callee, false) || cluster.writing().any(|it| it == callee);
     is_in_flight(callee, caller, true) || (can_reply && has_request())
+}
+
+/// Returns whether a server that is cut off still answers a read within an election timeout. Too
+/// much can be on its way to tell from the state, so this runs a copy of the cluster.
+pub(crate) fn answers_read_soon(cluster: &Cluster, server: ServerId) -> bool {
+    let (mut copy, mut events) = (cluster.clone(), Vec::new());
+    // This is refused if the messages are already flowing.
+    let _ = copy.apply(&Command::Flow, &mut events);
+    let end = cluster.now() + cluster.settings().raft.election_timeout_max_us;
+    let is_answer = |event: &Event| matches!(event.kind, EventKind::Client(ClientEvent::Read(_, by, ReadEvent::Answered(_) | ReadEvent::Stale(_))) if by == server);
+    for _ in 0..MAX_STEPS_AHEAD {
+        events.clear();
+        if copy.now() > end || copy.apply(&Command::Step, &mut events).is_err() {
+            break;
+        }
+        if events.iter().any(is_answer) {
+            return true;
+        }
+    }
+    false
 }
 
 /// Iterates over the messages on a link that the network is not going to lose.

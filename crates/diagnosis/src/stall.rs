@@ -5,7 +5,7 @@ use raft::{BreakableRule, Index, Payload, Server, ServerId};
 
 use crate::durability::Survivor;
 use crate::quorum::reaches_majority;
-use crate::reach::{arriving, may_still_reply, reached};
+use crate::reach::{answers_read_soon, arriving, may_still_reply, reached};
 use crate::remedy::{Remedy, repairs};
 
 /// Something that does not finish under the current leader unless the user acts.
@@ -120,25 +120,11 @@ fn stranded_request(cluster: &Cluster, leader: &Server) -> Option<Stall> {
     stranded.find_map(|(id, _)| match cluster.node(id)? {
         Node::Paused(_) => Some(Stall::AtPaused(id)),
         Node::Up(server) if !server.is_leader() => {
-            (!may_finish_read(cluster, server, leader)).then_some(Stall::AtFollower(id))
+            (!answers_read_soon(cluster, id)).then_some(Stall::AtFollower(id))
         }
         Node::Up(server) if !reaches_majority(cluster, server) => Some(Stall::AtOldLeader(id)),
         _ => None,
     })
-}
-
-/// Returns whether a follower may answer a read without sending the leader anything more.
-fn may_finish_read(cluster: &Cluster, follower: &Server, leader: &Server) -> bool {
-    let id = follower.id();
-    let is_at_leader = leader
-        .role()
-        .as_leader()
-        .is_some_and(|role| role.reads.iter().any(|read| read.follower == Some(id)));
-    let last_index = follower.persistent().log.last_index();
-    let mut read_indexes = follower.volatile().reads.iter().filter_map(|read| read.index);
-    let awaits_commit = read_indexes.any(|index| index <= last_index);
-    let hears_leader = !cluster.network().is_cut(leader.id(), id);
-    may_still_reply(cluster, leader.id(), id) || (hears_leader && (is_at_leader || awaits_commit))
 }
 
 fn leftover(cluster: &Cluster, leader: &Server) -> Option<Stall> {
