@@ -120,6 +120,7 @@ fn is_predictable(cluster: &Cluster, forced: &cluster::SplitVote) -> bool {
     !config.pre_vote
         && !config.protects_leases()
         && !configuration.is_joint()
+        && cluster.leaders().all(|leader| leader.catch_up_round().is_none())
         && cluster.nodes().iter().all(is_ordinary)
         && matches!(Outlook::of(cluster), Outlook::Leads { .. })
 }

@@ -92,6 +92,12 @@ fn leaves_majority(cluster: &Cluster, minority: ServerSet) -> bool {
     if voters.iter().any(is_cut) {
         return false;
     }
+    // They campaign under their own configuration, which may be older than the leader's.
+    let running = || others.iter().filter_map(|id| cluster.node(id)).filter(|node| node.is_up());
+    let up: ServerSet = running().map(Node::id).collect();
+    if !running().any(|node| node.configuration().has_quorum(up, BrokenRules::default())) {
+        return false;
+    }
     let mut after = cluster.clone();
     after.apply(&Command::Split(vec![minority, others]), &mut Vec::new()).is_ok()
         && Side::new(&after, others).count.is_majority()
