@@ -91,14 +91,14 @@ fn newest_term(cluster: &Cluster) -> Term {
 
 /// Asserts that the first election after `fault` starts within four seconds of real time. In some
 /// runs, a client request was sent up to one round trip before the fault. If a partitioned leader
-/// still commits that request, the commit is narrated after the fault, which adds up to three seconds.
+/// still commits that request, the fault and the commit are both read before the clock fast-forwards,
+/// which adds up to four seconds.
 fn assert_election_starts_soon(fault: impl Fn(&Cluster) -> ClusterAction) {
     let mut longest = [(0, 0, 0); 2];
-    for (servers, seed) in
-        [3, 5, 7, 9].into_iter().flat_map(|it| seeds(1..=60).map(move |n| (it, n)))
-    {
+    let runs =
+        |servers| seeds(1..=60).enumerate().map(move |(nth, seed)| (servers, seed, nth >= 20));
+    for (servers, seed, has_request) in [3, 5, 7, 9].into_iter().flat_map(runs) {
         let mut player = Player::with_leader(servers, seed);
-        let has_request = seed > 20;
         if has_request {
             player.app.apply(ClusterAction::Request(None));
             player.app.advance_clock(seed % 8 * 4_000);
@@ -110,7 +110,7 @@ fn assert_election_starts_soon(fault: impl Fn(&Cluster) -> ClusterAction) {
             |player: &Player| player.app.cluster().safety().map(|it| it.committed_len());
         let committed_before = committed(&player);
         let (wait, fast_forwarded) = player.play_until(|cluster| newest_term(cluster) > term);
-        let reading_us = if committed(&player) > committed_before { 3 * SECOND_US } else { 0 };
+        let reading_us = if committed(&player) > committed_before { 4 * SECOND_US } else { 0 };
         let wait = wait.saturating_sub(reading_us);
         assert!(
             fast_forwarded >= SECOND_US / 2,
