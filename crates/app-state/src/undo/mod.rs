@@ -189,6 +189,14 @@ impl<S: Clone> UndoStack<S> {
         }
     }
 
+    /// Returns the position in the run that undoing the last change would restore, if it moves there.
+    pub(crate) fn position_after_undo(&self) -> Option<u64> {
+        match &self.done.last()?.change {
+            Change::Move(point) => Some(point.cursor.position),
+            _ => None,
+        }
+    }
+
     pub(crate) fn pop(&mut self, stack: Direction) -> Option<Entry<S>> {
         self.stack_mut(stack).pop()
     }

@@ -61,7 +61,9 @@ pub(super) fn undo_lesson_step(state: &mut AppState) -> Outcome {
     let target = earlier.lessons.reading().map(Reading::lesson_position);
     let position_changes = current.choices.lesson_position() != target;
     let was_last_change = position_changes && state.undo.lesson_position_after_undo() == target;
-    if was_last_change && earlier.playback.prompt().is_none() {
+    // A command that cut a step's animation short shares its entry, which then leads to after the step.
+    let leads_back = state.undo.position_after_undo() == Some(earlier.position());
+    if was_last_change && leads_back && earlier.playback.prompt().is_none() {
         apply_next(state, Direction::Undo);
         focus_mentioned_server(state);
         lesson::show_saved_verdict(state);
@@ -69,7 +71,7 @@ pub(super) fn undo_lesson_step(state: &mut AppState) -> Outcome {
     }
     *state = earlier;
     if was_last_change {
-        // The prompt is open again, so there is no longer an answer to undo.
+        // The step is reverted or its prompt is open again, so the entry has nothing left to undo.
         state.undo.pop(Direction::Undo);
     } else if position_changes {
         let change = Change::Move(undo_point_for(state, current));
@@ -117,7 +119,9 @@ fn apply(state: &mut AppState, change: Change<AppState>) -> Option<Change<AppSta
 /// Returns to an undo point, and returns the point that leads back.
 pub(super) fn move_to(state: &mut AppState, point: &UndoPoint) -> Option<Box<UndoPoint>> {
     let UndoPoint { cursor, forks, before, after } = point;
-    let (previous, is_detached) = (state.timeline.cursor(), state.history().is_detached());
+    let previous = state.timeline.cursor();
+    // Before the end of a detached branch, forking again would cut off the steps up to that end.
+    let is_detached = state.history().is_detached() && state.timeline.is_at_end();
     if !return_to(state, cursor) {
         return None;
     }

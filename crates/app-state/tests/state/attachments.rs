@@ -209,6 +209,16 @@ proptest! {
     }
 }
 
+#[test]
+fn back_reverts_a_step_whose_animation_was_cut_short() {
+    let first = reading(0).after(ClockAction::Animate(true)).after(ClockAction::Step);
+    let interrupted = first.clone().after(ClockAction::Step).after(ClockAction::PlayPause);
+    let repeated = interrupted.after(TravelAction::Seek(1)).after(ClockAction::Step);
+    let rejoined = repeated.after(ClockAction::PlayPause).after(TravelAction::Undo);
+    assert!(!rejoined.has_diverged());
+    assert_eq!(summary(&rejoined.after(TravelAction::Back)), summary(&first));
+}
+
 /// Back reverses the step that rejoined a lesson by undoing it, and the undo history is not saved.
 #[test]
 fn only_the_original_goes_back_to_a_detour() {

@@ -127,6 +127,17 @@ fn back_and_undo_revert_a_played_line() {
 }
 
 #[test]
+fn redo_returns_to_the_middle_of_a_line_without_restarting_it() {
+    let mut state = loaded(SCRIPTS[3]).after(ClockAction::Animate(false));
+    state = (0..3).fold(state, |state, _| state.after(ClockAction::Step));
+    state = state.after(TravelAction::Undo).after(TravelAction::Back).after(ClockAction::PlayPause);
+    let frame = next_frame(&state).expect("the script is playing");
+    state = state.after(frame).after(ClockAction::PlayPause);
+    let end = played(state.after(TravelAction::Undo).after(TravelAction::Redo));
+    assert_eq!(end.cluster().nodes(), interpreted(SCRIPTS[3]).nodes());
+}
+
+#[test]
 fn a_command_in_the_middle_of_a_line_restarts_that_line() {
     let mut state =
         loaded("cluster 3\nuntil leader\nrun 300ms\nread").after(ClockAction::PlayPause);
