@@ -319,7 +319,8 @@ pub fn side(cluster: &Cluster, servers: ServerSet, claim: &Side) -> Checked {
     if !claim.count.is_majority() {
         require!(!commits_within(cluster, servers, IMPOSSIBLE_US), claim);
     } else if promises_progress(cluster) && agree(cluster) && !cluster.configuration().is_joint() {
-        require!(commits_within(cluster, servers, POSSIBLE_US), claim);
+        let has_changed = |now: &Cluster| now.configuration() != cluster.configuration();
+        require!(commits_unless(cluster, servers, POSSIBLE_US, has_changed), claim);
     }
     Ok(())
 }
