@@ -7,7 +7,7 @@ use expect_test::{Expect, expect};
 use proptest::strategy::{Strategy, ValueTree};
 use proptest::test_runner::TestRunner;
 use raft::{BreakableRule, Config as RaftConfig, ServerId};
-use test_support::cases::cases;
+use test_support::cases::{cases, has_fresh_seeds};
 use test_support::schedule::{
     Schedule, concurrent_reads, contested_elections, leader_churn, membership_changes, schedules,
 };
@@ -362,9 +362,6 @@ fn every_step_that_depends_on_a_disabled_rule_is_explained_as_a_violation() {
                 Settings { raft, client_retry_us: Some(60_000), ..schedule.settings };
             violations += check_violations(&schedule, rule);
         }
-        assert!(
-            violations > 0 || test_support::cases::has_fresh_seeds(),
-            "{rule:?} never mattered"
-        );
+        assert!(violations > 0 || has_fresh_seeds(), "{rule:?} never mattered");
     }
 }

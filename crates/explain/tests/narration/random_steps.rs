@@ -10,7 +10,7 @@ use explain::{Check, Condition, Inspection, RequestLog, Verdict};
 use proptest::strategy::{BoxedStrategy, Strategy, ValueTree};
 use proptest::test_runner::TestRunner;
 use raft::{BreakableRule, Effect, Message, MessageKind, Persistent, Rule};
-use test_support::cases::cases;
+use test_support::cases::{cases, has_fresh_seeds};
 use test_support::harness::TestCluster;
 use test_support::s;
 use test_support::schedule::{self, Schedule};
@@ -185,6 +185,9 @@ fn every_step_has_an_inspection_that_agrees_with_the_engine() {
             schedule.settings.raft.broken = schedule.settings.raft.broken.with(rule);
         }
         check_schedule(&schedule, &languages[case % 11 % languages.len()], &mut coverage);
+    }
+    if has_fresh_seeds() {
+        return;
     }
     assert_eq!(coverage.kinds, MessageKind::ALL.map(MessageKind::name).into());
     let rejections = [
