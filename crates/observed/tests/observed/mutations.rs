@@ -693,9 +693,10 @@ fn collected(trace: &[Line], cuts: [usize; 2], mask: u16) -> Vec<(&'static str, 
     vec![
         ("whole", vec![text(&lines)]),
         ("cut at both ends", vec![text(&lines[start..end])]),
+        // The first line stays, because a file with nothing but the gap is rightly not taken for a trace.
         (
             "cut in the middle",
-            vec![text(&[&lines[..start], &["[...]".to_owned()], &lines[end..]].concat())],
+            vec![text(&[&lines[..start.max(1)], &["[...]".to_owned()], &lines[end..]].concat())],
         ),
         ("reversed", vec![reversed(&text(&lines))]),
         ("rotated with overlap", vec![text(&lines[start..]), text(&lines[..end])]),
@@ -707,6 +708,16 @@ fn collected(trace: &[Line], cuts: [usize; 2], mask: u16) -> Vec<(&'static str, 
             vec![text(&trace.iter().map(|line| stripped(line, mask)).collect::<Vec<_>>())],
         ),
     ]
+}
+
+#[test]
+fn the_widest_cut_leaves_a_trace() {
+    let mut runner = proptest::test_runner::TestRunner::new(test_support::cases::cases(1));
+    let schedule = schedules().new_tree(&mut runner).expect("a schedule is generated");
+    let trace = export(&proptest::strategy::ValueTree::current(&schedule));
+    for (way, files) in collected(&trace, [0, trace.len() - 1], 0) {
+        assert!(violations(&files).is_empty(), "{way}");
+    }
 }
 
 proptest! {
