@@ -3,6 +3,8 @@
 //! A message shrinks near its sender, near its receiver and near another message. So it *dashes*
 //! past those places in real time, instead of waiting there for virtual time to pass.
 
+use std::cmp::Reverse;
+
 use cluster::EnvelopeId;
 use raft::Micros;
 
@@ -37,8 +39,7 @@ impl Dashes {
         let (ms_per_us, reach) = (elapsed_ms / span_us.max(f64::EPSILON), SPEED * elapsed_ms);
         let mut taken = traffic.servers.clone();
         let mut displaced = Vec::new();
-        let by_priority = traffic.by_priority.iter().map(|nth| &traffic.flights[*nth]);
-        for flight in by_priority.filter(|flight| !flight.is_resting && !flight.is_hidden()) {
+        for flight in in_order_of_choice(traffic) {
             let natural = flight.progress(now as Micros);
             let shown = self.fraction(flight).unwrap_or(natural);
             let mut target = away_from_servers(flight, now, ms_per_us);
@@ -77,6 +78,22 @@ impl Dashes {
         let found = self.0.iter().find(|(id, _)| *id == flight.envelope.id);
         found.filter(|_| !flight.is_resting).map(|(_, fraction)| *fraction)
     }
+}
+
+/// Returns the flying messages in the order in which they choose a position. The heavier ones go
+/// first. Among equals, a shorter lane goes first, because it has fewer positions to offer.
+fn in_order_of_choice(traffic: &Traffic) -> Vec<&Flight> {
+    let key = |flight: &Flight| {
+        let (start, end) = (flight.lane.start, flight.lane.end);
+        let squared_length = (end.x - start.x).powi(2) + (end.y - start.y).powi(2);
+        (Reverse(flight.weight), squared_length as u64)
+    };
+    let by_priority = traffic.by_priority.iter().map(|nth| &traffic.flights[*nth]);
+    let mut order: Vec<&Flight> = Vec::new();
+    for flight in by_priority.filter(|flight| !flight.is_resting && !flight.is_hidden()) {
+        order.insert(order.partition_point(|other| key(other) <= key(flight)), flight);
+    }
+    order
 }
 
 /// Returns the real time until a message reaches the end of its path, in milliseconds.
