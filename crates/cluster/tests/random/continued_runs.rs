@@ -123,6 +123,24 @@ fn disabled_rules() -> impl Strategy<Value = BrokenRules> {
     ]
 }
 
+/// Returns whether the original has a commit that no server remembers. A starting state holds only
+/// what the servers have, so the continued run cannot notice if a disabled rule undoes that commit.
+fn forgets_commit(original: &Cluster, continued: &Cluster) -> bool {
+    let committed = |cluster: &Cluster| cluster.safety().map(cluster::Safety::committed_len);
+    committed(continued) < committed(original)
+}
+
+#[test]
+fn a_continued_run_does_not_know_a_commit_that_left_no_trace() {
+    let mut sim = test_support::harness::TestCluster::new(1);
+    sim.apply(Command::Break(BreakableRule::PersistLog));
+    let leader = sim.elect();
+    sim.apply(test_support::request("a"));
+    sim.apply(Command::Crash(leader));
+    let continued = continue_from(&sim.cluster).expect("the run has no violation yet");
+    assert!(forgets_commit(&sim.cluster, &continued));
+}
+
 proptest! {
     #![proptest_config(cases(400))]
 
@@ -162,6 +180,7 @@ proptest! {
             return Ok(());
         }
         prop_assert_eq!(observable_state(&cluster), observable_state(&continued));
+        let knows_same_commits = !forgets_commit(&cluster, &continued);
         for cluster in [&mut cluster, &mut continued] {
             cluster.apply(&Command::Hold, &mut Vec::new()).expect("the mode can always change");
         }
@@ -170,6 +189,9 @@ proptest! {
                 let [one, other] = [&mut cluster, &mut continued]
                     .map(|cluster| cluster.apply(&command, &mut Vec::new()));
                 prop_assert_eq!(one, other);
+                if !broken.is_empty() && !knows_same_commits && cluster.violation().is_some() {
+                    return Ok(());
+                }
                 prop_assert_eq!(observable_state(&cluster), observable_state(&continued));
                 prop_assert_eq!(cluster.violation(), continued.violation());
             }
