@@ -40,8 +40,8 @@ pub(crate) fn may_still_reply(cluster: &Cluster, callee: ServerId, caller: Serve
     is_in_flight(callee, caller, true) || (can_reply && has_request())
 }
 
-/// Returns whether a server that is cut off still answers a read within an election timeout. Too
-/// much can be on its way to tell from the state, so this runs a copy of the cluster.
+/// Returns whether a server that is cut off still answers a read within an election timeout. That
+/// depends on messages in flight and pending disk writes, so this simulates a copy of the cluster.
 pub(crate) fn answers_read_soon(cluster: &Cluster, server: ServerId) -> bool {
     let (mut copy, mut events) = (cluster.clone(), Vec::new());
     // This is refused if the messages are already flowing.
