@@ -84,6 +84,13 @@ impl Programs {
         }
     }
 
+    /// Removes the lines that come after `line`.
+    pub(super) fn forget_after(&mut self, branch: BranchId, line: &PlayedLine) {
+        if let Some(lines) = Rc::make_mut(&mut self.0).get_mut(&branch) {
+            lines.retain(|other| (other.to, other.from) <= (line.to, line.from));
+        }
+    }
+
     /// Records that the run moved from branch `from` to branch `to` at `position`, or that the fork
     /// point of `from` moved there. `to` inherits the lines that had run by then. If it is a parent
     /// that ran the same script, it keeps its own lines, which match its recorded future.

@@ -50,6 +50,10 @@ impl Timeline {
     pub(crate) fn record_line(&mut self, start: u64, program: Program) {
         let (at, mode, program) = (self.cluster.now(), self.cluster.mode(), Rc::new(program));
         let line = PlayedLine { from: start, to: self.position, at, mode, program, error: None };
+        if self.is_at_end() {
+            // Repeating an undone line rejoins its branch, where later lines may have run.
+            self.programs.forget_after(self.branch_id(), &line);
+        }
         self.programs.record(self.branch_id(), line);
     }
 

@@ -251,6 +251,17 @@ fn only_a_reload_keeps_an_undone_future() {
 }
 
 #[test]
+fn repeating_an_undone_line_does_not_skip_a_last_line_without_events() {
+    let script = Action::play_script("cluster 3\nuntil leader\nhold");
+    let start = TestApp::new(5).0.after(script).after(ClockAction::Animate(false));
+    let elected = start.after(ClockAction::Step);
+    let ended = elected.clone().after(ClockAction::Step);
+    assert_eq!((ended.position(), summary(&ended).script), (elected.position(), Some((3, 3))));
+    let undone = ended.after(TravelAction::Undo).after(TravelAction::Undo);
+    assert_eq!(summary(&undone.after(ClockAction::Step)), summary(&elected));
+}
+
+#[test]
 fn a_copy_opens_within_the_review_of_missed_questions() {
     let page = |it: &AppState| it.lessons().reading().map(Reading::page);
     let missed = reading(1).after(ClockAction::Animate(false)).after(LessonAction::Choose(1));
