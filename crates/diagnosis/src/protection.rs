@@ -147,6 +147,17 @@ impl<'a> Copies<'a> {
         candidate.role().as_candidate().is_some()
             && !cast.intersection(holders).is_empty()
             && candidate.configuration().has_quorum(votes, BrokenRules::default())
+            && !self.first_gap(candidate.persistent()).is_some_and(Self::win_every_election)
+    }
+
+    /// Returns the copies of the first entry before this one that `state` lacks. More servers store
+    /// it, so it may rule out a candidate that this entry does not.
+    fn first_gap(self, state: &Persistent) -> Option<Self> {
+        let holder = self.cluster.nodes().iter().find(|node| self.is_in(node.persistent()))?;
+        let log = &holder.persistent().log;
+        let ids = [log.start()].into_iter().chain(log.iter().map(|(id, _)| id));
+        let earlier = ids.filter(|id| (1..self.entry.index).contains(&id.index));
+        earlier.map(|id| Self::of(self.cluster, id)).find(|copies| !copies.is_in(state))
     }
 
     /// Returns whether entries from a later leader that lacked this one may still be on their way,

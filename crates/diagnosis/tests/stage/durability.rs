@@ -155,6 +155,20 @@ fn an_entry_that_was_committed_under_an_undone_change_is_safe() {
     .assert_eq(&answers(script, &[(2, 1)]));
 }
 
+/// S4 has missed its removal, and has the vote of S5. It also lacks the entries that removed it.
+#[test]
+fn a_removed_candidate_with_an_earlier_vote_is_no_risk_to_a_committed_entry() {
+    let script =
+        "cluster 5\nset leader-stickiness off\nhold\ntimeout S1\nsettle\nsplit S1 S2 S3 | S4 S5
+        members S2 S3 S5\nsettle\ntimeout S4\nsettle\nsplit S2 S3 S5 | S1 | S4\ntimeout S3
+        deliver S3->S2\ndeliver S2->S3\nsplit S3 S5 | S1 | S2 | S4\nsettle\nheartbeat S3\nsettle
+        request S3 \"a\"\nsettle\nexpect S3 commit 3";
+    expect![[r#"
+        “a” at index 3 cannot be lost: it is committed, so every future leader will have it.
+    "#]]
+    .assert_eq(&answers(script, &[(3, 2)]));
+}
+
 /// The second question of the quiz in Ongaro's user study. Only the first two entries are safe.
 #[test]
 fn the_quiz_gets_its_model_answer() {
