@@ -50,12 +50,13 @@ impl AppState {
         }
         let (start, known_end) = (self.position(), self.timeline.leap_end());
         let mut moments: Vec<_> = self.past().iter().cloned().collect();
-        let mut cluster = self.cluster().clone();
+        let (mut branch, mut cluster) = (self.history().branch(), self.cluster().clone());
         let horizon = cluster.now() + quiet_span(&cluster);
         let mut last_news: Option<(Leap, Option<Refusals>)> = None;
         for place in start..=start + MAX_LEAP {
             let until = cluster.now();
-            let recorded = self.history().branch().follow(place, &cluster);
+            branch = self.timeline.rejoined_at(place, &cluster).unwrap_or(branch);
+            let recorded = branch.follow(place, &cluster);
             let (before, command) =
                 recorded.map_or((cluster, Command::Step), |it| (Rc::new(it.0), it.1));
             let message = match (&command, before.next()) {

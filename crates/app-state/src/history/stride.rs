@@ -7,8 +7,8 @@
 use std::ops::Range;
 use std::rc::Rc;
 
-use cluster::Command;
-use cluster::history::TimedCommand;
+use cluster::history::{Branch, TimedCommand};
+use cluster::{Cluster, Command};
 use diagnosis::{Refusals, Report};
 
 use super::timeline::Timeline;
@@ -113,6 +113,14 @@ impl Timeline {
         while self.position > start && self.step_back() {}
         self.show_line_end();
         true
+    }
+
+    /// Returns the parent branch, if a step from `cluster` at `position` leads back into it.
+    pub(crate) fn rejoined_at(&self, position: u64, cluster: &Cluster) -> Option<&Rc<Branch>> {
+        let fork = self.history.branch().fork().filter(|fork| fork.place == position)?;
+        let parent = self.history.get(fork.branch).filter(|_| self.history.is_detached())?;
+        let (before, command) = parent.follow(position, cluster)?;
+        (command == Command::Step && before.mode() == cluster.mode()).then_some(parent)
     }
 
     /// Records a leap, and forgets the earlier ones that overlap it.

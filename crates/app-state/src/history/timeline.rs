@@ -371,7 +371,10 @@ impl Timeline {
         let result = change(Rc::make_mut(&mut self.history), self.position);
         if self.history.branch().fork() != fork {
             self.departures = Rc::default();
-            Rc::make_mut(&mut self.leaps).retain(|(_, end)| *end < self.position);
+            // A leap that rejoins the parent has already looked ahead there.
+            if fork.is_none_or(|fork| fork.branch != self.branch_id()) {
+                Rc::make_mut(&mut self.leaps).retain(|(_, end)| *end < self.position);
+            }
             self.programs.fork(from, self.branch_id(), self.position);
         }
         result

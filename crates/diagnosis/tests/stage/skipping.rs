@@ -6,6 +6,7 @@ use diagnosis::{Milestone, OutcomeKind, Report, message_of};
 use expect_test::expect;
 use layout::ServerView;
 use test_support::cases::seeds;
+use test_support::s;
 
 use super::navigation::{branches, explore};
 
@@ -50,20 +51,24 @@ fn step_skips_only_routine_and_refusals_and_ends_with_the_marked_message() {
                     "{context}: {step:?}"
                 );
             }
-            assert!(steps == 1 || !state.timeline().is_holding(), "{context}");
             let was_in_flight = |id: &_| state.cluster().network().envelope(*id).is_some();
             assert_eq!(
                 state.next_message(),
                 message_of(last).map(|it| it.id).filter(was_in_flight),
                 "{context}"
             );
-            let off = state.after(ClockAction::SkipHeartbeats(false));
-            let off = (0..steps).fold(off, |it, _| it.after(ClockAction::Step));
+            // One press may replay several moments, such as both directions of a cut.
+            let is_holding = state.timeline().is_holding();
+            let (mut off, mut presses) = (state.after(ClockAction::SkipHeartbeats(false)), 0);
+            while presses < steps && off.position() < after.position() {
+                (off, presses) = (off.after(ClockAction::Step), presses + 1);
+            }
+            assert!(presses == 1 || !is_holding, "{context}");
             assert!(
                 off.cluster() == after.cluster() && branches(&off) == branches(&after),
                 "{context}"
             );
-            leaps += usize::from(steps > 1);
+            leaps += usize::from(presses > 1);
             state = after;
         }
     });
@@ -105,6 +110,22 @@ fn an_interrupted_leap_is_completed_by_step_and_taken_back_by_back() {
         leaping.after(ClockAction::Animate(false)).after(ClockAction::Step).position(),
         twice.position()
     );
+}
+
+/// The second Undo leaves a fork, whose first step leads back into the branch with the first crash.
+#[test]
+fn a_leap_that_rejoins_a_branch_stops_at_its_command_and_can_be_taken_back() {
+    let crash = |server| ClusterAction::Execute(Command::Crash(s(server)));
+    let state = with_leader(3).after(ClusterAction::SplitPreset(Preset::LeaderInMinority));
+    let state = state.after(ClockAction::SkipHeartbeats(false));
+    let state = (0..6).fold(state, |state, _| state.after(ClockAction::Step));
+    let crashed = state.after(crash(1));
+    let undone = crashed.clone().after(TravelAction::Undo);
+    let earlier = (0..3).fold(undone, |state, _| state.after(TravelAction::Back));
+    let forked = skipping(&earlier.after(crash(2)).after(TravelAction::Undo));
+    let after = forked.clone().after(ClockAction::Step);
+    assert!(after.cluster() == crashed.cluster(), "{} {}", after.position(), crashed.position());
+    assert_eq!(after.after(TravelAction::Back).position(), forked.position());
 }
 
 fn with_leader(seed: u64) -> AppState {
