@@ -209,11 +209,17 @@ fn the_correct_choice_is_equally_likely_in_every_position() {
     for game in [Game::Election, Game::SplitVote, Game::Replication] {
         full_groups(game, Rules::LATEST, |class, task| {
             for question in &task.questions {
-                let mut order = task.display_order(question);
                 let is_right = |nth: &u8| question.choices[usize::from(*nth)] == question.right;
                 if [Topic::StartElection, Topic::AppendCommand].contains(&question.topic) {
-                    positions[order.iter().position(is_right).expect("it is shown")] += 1;
+                    // The games alone ask too few of these questions to tell a bias from chance.
+                    let mut later = task.clone();
+                    for id in task.id..task.id + 100 {
+                        later.id = id;
+                        let order = later.display_order(question);
+                        positions[order.iter().position(is_right).expect("it is shown")] += 1;
+                    }
                 }
+                let mut order = task.display_order(question);
                 order.sort_unstable();
                 assert!(order.into_iter().eq(0..question.choices.len() as u8));
             }
@@ -221,7 +227,7 @@ fn the_correct_choice_is_equally_likely_in_every_position() {
         });
     }
     let total: usize = positions.iter().sum();
-    assert!(positions.iter().all(|count| 5 * count > total), "{positions:?}");
+    assert!(positions.iter().all(|count| 4 * count > total), "{positions:?}");
 }
 
 /// The estimate allows 12 seconds for each turn that depends on an earlier one, and two minutes for

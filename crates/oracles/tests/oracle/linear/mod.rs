@@ -4,6 +4,8 @@
 mod history;
 mod schedule;
 
+use std::cell::Cell;
+
 use cluster::Property;
 use proptest::prelude::*;
 use proptest::strategy::ValueTree;
@@ -65,20 +67,20 @@ fn our_linearizability_check_agrees_with_stateright() {
 }
 
 fn check(run: &dyn Fn(&Plan) -> History) {
-    let mut answered = 0;
+    let (answered, checked) = (Cell::new(0), Cell::new(0));
     let result = runner().run(&plans(), |plan| {
         let history = run(&plan);
         prop_assert!(history.is_linearizable(), "{history}");
+        answered.set(answered.get() + history.answered());
+        checked.set(checked.get() + 1);
         Ok(())
     });
     if let Err(error) = result {
         panic!("{error}");
     }
     // The faults must leave enough responses to check.
-    for plan in sample(10) {
-        answered += run(&plan).answered();
-    }
-    assert!(answered > 25, "only {answered} answers in ten schedules");
+    let (answered, checked) = (answered.get(), checked.get());
+    assert!(2 * answered > 5 * checked, "only {answered} answers in {checked} schedules");
 }
 
 fn some_plan_fails(run: &dyn Fn(&Plan) -> History) -> bool {
