@@ -64,12 +64,23 @@ fn mirror_playing(state: &mut AppState, published: &GroupView, is_on_track: bool
         Some(0) => state.position() == published.place,
         lag => lag.is_some_and(|lag| lag <= max_lag),
     };
-    if !is_on_track || !can_catch_up {
+    if !is_on_track || !can_catch_up || has_held_step_before(state, published.place) {
         jump_to(state, published);
     }
     state.timeline.set_mode(Mode::Flow);
     state.playback.set_slowdown(published.slowness);
     state.playback.play();
+}
+
+/// Returns whether a step between this tab's position and `end` was taken while messages were held.
+/// A running clock does not replay such a step.
+fn has_held_step_before(state: &AppState, end: u64) -> bool {
+    let commands = state.history().branch().commands().iter().rev();
+    let mut switches = commands.filter(|act| matches!(act.command, Command::Hold | Command::Flow));
+    let last_switch = switches.find(|act| act.after < end);
+    state.position() < end
+        && last_switch
+            .is_some_and(|act| act.command == Command::Hold || act.after > state.position())
 }
 
 /// Pauses at the presenter's position. If the presenter is exactly one step ahead, that step is

@@ -118,6 +118,22 @@ fn a_follower_does_not_replay_a_command_before_the_presenter() {
 }
 
 #[test]
+fn a_follower_keeps_up_when_play_completes_a_held_step() {
+    for crashes_first in [false, true] {
+        let mut room = MirroredRoom::new(5);
+        room.apply(ClockAction::ToggleHold);
+        if crashes_first {
+            room.apply(ClusterAction::Execute(Command::Crash(s(1))));
+        }
+        room.apply(SeatAction::Take(s(4)));
+        room.apply(ClockAction::Step);
+        assert!(room.presenter.0.playback().prompt().is_some());
+        room.apply(ClockAction::PlayPause);
+        room.assert_in_sync();
+    }
+}
+
+#[test]
 fn a_tab_that_navigates_stops_following_until_it_rejoins() {
     let mut room = MirroredRoom::new(3);
     room.apply(ClockAction::PlayPause);
