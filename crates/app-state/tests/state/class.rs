@@ -97,6 +97,8 @@ pub struct Class {
     connections: u64,
     /// The source of random delays. Without it, every queue is emptied in every step.
     delays: Option<TestRng>,
+    /// Whether the latest step left a dispatched action unapplied.
+    has_delayed_action: bool,
 }
 
 /// The time that a presenter takes before a deliberate action, in milliseconds.
@@ -237,11 +239,13 @@ impl Class {
     /// Lets every tab apply its dispatched actions and synchronize once, and delivers messages.
     /// Returns whether anything happened or is still queued.
     pub fn step(&mut self) -> bool {
-        self.now_ms += 100;
+        // A delay inside a tab is short. A key that waited for a second would count as deliberate.
+        self.now_ms += if std::mem::take(&mut self.has_delayed_action) { 10 } else { 100 };
         let mut is_busy = false;
         for nth in self.awake() {
             let actions = self.arrivals(nth, |tab| &mut tab.dispatched);
             let tab = &mut self.tabs[nth];
+            self.has_delayed_action |= !tab.dispatched.is_empty();
             actions.into_iter().for_each(|action| tab.apply(action));
             let now = Now { ms: self.now_ms, virtual_time: tab.state.cluster().now(), random: 7 };
             tab.session.set_open_source(tab.source.clone());
