@@ -147,10 +147,17 @@ impl Safety {
         safety.restore_elections(nodes, summary)?;
         safety.restore_commits(summary).ok_or(RestoreError::InconsistentSummary)?;
         let applied = safety.chain_of(summary.applied).ok_or(RestoreError::InconsistentSummary)?;
+        // An entry may be the retry of a command that is known only from a snapshot.
+        let is_retry = |session, index| {
+            let mut snapshots = nodes.iter().filter_map(|node| node.persistent().snapshot.as_ref());
+            snapshots
+                .any(|earlier| earlier.last.index < index && earlier.state.has_applied(session))
+        };
         for (index, &link) in (1..).zip(applied.iter()) {
             safety.applied.push((summary.applied.by, link));
             if let Payload::Command(session, _) = link.payload
                 && safety.applied_index(session).is_none()
+                && !is_retry(session, index)
             {
                 safety.record_applied_index(session, index);
             }

@@ -4,7 +4,7 @@ use std::rc::Rc;
 
 use cluster::{Cluster, Command, Envelope, Settings};
 use proptest::prelude::*;
-use raft::{BreakableRule, BrokenRules, Config};
+use raft::{BreakableRule, BrokenRules, Config, Payload};
 use test_support::schedule::{
     RandomAction, Schedule, contested_elections, leader_churn, membership_changes, schedules,
     snapshot_transfers,
@@ -139,6 +139,38 @@ fn a_continued_run_does_not_know_a_commit_that_left_no_trace() {
     sim.apply(Command::Crash(leader));
     let continued = continue_from(&sim.cluster).expect("the run has no violation yet");
     assert!(forgets_commit(&sim.cluster, &continued));
+}
+
+/// Otherwise a server that still has the first entry would seem to apply the command a second time.
+#[test]
+fn a_continued_run_does_not_take_a_retry_for_a_compacted_command() {
+    let mut settings =
+        Settings { servers: 3, client_retry_us: Some(15_000), ..Settings::default() };
+    (settings.raft.max_entries, settings.raft.no_op) = (1, false);
+    let mut sim = test_support::harness::TestCluster::with(settings);
+    sim.elect();
+    sim.run(100_000);
+    sim.apply(test_support::request("a"));
+    for applied in [1, 2] {
+        let mut waiting = sim.cluster.servers();
+        while !waiting.is_empty() {
+            sim.apply(Command::Step);
+            for id in waiting.iter() {
+                if sim.commit(id.slot() + 1) >= applied {
+                    waiting.remove(id);
+                    if applied == 1 {
+                        sim.apply(Command::TakeSnapshot(id));
+                    }
+                }
+            }
+        }
+    }
+    let log = &sim.server(1).persistent().log;
+    assert!(matches!(log.get(2).map(|entry| entry.payload), Some(Payload::Command(..))), "{log:?}");
+    sim.clear();
+    let continued = continue_from(&sim.cluster).expect("the run has no violation");
+    let safety = continued.safety().expect("the run is checked");
+    assert_eq!(safety.command_indexes().collect::<Vec<_>>(), []);
 }
 
 proptest! {
