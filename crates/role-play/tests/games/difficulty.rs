@@ -8,7 +8,7 @@ use test_support::cases::seeds;
 
 use crate::class::Class;
 
-const SEEDS: u32 = 20;
+const SEEDS: u32 = 80;
 
 /// Plays a game with one player per server, and returns each group. `play` performs a task.
 fn full_groups(game: Game, rules: Rules, mut play: impl FnMut(&mut Class, &Task)) -> Vec<Group> {
