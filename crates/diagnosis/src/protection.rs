@@ -121,10 +121,11 @@ impl<'a> Copies<'a> {
         };
         // A single-server change can commit an entry on half of the servers, and then be undone.
         let others = self.cluster.servers().difference(holders);
-        let needs_holder =
-            |node: &Node| !node.configuration().has_quorum(others, BrokenRules::default());
-        let blocks_others = self.is_committed && nodes.iter().all(needs_holder);
-        (blocks_others || nodes.iter().any(is_majority_for))
+        let needs_holder = |node: &Node| {
+            !node.configuration().has_quorum(others, BrokenRules::default())
+                || self.lacks_earlier_safe_entry(node.persistent())
+        };
+        (nodes.iter().any(is_majority_for) || (self.is_committed && nodes.iter().all(needs_holder)))
             && !nodes.iter().flat_map(|node| self.states(node)).any(has_later_term)
             && !nodes.iter().filter_map(Node::server).any(may_lead)
             && !self.may_be_overwritten_by_former_leader()
@@ -147,17 +148,20 @@ impl<'a> Copies<'a> {
         candidate.role().as_candidate().is_some()
             && !cast.intersection(holders).is_empty()
             && candidate.configuration().has_quorum(votes, BrokenRules::default())
-            && !self.first_gap(candidate.persistent()).is_some_and(Self::win_every_election)
+            && !self.lacks_earlier_safe_entry(candidate.persistent())
     }
 
-    /// Returns the copies of the first entry before this one that `state` lacks. More servers store
-    /// it, so it may rule out a candidate that this entry does not.
-    fn first_gap(self, state: &Persistent) -> Option<Self> {
-        let holder = self.cluster.nodes().iter().find(|node| self.is_in(node.persistent()))?;
-        let log = &holder.persistent().log;
+    /// Returns whether the first entry before this one that `state` lacks wins every election. More
+    /// servers store that entry, so it may rule out a candidate that this one does not.
+    fn lacks_earlier_safe_entry(self, state: &Persistent) -> bool {
+        let mut states = self.cluster.nodes().iter().map(Node::persistent);
+        let Some(Persistent { log, .. }) = states.find(|other| self.is_in(other)) else {
+            return false;
+        };
         let ids = [log.start()].into_iter().chain(log.iter().map(|(id, _)| id));
         let earlier = ids.filter(|id| (1..self.entry.index).contains(&id.index));
-        earlier.map(|id| Self::of(self.cluster, id)).find(|copies| !copies.is_in(state))
+        let gap = earlier.map(|id| Self::of(self.cluster, id)).find(|copies| !copies.is_in(state));
+        gap.is_some_and(Self::win_every_election)
     }
 
     /// Returns whether entries from a later leader that lacked this one may still be on their way,

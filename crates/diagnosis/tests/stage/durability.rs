@@ -169,6 +169,18 @@ fn a_removed_candidate_with_an_earlier_vote_is_no_risk_to_a_committed_entry() {
     .assert_eq(&answers(script, &[(3, 2)]));
 }
 
+/// S1 commits "a" with the only new member, before its own write ends. S3 knows only the old members.
+#[test]
+fn a_server_that_missed_a_change_is_no_risk_to_a_committed_entry() {
+    let script = "cluster 3\nset disk 5ms\nhold\ntimeout S1\nsettle\nsplit S3\nmembers S2\nwrite S1
+        deliver S1->S2\nwrite S2\nrequest S1 \"a\"\ndeliver S2->S1\ndeliver S1->S2\nwrite S2
+        deliver S2->S1\nexpect S1 commit 2\nexpect S1 written 1";
+    expect![[r#"
+        “a” at index 2 cannot be lost: it is committed, so every future leader will have it.
+    "#]]
+    .assert_eq(&answers(script, &[(2, 1)]));
+}
+
 /// The second question of the quiz in Ongaro's user study. Only the first two entries are safe.
 #[test]
 fn the_quiz_gets_its_model_answer() {
