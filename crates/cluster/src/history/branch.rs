@@ -290,7 +290,9 @@ impl Branch {
     }
 
     /// Records a server's initial state, before the first moment.
-    fn record_boot(&mut self, boot: &Command, after: Rc<Cluster>) {
+    fn record_boot(&mut self, boot: &Command, mut after: Rc<Cluster>) {
+        // A replay boots in the initial mode, so a change of mode belongs to the first moment.
+        Rc::make_mut(&mut after).mode = self.tip.mode();
         Rc::make_mut(&mut self.actions).push(TimedCommand {
             after: 0,
             at: 0,

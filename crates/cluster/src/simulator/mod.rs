@@ -63,7 +63,7 @@ pub enum Next {
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Cluster {
     settings: Settings,
-    mode: Mode,
+    pub(crate) mode: Mode,
     pub(crate) now: Micros,
     steps: u64,
     deliveries: u64,

@@ -250,6 +250,21 @@ fn boot_commands_are_part_of_the_initial_state() {
 }
 
 #[test]
+fn a_run_that_boots_a_server_while_holding_replays_its_held_steps() {
+    let mut history = History::new(Settings::default()).expect("the default settings are valid");
+    let mut cluster = Cluster::clone(history.branch().tip());
+    cluster.apply(&Command::Hold, &mut Vec::new()).expect("the mode can always change");
+    let boot = Command::Boot(s(1), Persistent { current_term: 2, ..Default::default() });
+    for command in [boot, Command::Timeout(s(1)), Command::Step, Command::Step] {
+        let (before, mut events) = (Rc::new(cluster.clone()), Vec::new());
+        cluster.apply(&command, &mut events).expect("the command is valid");
+        let (position, after) = (history.branch().len(), Rc::new(cluster.clone()));
+        history.record(position, &before, &command, &after, &events).expect("the run is short");
+    }
+    assert!(history.branch().run().play(|_, _| ()) == Ok(cluster));
+}
+
+#[test]
 fn a_fork_at_the_start_keeps_the_boot_commands() {
     let persistent = Persistent { current_term: 7, log: Log::default(), ..Default::default() };
     let mut history = History::new(Settings::default()).expect("the default settings are valid");
