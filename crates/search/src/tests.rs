@@ -2,6 +2,8 @@
 //! obviously correct text description of each state, and each reduced search is compared with the
 //! same search without the reduction.
 
+use std::collections::BTreeMap;
+
 use cluster::Node;
 use proptest::collection::vec;
 use proptest::prelude::*;
@@ -124,7 +126,10 @@ fn describe_node(node: &Node, model: &Model, to: &Renaming) -> String {
     let volatile = server.volatile();
     text += &format!(" {} {:?}", volatile.commit_index, volatile.state_machine);
     if model.bounds.changes > 0 || model.leases.is_some() {
-        text += &format!(" {:?}", volatile.leader_contact_at);
+        let peers = server.peers().iter().filter(|_| server.is_leader());
+        let replies: BTreeMap<_, _> =
+            peers.map(|id| (to[id.slot()], server.replied_at(id))).collect();
+        text += &format!(" {:?} {replies:?}", volatile.leader_contact_at);
     }
     text + &match &volatile.role {
         Role::Follower { leader, .. } if model.depends_on_known_leaders() => {
@@ -327,6 +332,30 @@ proptest! {
             }
         }
     }
+}
+
+#[test]
+fn a_lease_does_not_depend_on_the_name_of_the_server_with_a_newer_term() {
+    let broken = BrokenRules::default().with(BreakableRule::StepDownOnNewerTerm);
+    let bounds = Bounds { terms: 2, requests: 1, lost_elections: 1, ..Bounds::default() };
+    let leases = Some(LeaseClocks::default());
+    let model = Model { bounds, leases, ..Model::for_rules(broken, 3) };
+    let fingerprints = [[0, 1, 2], [0, 2, 1]].map(|slots| {
+        let mut cache = StepCache::new(model, &SearchGoal::default());
+        let mut state = SearchState::start(&mut cache);
+        let [leader, follower, rival] = slots.map(at_slot);
+        for action in [
+            Action::Elect { candidate: leader, times: 1, asked: ServerSet::from_iter([rival]) },
+            Action::Elect { candidate: rival, times: 1, asked: ServerSet::default() },
+            Action::Request(leader, 0),
+            Action::Exchange { leader, follower },
+            Action::Confirm { leader, asked: ServerSet::from_iter([follower, rival]) },
+        ] {
+            assert_eq!(action.execute(&mut state, &mut cache, None), ActionResult::Continues);
+        }
+        state.fingerprint()
+    });
+    assert_eq!(fingerprints[0], fingerprints[1]);
 }
 
 #[test]

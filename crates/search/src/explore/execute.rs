@@ -249,7 +249,10 @@ impl Execution<'_> {
         asked: ServerSet,
     ) -> Result<ActionResult, ActionResult> {
         self.apply_event(ScheduleEvent::Read(leader), |it| it.step(leader, Input::Read(0)))?;
-        for follower in asked.iter() {
+        // A newer term changes how the leader treats later replies, so names must not set the order.
+        let mut followers: Vec<ServerId> = asked.iter().collect();
+        followers.sort_by_key(|id| self.state.server_state(*id).node.persistent().current_term);
+        for follower in followers {
             for (from, to) in [(leader, follower), (follower, leader)] {
                 self.take_last(from, to).map_or(Ok(()), |envelope| self.deliver(&envelope))?;
             }
