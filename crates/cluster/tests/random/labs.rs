@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 
 use cluster::{ClientEvent, Cluster, Command, Event, EventKind, Node, Settings};
 use raft::{Config, Micros, ServerId, ServerSet, Value};
-use test_support::cases::seeds;
+use test_support::cases::{has_fresh_seeds, seeds};
 use test_support::{s, servers, value};
 
 use super::audit::{Audit, has_agreed};
@@ -113,6 +113,12 @@ impl Lab {
         panic!("no agreement within {span_us} us");
     }
 
+    /// Asserts that a run with one of the usual seeds exercised what its test is about.
+    #[track_caller]
+    fn assert_covers(&self, is_covered: bool) {
+        assert!(is_covered || has_fresh_seeds(), "{:?}", self.audit.coverage);
+    }
+
     /// Ends all faults and asserts that every member applies every acknowledged value.
     fn assert_recovers(&mut self) {
         self.try_apply(&Command::Heal);
@@ -194,7 +200,7 @@ fn seven_servers_survive_many_elections() {
             lab.isolate(&[]);
             lab.run(500_000);
         }
-        assert!(lab.audit.coverage.elections > 5);
+        lab.assert_covers(lab.audit.coverage.elections > 5);
         lab.assert_recovers();
     });
 }
@@ -342,7 +348,7 @@ fn snapshots_with_crashes_on_an_unreliable_network() {
             lab.isolate(&[]);
             lab.run(600_000);
         }
-        assert!(lab.audit.coverage.installs > 3, "{:?}", lab.audit.coverage);
+        lab.assert_covers(lab.audit.coverage.installs > 3);
         lab.assert_recovers();
     });
 }
@@ -374,7 +380,7 @@ fn retried_commands_are_applied_once_on_an_unreliable_network() {
         lab.run(15_000_000);
         assert_eq!(lab.cluster.clients().waiting(), 0, "every client was answered");
         assert_eq!(lab.acknowledged.len(), lab.submitted, "every command was acknowledged");
-        assert!(lab.audit.coverage.reads > 20, "{:?}", lab.audit.coverage);
+        lab.assert_covers(lab.audit.coverage.reads > 20);
     });
 }
 
@@ -402,7 +408,7 @@ fn membership_changes_on_an_unreliable_network() {
                 lab.try_apply(&Command::Restart(leader));
             }
         }
-        assert!(lab.audit.coverage.changes > 10, "{:?}", lab.audit.coverage);
+        lab.assert_covers(lab.audit.coverage.changes > 10);
         lab.assert_recovers();
     });
 }
