@@ -15,7 +15,7 @@ use super::presenter::{FIRST_EXPERT, Presenter};
 const SEQUENCES: u64 = 150;
 
 /// Sequences that reach rare states, such as a pre-candidate that learns of its leader through a read.
-const RARE_SEEDS: &[u64] = &[1_020_313];
+const RARE_SEEDS: &[u64] = &[1_020_313, 1_253_216];
 
 /// Presses random controls with the extensions on, and then steps or delivers everything a few times.
 /// Calls `check` with the steps of each such press and the line that it leaves on screen.

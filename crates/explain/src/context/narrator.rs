@@ -19,14 +19,21 @@ pub(crate) struct Narrator<'a> {
     pub(crate) acted: ServerSet,
     /// The equal steps that this one speaks for. Their servers become the plural subject.
     pub(crate) group: Option<&'a Outcome>,
-    /// The entries that the leader applied in earlier steps, if one sentence covers its commits.
-    pub(crate) applied_earlier: &'a [(EntryId, Payload)],
+    /// A leader and the entries that it applied in earlier steps, if one sentence covers its commits.
+    pub(crate) earlier_commits: Option<(ServerId, &'a [(EntryId, Payload)])>,
 }
 
 impl<'a> Narrator<'a> {
     /// Creates the context for a step on its own.
     pub(crate) fn new(texts: &'a Texts, before: Option<&'a Cluster>) -> Self {
-        Self { texts, before, acted: ServerSet::default(), group: None, applied_earlier: &[] }
+        Self { texts, before, acted: ServerSet::default(), group: None, earlier_commits: None }
+    }
+
+    /// Returns the entries that a sentence about this server's commit covers from earlier steps.
+    pub(crate) fn applied_earlier(&self, server: ServerId) -> &'a [(EntryId, Payload)] {
+        self.earlier_commits
+            .filter(|(leader, _)| *leader == server)
+            .map_or(&[], |(_, entries)| entries)
     }
 
     /// Formats a text that has a plural form for several receivers, which `$server` then lists.

@@ -116,8 +116,8 @@ fn step_line(texts: &Texts, report: &Report, id: ServerId, rules: &[Rule]) -> Op
     };
     let (mut found, mut applied) = (None, Vec::new());
     for moment in &report.moments {
-        let narrator =
-            Narrator { applied_earlier: &applied, ..Narrator::new(texts, Some(&moment.before)) };
+        let earlier_commits = Some((id, &applied[..]));
+        let narrator = Narrator { earlier_commits, ..Narrator::new(texts, Some(&moment.before)) };
         if let Some(line) = explain(narrator, &moment.events).into_iter().find(is_wanted) {
             found = Some(line);
             applied.extend(applied_in(moment));

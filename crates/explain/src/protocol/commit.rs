@@ -19,13 +19,14 @@ fn commit_args(
     reaction: &Reaction<'_>,
     (from, to): (Index, Index),
 ) -> Vec<(&'static str, Arg)> {
-    let all = narrator.applied_earlier.iter().chain(&reaction.effects.applied);
+    let earlier = narrator.applied_earlier(reaction.server);
+    let all = earlier.iter().chain(&reaction.effects.applied);
     let mut applied: Vec<_> = all.filter(|(_, it)| *it != Payload::NoOp).collect();
     let runs = applied.chunk_by(|a, b| a.0.index + 1 == b.0.index);
     let mut ranges: Vec<_> = runs.map(|it| (it[0].0.index, it[it.len() - 1].0.index)).collect();
     if !(1..=MAX_RANGES).contains(&ranges.len()) {
         applied.clear();
-        ranges = vec![(narrator.applied_earlier.first().map_or(from + 1, |it| it.0.index), to)];
+        ranges = vec![(earlier.first().map_or(from + 1, |it| it.0.index), to)];
     }
     let count: Index = ranges.iter().map(|(first, last)| last + 1 - first).sum();
     let range = |(first, last): (Index, Index)| match first == last {
@@ -80,7 +81,8 @@ pub(crate) fn leader_commit(
             violations,
         ));
     }
-    let applied = narrator.applied_earlier.iter().chain(&effects.applied).map(|(id, _)| id.term);
+    let earlier = narrator.applied_earlier(reaction.server);
+    let applied = earlier.iter().chain(&effects.applied).map(|(id, _)| id.term);
     let mut terms = applied.chain(effects.skipped.iter().map(|(id, _)| id.term));
     let term = terms.clone().max().unwrap_or(0);
     let key = match follower {
