@@ -52,11 +52,11 @@ fn step_skips_only_routine_and_refusals_and_ends_with_the_marked_message() {
                 );
             }
             let was_in_flight = |id: &_| state.cluster().network().envelope(*id).is_some();
-            assert_eq!(
-                state.next_message(),
-                message_of(last).map(|it| it.id).filter(was_in_flight),
-                "{context}"
-            );
+            let mut commands = after.history().branch().commands().iter();
+            let replays_drop = commands
+                .any(|act| act.after == last.place && matches!(act.command, Command::Drop(_)));
+            let delivered = message_of(last).map(|it| it.id).filter(|_| !replays_drop);
+            assert_eq!(state.next_message(), delivered.filter(was_in_flight), "{context}");
             // One press may replay several moments, such as both directions of a cut.
             let is_holding = state.timeline().is_holding();
             let (mut off, mut presses) = (state.after(ClockAction::SkipHeartbeats(false)), 0);
