@@ -32,8 +32,8 @@ pub(super) struct Director {
     requested: Option<RoomStep>,
     /// The step that waits for confirmation, because groups are still playing.
     unconfirmed: Option<RoomStep>,
-    /// Whether this tab has started or resumed a game, and the host has yet to answer.
-    is_starting_game: bool,
+    /// The step of the forward key while the host has yet to confirm a switch to the Room panel.
+    forward_while_switching: Option<RoomStep>,
 }
 
 impl Director {
@@ -55,8 +55,10 @@ impl Director {
                 backward: Some(RoomStep::Cancel),
                 ..RoomKeys::default()
             },
-            Some(_) if self.is_starting_game => game_keys(state),
-            Some(activity) => clicker::keys(state, client.room(), play, activity),
+            Some(activity) => match self.forward_while_switching {
+                Some(forward) => switching_keys(state, forward),
+                None => clicker::keys(state, client.room(), play, activity),
+            },
         }
     }
 
@@ -65,7 +67,7 @@ impl Director {
     pub(super) fn sync(&mut self, client: &mut Client, scene: Scene<'_>) -> Vec<Action> {
         let Scene { state, play, cues, .. } = scene;
         let (activity, panel) = (Activity::of(client.room(), play, cues), state.ui.panel());
-        self.is_starting_game = false;
+        self.forward_while_switching = None;
         let previous_panel = std::mem::replace(&mut self.panel, panel);
         let previous = self.shown.replace(activity);
         if previous != Some(activity) {
@@ -106,11 +108,17 @@ impl Director {
         step.map(|step| self.take(step, client, scene)).unwrap_or_default()
     }
 
-    /// Starts or resumes a game. The keys change before the panel opens, or they could close it.
+    /// Starts or resumes a game.
     fn enter_game(&mut self, first: Move, client: &mut Client, state: &AppState) -> Vec<Action> {
-        self.is_starting_game = true;
         submit(client, [Some(first.into()), withdraw_poll(client)]);
-        vec![UiAction::SetRoomKeys(game_keys(state)).into(), UiAction::Open(Panel::Room).into()]
+        self.open_room_panel(state, RoomStep::Discuss)
+    }
+
+    /// Opens the Room panel ahead of the host's answer. The keys change first, or they could close it.
+    fn open_room_panel(&mut self, state: &AppState, forward: RoomStep) -> Vec<Action> {
+        self.forward_while_switching = Some(forward);
+        let keys = UiAction::SetRoomKeys(switching_keys(state, forward));
+        vec![keys.into(), UiAction::Open(Panel::Room).into()]
     }
 
     /// Takes a step, unless it first needs to be confirmed.
@@ -149,16 +157,19 @@ impl Director {
             (scene.cues.screen(rounds) != screen).then(|| Cue::Show { screen, rounds }.into());
         let withdraw = withdraw_poll(client).filter(|_| step != RoomStep::Exam);
         submit(client, [cue, withdraw, play.current().map(|_| Move::Stop.into())]);
+        if panel == Some(Panel::Room) {
+            return self.open_room_panel(state, step);
+        }
         let next = (step == RoomStep::NextLesson).then(|| clicker::lesson_after_game(state, play));
         let open = next.flatten().map(|lesson| LessonAction::Open(lesson, 0).into());
         panel.map(|panel| UiAction::Open(panel).into()).into_iter().chain(open).collect()
     }
 }
 
-/// Returns the keys for a game that is starting.
-fn game_keys(state: &AppState) -> RoomKeys {
+/// Returns the keys for an activity that is starting.
+fn switching_keys(state: &AppState, forward: RoomStep) -> RoomKeys {
     RoomKeys {
-        forward: Some(RoomStep::Discuss),
+        forward: Some(forward),
         backward: Some(RoomStep::Stay),
         pressed: None,
         ..state.room.keys

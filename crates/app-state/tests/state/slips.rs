@@ -9,7 +9,7 @@ use lesson::Track;
 use proptest::prelude::*;
 use role_play::Game;
 use room::{ParticipantId, Room, RoomAction, RoomQuestion};
-use test_support::cases::cases;
+use test_support::cases::{cases, seeds};
 
 use super::class::{Class, Tab, lesson};
 
@@ -243,6 +243,21 @@ fn check_event(class: &mut Class, device: usize, event: &Event) {
     assert!(keeps_moves && before.moves.len() <= after.moves.len(), "a move was lost");
     assert_votes_count_once(class);
     assert_screens_agree(class);
+}
+
+#[test]
+fn the_back_key_does_not_close_a_discussion_that_is_just_opening() {
+    for seed in seeds(0..20_u64) {
+        let mut class = Class::new(Track::Workshop, PHONES);
+        class.apply(0, LessonAction::Open(lesson("game-1"), 1));
+        for event in [Event::StartGame(0), Event::FinishGame, Event::EndGame, Event::EndOfLesson(1)]
+        {
+            check_event(&mut class, 0, &event);
+        }
+        class.delay_randomly([seed as u8; 32]);
+        class.tabs[0].session.request(RoomStep::Discuss);
+        check_event(&mut class, 0, &Event::Burst(vec![false; 4]));
+    }
 }
 
 proptest! {
