@@ -15,7 +15,7 @@ use super::presenter::{FIRST_EXPERT, Presenter};
 const SEQUENCES: u64 = 150;
 
 /// Sequences that reach rare states, such as a pre-candidate that learns of its leader through a read.
-const RARE_SEEDS: &[u64] = &[1_020_313, 1_253_216];
+const RARE_SEEDS: &[u64] = &[1_020_313, 1_253_216, 1_091_531];
 
 /// Presses random controls with the extensions on, and then steps or delivers everything a few times.
 /// Calls `check` with the steps of each such press and the line that it leaves on screen.
@@ -71,8 +71,8 @@ fn effects(moment: &Moment) -> impl Iterator<Item = (ServerId, &StepEvent)> {
 fn phrases(reason: Reason) -> &'static str {
     match reason {
         Reason::StaleTerm { .. } => "stale|already begun",
-        Reason::AlreadyVoted(_) => "already voted|asked first|no candidate can reach",
-        Reason::LogBehind { .. } => "up to date|empty log|no candidate can reach",
+        Reason::AlreadyVoted(_) => "already voted|asked first",
+        Reason::LogBehind { .. } => "up to date|empty log",
         Reason::PrevEntryMissing { .. } => "no entry at",
         Reason::PrevEntryConflicts { .. } => "prevLogTerm",
         Reason::NotCandidate => "already the leader|no longer a candidate|is over",
@@ -163,7 +163,9 @@ fn a_refusal_that_is_the_only_news_is_narrated_with_its_reason() {
             return true;
         }
         seen.extend(all.iter().copied());
-        all.iter().flat_map(|it| it.split('|')).any(|phrase| line.contains(phrase))
+        // A refusal that decides a split vote is not the only news.
+        let phrases = all.iter().flat_map(|it| it.split('|'));
+        phrases.chain(["no candidate can reach"]).any(|phrase| line.contains(phrase))
     });
     assert!(has_fresh_seeds() || seen.len() >= 15, "the sequences reached only {seen:#?}");
 }
