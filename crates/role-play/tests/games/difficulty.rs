@@ -211,7 +211,7 @@ fn the_correct_choice_is_equally_likely_in_every_position() {
             for question in &task.questions {
                 let is_right = |nth: &u8| question.choices[usize::from(*nth)] == question.right;
                 if [Topic::StartElection, Topic::AppendCommand].contains(&question.topic) {
-                    // The games alone ask too few of these questions to tell a bias from chance.
+                    // Vary the task ID to get a sample that is large enough to detect a bias.
                     let mut later = task.clone();
                     for id in task.id..task.id + 100 {
                         later.id = id;
