@@ -78,8 +78,14 @@ pub fn App(props: &AppProps) -> Html {
         let provided = provided.setter();
         use_callback((), move |it, ()| provided.set(it))
     };
+    let current = {
+        let store = state.clone();
+        // A handle dereferences to the latest state and keeps that alive, so use a temporary one.
+        use_callback((), move |(), ()| AppState::clone(&store.clone()))
+    };
     let background = BackgroundProps {
         state: AppState::clone(&state),
+        current,
         has_work: state.has_work(),
         embedded: props.embedded,
         onprovide,

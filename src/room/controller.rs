@@ -32,7 +32,6 @@ use super::membership::{
 use super::tab::{Tab, random_token};
 use super::watch::Watch;
 use crate::ui::browser::set_query_param;
-use crate::ui::latest::use_latest;
 use crate::ui::shared::Shared;
 
 /// How often to synchronize the app state with the room, in milliseconds. We have to poll because
@@ -437,11 +436,11 @@ impl RoomState {
 }
 
 /// Connects this tab to its room. If the app is embedded in another page, it never joins a room.
+/// `current` returns the state after every dispatched action, which the screen may not show yet.
 #[hook]
-pub fn use_room(shared: &Shared, state: &AppState, embedded: bool) -> RoomState {
+pub fn use_room(shared: &Shared, current: &Callback<(), AppState>, embedded: bool) -> RoomState {
     let version = use_state(|| 0);
     let tab = use_memo((), |()| Tab::default());
-    let latest = use_latest(state);
     {
         let (tab, changed) = (tab.clone(), version.setter());
         use_effect_with((), move |()| {
@@ -474,22 +473,16 @@ pub fn use_room(shared: &Shared, state: &AppState, embedded: bool) -> RoomState 
             }
         });
     }
-    {
-        let (tab, shared, state) = (tab.clone(), shared.clone(), state.clone());
-        use_effect(move || tab.sync(&shared, &state));
-    }
-    {
-        let (tab, shared) = (tab.clone(), shared.clone());
-        let is_in_room = tab.get().session.is_some();
-        use_effect_with(is_in_room, move |&is_in_room| {
-            let tick = move || {
-                let state = latest.borrow().clone();
-                tab.sync(&shared, &state);
-            };
-            let interval = is_in_room.then(|| Interval::new(SYNC_INTERVAL_MS, tick));
-            move || drop(interval)
-        });
-    }
+    let sync = {
+        let (tab, shared, current) = (tab.clone(), shared.clone(), current.clone());
+        move || tab.sync(&shared, &current.emit(()))
+    };
+    use_effect(sync.clone());
+    let is_in_room = tab.get().session.is_some();
+    use_effect_with(is_in_room, move |&is_in_room| {
+        let interval = is_in_room.then(|| Interval::new(SYNC_INTERVAL_MS, sync));
+        move || drop(interval)
+    });
     let room = RoomState { tab: Tab::clone(&tab), version: *version };
     let code = room.code().filter(|_| room.is_guest());
     use_effect_with(code, |code| {

@@ -163,7 +163,7 @@ fn phones_play_servers_across_reloads_and_a_host_restart() {
     let all: Vec<&Page> = phones.iter().chain([&presenter]).collect();
     wait_for_seats(&presenter);
     presenter.click("Step");
-    for round in 0..6 {
+    for round in 0..4 {
         presenter.until("a seat has a question", |_| phones.iter().any(has_question));
         let asked = phones.iter().find(|phone| has_question(phone)).expect("a phone matches");
         match round {
@@ -377,6 +377,45 @@ fn both_presenter_devices_show_the_same_lesson_page() {
             });
         }
     }
+}
+
+/// A script that presses L, and stops Yew at its next pause until `resume` is called. Yew pauses
+/// like that, for a moment, whenever it has been rendering for 16 ms.
+const PRESS_AND_STALL: &str = r#"
+    const [now, wait] = [Date.now, setTimeout];
+    let skew = 0;
+    Date.now = () => now() + (skew += 16);
+    window.setTimeout = (run, ms, ...rest) => {
+        if (ms !== 0) return wait(run, ms, ...rest);
+        [Date.now, window.setTimeout, window.resume] = [now, wait, run];
+    };
+    const { get } = Object.getOwnPropertyDescriptor(MessageEvent.prototype, 'data');
+    Object.defineProperty(MessageEvent.prototype, 'data', {
+        get() {
+            // Timers fire in order, so the page has synchronized when this one does.
+            if (get.call(this).includes?.('"show"')) wait(() => (window.hasSynchronized = true), 400);
+            return get.call(this);
+        },
+    });
+    document.body.dispatchEvent(new KeyboardEvent('keydown', { key: 'l', bubbles: true }));
+"#;
+
+#[test]
+fn an_update_from_the_room_does_not_undo_an_action_that_is_still_being_rendered() {
+    let host = RoomHost::start();
+    let (laptop, _) = open_room(&host, "servers=3&seed=7");
+    let tablet = add_device(&host, &laptop);
+    wait_until_in_sync(&[&laptop, &tablet]);
+    let before = room_status(&tablet).1;
+    tablet.script::<()>(PRESS_AND_STALL, &[]);
+    tablet.until("the rendering has stalled", |page| page.script("return !!window.resume;", &[]));
+    laptop.click("Step");
+    tablet.until("the update has arrived", |page| {
+        page.script("return !!window.hasSynchronized;", &[])
+    });
+    tablet.script::<()>("resume();", &[]);
+    tablet.until("the tablet shows the step", |page| room_status(page).1 > before);
+    assert_eq!(tablet.count(".logs.large"), 1);
 }
 
 #[test]

@@ -123,7 +123,7 @@ impl Action {
                     | LessonAction::SetPresented(_)
                     | LessonAction::LoadRecords(_)
                     | LessonAction::Resume(_)
-            ) | Self::Ui(UiAction::Scrub(_) | UiAction::SetRoomKeys(_) | UiAction::EndRoomBatch(_))
+            ) | Self::Ui(UiAction::Scrub(_) | UiAction::SetRoomKeys(_))
         )
     }
 
@@ -493,6 +493,4 @@ pub enum UiAction {
     Scrub(bool),
     /// Sets what the forward and back keys do in a room.
     SetRoomKeys(RoomKeys),
-    /// Marks the end of the batch of actions with this number, which a room's session dispatched.
-    EndRoomBatch(u64),
 }

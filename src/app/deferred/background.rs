@@ -44,6 +44,8 @@ pub struct Provided {
 pub struct BackgroundProps {
     /// The app state.
     pub state: AppState,
+    /// The callback that returns the state after every dispatched action, even between two renders.
+    pub current: Callback<(), AppState>,
     /// Whether the user has done anything that is worth saving over an earlier session.
     pub has_work: bool,
     /// Whether the page is embedded in another page.
@@ -80,7 +82,7 @@ pub fn Background(props: &BackgroundProps) -> Html {
     use_links(&shared, state, embedded);
     use_focus_fallback();
     use_slide(&shared, state, embedded);
-    let room = use_room(&shared, state, embedded);
+    let room = use_room(&shared, &props.current, embedded);
     let library = use_library(&shared, state, room.needs_lessons());
     use_lesson_url(&shared, state, &library, embedded);
     let planning = use_plan(&shared, state, &library, embedded);

@@ -27,8 +27,6 @@ pub struct RoomRole<A> {
     presenter: Option<(Micros, u64)>,
     standby: Option<Rc<Standby<A>>>,
     pub(crate) keys: RoomKeys,
-    /// The number of the last batch of the session's actions that this state reflects.
-    pub(crate) batch: u64,
 }
 
 /// The state that a presenter's tab keeps while another tab conducts the room.
@@ -51,7 +49,7 @@ impl<A> Eq for Standby<A> {}
 
 impl<A> Default for RoomRole<A> {
     fn default() -> Self {
-        Self { presenter: None, standby: None, keys: RoomKeys::default(), batch: 0 }
+        Self { presenter: None, standby: None, keys: RoomKeys::default() }
     }
 }
 

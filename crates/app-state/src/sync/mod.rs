@@ -6,7 +6,6 @@
 
 mod absence;
 mod activity;
-mod batches;
 mod clicker;
 mod conductor;
 mod cue;

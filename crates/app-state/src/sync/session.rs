@@ -16,7 +16,6 @@ use room::{
 
 use super::absence::Absences;
 use super::activity::Activity;
-use super::batches::Batches;
 use super::cue::{Cue, Cues};
 use super::director::{Director, Scene, submit};
 use super::follower::{Divergence, MirrorError};
@@ -90,7 +89,6 @@ pub struct Session {
     play: RolePlay,
     absences: Absences,
     cues: Cues,
-    batches: Batches,
     guard: KeyGuard,
     director: Director,
     presenting: Presenting,
@@ -117,7 +115,6 @@ impl Session {
             play: RolePlay::default(),
             absences: Absences::default(),
             cues: Cues::default(),
-            batches: Batches::default(),
             guard: KeyGuard::default(),
             director: Director::default(),
             presenting: conducted.map(Presenting::conducting).unwrap_or_default(),
@@ -253,12 +250,12 @@ impl Session {
 
     /// Synchronizes the app state and the room in both directions. `is_reconnecting` is `true` if
     /// the connection has failed and is being retried.
+    ///
+    /// `state` must reflect every action that has been dispatched. The session may replace it with a
+    /// changed copy, which would undo the others.
     pub fn sync(&mut self, state: &AppState, now: Now, is_reconnecting: bool) -> Vec<Effect> {
         if self.client.room().over {
             return Self::sync_without_room(state);
-        }
-        if !self.batches.are_applied(state, now.ms) {
-            return Vec::new();
         }
         self.presenting.finish_takeover();
         self.guard.observe(self.decision(state), now.ms);
@@ -282,7 +279,6 @@ impl Session {
         if (actions.is_empty() || state.room.keys.pressed.is_some()) && keys != state.room.keys {
             actions.push(UiAction::SetRoomKeys(keys).into());
         }
-        self.batches.end(&mut actions, state, now.ms);
         let has_changed = has_expired || before != (self.is_confirming(), self.is_lesson_unsent);
         let effects = actions.into_iter().map(Effect::Dispatch).chain(self.send());
         effects.chain(has_changed.then_some(Effect::Render)).collect()

@@ -31,7 +31,6 @@ pub(super) fn handle(state: &mut AppState, action: UiAction) -> Outcome {
         UiAction::CutOneWay(is_one_way) => state.ui.set_cuts_one_way(is_one_way),
         UiAction::Scrub(is_scrubbing) => state.timeline.set_scrubbing(is_scrubbing),
         UiAction::SetRoomKeys(keys) => state.room.keys = keys,
-        UiAction::EndRoomBatch(number) => state.room.batch = number,
     }
     Ok(())
 }

@@ -250,7 +250,9 @@ impl Class {
             let now = Now { ms: self.now_ms, virtual_time: tab.state.cluster().now(), random: 7 };
             tab.session.set_open_source(tab.source.clone());
             let mut effects = tab.start_exam();
-            effects.extend(tab.session.sync(&tab.state, now, false));
+            if tab.dispatched.is_empty() {
+                effects.extend(tab.session.sync(&tab.state, now, false));
+            }
             self.perform(nth, effects);
             is_busy |= !self.tabs[nth].dispatched.is_empty() || !self.tabs[nth].outbox.is_empty();
             for message in self.arrivals(nth, |tab| &mut tab.outbox) {
