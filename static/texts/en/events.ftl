@@ -257,8 +257,8 @@ event-writes =
        *[single] appends
     } “{ $values }” at { event-range }{ $before ->
         [unchecked] { "." }
-        [0] : leader { $leader } sends each follower whatever its log lacks.
-       *[other] : the logs match up to index { $before }, and leader { $leader } sends whatever follows.
+        [0] : a leader sends each follower whatever its log lacks.
+       *[other] : the logs match up to index { $before }, and a leader sends whatever follows.
     }
 event-holds-already =
     { $server } keeps its log as it is: it already stores { $count ->

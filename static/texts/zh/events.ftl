@@ -197,8 +197,8 @@ event-unanswered = 客户端没有收到 { $server } 的回复：它无法知道
 event-writes =
     { $server } 在{ event-range } 追加“{ $values }”{ $before ->
         [unchecked] 。
-        [0] ：跟随者的日志缺什么，领导者 { $leader } 就发送什么。
-       *[other] ：日志到索引 { $before } 为止都一致，领导者 { $leader } 发送其后的条目。
+        [0] ：跟随者的日志缺什么，领导者就发送什么。
+       *[other] ：日志到索引 { $before } 为止都一致，领导者总是发送其后的条目。
     }
 event-holds-already = { $server } 保持日志不变：它已经存有这些条目，而只有冲突才会删除条目。
 event-removes = { $server } 用“{ $values }”覆盖{ event-range }：它自己任期 { $term } 的条目与领导者 { $leader } 的日志冲突。

@@ -250,7 +250,7 @@ fn a_candidate_with_a_short_log_loses_with_the_same_words_however_it_is_played()
     let mut demo = campaigning();
     (0..2).for_each(|_| demo.press(ClusterAction::DeliverAll));
     demo.assert_lines(&expect![[r#"
-        S2, S4 and S5 append “a” at index 1: leader S1 sends each follower whatever its log lacks.
+        S2, S4 and S5 append “a” at index 1: a leader sends each follower whatever its log lacks.
         S1 commits “a” at index 1: with S2, a majority stores it.
         S3 times out and starts an election for term 2: it votes for itself and requests votes.
         S2, S4 and S5 deny S3 their votes: no server votes for a log that is less up to date than its own.
@@ -260,7 +260,7 @@ fn a_candidate_with_a_short_log_loses_with_the_same_words_however_it_is_played()
     demo.press(ClockAction::PlayPause);
     demo.play(40);
     demo.assert_lines(&expect![[r#"
-        S2, S4 and S5 append “a” at index 1: leader S1 sends each follower whatever its log lacks.
+        S2, S4 and S5 append “a” at index 1: a leader sends each follower whatever its log lacks.
         S1 commits “a” at index 1: with S2, a majority stores it.
         S3 times out and starts an election for term 2: it votes for itself and requests votes.
         S5 denies S3 its vote: no server votes for a log that is less up to date than its own, and S3’s is empty.
@@ -301,7 +301,7 @@ fn a_retried_command_is_applied_once_and_a_removed_leader_says_why_it_leaves() {
     demo.assert_lines(&expect![[r#"
         Enabled: Client retries, 200 ms.
         S1 appends “a” at index 1: a leader answers the client only once a majority stores the entry.
-        S2, S3, S4 and S5 append “a” at index 1: leader S1 sends each follower whatever its log lacks.
+        S2, S3, S4 and S5 append “a” at index 1: a leader sends each follower whatever its log lacks.
         Leader S1 is down: it sends no more heartbeats to reset the followers’ election timers.
         There is no leader. The first server whose election timer expires will start an election.
         The client retries “a” at S2: the request timed out. It keeps its ID, C1.1.
@@ -367,7 +367,7 @@ fn a_join_says_why_the_server_waits_and_when_it_votes() {
     demo.play(200);
     demo.assert_lines(&expect![[r#"
         S1 first replicates its log to S6: a new server votes only after catching up, so that it cannot delay commits.
-        All 6 servers have committed “a”. S6 appends “a” at index 1: leader S1 sends each follower whatever its log lacks.
+        All 6 servers have committed “a”. S6 appends “a” at index 1: a leader sends each follower whatever its log lacks.
         S6 has caught up. S1 appends C-old,new: every decision now needs a majority of S1, S2, S3, S4 and S5 and a majority of S1, S2, S3, S4, S5 and S6.
         S1 commits “C-old,new” at index 2: with S6, majorities of both C-old and C-new store the log that far.
         The membership change is complete: S6 now votes, and a majority is 4 of 6.

@@ -91,13 +91,13 @@ pub(crate) fn append_entries(
                     vec![violation],
                 ));
                 if !is_shorter {
-                    lines.push(appended_entries(narrator, reaction, envelope.from, prev));
+                    lines.push(appended_entries(narrator, reaction, prev));
                 }
             }
             None => lines.push(truncated_entries(narrator, reaction, envelope, truncated)),
         }
     } else if !effects.appended.is_empty() {
-        lines.push(appended_entries(narrator, reaction, envelope.from, prev));
+        lines.push(appended_entries(narrator, reaction, prev));
     } else if !entries.is_empty() {
         let args = [("server", reaction.server.into()), ("count", entries.len().into())];
         let text = narrator.texts.with(key!("event-holds-already"), &args);
@@ -200,7 +200,6 @@ fn truncated_entries(
 fn appended_entries(
     narrator: &Narrator<'_>,
     reaction: &Reaction<'_>,
-    leader: ServerId,
     prev: EntryId,
 ) -> Explanation {
     let appended = &reaction.effects.appended;
@@ -214,7 +213,6 @@ fn appended_entries(
     };
     let args = [
         ("server", reaction.server.into()),
-        ("leader", leader.into()),
         ("before", before),
         ("first", first.into()),
         ("last", index_of(appended.last()).into()),

@@ -242,18 +242,18 @@ fn a_request_is_replicated_committed_and_answered() {
         ),
         expect![[r#"
             §5.3 S1 appends “x” at index 1: a leader answers the client only once a majority stores the entry.
-            §5.3 S2 appends “x” at index 1: leader S1 sends each follower whatever its log lacks.
+            §5.3 S2 appends “x” at index 1: a leader sends each follower whatever its log lacks.
             §5.3, §5.4.2 S1 commits “x” at index 1: with S2, a majority stores it.
             §5.3 S1 replies to the client: “x” is committed.
             [§5.3 S1 learns that S3 stores its log up to index 1: that was committed already, without waiting for this reply.]
-            §5.3 S2 appends “y” at index 2: the logs match up to index 1, and leader S1 sends whatever follows.
+            §5.3 S2 appends “y” at index 2: the logs match up to index 1, and a leader sends whatever follows.
             §5.3 S2 commits “x” at index 1: a follower learns of a commit from the leader’s next message, and only then applies it.
-            §5.3 S2 appends “z” at index 3: the logs match up to index 2, and leader S1 sends whatever follows.
+            §5.3 S2 appends “z” at index 3: the logs match up to index 2, and a leader sends whatever follows.
             §5.3, §5.4.2 S1 commits “y” at index 2: with S2, a majority stores it.
             §5.3 S1 replies to the client: “y” is committed.
             §5.3, §5.4.2 S1 commits “z” at index 3: with S2, a majority stores it.
             §5.3 S1 replies to the client: “z” is committed.
-            §5.3 S3 appends “y z” at indexes 2–3: the logs match up to index 1, and leader S1 sends whatever follows.
+            §5.3 S3 appends “y z” at indexes 2–3: the logs match up to index 1, and a leader sends whatever follows.
             §5.3 S3 commits “x” at index 1: a follower learns of a commit from the leader’s next message, and only then applies it.
             [§5.3 S3 keeps its log as it is: it already stores this entry, and only a conflict deletes entries.]
             [§5.2 S1 sends heartbeats for term 1: they carry entries to S3, because a leader resends whatever is unacknowledged.]
@@ -280,7 +280,7 @@ fn several_entries_at_once() {
         ),
         expect![[r#"
             [§5.2 S1 sends heartbeats for term 1: they carry entries to S2 and S3, because a leader resends whatever is unacknowledged.]
-            §5.3 S2 appends “a b” at indexes 1–2: leader S1 sends each follower whatever its log lacks.
+            §5.3 S2 appends “a b” at indexes 1–2: a leader sends each follower whatever its log lacks.
             §5.3, §5.4.2 S1 commits “a b” at indexes 1–2: with S2, a majority stores them.
             §5.3 S1 replies to the clients: “a b” are committed.
             §5.3 S2 commits “a b” at indexes 1–2: a follower learns of a commit from the leader’s next message, and only then applies it.
@@ -410,7 +410,7 @@ fn followers_with_missing_or_conflicting_entries() {
             §5.3 S1 retries from index 3: S2 did not have the preceding entry, and a leader backs up until the two logs match.
             §5.3 S2 rejects S1’s AppendEntries: it has no entry at prevLogIndex 2, and a log never has gaps. Its log ends at index 1.
             §5.3 S1 retries from index 2: S2 did not have the preceding entry, and a leader backs up until the two logs match.
-            §5.3 S2 appends “b c” at indexes 2–3: the logs match up to index 1, and leader S1 sends whatever follows.
+            §5.3 S2 appends “b c” at indexes 2–3: the logs match up to index 1, and a leader sends whatever follows.
             [§5.3 S1 learns that S2 stores its log up to index 3: a leader counts acknowledgments to find a majority.]
             §5.4.2 S1 does not commit index 3 (term 3): a majority stores it, but that alone does not protect an earlier term’s entry from being overwritten. One from term 4 must commit first.
             [§5.2 S3 recognizes S1 as the leader of term 4: followers learn who won from the winner’s own messages.]
@@ -501,7 +501,7 @@ fn a_new_leader_appends_a_no_op() {
             §5.2 S1 is elected leader of term 1: with S2’s vote it has 2 of 3, a majority.
             [§5.2 S1 appends a no-op entry at index 1 (term 1) and replicates it.]
             [§5.2 S2 recognizes S1 as the leader of term 1: followers learn who won from the winner’s own messages.]
-            §5.3 S2 appends “no-op” at index 1: leader S1 sends each follower whatever its log lacks.
+            §5.3 S2 appends “no-op” at index 1: a leader sends each follower whatever its log lacks.
         "#]],
     );
 }
@@ -613,7 +613,7 @@ fn lost_duplicated_and_forged_messages() {
         expect![[r#"
             A message is injected into the network: S1’s AppendEntries to S2.
             [§5.2 S2 recognizes S1 as the leader of term 1: followers learn who won from the winner’s own messages. (The message was injected.)]
-            §5.3 S2 appends “b c” at indexes 1–2: leader S1 sends each follower whatever its log lacks.
+            §5.3 S2 appends “b c” at indexes 1–2: a leader sends each follower whatever its log lacks.
             §5.3 S2 commits “b” at index 1: a follower learns of a commit from the leader’s next message, and only then applies it.
         "#]],
     );

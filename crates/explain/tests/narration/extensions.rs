@@ -39,7 +39,7 @@ fn a_server_is_added() {
             §6 S1 first replicates its log to S4: a new server votes only after catching up, so that it cannot delay commits.
             [§5.3 S1 receives S4’s acknowledgment: matchIndex does not change.]
             §6 S1 appends C-old,new: every decision now needs a majority of S1, S2 and S3 and a majority of S1, S2, S3 and S4.
-            §5.3 S2 appends “C-old,new” at index 1: leader S1 sends each follower whatever its log lacks.
+            §5.3 S2 appends “C-old,new” at index 1: a leader sends each follower whatever its log lacks.
             §6 S2 uses C-old,new as soon as it stores it: every decision needs a majority of S1, S2 and S3 and a majority of S1, S2, S3 and S4.
             §5.3, §5.4.2 S1 commits “C-old,new” at index 1: with S4, majorities of both C-old and C-new store the log that far.
             §6 S1 appends C-new: C-old,new is committed. The members are now S1, S2, S3 and S4.
@@ -85,7 +85,7 @@ fn a_single_server_change() {
         expect![[r#"
             [§5.3 S1 learns that S4 stores its log up to index 1: it sends the next entries.]
             diss. §4.1 S1 changes the members to S1, S2, S3 and S4: only one server differs, so old and new majorities always overlap.
-            §5.3 S2 appends “C-new” at index 2: the logs match up to index 1, and leader S1 sends whatever follows.
+            §5.3 S2 appends “C-new” at index 2: the logs match up to index 1, and a leader sends whatever follows.
             §5.3 S2 commits index 1: a follower learns of a commit from the leader’s next message, and only then applies it.
             §6 S2 adopts the configuration that it received: the voters are S1, S2, S3 and S4.
         "#]],
@@ -109,7 +109,7 @@ fn a_learner_is_added_and_promoted() {
             §6 S1 is asked to add S4 as a learner: it will receive the log, but not vote.
             §6 S1 appends a configuration with learners (S4): the voters do not change, so one entry is enough.
             [§5.2 S4 recognizes S1 as the leader of term 1: followers learn who won from the winner’s own messages.]
-            §5.3 S4 appends “C-new” at index 1: leader S1 sends each follower whatever its log lacks.
+            §5.3 S4 appends “C-new” at index 1: a leader sends each follower whatever its log lacks.
             §6 S4 adopts the configuration that it received: the voters are S1, S2 and S3.
             §6 S1 is asked to promote S4 to a voter.
             §6 S1 first replicates its log to S4: a new server votes only after catching up, so that it cannot delay commits.

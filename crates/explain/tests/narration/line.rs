@@ -54,7 +54,7 @@ fn milestones_from_election_to_crash_and_restart() {
             - **S2 votes for S1:** a server’s one vote in term 1 goes to the first candidate with an up-to-date log.
             elected **S1 is elected leader of term 1:** with S2’s vote it has 2 of 3, a majority.
             - **S1 appends “a” at index 1:** a leader answers the client only once a majority stores the entry.
-            - **S2 appends “a” at index 1:** leader S1 sends each follower whatever its log lacks.
+            - **S2 appends “a” at index 1:** a leader sends each follower whatever its log lacks.
             committed **S1 commits “a” at index 1:** with S2, a majority stores it.
             leader-down **Leader S1 is down:** it sends no more heartbeats to reset the followers’ election timers.
             intervention **S1 restarts as a follower:** every server does, even a leader. Its disk has term 1, its vote for S1 and its log up to index 1. It must relearn commitIndex from a leader.
