@@ -19,8 +19,7 @@ impl ShortTimeout {
     pub(crate) fn of(cluster: &Cluster) -> Option<Self> {
         let settings = cluster.settings();
         let round_trip = (2 * settings.latency_min_us, 2 * settings.latency_max_us);
-        let timeout =
-            (settings.raft.election_timeout_min_us, settings.raft.election_timeout_max_us);
+        let timeout = timeout_range(cluster);
         let is_too_short = round_trip.0 + round_trip.1 >= timeout.0 + timeout.1;
         (is_too_short && cluster.mode() == Mode::Flow && cluster.members().len() > 1)
             .then_some(Self { round_trip, timeout })

@@ -2,12 +2,15 @@
 
 use app_state::AppState;
 use cluster::{ClientEvent, Cluster, Command, Envelope, EventKind, Fate, Node, ReadEvent};
-use diagnosis::{Isolation, Obstacle, Outlook, Report, Side, SplitVote, Stall, TurningPoint};
+use diagnosis::{
+    Isolation, Obstacle, Outlook, Report, ShortTimeout, Side, SplitVote, Stall, Survivor,
+    TurningPoint,
+};
 use layout::timeline::{
     EVENT_US, Strip, TimelineLayout, TimelineRun, TimelineUnit, TimelineWindow,
 };
 use layout::{ClientRpc, ServerView};
-use raft::{Message, RoleKind, ServerId, ServerSet};
+use raft::{BreakableRule, Entry, Message, Micros, RoleKind, ServerId, ServerSet};
 use text::Texts;
 
 use super::experiments::{
@@ -112,7 +115,7 @@ pub fn outlook(cluster: &Cluster, claim: &Outlook) -> Checked {
         Outlook::TotalLoss => {
             require!(!commits_within(cluster, cluster.servers(), IMPOSSIBLE_US), claim)
         }
-        Outlook::TimingOut(_) => require!(cluster.leader().is_none(), claim),
+        Outlook::TimingOut(timing) => timing_out(cluster, timing)?,
         Outlook::SlowHeartbeat(timing) => {
             let raft = cluster.settings().raft;
             require!(timing.interval == raft.heartbeat_us, claim);
@@ -122,7 +125,7 @@ pub fn outlook(cluster: &Cluster, claim: &Outlook) -> Checked {
     }
     // If nobody is going to be elected, the narration has to say so as soon as that is certain.
     if cluster.leader().is_none()
-        && !matches!(claim, Outlook::Blocked(_))
+        && !matches!(claim, Outlook::Blocked(_) | Outlook::TimingOut(_))
         && promises_progress(cluster)
     {
         let is_settled = |now: &mut Cluster, _: &[_]| {
@@ -131,6 +134,57 @@ pub fn outlook(cluster: &Cluster, claim: &Outlook) -> Checked {
                     && matches!(Outlook::of(now), Outlook::Blocked(_)))
         };
         require!(within(cluster, POSSIBLE_US, is_settled), claim);
+    }
+    Ok(())
+}
+
+/// Checks the stated durations against the messages and timers that follow, and checks that nothing
+/// but the timeout prevents an election.
+fn timing_out(cluster: &Cluster, claim: ShortTimeout) -> Checked {
+    let is_in = |span: Micros, (min, max)| (min..=max).contains(&span);
+    let contradicts = |now: &mut Cluster, _: &[_]| {
+        let messages = now.network().envelopes().iter();
+        let mut new_messages = messages.filter(|message| message.sent_at > cluster.now());
+        let servers = now.nodes().iter().filter_map(Node::up);
+        let timers = servers.filter_map(|server| server.role().election_timer());
+        let mut new_timers = timers.filter(|timer| timer.started_at > cluster.now());
+        new_messages.any(|sent| !is_in(2 * (sent.arrives_at - sent.sent_at), claim.round_trip))
+            || new_timers.any(|timer| !is_in(timer.ends_at - timer.started_at, claim.timeout))
+    };
+    require!(!within(cluster, IMPOSSIBLE_US, contradicts), claim);
+    let randomized = after(cluster, &Command::Mend(BreakableRule::RandomTimeouts));
+    let mut settings = *randomized.settings();
+    settings.raft.election_timeout_min_us = 2 * claim.round_trip.1;
+    settings.raft.election_timeout_max_us = 4 * claim.round_trip.1;
+    let patient = after(&randomized, &Command::Set(settings));
+    require!(!promises_progress(cluster) || has_leader_within(&patient, 5 * POSSIBLE_US), claim);
+    Ok(())
+}
+
+/// Checks that a leader has the write, and that no server without it wins a later election, although
+/// each gets to campaign first on a healed network.
+fn survived(cluster: &Cluster, leader: ServerId, claim: Survivor) -> Checked {
+    let stores = |now: &Cluster, id: ServerId| {
+        let log = &now.nodes()[id.slot()].persistent().log;
+        let is_write = |entry: &Entry| {
+            entry.term == claim.entry.term && entry.payload.value() == Some(&claim.value)
+        };
+        log.start().index >= claim.entry.index || log.get(claim.entry.index).is_some_and(is_write)
+    };
+    require!(stores(cluster, leader), claim);
+    let terms = cluster.nodes().iter().map(|node| node.persistent().current_term);
+    let last_term = terms.max().unwrap_or(0);
+    let in_flight = cluster.network().envelopes().iter().map(|message| Command::Drop(message.id));
+    let restarts =
+        cluster.servers().iter().flat_map(|id| [Command::Crash(id), Command::Restart(id)]);
+    let commands = [Command::Heal].into_iter().chain(in_flight).chain(restarts);
+    let leaderless = commands.fold(cluster.clone(), |now, command| after(&now, &command));
+    for rival in cluster.servers().iter().filter(|id| !stores(cluster, *id)) {
+        let campaigning = (0..=last_term)
+            .fold(leaderless.clone(), |now, _| after(&now, &Command::Timeout(rival)));
+        let wins_without_it =
+            |now: &mut Cluster, _: &[_]| now.leaders().any(|winner| !stores(now, winner.id()));
+        require!(!within(&campaigning, IMPOSSIBLE_US, wins_without_it), claim);
     }
     Ok(())
 }
@@ -241,9 +295,7 @@ fn turning_point(now: &Cluster, report: &Report, claim: &TurningPoint) -> Checke
             require!(cards().all(|it| (it.role, it.term) == (*role, *term)), claim);
         }
         TurningPoint::Elected(id, term, survivor) => {
-            let has =
-                |entry: raft::EntryId| card(&report.after, *id).log.last_index() >= entry.index;
-            require!(survivor.is_none_or(|survivor| has(survivor.entry)), claim);
+            survivor.map_or(Ok(()), |survivor| survived(&report.after, *id, survivor))?;
             require!(is_leader(now, *id) && card(now, *id).term == *term, claim);
         }
         TurningPoint::Defeated(id, term) => {

@@ -2,9 +2,12 @@
 
 use app_state::{AppState, ClockAction, ClusterAction};
 use cluster::Settings;
+use diagnosis::Outlook;
+use raft::BreakableRule;
 use test_support::cases::seeds;
 use text::Texts;
 
+use super::claims;
 use super::sequences::Audience;
 
 /// Plays one millisecond in which the narration is read, and returns the narration.
@@ -58,7 +61,12 @@ fn a_short_timeout_is_blamed_instead_of_split_votes() {
         let timeout = settings.raft.election_timeout_max_us;
         settings.latency_min_us = timeout / 2 + seed % 6 * 20_000;
         settings.latency_max_us = settings.latency_min_us + seed % 3 * 25_000;
+        if seed % 4 == 0 {
+            settings.raft.broken = settings.raft.broken.with(BreakableRule::RandomTimeouts);
+        }
         let mut state = AppState::new(settings).expect("the settings are valid");
+        let outlook = Outlook::of(state.cluster());
+        assert_eq!(claims::outlook(state.cluster(), &outlook), Ok(()), "seed {seed}");
         for frame in 1..100 {
             state = state.after(ClockAction::Tick(frame * 20_000));
             assert_eq!(state.report(), None, "seed {seed}");
