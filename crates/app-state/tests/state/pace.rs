@@ -20,6 +20,10 @@ const FRAME_US: Micros = 16_667;
 
 const SECOND_US: Micros = 1_000_000;
 
+/// The real time that a commit right after a partition adds, because both are read before the clock
+/// fast-forwards.
+const COMMIT_US: Micros = 4 * SECOND_US;
+
 /// An app with the page's frame loop.
 struct Player {
     app: TestApp,
@@ -90,10 +94,9 @@ fn newest_term(cluster: &Cluster) -> Term {
 }
 
 /// Asserts that the first election after `fault` starts within four seconds of real time. In some
-/// runs, a client request was sent up to one round trip before the fault. If a partitioned leader
-/// still commits that request, the fault and the commit are both read before the clock fast-forwards,
-/// which adds up to four seconds.
-fn assert_election_starts_soon(fault: impl Fn(&Cluster) -> ClusterAction) {
+/// runs, a client request was sent up to one round trip before the fault. If the leader still commits
+/// that request, the wait may be longer by `commit_us`.
+fn assert_election_starts_soon(commit_us: Micros, fault: impl Fn(&Cluster) -> ClusterAction) {
     let mut longest = [(0, 0, 0); 2];
     let runs =
         |servers| seeds(1..=60).enumerate().map(move |(nth, seed)| (servers, seed, nth >= 20));
@@ -110,7 +113,7 @@ fn assert_election_starts_soon(fault: impl Fn(&Cluster) -> ClusterAction) {
             |player: &Player| player.app.cluster().safety().map(|it| it.committed_len());
         let committed_before = committed(&player);
         let (wait, fast_forwarded) = player.play_until(|cluster| newest_term(cluster) > term);
-        let reading_us = if committed(&player) > committed_before { 4 * SECOND_US } else { 0 };
+        let reading_us = if committed(&player) > committed_before { commit_us } else { 0 };
         let wait = wait.saturating_sub(reading_us);
         assert!(
             fast_forwarded >= SECOND_US / 2,
@@ -125,24 +128,26 @@ fn assert_election_starts_soon(fault: impl Fn(&Cluster) -> ClusterAction) {
 
 #[test]
 fn a_timer_fires_within_four_seconds_of_a_leader_crash() {
-    assert_election_starts_soon(|_| ClusterAction::CrashLeader);
+    assert_election_starts_soon(0, |_| ClusterAction::CrashLeader);
 }
 
 #[test]
 fn a_timer_fires_within_four_seconds_of_pausing_the_leader() {
-    assert_election_starts_soon(|cluster| {
+    assert_election_starts_soon(0, |cluster| {
         ClusterAction::Execute(Command::Pause(cluster.leader().expect("there is a leader")))
     });
 }
 
 #[test]
-fn a_timer_fires_within_four_seconds_of_isolating_the_leader() {
-    assert_election_starts_soon(|_| ClusterAction::SplitPreset(Preset::LeaderAlone));
+fn a_timer_fires_within_four_seconds_of_isolating_the_leader_or_eight_after_a_commit() {
+    assert_election_starts_soon(COMMIT_US, |_| ClusterAction::SplitPreset(Preset::LeaderAlone));
 }
 
 #[test]
-fn a_timer_fires_within_four_seconds_of_leaving_the_leader_in_a_minority() {
-    assert_election_starts_soon(|_| ClusterAction::SplitPreset(Preset::LeaderInMinority));
+fn a_timer_fires_within_four_seconds_of_a_minority_split_or_eight_after_a_commit() {
+    assert_election_starts_soon(COMMIT_US, |_| {
+        ClusterAction::SplitPreset(Preset::LeaderInMinority)
+    });
 }
 
 #[test]
