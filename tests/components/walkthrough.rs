@@ -236,6 +236,16 @@ fn no_control_derails_a_walkthrough() {
 }
 
 #[test]
+fn one_long_frame_does_not_play_past_a_step_that_was_rewound() {
+    let script = script_without(BreakableRule::RandomTimeouts);
+    for frame in frames(apply(fresh(5), [Action::play_script(&script)])) {
+        let playing = frame.after(TravelAction::Seek(0)).after(ClockAction::PlayPause);
+        let state = playing.after(ClockAction::Tick(5_000_000));
+        assert!(state.timeline().follows_walkthrough(), "at {}", state.position());
+    }
+}
+
+#[test]
 fn only_the_rule_that_acts_is_quoted() {
     let rules = [BreakableRule::VoteOnce, BreakableRule::UpToDateCheck];
     let script = script_without_all(rules.into_iter().collect());

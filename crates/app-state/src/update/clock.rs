@@ -50,12 +50,15 @@ fn tick(state: &mut AppState, now: Micros) -> Outcome {
         line::tick_replay(state, now);
         return Ok(());
     }
-    let run_until = if state.has_script_to_play() { script::tick } else { catch_up };
-    run_until(state, now).inspect_err(|_| state.playback.pause())
+    catch_up(state, now).inspect_err(|_| state.playback.pause())
 }
 
 fn catch_up(state: &mut AppState, now: Micros) -> Outcome {
     for _ in 0..MAX_EVENTS_PER_FRAME {
+        // A replay may reach the start of a script in the middle of a frame.
+        if state.has_script_to_play() {
+            return script::tick(state, now);
+        }
         if beat::start_if_needed(state) {
             break;
         }
