@@ -1,6 +1,6 @@
 //! The law of stops: where presses end, and what is said there, depends only on the run.
 
-use app_state::{Action, AppState, ClockAction, ClusterAction, LinkDirections, TravelAction};
+use app_state::{Action, AppState, ClockAction, ClusterAction, TravelAction};
 use test_support::cases::seeds;
 
 use super::presenter::{FIRST_EXPERT, Presenter};
@@ -18,15 +18,16 @@ fn stop(state: &AppState) -> Stop {
 fn record(seed: u64) -> (AppState, Vec<Stop>) {
     let mut presenter = Presenter::new(seed);
     let mut state = presenter.open().after(ClockAction::Tick(400_000));
-    let is_batch = |action: &Action| {
-        matches!(action, Action::Cluster(ClusterAction::ToggleLink(_, _, LinkDirections::Both)))
+    let press = |state: AppState, action: Action| {
+        let is_click = matches!(action, Action::Cluster(_));
+        let next = state.clone().after(action);
+        if is_click && next.position() > state.position() + 1 { state } else { next }
     };
     for _ in 0..6 {
         let (frames, span_us) = presenter.watches();
         let until = state.cluster().now() + frames as u64 * span_us;
         state = state.after(ClockAction::Tick(until));
-        let actions = presenter.presses(&state).into_iter().filter(|action| !is_batch(action));
-        state = actions.fold(state, AppState::after);
+        state = presenter.presses(&state).into_iter().fold(state, press);
     }
     state = skipping(&state).after(TravelAction::Seek(u64::MAX));
     let mut stops = Vec::new();
