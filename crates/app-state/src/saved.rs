@@ -25,7 +25,7 @@ impl AppState {
         let branch = self.history().get(branch).unwrap_or(self.history().branch());
         Saved {
             run: branch.run(),
-            shown: self.viewpoint_at(cursor),
+            shown: self.shown_at(cursor),
             bookmarks: branch.bookmarks().to_vec(),
             name: branch.name().map(Rc::from),
         }
@@ -36,12 +36,11 @@ impl AppState {
     /// # Errors
     /// Fails if the run cannot be replayed.
     pub fn opened(saved: &Saved) -> Result<Self, RunError> {
-        let Saved { run, shown: viewpoint, bookmarks, name } = saved.clone();
+        let Saved { run, shown, bookmarks, name } = saved.clone();
         let id = BranchId(1);
         let branch = StoredBranch { id, name, fork: None, run, bookmarks };
         let seats = StoredSeats::default();
-        let stored =
-            Stored { branches: vec![branch], here: id, shown: viewpoint, seats, reading: None };
+        let stored = Stored { branches: vec![branch], here: id, shown, seats, reading: None };
         Ok(Self::restored(&stored)?.0)
     }
 
@@ -49,9 +48,9 @@ impl AppState {
     /// that the user plays, and the lesson progress.
     #[must_use]
     pub fn stored(&self) -> Stored {
-        let (current, viewpoint) = match self.cursor_after_reload() {
-            Some(cursor) => (cursor.branch, self.viewpoint_at(cursor)),
-            None => (self.timeline.branch_id(), self.viewpoint_at(&self.timeline.cursor())),
+        let (current, shown) = match self.cursor_after_reload() {
+            Some(cursor) => (cursor.branch, self.shown_at(cursor)),
+            None => (self.timeline.branch_id(), self.shown_at(&self.timeline.cursor())),
         };
         // If the prompt interrupted a line of the lesson's script, we do not need to save it. The
         // prompt opens again when that line is rerun.
@@ -63,7 +62,7 @@ impl AppState {
         };
         let branches = self.timeline.stored_branches();
         let reading = self.lessons.stored_with_score();
-        Stored { branches, here: current, shown: viewpoint, seats, reading }
+        Stored { branches, here: current, shown, seats, reading }
     }
 
     /// Restores a stored state. Also returns the number of branches that could not be restored.
@@ -86,7 +85,7 @@ impl AppState {
         Ok((state, skipped))
     }
 
-    fn viewpoint_at(&self, &Cursor { position, at, mode, .. }: &Cursor) -> Shown {
+    fn shown_at(&self, &Cursor { position, at, mode, .. }: &Cursor) -> Shown {
         Shown { place: position, at, mode, view: self.ui.view() }
     }
 

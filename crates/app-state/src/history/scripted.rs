@@ -16,7 +16,7 @@ use super::time::{at_time, in_mode};
 use super::timeline::Timeline;
 
 /// What the timeline shows, without the history.
-pub(crate) struct Viewpoint(Rc<Cluster>, u64, Rc<VecDeque<Rc<Moment>>>);
+pub(crate) struct SavedPosition(Rc<Cluster>, u64, Rc<VecDeque<Rc<Moment>>>);
 
 impl Timeline {
     /// Returns the script lines that continue from the last moment of the current branch. The text
@@ -100,12 +100,15 @@ impl Timeline {
         self.history.branch().follow(self.position, &in_mode(&self.cluster, Mode::Flow)).is_some()
     }
 
-    pub(crate) fn viewpoint(&self) -> Viewpoint {
-        Viewpoint(self.cluster.clone(), self.position, self.past.clone())
+    pub(crate) fn save_position(&self) -> SavedPosition {
+        SavedPosition(self.cluster.clone(), self.position, self.past.clone())
     }
 
     /// Shows an earlier point of the current branch again.
-    pub(crate) fn return_to_viewpoint(&mut self, Viewpoint(cluster, position, past): Viewpoint) {
+    pub(crate) fn restore_position(
+        &mut self,
+        SavedPosition(cluster, position, past): SavedPosition,
+    ) {
         (self.cluster, self.position, self.past) = (cluster, position, past);
     }
 

@@ -119,11 +119,11 @@ fn open_saved(state: &mut AppState, saved: &Saved) -> Outcome {
     Ok(())
 }
 
-pub(crate) fn show_saved_moment(state: &mut AppState, viewpoint: &Shown) {
-    seek(state, viewpoint.place);
-    state.timeline.idle_until(viewpoint.at);
-    state.timeline.set_mode(viewpoint.mode);
-    state.ui.set_view(viewpoint.view);
+pub(crate) fn show_saved_moment(state: &mut AppState, shown: &Shown) {
+    seek(state, shown.place);
+    state.timeline.idle_until(shown.at);
+    state.timeline.set_mode(shown.mode);
+    state.ui.set_view(shown.view);
 }
 
 /// Switches to a state that was restored from browser storage. If that state has a notice for the

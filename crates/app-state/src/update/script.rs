@@ -137,7 +137,7 @@ fn record_line(state: &mut AppState) -> Outcome {
     let Some(line) = next_line(state) else {
         return Ok(());
     };
-    let start = (!line.starts_new_run()).then(|| state.timeline.viewpoint());
+    let start = (!line.starts_new_run()).then(|| state.timeline.save_position());
     let error = match line::play(state, line) {
         Err(Notice::Script(error)) => Some(error),
         outcome => outcome.map(|()| None)?,
@@ -148,7 +148,7 @@ fn record_line(state: &mut AppState) -> Outcome {
     }
     state.timeline.swap_line_error(error);
     if let Some(start) = start {
-        state.timeline.return_to_viewpoint(start);
+        state.timeline.restore_position(start);
     }
     state.playback.play();
     Ok(())

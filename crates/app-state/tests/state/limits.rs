@@ -24,8 +24,8 @@ fn with_commands(count: usize) -> TestApp {
 /// Returns an app at the end of this run.
 fn opened(run: Run) -> TestApp {
     let moments = run.moments;
-    let viewpoint = Shown { place: moments, at: 0, mode: cluster::Mode::Flow, view: View::Table };
-    let saved = Saved { run, shown: viewpoint, bookmarks: Vec::new(), name: None };
+    let shown = Shown { place: moments, at: 0, mode: cluster::Mode::Flow, view: View::Table };
+    let saved = Saved { run, shown, bookmarks: Vec::new(), name: None };
     let state = AppState::opened(&saved).expect("the run can be replayed");
     TestApp(state.after(ClockAction::Animate(false)))
 }
