@@ -13,17 +13,24 @@ const MOVING = ".messages, .client-traffic, .stage-layer";
 
 const problems = new Set();
 const name = (box) => `${box.dataset.server ?? box.dataset.kind ?? box.localName} .${box.classList[0] ?? ""}`;
-const boxesAround = (element) => {
-  if (element === document.body) return [];
-  const style = getComputedStyle(element);
-  const outer = style.position === "fixed" ? [] : boxesAround(element.parentElement);
-  return style.display === "contents" ? outer : [[element, style], ...outer];
+// Texts share most of their ancestors, so each element is measured once.
+const once = (measure) => {
+  const known = new Map();
+  return (element) => (known.has(element) ? known : known.set(element, measure(element))).get(element);
 };
+const areaOf = once((element) => element.getBoundingClientRect());
+const boxesAround = once((element) => {
+  if (element === document.body) return [];
+  const { position, display, clip, clipPath, overflowX, overflowY, textOverflow, backgroundAttachment } = getComputedStyle(element);
+  const style = { position, clip, clipPath, overflowX, overflowY, textOverflow, backgroundAttachment };
+  const outer = position === "fixed" ? [] : boxesAround(element.parentElement);
+  return display === "contents" ? outer : [[element, style], ...outer];
+});
 const excessX = (line, area) => Math.max(area.left - line.left, line.right - area.right);
 const excessY = (line, area) => Math.max(area.top - line.top, line.bottom - area.bottom);
 // An element is also hit in its enlarged touch target, where it paints nothing.
 const paints = (element, y) => {
-  if (excessY({ top: y, bottom: y }, element.getBoundingClientRect()) > 0) return false;
+  if (excessY({ top: y, bottom: y }, areaOf(element)) > 0) return false;
   const { backgroundColor, opacity } = getComputedStyle(element);
   return opacity !== "0" && backgroundColor !== "rgba(0, 0, 0, 0)";
 };
@@ -41,7 +48,7 @@ const problemOf = (line, parent, boxes) => {
   let isOnEdge = false;
   for (const [box, { overflowX, overflowY, textOverflow, backgroundAttachment }] of boxes) {
     if (overflowX !== "visible" || (!isOnEdge && box.matches(FRAMES))) {
-      const area = box.getBoundingClientRect();
+      const area = areaOf(box);
       const [across, down] = [excessX(line, area), excessY(line, area)];
       const scrolls = overflowY === "auto" && down > 1;
       if (scrolls && box.matches(".side, .side *") && !backgroundAttachment.includes("local")) {
@@ -53,7 +60,7 @@ const problemOf = (line, parent, boxes) => {
     }
     isOnEdge ||= box.matches(ON_EDGE);
   }
-  const page = document.body.getBoundingClientRect();
+  const page = areaOf(document.body);
   if (Math.max(excessX(line, page), excessY(line, page)) > 1) return "leaves the window";
   if (parent.closest(MOVING)) return undefined;
   const y = (line.top + line.bottom) / 2;
@@ -63,9 +70,9 @@ const problemOf = (line, parent, boxes) => {
 };
 
 // Hit testing would skip the elements that ignore the pointer.
-const solid = new CSSStyleSheet();
-solid.replaceSync("* { pointer-events: auto !important; }");
-document.adoptedStyleSheets.push(solid);
+const ignoring = [...document.querySelectorAll("body *")].filter((element) => getComputedStyle(element).pointerEvents === "none");
+const ownValues = ignoring.map((element) => element.style.pointerEvents);
+ignoring.forEach((element) => element.style.setProperty("pointer-events", "auto", "important"));
 const texts = document.createTreeWalker(document.querySelector(".trace") ?? document.body, NodeFilter.SHOW_TEXT);
 while (texts.nextNode()) {
   const [text, parent] = [texts.currentNode, texts.currentNode.parentElement];
@@ -83,5 +90,5 @@ while (texts.nextNode()) {
     if (problem) problems.add(`“${text.data.slice(0, 40)}” ${problem}`);
   }
 }
-document.adoptedStyleSheets.pop();
+ignoring.forEach((element, nth) => element.style.setProperty("pointer-events", ownValues[nth]));
 return [...problems];
