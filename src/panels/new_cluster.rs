@@ -6,14 +6,14 @@ use std::rc::Rc;
 use app_state::RunAction;
 use cluster::{Refusal, Settings, SettingsError};
 use raft::{ConfigError, MAX_SERVERS};
-use text::{Key, key};
+use text::{Key, Texts, key};
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
 use super::parameter::Parameter;
 use crate::ui::browser;
 use crate::ui::button::Button;
-use crate::ui::shared::{Shared, use_shared};
+use crate::ui::shared::use_shared;
 
 /// The smallest cluster that the form offers, because a smaller one cannot tolerate a failure.
 const MIN_SERVERS: usize = 3;
@@ -132,7 +132,7 @@ fn NewForm(props: &NewFormProps) -> Html {
                         aria-invalid={invalid.map(|_| "true")} />
                 </label>
                 if let Some(invalid) = invalid {
-                    <p class="mistake" role="alert">{ invalid.message(&shared) }</p>
+                    <p class="mistake" role="alert">{ invalid.message(&shared.texts) }</p>
                 }
             </>
         }
@@ -170,15 +170,15 @@ impl FieldError {
         NewClusterField::Parameter(parameter)
     }
 
-    fn message(self, shared: &Shared) -> String {
+    fn message(self, texts: &Texts) -> String {
         match self {
             Self::Number(field) => {
                 let (min, max) = field.range();
-                let name = shared.texts.get(field.key());
+                let name = texts.get(field.key());
                 let args = [("field", name.into()), ("min", min.into()), ("max", max.into())];
-                shared.texts.with(key!("new-error"), &args)
+                texts.with(key!("new-error"), &args)
             }
-            Self::Settings(error) => explain::settings_error(&shared.texts, error),
+            Self::Settings(error) => explain::settings_error(texts, error),
         }
     }
 }
@@ -213,5 +213,80 @@ fn FromHere(props: &FromHereProps) -> Html {
                 onclick={shared.callback(RunAction::FromHere)} />
             <p class="panel-reason">{ shared.text(key!("new-from-here-help")) }</p>
         </div>
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use app_state::{AppState, ClockAction};
+
+    use super::*;
+
+    /// Submits the form with the default settings, except for these fields.
+    fn submit(changes: &[(NewClusterField, &str)]) -> Result<Settings, FieldError> {
+        let text = |field: NewClusterField| match changes.iter().find(|(own, _)| *own == field) {
+            Some((_, text)) => (*text).to_owned(),
+            None if field == NewClusterField::Seed => "1".to_owned(),
+            None => field.value(&Settings::default()).to_string(),
+        };
+        parse_settings(&NewClusterField::all().map(text).collect::<Vec<_>>(), Settings::default())
+    }
+
+    #[test]
+    fn every_field_rejects_what_is_not_a_whole_number_in_its_range() {
+        let texts = Texts::english();
+        for field in NewClusterField::all() {
+            let (min, max) = field.range();
+            let outside =
+                [i128::from(min) - 1, i128::from(max) + 1].map(|number| number.to_string());
+            let malformed = ["", "abc", "3.5", "99999999999999999999999"];
+            for text in outside.iter().map(String::as_str).chain(malformed) {
+                let error = submit(&[(field, text)]).expect_err(text);
+                assert!(error.field() == field, "{text}");
+                let name = texts.get(field.key());
+                let args = [("field", name.into()), ("min", min.into()), ("max", max.into())];
+                assert_eq!(error.message(&texts), texts.with(key!("new-error"), &args));
+            }
+        }
+    }
+
+    #[test]
+    fn a_reversed_range_is_reported_under_its_maximum() {
+        let texts = Texts::english();
+        for (pair, message) in [
+            (
+                [Parameter::TimeoutMin, Parameter::TimeoutMax],
+                key!("rejection-settings-election-timeout-reversed"),
+            ),
+            (
+                [Parameter::LatencyMin, Parameter::LatencyMax],
+                key!("rejection-settings-latency-reversed"),
+            ),
+        ] {
+            let [min, max] = pair.map(NewClusterField::Parameter);
+            let error = submit(&[(min, "15"), (max, "10")]).expect_err("the range is reversed");
+            assert!(error.field() == max);
+            assert_eq!(error.message(&texts), texts.get(message));
+        }
+    }
+
+    #[test]
+    fn every_accepted_combination_of_extremes_takes_a_step() {
+        let fields: Vec<_> = NewClusterField::all().collect();
+        let mut accepted = 0;
+        for maximums in 0..1_u32 << fields.len() {
+            let extreme = |(nth, field): (usize, &NewClusterField)| {
+                let (min, max) = field.range();
+                if maximums >> nth & 1 == 1 { max } else { min }.to_string()
+            };
+            let values: Vec<String> = fields.iter().enumerate().map(extreme).collect();
+            let Ok(settings) = parse_settings(&values, Settings::default()) else { continue };
+            let state = AppState::new(settings).expect("the form has validated the settings");
+            let state = state.after(ClockAction::Animate(false)).after(ClockAction::Tick(20_000));
+            let steps = state.cluster().steps();
+            assert!(state.after(ClockAction::Step).cluster().steps() > steps, "{values:?}");
+            accepted += 1;
+        }
+        assert!(accepted >= 100, "{accepted}");
     }
 }

@@ -1,4 +1,4 @@
-//! Accessibility checks with axe-core, in both themes and on every screen.
+//! Accessibility checks with axe-core, in both themes and in the wide and stacked layouts.
 
 use std::{fs, slice};
 
@@ -6,7 +6,8 @@ use serde_json::{Value, json};
 
 use crate::catalog::t;
 use crate::driver::required_env;
-use crate::page::{LAPTOP, PHONE, PROJECTOR, Page, Screen};
+use crate::page::{LAPTOP, PHONE, Page, Screen};
+use crate::share::drop_file;
 
 /// The only axe-core rule whose result depends on the theme.
 const CONTRAST: &str = "color-contrast";
@@ -116,11 +117,6 @@ fn check_all_states(screen: Screen) {
 }
 
 #[test]
-fn on_a_projector() {
-    check_all_states(PROJECTOR);
-}
-
-#[test]
 fn on_a_laptop() {
     check_all_states(LAPTOP);
 }
@@ -134,12 +130,9 @@ fn on_a_phone() {
 fn every_term_color_has_enough_contrast() {
     let page = Page::open("seed=42&speed=1000");
     page.state();
-    page.press(&["h"]);
-    for server in 1..=5 {
-        for _ in 0..server {
-            page.server_action(&format!("S{server}"), t!("server-timeout")).click();
-        }
-    }
+    let boots = (1..=5).map(|server| format!("boot S{server} term {server}\n"));
+    drop_file(&page, &format!("cluster 5\n{}hold\n", boots.collect::<String>()));
+    page.wait_until("five terms", |state| state.servers.iter().map(|server| server.term).eq(1..=5));
     check(&page, "in five terms");
     page.server_action("S5", t!("server-timeout")).click();
     check(&page, "in the sixth term");

@@ -51,22 +51,22 @@ fn cut_off(page: &Page) -> Vec<String> {
 
 #[test]
 fn the_printout_matches_the_preview_and_the_paper_size() {
-    let page = open(PROJECTOR, "props&seed=42");
+    let page = open(PROJECTOR, "props&seed=42&servers=3");
     for (paper, width, height) in papers() {
         choose(&page, t!("props-paper"), paper);
-        for (players, expected) in [("3", 22), ("5", 34), ("9", 57)] {
+        for (players, expected) in [("9", 57), ("3", 22)] {
             choose(&page, t!("props-players"), players);
             assert_eq!(pages(&page), expected, "{players} players, {paper}");
             assert_eq!(cut_off(&page), Vec::<String>::new(), "{players} players, {paper}");
-            let printed = page.print();
-            assert_eq!(printed.len(), expected, "{players} players, {paper}");
-            for (actual_width, actual_height) in printed {
-                let near = |actual: f64, expected: f64| (actual * POINT - expected).abs() < 5.0;
-                assert!(
-                    near(actual_width, width) && near(actual_height, height),
-                    "{paper}: {actual_width}"
-                );
-            }
+        }
+        let printed = page.print();
+        assert_eq!(printed.len(), 22, "{paper}");
+        for (actual_width, actual_height) in printed {
+            let near = |actual: f64, expected: f64| (actual * POINT - expected).abs() < 5.0;
+            assert!(
+                near(actual_width, width) && near(actual_height, height),
+                "{paper}: {actual_width}"
+            );
         }
     }
 }
@@ -84,8 +84,10 @@ fn only_selected_props_are_printed() {
 
 #[test]
 fn the_preview_fits_on_every_screen() {
+    let page = open(PROJECTOR, "props&seed=42&servers=3");
     for screen in [PROJECTOR, LAPTOP, PHONE] {
-        let page = open(screen, "props&seed=42");
+        page.resize(screen);
+        page.state();
         let wide: bool = page.script(
             "return [...document.querySelectorAll('.props, .props-controls, .props-preview')]
                  .every((it) => it.scrollWidth <= it.clientWidth);",
@@ -98,7 +100,7 @@ fn the_preview_fits_on_every_screen() {
 
 #[test]
 fn the_run_is_paused_and_unchanged_while_props_are_open() {
-    let page = Page::open("seed=42&speed=5");
+    let page = Page::open("seed=42&speed=5&servers=3");
     page.wait_for_leader();
     page.press(&["p"]);
     wait_for_props(&page);

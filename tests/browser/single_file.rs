@@ -5,16 +5,29 @@ use crate::catalog::{pattern, t};
 use crate::page::{LAPTOP, Page};
 
 #[test]
-fn starts_and_elects_a_leader() {
+fn elects_a_leader_and_neither_offers_a_link_nor_uses_the_network() {
     let page = Page::open_file(LAPTOP, "?seed=42&speed=5");
     assert_eq!(page.wait_for_leader().term, 1);
     let browser_errors = page.browser_errors();
     assert!(browser_errors.is_empty(), "{browser_errors:#?}");
+
+    page.press(&["u"]);
+    page.until("saving a file is suggested", |page| page.body().contains(t!("share-from-file")));
+
+    let is_blocked: bool =
+        page.script("return fetch('https://example.invalid/').then(() => false, () => true);", &[]);
+    assert!(is_blocked);
+    let browser_errors = page.browser_errors();
+    assert!(
+        browser_errors.iter().any(|error| error.contains("Content Security Policy")),
+        "{browser_errors:#?}"
+    );
 }
 
 #[test]
-fn a_lesson_runs_in_every_language() {
-    for language in ["en", "ru", "zh"] {
+fn a_translated_lesson_runs() {
+    // The test of the presenter window has a lesson in English.
+    for language in ["ru", "zh"] {
         let page = Page::open_file(LAPTOP, &format!("?lang={language}&lesson=terms"));
         page.until("the lesson is open", |page| page.lesson_position().is_some());
         page.press(&["PageDown"]);
@@ -87,26 +100,6 @@ fn main_window_state(page: &Page, main_window: &str) -> (Option<(String, usize)>
     );
     page.switch_to_window(&presenter);
     seen
-}
-
-#[test]
-fn sharing_suggests_a_file_instead_of_a_link() {
-    let page = Page::open_file(LAPTOP, "?seed=42");
-    page.press(&["u"]);
-    page.until("saving a file is suggested", |page| page.body().contains(t!("share-from-file")));
-}
-
-#[test]
-fn the_policy_blocks_network_requests() {
-    let page = Page::open_file(LAPTOP, "?seed=42");
-    let is_blocked: bool =
-        page.script("return fetch('https://example.invalid/').then(() => false, () => true);", &[]);
-    assert!(is_blocked);
-    let browser_errors = page.browser_errors();
-    assert!(
-        browser_errors.iter().any(|error| error.contains("Content Security Policy")),
-        "{browser_errors:#?}"
-    );
 }
 
 #[test]

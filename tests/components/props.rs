@@ -32,6 +32,11 @@ fn the_print_view_covers_the_page_and_pauses_it() {
 }
 
 #[test]
+fn more_players_get_more_pages() {
+    assert_eq!([3, 5, 9].map(|players| props(players).all("article").len()), [22, 34, 57]);
+}
+
+#[test]
 fn every_control_has_a_name() {
     let rendered = props(5);
     let fields: Vec<String> = rendered.all_texts(".props-controls label > span");

@@ -12,8 +12,8 @@ use crate::page::{LAPTOP, PHONE, PHONE_SIDEWAYS, PROJECTOR, Page, REDUCED_MOTION
 const SCREENS: [Screen; 5] = [PHONE, PHONE_SIDEWAYS, TABLET, LAPTOP, PROJECTOR];
 
 /// Commits 60 entries and crashes the leader. Checks the layout during the election that follows,
-/// and again after a partition.
-fn check(servers: usize, lang: &str, theme: &str) {
+/// and again after a partition. The tests take turns with the screens on which axe-core runs.
+fn check(servers: usize, lang: &str, theme: &str, axe_screen: Screen) {
     let query = format!("seed=42&speed=1&servers={servers}&lang={lang}&theme={theme}");
     let page = Page::open_with(PROJECTOR, REDUCED_MOTION, &query);
     commit_entries(&page, 60);
@@ -23,7 +23,7 @@ fn check(servers: usize, lang: &str, theme: &str) {
             page.resize(screen);
             let mut found = [CUT_OFF, OVERLAPS].map(|script| problems(&page, script)).concat();
             assert_eq!(page.texts("[data-log-row]").len(), servers, "{when} at {screen:?}");
-            if runs_axe {
+            if runs_axe && screen == axe_screen {
                 found.extend(accessibility::violations(&page, &Value::Null));
             }
             all.extend(found.iter().map(|it| format!("{when} at {width} × {height}: {it}")));
@@ -40,20 +40,20 @@ fn check(servers: usize, lang: &str, theme: &str) {
 
 #[test]
 fn three_servers_in_chinese() {
-    check(3, "zh", "dark");
+    check(3, "zh", "dark", PROJECTOR);
 }
 
 #[test]
 fn five_servers_in_russian() {
-    check(5, "ru", "light");
+    check(5, "ru", "light", PHONE_SIDEWAYS);
 }
 
 #[test]
 fn seven_servers_in_english() {
-    check(7, "en", "dark");
+    check(7, "en", "dark", TABLET);
 }
 
 #[test]
 fn nine_servers_in_russian() {
-    check(9, "ru", "light");
+    check(9, "ru", "light", PHONE);
 }

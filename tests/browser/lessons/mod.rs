@@ -1,4 +1,4 @@
-//! Tests finding, reading and leaving lessons, and walks through every page of every lesson.
+//! Tests finding, reading and leaving lessons, and clicks through the end of the course.
 //!
 //! A *clicker* is a presentation remote, which sends PageDown and PageUp. In *free play*, the user
 //! has left the lesson's script and controls the cluster directly.
@@ -412,10 +412,13 @@ struct ClickThroughResult {
     over: bool,
 }
 
-fn click_through(lang: &str) {
-    let catalog = lesson_catalog(lang);
-    let first = &catalog.lessons()[0].slug;
-    let page = Page::open_with(LAPTOP, REDUCED_MOTION, &format!("lang={lang}&lesson={first}"));
+/// The component tests render every page of the course in this order.
+#[test]
+fn a_clicker_leads_through_the_last_two_lessons_to_the_end() {
+    let catalog = lesson_catalog("en");
+    let lessons = catalog.lessons().last_chunk::<2>().expect("the course has lessons");
+    let first = &lessons[0].slug;
+    let page = Page::open_with(LAPTOP, REDUCED_MOTION, &format!("lang=en&lesson={first}"));
     wait_for(&page, first, 1);
     let mut seen: Vec<String> = Vec::new();
     let mut is_over = false;
@@ -431,14 +434,9 @@ fn click_through(lang: &str) {
         let slug = lesson.slug.clone();
         (1..=lesson.pages.len()).map(move |number| format!("{slug} {number}"))
     };
-    let wanted: Vec<String> = catalog.lessons().iter().flat_map(pages).collect();
+    let wanted: Vec<String> = lessons.iter().flat_map(pages).collect();
     assert_eq!(seen, wanted);
     assert_eq!(page.browser_errors(), [""; 0]);
-}
-
-#[test]
-fn every_page_of_every_lesson_in_english() {
-    click_through("en");
 }
 
 #[test]

@@ -32,7 +32,7 @@ use super::super::states::fresh;
 /// The number of clicks after which the learner gives up.
 const MAX_CLICKS: usize = 8;
 
-fn lessons() -> Vec<Rc<Lesson>> {
+pub(super) fn lessons() -> Vec<Rc<Lesson>> {
     let files = fs::read_dir(concat!(env!("CARGO_MANIFEST_DIR"), "/static/lessons/en"));
     let read = |file: std::io::Result<fs::DirEntry>| {
         let path = file.expect("the directory is readable").path();

@@ -1,10 +1,10 @@
-//! Runs the role-play workshop from its first page to the summary, with one presenter and five
-//! phones. Once the room is open, the presenter uses only the clicker.
+//! Runs the role-play workshop with one presenter and three phones: the first vote, every game and
+//! the summary. The tests of `app-state` press the forward key through the pages in between.
 
 use serde::Deserialize;
 use serde_json::json;
 
-use crate::catalog::t;
+use crate::catalog::{lesson, t};
 use crate::host::RoomHost;
 use crate::page::{LAPTOP, PHONE, Page};
 use crate::role_play::{PLAY, groups, titles, wait_for_screen};
@@ -14,7 +14,7 @@ use crate::room::{
 };
 
 /// An upper bound on the key presses, so that a workshop that goes in circles ends the test.
-const MAX_PRESSES: usize = 1_000;
+const MAX_PRESSES: usize = 100;
 
 /// What the projector shows.
 #[derive(PartialEq, Debug, Deserialize)]
@@ -55,10 +55,10 @@ fn set_asleep(phones: &[Page], is_asleep: bool) {
     }
 }
 
-/// Votes on every phone and reveals the answer. If `closes_tab` is set, the presenter opens the
-/// track's link again in between, then closes the tab and resumes the room from a URL that names
-/// neither the plan nor the lesson.
-fn vote(presenter: &Page, phones: &[Page], code: &str, closes_tab: bool) {
+/// Votes on every phone and reveals the answer. In between, the presenter opens the track's link
+/// again, then closes the tab and resumes the room from a URL that names neither the plan nor the
+/// lesson.
+fn vote(presenter: &Page, phones: &[Page], code: &str) {
     for phone in phones {
         wait_for_screen(phone, "vote");
         phone.until("the phone has voted", |page| {
@@ -71,21 +71,19 @@ fn vote(presenter: &Page, phones: &[Page], code: &str, closes_tab: bool) {
             )
         });
     }
-    let answered = t!("room-answered", answered = phones.len(), people = 5);
+    let answered = t!("room-answered", answered = phones.len(), people = phones.len());
     wait_for_text(presenter, answered);
     wait_for_visible_results(presenter);
-    if closes_tab {
-        let position = presenter.lesson_position();
-        presenter.go_to("?lang=en&track=workshop");
-        presenter.until("the room continues", |page| page.lesson_position() == position);
-        wait_for_text(presenter, answered);
-        presenter.script::<()>("addEventListener('pagehide', () => sessionStorage.clear());", &[]);
-        presenter.go_to("?lang=en&seed=3");
-        presenter.click(t!("room-resume", code = code));
-        presenter.until("the lesson is back", |page| page.lesson_position() == position);
-        presenter.until("the plan is back", |page| page.count(".lesson-plan") == 1);
-        wait_for_text(presenter, answered);
-    }
+    let position = presenter.lesson_position();
+    presenter.go_to("?lang=en&track=workshop");
+    presenter.until("the room continues", |page| page.lesson_position() == position);
+    wait_for_text(presenter, answered);
+    presenter.script::<()>("addEventListener('pagehide', () => sessionStorage.clear());", &[]);
+    presenter.go_to("?lang=en&seed=3");
+    presenter.click(t!("room-resume", code = code));
+    presenter.until("the lesson is back", |page| page.lesson_position() == position);
+    presenter.until("the plan is back", |page| page.count(".lesson-plan") == 1);
+    wait_for_text(presenter, answered);
     pause_before_reveal(presenter);
     press_for(presenter, t!("presenter-reveal"));
     for phone in phones {
@@ -146,8 +144,40 @@ fn play_game(presenter: &Page, phones: &mut Vec<Page>, number: usize) {
     presenter.until("the discussion is over", |page| page.count(".room-discussion") == 0);
 }
 
+/// Presses the forward key until it stands for this label.
+fn press_until(presenter: &Page, label: &str) {
+    for _ in 0..MAX_PRESSES {
+        presenter.until("the projector says what comes next", |page| {
+            page.count(".lobby") == 0 && !projector(page).next.is_empty()
+        });
+        let before = projector(presenter);
+        if before.next == label {
+            return;
+        }
+        if before.next == t!("presenter-reveal") || presenter.count(".seat-question") > 0 {
+            pause_before_reveal(presenter);
+        }
+        presenter.press(&["PageDown"]);
+        presenter.until("the key press has an effect", |page| projector(page) != before);
+    }
+    panic!("the forward key never stands for “{label}”");
+}
+
+/// Skips to the last page of the lesson that leads to a game.
+fn skip_to_game(presenter: &Page, number: usize) {
+    let slug = format!("game-{number}");
+    let last = lesson(&slug).pages.len();
+    presenter.script::<()>(
+        "history.pushState(null, '', arguments[0]); dispatchEvent(new PopStateEvent('popstate'));",
+        &[json!(format!("?lang=en&track=workshop&lesson={slug}&page={last}"))],
+    );
+    let position = Some((slug, last));
+    presenter.until("the last page is open", |page| page.lesson_position() == position);
+    press_until(presenter, t!("game-play-on-phones"));
+}
+
 #[test]
-fn a_clicker_runs_the_workshop_with_five_phones() {
+fn a_clicker_runs_the_workshop_with_three_phones() {
     let host = RoomHost::start();
     let presenter = Page::visit_with_reduced_motion(&host.url, LAPTOP, "lang=en&track=workshop");
     presenter.click(t!("plan-open-room"));
@@ -155,36 +185,17 @@ fn a_clicker_runs_the_workshop_with_five_phones() {
     let code: String = presenter.script("return document.querySelector('.app').dataset.room;", &[]);
     let query = format!("lang=en&room={code}");
     let join = |name| enter_room(Page::visit_with_reduced_motion(&host.url, PHONE, &query), name);
-    let mut phones: Vec<Page> = ["Ann", "Борис", "李雷", "Dan", "Eve"].map(join).into();
-    wait_for_participants(&presenter, 5);
+    let mut phones: Vec<Page> = ["Ann", "Борис", "李雷"].map(join).into();
+    wait_for_participants(&presenter, phones.len());
     phones.iter().for_each(|phone| phone.script(PLAY, &[]));
     press_for(&presenter, t!("plan-start"));
 
-    // The phones take part in the first vote after each game.
-    let (mut games, mut votes) = (0, Vec::new());
-    for _ in 0..MAX_PRESSES {
-        presenter.until("the projector says what comes next", |page| {
-            page.count(".lobby") == 0 && !projector(page).next.is_empty()
-        });
-        let before = projector(&presenter);
-        if before.next == t!("game-play-on-phones") {
-            games += 1;
-            play_game(&presenter, &mut phones, games);
-        } else if before.next == t!("presenter-reveal") && !votes.contains(&games) {
-            vote(&presenter, &phones, &code, games == 1);
-            votes.push(games);
-        } else {
-            if before.next == t!("presenter-reveal") || presenter.count(".seat-question") > 0 {
-                pause_before_reveal(&presenter);
-            }
-            presenter.press(&["PageDown"]);
-            presenter.until("the key press has an effect", |page| projector(page) != before);
-        }
-        if games == 5 {
-            break;
-        }
+    press_until(&presenter, t!("presenter-reveal"));
+    vote(&presenter, &phones, &code);
+    for number in 1..=5 {
+        skip_to_game(&presenter, number);
+        play_game(&presenter, &mut phones, number);
     }
-    assert_eq!((games, votes), (5, vec![0, 1, 2, 3, 4]));
     presenter.find("button", t!("room-export"));
     titles().iter().for_each(|title| wait_for_text(&presenter, title));
     phones.iter().for_each(|phone| wait_for_screen(phone, "result"));
