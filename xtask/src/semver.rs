@@ -9,7 +9,7 @@ use crate::{
 };
 
 /// The commit of the last release.
-const LAST_RELEASE: &str = "943d8d9b";
+const LAST_RELEASE: &str = "d3a28b26";
 
 /// The crates whose public API is stable.
 const LIBRARIES: [&str; 13] = [
