@@ -2,7 +2,7 @@
 //!
 //! A *stride* is one script line, one *batch* (the commands of a single click, such as Deliver all),
 //! or else one moment. Both buttons move by strides and neither changes the history, so each
-//! reverses the other.
+//! reverses the other. From inside a batch, they go to its ends.
 
 use std::ops::Range;
 use std::rc::Rc;
@@ -29,13 +29,10 @@ impl Timeline {
     }
 
     /// Returns the number of moments until the next recorded command, and that command together
-    /// with the batch that it starts.
+    /// with the rest of its batch.
     pub(crate) fn next_commands(&self) -> Option<(u64, Vec<Command>)> {
         let first = self.commands_in(self.position..u64::MAX).next()?.after;
-        let end = self
-            .batch_at(first)
-            .filter(|it| it.start == first)
-            .map_or(first + 1, |batch| batch.end);
+        let end = self.batch_at(first).map_or(first + 1, |batch| batch.end);
         let commands = self.commands_in(first..end).map(|it| it.command.clone());
         Some((first - self.position, commands.collect()))
     }
@@ -43,7 +40,10 @@ impl Timeline {
     /// Reports on the latest stride as a whole, if it delivered or dropped several messages. The
     /// messages that a walkthrough clears away first are left out.
     pub(crate) fn batch_report(&self) -> Option<Report> {
-        let start = self.stride_start()?;
+        // A seek into a batch asks for one of its events.
+        let is_inside =
+            self.batch_at(self.position).is_some_and(|batch| batch.start < self.position);
+        let start = self.stride_start().filter(|_| !is_inside)?;
         let commands = self.commands_in(start..self.position);
         let start =
             start + commands.take_while(|timed| self.is_cleanup(&timed.command)).count() as u64;
@@ -63,7 +63,7 @@ impl Timeline {
     /// Returns the position that the Step button goes to when it replays recorded history.
     pub(crate) fn stride_end(&self) -> u64 {
         let next = self.position + 1;
-        let batch = || self.batch_at(self.position).filter(|it| it.start == self.position);
+        let batch = || self.batch_at(self.position);
         let line_end = self.programs.line_end(self.branch_id(), self.position);
         line_end.unwrap_or_else(|| batch().map_or(next, |it| it.end))
     }
@@ -76,7 +76,7 @@ impl Timeline {
 
     fn stride_start(&self) -> Option<u64> {
         let previous = self.position.checked_sub(1)?;
-        let batch = || self.batch_at(previous).filter(|it| it.end == self.position);
+        let batch = || self.batch_at(previous);
         Some(self.line_start().unwrap_or_else(|| batch().map_or(previous, |it| it.start)))
     }
 

@@ -108,7 +108,7 @@ pub(super) fn advance(state: &mut AppState) -> Outcome {
     execute(state, &command)
 }
 
-/// Replays the next recorded moment. If a script line or a batch starts here, replays all of it.
+/// Replays the next recorded moment. In a batch, or at the start of a script line, replays the rest too.
 pub(super) fn replay_step(state: &mut AppState) -> Outcome {
     let end = state.timeline.stride_end();
     while state.position() < end {
