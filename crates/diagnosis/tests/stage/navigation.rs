@@ -11,7 +11,7 @@ use super::presenter::{FIRST_EXPERT, Presenter};
 const SEQUENCES: u64 = 100;
 
 /// Sequences that reach rare states, such as a step that leads back into a recorded batch.
-const RARE_SEEDS: &[u64] = &[20_248, 25_157, 418_134, 596_302, 809_264];
+const RARE_SEEDS: &[u64] = &[20_248, 25_157, 104_519, 418_134, 596_302, 809_264];
 
 const BATCHES: [Action; 2] =
     [Action::Cluster(ClusterAction::DeliverAll), Action::Cluster(ClusterAction::DropAll)];
@@ -52,8 +52,8 @@ fn back(state: &AppState, times: usize) -> (AppState, usize) {
 #[test]
 fn back_and_step_are_inverses() {
     explore(|state, context| {
-        // Play and a seek can end between two stops, or inside a batch.
-        let state = &state.clone().after(ClockAction::Step);
+        // Play and a seek can end between two stops, or long after the last possible event.
+        let state = &state.clone().after(TravelAction::Back).after(ClockAction::Step);
         for times in [1, 3, 12] {
             let (earlier, pressed) = back(state, times);
             assert!(branches(&earlier) == branches(state), "{context}: Back changed the branches");
