@@ -62,7 +62,8 @@ pub fn run(mut arguments: lexopt::Parser) -> Result<()> {
     }
     let toolbox = Toolbox::with(NEEDS)?;
     let page = project::page_dir();
-    let name = module_name(&page)?;
+    let name = hashed_name(&page, "_bg.wasm")?;
+    rename_script(&page, &name)?;
     // The path is `PROFILE/BINARY.wasm`. The Cargo profile and the binary are both called `page`.
     // The profile is selected in `index.html`.
     let module = project::target_dir()?.join(tools::WASM_TARGET).join("page/page.wasm");
@@ -101,13 +102,25 @@ fn other_modules(page: &Path, page_module: &str) -> Result<Vec<PathBuf>> {
     Ok(others.map(|name| page.join(name)).collect())
 }
 
-/// Returns the hashed name that Trunk gave the module, such as `page-84c810752949292a`.
-fn module_name(page: &Path) -> Result<String> {
+/// Returns the hashed name that Trunk gave the page's file with this suffix, such as
+/// `page-84c810752949292a`.
+fn hashed_name(page: &Path, suffix: &str) -> Result<String> {
     let names = fs::read_dir(page)?.filter_map(|entry| entry.ok()?.file_name().into_string().ok());
-    let mut modules = names.filter_map(|name| {
-        name.strip_suffix("_bg.wasm").filter(|name| name.starts_with("page-")).map(str::to_owned)
+    let mut stems = names.filter_map(|name| {
+        name.strip_suffix(suffix).filter(|name| name.starts_with("page-")).map(str::to_owned)
     });
-    modules.next().with_context(|| format!("no page-*_bg.wasm file in {}", page.display()))
+    stems.next().with_context(|| format!("no page-*{suffix} file in {}", page.display()))
+}
+
+/// Names the page's script after its module. Trunk 0.22 hashes the two separately, but the script that
+/// replaces Trunk's refers to the deferred modules, so its name must change whenever theirs do.
+fn rename_script(page: &Path, module: &str) -> Result<()> {
+    let [old, new] = [&hashed_name(page, ".js")?, module].map(|name| format!("{name}.js"));
+    fs::rename(page.join(&old), page.join(&new))?;
+    let index = page.join("index.html");
+    let html = fs::read_to_string(&index).context("cannot read Trunk's index.html")?;
+    ensure!(html.contains(&old), "index.html does not refer to {old}");
+    Ok(fs::write(index, html.replace(&old, &new))?)
 }
 
 /// Replaces the imports of the loader with the loader's source, which saves one request. There is
@@ -127,6 +140,23 @@ fn with_loader(script: &str, loader: &str) -> Result<String> {
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn the_script_is_named_after_the_module_whichever_hash_trunk_gave_it() -> Result<()> {
+        for script in ["page-1a.js", "page-2b.js"] {
+            let dir = test_support::programs::TempDir::new("split");
+            let page = &dir.0;
+            fs::write(page.join(script), "")?;
+            fs::write(page.join("index.html"), format!("<link href=\"./{script}\">"))?;
+            rename_script(page, "page-1a")?;
+            assert_eq!(
+                fs::read_to_string(page.join("index.html"))?,
+                "<link href=\"./page-1a.js\">"
+            );
+            assert!(page.join("page-1a.js").exists() && !page.join("page-2b.js").exists());
+        }
+        Ok(())
+    }
 
     #[test]
     fn the_loader_replaces_its_import() {
