@@ -151,6 +151,27 @@ impl<'a> Copies<'a> {
             && !nodes.iter().flat_map(|node| self.states(node)).any(is_threat)
             && !nodes.iter().filter_map(Node::server).any(may_lead)
             && !self.may_be_overwritten_by_former_leader()
+            && (self.cluster.is_within_fault_model() || !self.may_lose_to_forgotten_vote())
+    }
+
+    /// Returns whether a message in flight belongs to an election that a wiped server without the entry
+    /// has forgotten. When that server reaches the term again, it counts the vote.
+    fn may_lose_to_forgotten_vote(self) -> bool {
+        let term_without_entry = |id| {
+            let state = self.cluster.node(id)?.persistent();
+            (!self.is_in(state)).then_some(state.current_term)
+        };
+        let envelopes = self.cluster.network().envelopes().iter();
+        let mut recent = envelopes.filter(|envelope| envelope.message.term() >= self.entry.term);
+        recent.any(|envelope| match envelope.message {
+            Message::RequestVote(request) if is_up_to_date(request.last, self.entry) => {
+                term_without_entry(envelope.from).is_some_and(|term| term <= request.term)
+            }
+            Message::RequestVoteReply(reply) if reply.granted => {
+                term_without_entry(envelope.to).is_some_and(|term| term < reply.term)
+            }
+            _ => false,
+        })
     }
 
     /// Returns every configuration that a server could come to use without having the entry.

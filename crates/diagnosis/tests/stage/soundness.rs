@@ -268,6 +268,27 @@ fn no_hostile_run_refutes_a_verdict() {
 }
 
 #[test]
+fn a_vote_that_a_wiped_server_has_forgotten_makes_no_entry_safe() {
+    let cluster = Cluster::new(Settings { servers: 3, ..Settings::default() });
+    let mut run = Run::new(&cluster.expect("the settings are valid"), "a forgotten vote");
+    run.campaign(s(2));
+    run.exchange(s(2), s(3), 2);
+    // S3 votes for S1 in term 2, and both forget that.
+    run.campaign(s(1));
+    run.exchange(s(1), s(3), 1);
+    let vote = run.cluster.network().envelopes().last().expect("S3 has replied").id;
+    run.is_damaged = true;
+    [1, 3].iter().for_each(|server| run.apply(&Command::Wipe(s(*server))));
+    run.apply(&Command::Request(Some(s(2)), value("x")));
+    run.exchange(s(2), s(3), 8);
+    let entry = EntryId { index: 1, term: 1 };
+    let prospect = |run: &Run| Durability::of(&run.cluster, entry).map(|claim| claim.prospect);
+    assert_ne!(prospect(&run), Some(Prospect::Safe));
+    run.apply(&Command::Drop(vote));
+    assert_eq!(prospect(&run), Some(Prospect::Safe));
+}
+
+#[test]
 fn no_hostile_run_refutes_a_verdict_after_a_wipe_or_a_disabled_rule() {
     let mut adversary = Adversary::new(seeds(0..1).sum());
     for nth in 0..cases(600).cases {
