@@ -1,7 +1,9 @@
 //! Decides whether a cluster can elect a leader and commit, and if not, why.
 
-use cluster::{Cluster, Fate, Node};
-use raft::{Index, RoleKind, Server, ServerId, ServerSet, Term};
+use std::rc::Rc;
+
+use cluster::{Cluster, Envelope, Fate, Node};
+use raft::{Index, Message, RoleKind, Server, ServerId, ServerSet, Term};
 
 use crate::election::{SplitVote, candidates, is_ignored};
 use crate::quorum::{Count, contenders, reaches_majority, support};
@@ -180,9 +182,17 @@ impl Obstacle {
     #[must_use]
     pub fn of(cluster: &Cluster) -> Option<Self> {
         let configuration = |id| cluster.node(id).map(Node::configuration);
+        let asks_for_entries = |message: &&Rc<Envelope>| {
+            matches!(message.message, Message::AppendEntriesReply(_))
+                && message.fate == Fate::Arrives
+                && cluster.leader() == Some(message.to)
+                && !cluster.network().is_cut(message.to, message.from)
+        };
+        let replies = cluster.network().envelopes().iter().filter(asks_for_entries);
+        let mut replication = entries_in_flight(cluster).chain(replies);
         if contenders(cluster).any(|it| reaches_majority(cluster, it))
-            // A configuration that is still in flight may have a different majority.
-            || entries_in_flight(cluster).any(|it| configuration(it.from) != configuration(it.to))
+            // A configuration that is in flight, or about to be sent, may have a different majority.
+            || replication.any(|message| configuration(message.from) != configuration(message.to))
             || candidates(cluster).any(|it| may_win(cluster, it))
         {
             return None;
