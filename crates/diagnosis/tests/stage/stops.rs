@@ -6,6 +6,9 @@ use test_support::cases::seeds;
 use super::presenter::{FIRST_EXPERT, Presenter};
 use super::presses::{caption, skipping};
 
+/// Runs that add a server during a partition, and that play until nothing can happen.
+const RARE_SEEDS: [u64; 2] = [1_445_331, 1_200_719];
+
 /// The position and the narration at the end of a press.
 type Stop = (u64, String);
 
@@ -32,10 +35,14 @@ fn record(seed: u64) -> (AppState, Vec<Stop>) {
     state = skipping(&state).after(TravelAction::Seek(u64::MAX));
     let mut stops = Vec::new();
     for _ in 0..8 {
+        let start = state.position();
         state = state.after(ClockAction::Step);
-        stops.push(stop(&state));
+        stops.extend((state.position() > start).then(|| stop(&state)));
     }
-    stops.dedup();
+    // If nothing can happen, Step is refused, and the sentence from before the pause stays.
+    if stops.is_empty() {
+        state = state.after(TravelAction::Back).after(ClockAction::Step);
+    }
     (state, stops)
 }
 
@@ -63,7 +70,8 @@ fn backward(state: &AppState) -> Vec<Stop> {
 #[test]
 fn the_stops_and_their_sentences_do_not_depend_on_how_they_are_reached() {
     let mut count = 0;
-    for seed in seeds(0..60).map(|seed| seed % FIRST_EXPERT + seed % 2 * FIRST_EXPERT) {
+    let usual = seeds(0..60).map(|seed| seed % FIRST_EXPERT + seed % 2 * FIRST_EXPERT);
+    for seed in usual.chain(RARE_SEEDS) {
         let (state, pressed) = record(seed);
         let end = state.position();
         let stops = forward(&state, end);
