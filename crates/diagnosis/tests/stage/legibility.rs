@@ -93,9 +93,9 @@ fn no_important_message_waits_as_a_speck() {
         latency_max_us: 250_000,
         ..Settings::default()
     };
-    // In the added runs, a control falls due as a message arrives, and two cards compete for a short lane.
+    // In the added runs, a control falls due as a message arrives, and two cards compete for a short or a crowded lane.
     let mut longest: Vec<_> = seeds(1..=30)
-        .chain([494_887_303, 1_049_115_701])
+        .chain([494_887_303, 1_049_115_701, 209_754_179])
         .map(|seed| longest_speck_ms(usual(seed), Weight::Secondary, &texts))
         .collect();
     // A slow network carries nearly 200 messages, and the less important markers give way.

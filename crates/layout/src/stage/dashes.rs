@@ -21,8 +21,8 @@ const SPEED: f64 = 0.003;
 /// The number of intervals at which we look for room along a lane.
 const INTERVALS: u32 = 32;
 
-/// The scales at which we look for room, best first.
-const SCALES: [f64; 2] = [READABLE_SCALE, 0.6];
+/// The scale to which messages shrink where there is little room.
+const TIGHT_SCALE: f64 = 0.6;
 
 /// The cost of moving backward to make room, relative to that of being out of place.
 const RETREAT_COST: f64 = 3.0;
@@ -37,7 +37,7 @@ impl Dashes {
     /// `elapsed_ms` of real time.
     pub fn advance(&mut self, traffic: &Traffic, now: f64, span_us: f64, elapsed_ms: f64) {
         let (ms_per_us, reach) = (elapsed_ms / span_us.max(f64::EPSILON), SPEED * elapsed_ms);
-        let mut taken = traffic.servers.clone();
+        let (mut taken, mut taken_tightly) = (traffic.servers.clone(), traffic.servers.clone());
         let mut displaced = Vec::new();
         for flight in in_order_of_choice(traffic) {
             let natural = flight.progress(now as Micros);
@@ -48,8 +48,18 @@ impl Dashes {
             if is_arriving(flight, now, ms_per_us) {
                 target = target.max(shown);
             } else {
-                target = free_fraction(flight, (shown, target), &area_at, &taken);
+                // As a last resort, the messages that have chosen already shrink too.
+                let attempts = [
+                    (READABLE_SCALE, &taken),
+                    (TIGHT_SCALE, &taken),
+                    (TIGHT_SCALE, &taken_tightly),
+                ];
+                let free = attempts.into_iter().find_map(|(scale, taken)| {
+                    free_fraction(flight, (shown, target), &|at| area_at(at, scale), taken)
+                });
+                target = free.unwrap_or(target);
                 taken.push(area_at(target, 1.0));
+                taken_tightly.push(area_at(target, TIGHT_SCALE));
             }
             let fraction = target.max(shown - reach).min(shown + reach);
             displaced.extend((fraction != natural).then_some((flight.envelope.id, fraction)));
@@ -119,27 +129,21 @@ fn away_from_servers(flight: &Flight, now: f64, ms_per_us: f64) -> f64 {
 fn free_fraction(
     flight: &Flight,
     (shown, wanted): (f64, f64),
-    area_at: &dyn Fn(f64, f64) -> Rect,
+    area_at: &dyn Fn(f64) -> Rect,
     taken: &[Rect],
-) -> f64 {
-    let is_free = |fraction: f64, scale: f64| {
-        let area = area_at(fraction, scale);
+) -> Option<f64> {
+    let is_free = |fraction: f64| {
+        let area = area_at(fraction);
         flight.bounds.contains(&area) && !taken.iter().any(|other| other.overlaps(&area))
     };
     let cost =
         |fraction: f64| (fraction - wanted).abs() + RETREAT_COST * (shown - fraction).max(0.0);
-    let ideal = wanted.max(shown);
-    for scale in SCALES {
-        let grid = (1..INTERVALS).map(|nth| f64::from(nth) / f64::from(INTERVALS));
-        let mut best: Option<f64> = None;
-        for fraction in [ideal, shown].into_iter().chain(grid) {
-            if best.is_none_or(|best| cost(fraction) < cost(best)) && is_free(fraction, scale) {
-                best = Some(fraction);
-            }
-        }
-        if let Some(best) = best {
-            return best;
+    let grid = (1..INTERVALS).map(|nth| f64::from(nth) / f64::from(INTERVALS));
+    let mut best: Option<f64> = None;
+    for fraction in [wanted.max(shown), shown].into_iter().chain(grid) {
+        if best.is_none_or(|best| cost(fraction) < cost(best)) && is_free(fraction) {
+            best = Some(fraction);
         }
     }
-    wanted
+    best
 }
