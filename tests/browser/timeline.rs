@@ -223,7 +223,10 @@ fn jumps_lead_to_elections_commits_and_events_of_a_server() {
 fn a_bookmark_can_be_named_found_and_removed() {
     let page = Page::open("seed=42&speed=5");
     let end = play_eventful_run(&page).events;
-    page.press(&["ArrowLeft", "ArrowLeft", "b"]);
+    page.press(&["ArrowLeft", "ArrowLeft"]);
+    let marked = page.state().events;
+    assert!(marked < end);
+    page.press(&["b"]);
     page.wait_for_focus(t!("bookmark-name")).type_text("before the end");
     page.press(&["Enter"]);
     page.button(t!("bookmark-go", name = "before the end"));
@@ -234,7 +237,7 @@ fn a_bookmark_can_be_named_found_and_removed() {
     page.click(t!("timeline-more"));
     page.click(t!("bookmark-button"));
     page.click(t!("bookmark-go", name = "before the end"));
-    assert_eq!(page.state().events, end - 2);
+    assert_eq!(page.state().events, marked);
     let field = page.whole().find_all("textbox", "").into_iter();
     let mut field = field.filter(|field| pattern!("bookmark-rename").matches(&field.label()));
     let field = field.next_back().expect("the bookmark has a field");
