@@ -101,8 +101,7 @@ fn the_url_selects_the_speed() {
     let page = Page::open("embed&seed=42&speed=50");
     page.state();
     let pace: f64 = page.script(include_str!("scripts/pace.js"), &[]);
-    // Allow down to half the speed: on a busy machine, the simulation cannot always keep up.
-    assert!((0.5..=1.1).contains(&(pace * 50.0)), "{pace}");
+    assert!((0.9..=1.1).contains(&(pace * 50.0)), "{pace}");
 }
 
 #[test]

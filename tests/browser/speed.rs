@@ -3,7 +3,7 @@
 use crate::catalog::t;
 use crate::page::Page;
 
-/// Measures simulated seconds per wall-clock second.
+/// Measures simulated seconds per second on the page.
 fn pace(page: &Page) -> f64 {
     page.script(include_str!("scripts/pace.js"), &[])
 }
@@ -54,8 +54,7 @@ fn auto_speed_fast_forwards_from_a_crash_to_the_first_timeout() {
 
 fn check_pace(page: &Page, factor: f64) {
     let pace = pace(page) * factor;
-    // Allow down to half the speed: on a busy machine, the simulation cannot always keep up.
-    assert!((0.5..=1.1).contains(&pace), "the speed is {pace} times the expected 1 : {factor}");
+    assert!((0.9..=1.1).contains(&pace), "the speed is {pace} times the expected 1 : {factor}");
 }
 
 #[test]

@@ -1,12 +1,12 @@
-// Returns the ratio of virtual time to real time over several frames. Like the page, it counts at most 100 ms per
-// frame, because frames are rare on a busy machine.
-const LONGEST_GAP_MS = 100;
+// Returns the ratio of virtual time to the page's time over several frames.
+const FRAME_MS = 20;
+const FRAMES = 25;
 const now = () => Number(document.querySelector("[data-time-us]").dataset.timeUs) / 1000;
-const [first, start] = [await nextFrame(), now()];
-let [last, wall] = [first, 0];
-while (wall < 500) {
-  const at = await nextFrame();
-  wall += Math.min(at - last, LONGEST_GAP_MS);
-  last = at;
-}
-return (now() - start) / wall;
+const runFrame = async () => {
+  skip(FRAME_MS);
+  await new Promise((go) => setTimeout(go));
+};
+await runFrame();
+const start = now();
+for (let nth = 0; nth < FRAMES; nth++) await runFrame();
+return (now() - start) / (FRAMES * FRAME_MS);
