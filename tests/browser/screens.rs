@@ -5,7 +5,7 @@ use serde_json::json;
 
 use crate::catalog::t;
 use crate::layout::TARGETS;
-use crate::page::{PHONE, PHONE_SIDEWAYS, Page, Screen, TABLET};
+use crate::page::{PHONE, PHONE_SIDEWAYS, PROJECTOR, Page, REDUCED_MOTION, Screen, TABLET};
 
 const fn screen(width: u32, height: u32, touch: bool) -> Screen {
     Screen { width, height, touch }
@@ -47,14 +47,18 @@ fn check_with(page: &Page, when: &str, share: &MinShare) {
     for screen in SCREENS {
         page.resize(screen);
         page.state();
-        let Screen { width, height, touch } = screen;
+        let Screen { width, height, .. } = screen;
         let min_share = if height > width { share.portrait } else { share.landscape };
-        let arguments = [json!(width), json!(min_share), json!(touch)];
-        let script = concat!(include_str!("scripts/target.js"), include_str!("scripts/screen.js"));
-        let found: Vec<String> = page.script(script, &arguments);
+        let found = problems_on(page, screen, min_share);
         problems.extend(found.iter().map(|problem| format!("{width} × {height}: {problem}")));
     }
     assert!(problems.is_empty(), "{when}: {problems:#?}");
+}
+
+fn problems_on(page: &Page, screen: Screen, min_share: f64) -> Vec<String> {
+    let arguments = [json!(screen.width), json!(min_share), json!(screen.touch)];
+    let script = concat!(include_str!("scripts/target.js"), include_str!("scripts/screen.js"));
+    page.script(script, &arguments)
 }
 
 /// Opens a lesson page that has a task, in the given language.
@@ -99,10 +103,26 @@ fn with_the_intro() {
     }
 }
 
+/// Opens a paused election, whose messages crowd a small stage.
+fn open_with_two_candidates(screen: Screen) -> Page {
+    let page = Page::open_with(screen, REDUCED_MOTION, "seed=7&speed=1000");
+    page.press(&["Space", "ArrowRight", "ArrowRight"]);
+    page.wait_until("two servers have timed out", |state| state.events == 2);
+    page
+}
+
+/// The tag of the next message rests on the invisible margin of the Legend button.
+#[test]
+fn a_tag_takes_no_taps_from_a_control() {
+    let screen = screen(640, 360, true);
+    let page = open_with_two_candidates(screen);
+    assert_eq!(problems_on(&page, screen, 0.45), [""; 0]);
+}
+
 #[test]
 fn with_a_panel() {
-    let page = Page::open("seed=7&speed=20");
-    page.press(&["Space", "w"]);
+    let page = open_with_two_candidates(PROJECTOR);
+    page.press(&["w"]);
     // On a phone, the panel replaces the log table.
     check_with(&page, "with a panel", &MinShare { portrait: 0.3, landscape: 0.3 });
 }
