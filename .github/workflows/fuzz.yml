@@ -15,8 +15,8 @@ jobs:
       matrix:
         command:
           - fuzz --minutes 60
-          # The seed also chooses the window sizes at which nothing may be clipped.
-          - test browser -- fit
+          # The seed chooses the window sizes at which nothing may be clipped, and the lag varies where runs pause.
+          - test browser
     runs-on: ubuntu-latest
     timeout-minutes: 120
     container:
@@ -26,6 +26,7 @@ jobs:
       CARGO_INCREMENTAL: 0
       CARGO_PROFILE_DEV_DEBUG: 0
       PROPTEST_RNG_SEED: ${{ github.run_id }}
+      RAFT_WORKSHOP_LAG_MS: 200
     steps:
       - uses: actions/checkout@v5
       - run: cargo xtask ${{ matrix.command }}

@@ -1,6 +1,7 @@
 //! Opens the page, navigates, and switches between windows.
 
 use std::cell::Cell;
+use std::env;
 use std::path::Path;
 
 use serde_json::json;
@@ -14,6 +15,12 @@ use crate::tab::Tab;
 /// every test that lasts more than a few seconds would install a worker that downloads and caches
 /// all files.
 const NO_SERVICE_WORKER: &str = "delete Navigator.prototype.serviceWorker;";
+
+/// Returns how much extra time may pass on the page before each frame that a test waits for.
+fn lag_ms() -> u32 {
+    let Ok(lag) = env::var("RAFT_WORKSHOP_LAG_MS") else { return 0 };
+    lag.parse().expect("RAFT_WORKSHOP_LAG_MS must be a whole number")
+}
 
 impl Page {
     /// Opens the page at projector size with a query string such as `seed=42&servers=5&speed=10`.
@@ -59,7 +66,9 @@ impl Page {
     fn open_in(browser: Tab, screen: Screen, features: &[(&str, &str)], query: &str) -> Self {
         let page = Self::empty(browser, screen);
         page.emulate_media(features);
-        page.add_init_script(&[include_str!("../scripts/calm.js"), NO_SERVICE_WORKER].concat());
+        let lag = format!("const LAG_MS = {};", lag_ms());
+        let calm = include_str!("../scripts/calm.js");
+        page.add_init_script(&[&lag, calm, NO_SERVICE_WORKER].concat());
         // Ask for uncompressed files. Over loopback, decompression costs more time than it saves.
         let uncompressed = json!({ "headers": { "Accept-Encoding": "identity" } });
         page.browser.devtools("Network.setExtraHTTPHeaders", uncompressed);

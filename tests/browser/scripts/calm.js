@@ -14,7 +14,16 @@ window.requestAnimationFrame = (it) => {
   return moves.push(it);
 };
 window.cancelAnimationFrame = (nth) => delete moves[nth - 1];
-window.nextFrame = (go) => frame((at) => (move(at), go(at)));
+// The longest gap between two frames that the page counts.
+const LONGEST_GAP_MS = 100;
+// Imitates a busy machine: a random time passes on the page, up to `LAG_MS`.
+const lag = async () => {
+  for (let left = Math.random() * LAG_MS; left > 0; left -= LONGEST_GAP_MS) {
+    move(undefined, Math.min(left, LONGEST_GAP_MS));
+    await new Promise((go) => setTimeout(go));
+  }
+};
+window.nextFrame = (go) => lag().then(() => frame((at) => (move(at), go(at))));
 window.wantsFrame = () => moves.length > 0;
 // Runs a frame that is `ms` later, without drawing it. Timers still follow the wall clock.
 window.skip = (ms) => move(undefined, ms);
