@@ -100,6 +100,19 @@ fn a_presented_demonstration_fits() {
     });
 }
 
+/// The sizes lie on both sides of the height at which the sideways layout ends.
+#[test]
+fn the_inspector_fits_on_a_short_and_wide_touch_screen() {
+    let sizes = [(1022, 409), (961, 470), (961, 471), (979, 490)];
+    let screens = sizes.map(|(width, height)| Screen { width, height, touch: true });
+    survey(with_leader, |survey| {
+        activate(&survey.page, "show-inspector");
+        survey.page.press(&["r"]);
+        survey.page.script::<()>("document.querySelector('.askable').click();", &[]);
+        survey.check_on(&screens, "an entry in danger");
+    });
+}
+
 #[test]
 fn every_panel_fits() {
     survey(with_leader, |it| {

@@ -5,10 +5,10 @@ use std::path::Path;
 
 /// The conditions that may follow `@media`. ARCHITECTURE.md describes them.
 const LAYOUTS: [&str; 6] = [
-    "/* wide */ (orientation: landscape) and (min-width: 961px), (orientation: landscape) and (min-width: 701px) and (min-height: 561px)",
+    "/* wide */ (orientation: landscape) and (min-width: 961px) and (min-height: 471px), (orientation: landscape) and (min-width: 701px) and (min-height: 561px)",
     "/* stacked */ (orientation: portrait), (max-width: 700px) and (min-height: 561px)",
-    "/* sideways */ (orientation: landscape) and (max-width: 960px) and (max-height: 560px)",
-    "/* compact */ (orientation: portrait), (max-width: 700px), (max-width: 960px) and (max-height: 560px)",
+    "/* sideways */ (orientation: landscape) and (max-width: 960px) and (max-height: 560px), (orientation: landscape) and (max-height: 470px)",
+    "/* compact */ (orientation: portrait), (max-width: 700px), (max-width: 960px) and (max-height: 560px), (max-height: 470px)",
     "/* narrow */ (max-width: 700px)",
     "/* magnified */ (max-height: 300px) and (not (pointer: coarse)), (max-width: 600px) and (max-height: 400px) and (not (pointer: coarse))",
 ];
