@@ -100,10 +100,11 @@ fn a_presented_demonstration_fits() {
     });
 }
 
-/// The sizes lie on both sides of the height at which the sideways layout ends.
+/// The sizes lie on both sides of the height at which the sideways layout ends. The last one is
+/// stacked, and shows the log table as well as the inspector.
 #[test]
-fn the_inspector_fits_on_a_short_and_wide_touch_screen() {
-    let sizes = [(1022, 409), (961, 470), (961, 471), (979, 490)];
+fn the_inspector_fits_on_a_short_touch_screen() {
+    let sizes = [(1022, 409), (961, 470), (961, 471), (979, 490), (741, 749)];
     let screens = sizes.map(|(width, height)| Screen { width, height, touch: true });
     survey(with_leader, |survey| {
         activate(&survey.page, "show-inspector");
