@@ -32,6 +32,7 @@ in_each_engine![
     scenarios::a_room_on_a_phone,
     scenarios::the_single_file,
     scenarios::slides,
+    scenarios::the_report_of_a_crash,
     speaker::a_custom_lesson_in_a_link_and_a_deck,
     speaker::copied_embed_code_plays_a_script,
 ];

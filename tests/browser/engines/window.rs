@@ -261,7 +261,8 @@ impl Drop for Window {
     fn drop(&mut self) {
         if thread::panicking() {
             let state = "const app = find('.app');
-                return JSON.stringify([app.dataset, app.innerText, window.errors]);";
+                return JSON.stringify([app.dataset, app.innerText, window.errors,
+                    find('dialog')?.textContent]);";
             eprintln!("the page's state: {:?}", self.try_script(state));
             let test = thread::current().name().unwrap_or("test").replace("::", "-");
             // A test may have two windows, so add the profile's name to keep the file names
