@@ -22,6 +22,7 @@ mod stage {
     mod soundness;
     mod stops;
     mod stuck;
+    mod talk;
     mod timing;
     mod tour;
 }

@@ -35,7 +35,7 @@ pub fn caption(state: &AppState) -> String {
 }
 
 /// Returns the messages as the paused stage draws them.
-fn drawn(state: &AppState) -> Vec<Flight> {
+pub fn drawn(state: &AppState) -> Vec<Flight> {
     let cluster = state.cluster();
     let layout = &Layout::new(PROJECTOR, cluster.nodes().len(), &layout::sides(cluster));
     let measure = &|message: &Envelope| {
@@ -57,7 +57,7 @@ fn drawn(state: &AppState) -> Vec<Flight> {
 
 /// Returns what the cards and the log table show, apart from the timers, the denials and the
 /// votes for a candidate whose rival has won.
-fn cards(cluster: &Cluster) -> Vec<impl PartialEq + use<>> {
+pub fn cards(cluster: &Cluster) -> Vec<impl PartialEq + use<>> {
     let card = |view: ServerView| {
         let is_won = cluster.leaders().any(|leader| leader.current_term() == view.term);
         let votes = view.votes.filter(|_| !is_won).map(|votes| votes.granted);

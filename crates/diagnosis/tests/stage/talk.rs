@@ -1,0 +1,196 @@
+//! The usual talk with the default settings, by clicker and playing. Read every change to its
+//! snapshots: they are what an audience sees.
+
+use std::fmt::Write;
+
+use app_state::{AppState, ClockAction, ClusterAction, FrameClock, Preset};
+use cluster::{Cluster, Command, Envelope, Settings};
+use diagnosis::message_of;
+use expect_test::expect_file;
+use layout::Form;
+use raft::{Message, Micros};
+
+use super::presses::{caption, cards, drawn};
+
+const FRAME_MS: u32 = 20;
+
+/// The virtual time for which a playing talk lingers on each result.
+const LINGER_US: Micros = 130_000;
+
+/// A part of the talk: its title, and the control that begins it.
+type Part = (&'static str, fn(&Cluster) -> Option<ClusterAction>);
+
+const IDLE: &str = "Idle";
+
+const PARTS: [Part; 10] = [
+    ("Open", |_| None),
+    (IDLE, |_| None),
+    ("Client request", |_| Some(ClusterAction::Request(None))),
+    ("Crash leader", |_| Some(ClusterAction::CrashLeader)),
+    ("Restart", |cluster| {
+        let crashed = cluster.nodes().iter().find(|node| node.is_crashed())?;
+        Some(ClusterAction::Execute(Command::Restart(crashed.id())))
+    }),
+    ("Leader in the minority", |_| Some(ClusterAction::SplitPreset(Preset::LeaderInMinority))),
+    ("Write to the old leader", |cluster| {
+        Some(ClusterAction::Request(Some(cluster.leaders().last()?.id())))
+    }),
+    ("Client request", |_| Some(ClusterAction::Request(None))),
+    ("Heal network", |_| Some(ClusterAction::Execute(Command::Heal))),
+    ("Force split vote", |_| Some(ClusterAction::Execute(Command::SplitVote))),
+];
+
+/// Returns whether no server card is going to change.
+fn is_settled(cluster: &Cluster) -> bool {
+    let mut later = cluster.clone();
+    let end = cluster.now() + 400_000;
+    while later.now() < end {
+        later.apply(&Command::Step, &mut Vec::new()).expect("a timer is running");
+    }
+    cards(&later) == cards(cluster)
+}
+
+fn kind(envelope: &Envelope) -> &'static str {
+    match &envelope.message {
+        Message::RequestVote(_) => "ask",
+        Message::RequestVoteReply(reply) if reply.granted => "vote",
+        Message::RequestVoteReply(_) => "deny",
+        Message::AppendEntries(request) if request.entries.is_empty() => "beat",
+        Message::AppendEntries(_) => "append",
+        Message::AppendEntriesReply(reply) if reply.accepted => "ack",
+        _ => "reject",
+    }
+}
+
+/// Returns the latest step, the cards, the marked timer and the caption.
+fn describe(state: &AppState) -> String {
+    let delivered = state.timeline().latest().and_then(|moment| message_of(moment));
+    let step = delivered.map_or("-".to_owned(), |message| {
+        format!("{} {}→{}", kind(message), message.from, message.to)
+    });
+    let flights = drawn(state);
+    let cards = flights.iter().filter(|flight| flight.form == Form::Card);
+    let mut kinds: Vec<&str> = cards.map(|flight| kind(&flight.envelope)).collect();
+    kinds.sort_unstable();
+    let counts = kinds.chunk_by(PartialEq::eq).map(|same| format!("{} {}", same.len(), same[0]));
+    let timers = diagnosis::next_to_time_out(state.cluster());
+    let shown: Vec<String> = counts.chain(timers.iter().map(|id| format!("timer {id}"))).collect();
+    format!("{step:<12} | {:<16} | {}", shown.join(", "), caption(state).trim_end())
+}
+
+/// The page with its frame loop.
+struct Page {
+    state: AppState,
+    frames: FrameClock,
+    clock: f64,
+    real_ms: u32,
+}
+
+impl Page {
+    fn open(servers: usize, seed: u64) -> Self {
+        let settings = Settings { servers, seed, ..Settings::default() };
+        let state = AppState::new(settings).expect("the settings are valid");
+        let state = state.after(ClockAction::Animate(true));
+        Self { state, frames: FrameClock::default(), clock: 0.0, real_ms: 0 }
+    }
+
+    fn begin(&mut self, (title, control): Part) {
+        if let Some(action) = control(self.state.cluster()) {
+            self.state = self.state.clone().after(action);
+            assert_eq!(self.state.ui().notice(), None, "{title}");
+        }
+    }
+
+    /// Runs one frame, in which the clock does not pass `limit`.
+    fn frame(&mut self, limit: Micros) {
+        self.real_ms += FRAME_MS;
+        let mut frame = self.frames.frame(&self.state, self.clock, self.real_ms.into());
+        self.clock = frame.clock.min(limit as f64);
+        if frame.clock >= limit as f64 {
+            frame.actions.retain(|action| !matches!(action, ClockAction::Tick(_)));
+            frame.actions.push(ClockAction::Tick(limit));
+        }
+        self.state = frame.actions.into_iter().fold(self.state.clone(), AppState::after);
+    }
+
+    fn press(&mut self) {
+        self.state = self.state.clone().after(ClockAction::Step);
+        while self.state.is_moving() {
+            self.frame(Micros::MAX);
+        }
+    }
+}
+
+fn by_clicker(servers: usize, seed: u64) -> String {
+    let mut text = format!("# {servers} servers, seed {seed}: press | message | cards | caption\n");
+    let mut page = Page::open(servers, seed);
+    page.state = page.state.after(ClockAction::PlayPause);
+    for part in PARTS {
+        page.begin(part);
+        let _ = writeln!(text, "\n## {}\n 0 | {}", part.0, describe(&page.state));
+        let leader = page.state.cluster().leaders().find_map(|leader| leader.role().as_leader());
+        let end = match leader {
+            Some(leader) if part.0 == IDLE => leader.heartbeat_at,
+            _ => 0,
+        };
+        let mut presses = 0;
+        while page.state.cluster().now() < end || !is_settled(page.state.cluster()) {
+            page.press();
+            presses += 1;
+            let _ = writeln!(text, "{presses:2} | {}", describe(&page.state));
+        }
+    }
+    text
+}
+
+/// A caption of a playing talk.
+struct Shown {
+    /// The page when the caption appeared.
+    state: AppState,
+    ms: u32,
+}
+
+/// Plays the talk, and returns the captions of each part.
+fn play(servers: usize, seed: u64) -> Vec<(&'static str, Vec<Shown>)> {
+    let mut page = Page::open(servers, seed);
+    let play_part = |part: Part| {
+        page.begin(part);
+        let mut settled = Cluster::clone(page.state.cluster());
+        while !is_settled(&settled) {
+            settled.apply(&Command::Step, &mut Vec::new()).expect("a timer is running");
+        }
+        let end = settled.now() + LINGER_US;
+        let (mut captions, mut current) = (Vec::new(), String::new());
+        while page.state.cluster().now() < end {
+            let line = caption(&page.state);
+            if line != current {
+                captions.push(Shown { state: page.state.clone(), ms: 0 });
+                current = line;
+            }
+            captions.last_mut().expect("a caption is shown").ms += FRAME_MS;
+            page.frame(end);
+        }
+        (part.0, captions)
+    };
+    PARTS.into_iter().map(play_part).collect()
+}
+
+fn playing(servers: usize, seed: u64) -> String {
+    let mut text = format!("# {servers} servers, seed {seed}: time | message | cards | caption\n");
+    for (title, captions) in play(servers, seed) {
+        let _ = writeln!(text, "\n## {title}");
+        for Shown { state, ms } in captions {
+            let _ = writeln!(text, "{:4.1} s | {}", f64::from(ms) / 1_000.0, describe(&state));
+        }
+    }
+    text
+}
+
+#[test]
+fn the_usual_talk_matches_its_snapshots() {
+    // Fixed seeds: the result is a snapshot.
+    let runs = [(5, 71_209), (5, 52_817), (3, 9_441)];
+    let talks = |give: fn(usize, u64) -> String| runs.map(|(servers, seed)| give(servers, seed));
+    expect_file!["talk-by-clicker.txt"].assert_eq(&talks(by_clicker).join("\n"));
+    expect_file!["talk-playing.txt"].assert_eq(&talks(playing).join("\n"));
+}
