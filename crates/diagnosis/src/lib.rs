@@ -43,7 +43,8 @@ pub use quorum::{Count, Side, VoterSet, reaches_majority};
 pub use remedy::Remedy;
 pub use report::Report;
 pub use routine::{
-    ahead_of, arrival_order, expects_timeout, is_idle_heartbeat, is_routine, is_routine_step,
+    ahead_of, arrival_order, expects_timeout, is_idle, is_idle_heartbeat, is_routine,
+    is_routine_step,
 };
 pub use stall::Stall;
 pub use summary::Summary;

@@ -63,10 +63,15 @@ pub fn is_idle_heartbeat(moment: &Moment, after: &Cluster) -> bool {
     let is_heartbeat_timer = |event: &Event| {
         matches!(event.kind, EventKind::Server(ServerEvent::TimedOut(_, Timer::Heartbeat)))
     };
-    let mut in_flight = after.network().envelopes().iter();
-    moment.events.first().is_some_and(is_heartbeat_timer)
-        && !expects_timeout(after)
-        && in_flight.all(|message| after.is_blocked(message) || is_routine(after, message))
+    moment.events.first().is_some_and(is_heartbeat_timer) && is_idle(after)
+}
+
+/// Returns whether nothing but heartbeats is in flight or about to happen.
+#[must_use]
+pub fn is_idle(cluster: &Cluster) -> bool {
+    let mut in_flight = cluster.network().envelopes().iter();
+    !expects_timeout(cluster)
+        && in_flight.all(|message| cluster.is_blocked(message) || is_routine(cluster, message))
 }
 
 /// Returns whether an election timer is running that no leader's heartbeats can reset.
