@@ -17,6 +17,7 @@
 mod durability;
 mod election;
 mod explained;
+mod heartbeats;
 mod milestone;
 mod outcome;
 mod outlook;
@@ -35,6 +36,9 @@ mod turning_point;
 pub use durability::{Commitment, Durability, Prospect, Survivor};
 pub use election::{SplitVote, Votes, held_voters};
 pub use explained::Explained;
+pub use heartbeats::{
+    expects_timeout, features_heartbeat, is_idle, is_last_heartbeat, starts_idle_round,
+};
 pub use milestone::Milestone;
 pub use outcome::{Outcome, OutcomeKind, is_uneventful, message_of};
 pub use outlook::{Isolation, Obstacle, Outlook};
@@ -42,10 +46,7 @@ pub use protection::committed_term;
 pub use quorum::{Count, Side, VoterSet, reaches_majority};
 pub use remedy::Remedy;
 pub use report::Report;
-pub use routine::{
-    ahead_of, arrival_order, expects_timeout, is_idle, is_idle_heartbeat, is_routine,
-    is_routine_step,
-};
+pub use routine::{ahead_of, arrival_order, is_routine, is_routine_step};
 pub use stall::Stall;
 pub use summary::Summary;
 pub use timers::{counting_down, election_timer, next_to_time_out};

@@ -68,7 +68,9 @@ pub enum OutcomeKind {
 }
 
 impl OutcomeKind {
-    fn of(moment: &Moment) -> Self {
+    /// Classifies one step.
+    #[must_use]
+    pub fn of(moment: &Moment) -> Self {
         if let Some(EventKind::Network(NetworkEvent::Lost(_, loss))) =
             moment.events.first().map(|it| &it.kind)
         {

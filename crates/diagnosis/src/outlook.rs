@@ -150,6 +150,12 @@ impl Outlook {
         paused.map_or(Self::NoLeader, |node| Self::Paused(node.id()))
     }
 
+    /// Returns whether there is nothing to report but a single working leader.
+    #[must_use]
+    pub fn is_healthy(&self) -> bool {
+        matches!(self, Self::Leads { stale: None, stall: None, .. })
+    }
+
     /// Diagnoses a cluster from the point of view of one running leader.
     pub(crate) fn under(cluster: &Cluster, leader: &Server) -> Self {
         let (id, term, count) = (leader.id(), leader.current_term(), support(cluster, leader));

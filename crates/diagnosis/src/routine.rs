@@ -1,5 +1,5 @@
-//! Decides which messages are *routine*. The stage draws those gray, Step passes over them, and they
-//! do not replace a conclusion in the narration.
+//! Decides which messages are *routine*. Unless the cluster is [idle](crate::is_idle), the stage draws
+//! those gray, Step passes over them, and they do not replace a conclusion in the narration.
 
 use cluster::history::Moment;
 use cluster::{
@@ -7,7 +7,6 @@ use cluster::{
 };
 use raft::{
     AppendEntries, BreakableRule, Effect, Message, RoleKind, Server, ServerId, ServerSet, Term,
-    Timer,
 };
 
 use crate::election::is_decided;
@@ -55,37 +54,6 @@ pub fn is_routine_step(moment: &Moment, after: &Cluster) -> bool {
         _ => is_uneventful(std::slice::from_ref(event)),
     };
     moment.events.iter().all(is_routine_event) && TurningPoint::all(moment, after).is_empty()
-}
-
-/// Returns whether a leader sent heartbeats in a cluster in which nothing else is about to happen.
-#[must_use]
-pub fn is_idle_heartbeat(moment: &Moment, after: &Cluster) -> bool {
-    let is_heartbeat_timer = |event: &Event| {
-        matches!(event.kind, EventKind::Server(ServerEvent::TimedOut(_, Timer::Heartbeat)))
-    };
-    moment.events.first().is_some_and(is_heartbeat_timer) && is_idle(after)
-}
-
-/// Returns whether nothing but heartbeats is in flight or about to happen.
-#[must_use]
-pub fn is_idle(cluster: &Cluster) -> bool {
-    let mut in_flight = cluster.network().envelopes().iter();
-    !expects_timeout(cluster)
-        && in_flight.all(|message| cluster.is_blocked(message) || is_routine(cluster, message))
-}
-
-/// Returns whether an election timer is running that no leader's heartbeats can reset.
-#[must_use]
-pub fn expects_timeout(cluster: &Cluster) -> bool {
-    cluster.nodes().iter().filter_map(Node::up).any(|server| {
-        let reaches_server = |leader: &Server| {
-            leader.current_term() >= server.current_term()
-                && leader.peers().contains(server.id())
-                && !cluster.network().is_cut(leader.id(), server.id())
-        };
-        let has_timer = server.may_campaign() && server.role().election_timer().is_some();
-        has_timer && !cluster.leaders().any(reaches_server)
-    })
 }
 
 /// Returns a message's place in the order of delivery.

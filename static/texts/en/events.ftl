@@ -226,6 +226,7 @@ event-hears =
         [several] { $server } receive a heartbeat from { $leader }: they reset their election timers.
        *[single] { $server } receives a heartbeat from { $leader }: it resets its election timer.
     }
+event-hears-last = { $server } receives a last message from { $leader }: it was already in flight. No more heartbeats will reset { $server }’s election timer.
 event-retry-entries = { $server } resends entries: { $silent } did not acknowledge them, and a leader never gives up.
 event-takes = { $server } appends “{ $values }” at index { $index }: a leader answers the client only once a majority stores the entry.
 event-takes-alone = { $server } appends the client’s command “{ $values }” at index { $index }.

@@ -207,6 +207,7 @@ event-hears =
         [several] { $server } получают heartbeat от { $leader }: они сбрасывают таймеры выборов.
        *[single] { $server } получает heartbeat от { $leader }: он сбрасывает таймер выборов.
     }
+event-hears-last = { $server } получает последнее сообщение от { $leader }: оно уже было в пути. Больше heartbeat не сбросит его таймер выборов.
 event-retry-entries = { $server } повторно отправляет записи: нет подтверждения от { $silent }, а лидер повторяет, пока не получит его.
 event-takes = { $server } добавляет «{ $values }» по индексу { $index }: лидер ответит клиенту, только когда запись сохранит большинство.
 event-takes-alone = { $server } добавляет команду клиента «{ $values }» по индексу { $index }.

@@ -176,6 +176,7 @@ event-hears =
         [several] { $server } 收到 { $leader } 的心跳：它们重置选举计时器。
        *[single] { $server } 收到 { $leader } 的心跳：它重置选举计时器。
     }
+event-hears-last = { $server } 收到 { $leader } 的最后一条消息：它早已在传输中。此后不再有心跳重置 { $server } 的选举计时器。
 event-retry-entries = { $server } 重发条目：尚未收到 { $silent } 的确认，领导者会一直重试。
 event-takes = { $server } 在索引 { $index } 追加“{ $values }”：多数派存有该条目之后，领导者才回复客户端。
 event-takes-alone = { $server } 在索引 { $index } 追加客户端命令“{ $values }”。

@@ -3,8 +3,12 @@
 
 use std::rc::Rc;
 
-use cluster::Mode;
-use diagnosis::{Report, Summary, is_idle_heartbeat, is_routine_step, message_of};
+use cluster::history::Moment;
+use cluster::{Cluster, Mode};
+use diagnosis::{
+    OutcomeKind, Report, Summary, features_heartbeat, is_routine_step, message_of,
+    starts_idle_round,
+};
 
 use super::timeline::Timeline;
 
@@ -12,8 +16,8 @@ impl Timeline {
     /// Returns whether the current position is a *stop*: Step and Back end here even while they skip
     /// routine messages.
     ///
-    /// There is a stop after every step that is not routine, and on both sides of a command, a held
-    /// message and a script's line. An idle cluster has one in each round of heartbeats.
+    /// There is a stop after every step that is not routine or that features a heartbeat, and on both
+    /// sides of a command, a held message and a script's line.
     #[must_use]
     pub fn is_at_stop(&self) -> bool {
         let Some(moment) = self.latest() else { return true };
@@ -27,46 +31,68 @@ impl Timeline {
             || is_manual(self.position)
             || self.program().is_some_and(|program| program.next_line().is_some())
             || !is_routine_step(moment, &self.cluster)
-            || is_idle_heartbeat(moment, &self.cluster)
+            || features_heartbeat(moment)
     }
 
     /// Returns what the narration says after `step`, the latest step or batch.
-    ///
-    /// Routine steps leave a conclusion standing, except for a request that was picked for delivery.
-    /// In a lesson, a routine reply leaves any sentence.
     pub(crate) fn narrated(&self, step: &Rc<Report>, is_in_lesson: bool) -> Rc<Report> {
+        if starts_idle_round(&step.moment) {
+            // Each round of heartbeats is a chance to say what is stuck.
+            let summarize = if is_in_lesson { Summary::in_lesson } else { Summary::of };
+            let outlook = summarize(&self.cluster).outlook;
+            let consequence = (!outlook.is_healthy()).then_some(outlook);
+            return Rc::new(Report { consequence, ..Report::clone(step) });
+        }
+        self.kept_report(step, is_in_lesson).map_or_else(|| step.clone(), Rc::new)
+    }
+
+    /// Returns the earlier report that stays on screen, if `step` has nothing to say. That is a
+    /// conclusion, or any report if a lesson's step ends with a routine reply.
+    fn kept_report(&self, step: &Report, is_in_lesson: bool) -> Option<Report> {
         let is_reply =
             message_of(&step.moment).is_some_and(|message| message.message.kind().is_reply());
+        if is_in_lesson && is_reply {
+            return self.report_before(step, |moment, after| self.is_news(moment, after));
+        }
         let is_picked =
             step.moments.len() == 1 && self.history.branch().is_command(step.moment.place);
         if is_picked && !is_reply {
-            return step.clone();
+            return None;
         }
-        let keeps_any = is_in_lesson && is_reply;
+        let has_sentence = |moment: &Moment, after: &Cluster| {
+            self.is_news(moment, after) || self.is_subject(moment, is_in_lesson)
+        };
+        self.report_before(step, has_sentence).filter(Report::is_conclusion)
+    }
+
+    /// Reports on the latest moment that `matches`, unless that moment is part of `step`.
+    fn report_before(
+        &self,
+        step: &Report,
+        matches: impl Fn(&Moment, &Cluster) -> bool,
+    ) -> Option<Report> {
         let mut after = &self.cluster;
         for moment in self.past.iter().rev() {
-            let is_part_of_step = moment.place >= step.moments[0].place;
-            let is_action =
-                self.history.branch().is_command(moment.place) && message_of(moment).is_none();
-            if is_action || !is_routine_step(moment, after) {
-                let earlier = (!is_part_of_step).then(|| Report::new(moment, after));
-                let kept = earlier.filter(|earlier| keeps_any || earlier.is_conclusion());
-                return kept.map_or_else(|| step.clone(), Rc::new);
-            }
-            if !keeps_any && is_idle_heartbeat(moment, after) {
-                if !is_part_of_step {
-                    break;
-                }
-                // The state of an idle cluster is its standing conclusion.
-                let summary =
-                    if is_in_lesson { Summary::in_lesson(after) } else { Summary::of(after) };
-                return Rc::new(Report {
-                    consequence: Some(summary.outlook),
-                    ..Report::clone(step)
-                });
+            if matches(moment, after) {
+                return (moment.place < step.moments[0].place).then(|| Report::new(moment, after));
             }
             after = &moment.before;
         }
-        step.clone()
+        None
+    }
+
+    fn is_news(&self, moment: &Moment, after: &Cluster) -> bool {
+        let is_action =
+            self.history.branch().is_command(moment.place) && message_of(moment).is_none();
+        is_action || !is_routine_step(moment, after)
+    }
+
+    /// Returns whether a routine step is narrated. One line of a lesson or a script may run many
+    /// steps, and its result matters more than the messages that happen to come last.
+    fn is_subject(&self, moment: &Moment, is_in_lesson: bool) -> bool {
+        if is_in_lesson || self.is_scripted(moment.place) {
+            return starts_idle_round(moment);
+        }
+        features_heartbeat(moment) || OutcomeKind::of(moment) == OutcomeKind::Followed
     }
 }

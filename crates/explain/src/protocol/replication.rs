@@ -1,7 +1,7 @@
 //! Explanations for log replication: entries, heartbeats and their replies (§5.3, §5.4.2). A
 //! reaction is everything that one server did in response to one input.
 
-use cluster::{Envelope, Fate, Node};
+use cluster::{Envelope, Fate, Node, Origin};
 use raft::{
     AppendEntriesReply, BackUpHint, Entry, EntryId, Message, Payload, Rule, ServerId, ServerSet,
     Term,
@@ -114,14 +114,25 @@ pub(crate) fn append_entries(
         ));
     }
     lines.extend(commit::follower_commit(narrator, reaction, envelope.from));
+    let args = [("server", reaction.server.into()), ("leader", envelope.from.into())];
+    if lines.iter().all(|line| !line.is_notable) && is_last_from_leader(narrator, envelope) {
+        let text = narrator.texts.with(key!("event-hears-last"), &args);
+        return vec![Explanation::for_rule(Rule::Heartbeat, text)];
+    }
     if lines.is_empty() {
-        let args = [("server", reaction.server.into()), ("leader", envelope.from.into())];
         lines.push(Explanation::for_rule(
             Rule::Heartbeat,
             narrator.for_receivers(key!("event-hears"), &args),
         ));
     }
     lines
+}
+
+/// Returns whether a sentence is about one request, after which the receiver has no leader to hear from.
+fn is_last_from_leader(narrator: &Narrator<'_>, envelope: &Envelope) -> bool {
+    narrator.group.is_none_or(|group| group.steps == 1)
+        && envelope.origin != Origin::Forged
+        && narrator.before.is_some_and(|before| diagnosis::is_last_heartbeat(before, envelope))
 }
 
 /// Explains that a server learned of a new leader or a newer term. This can happen whenever it
