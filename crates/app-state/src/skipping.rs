@@ -9,6 +9,7 @@ use std::rc::Rc;
 use cluster::{Command, EnvelopeId, Next};
 use raft::Micros;
 
+use crate::history::Timeline;
 use crate::playback::PendingStep;
 use crate::state::AppState;
 
@@ -37,7 +38,17 @@ impl AppState {
 
     /// Returns whether Step and Back move on from the current position.
     pub(crate) fn is_between_stops(&self) -> bool {
-        self.playback.skips_routine() && !self.timeline.is_at_stop()
+        self.playback.skips_routine() && !self.stops_at(&self.timeline)
+    }
+
+    /// Returns whether a timeline is at a stop, or just after a decision of a server that the user plays.
+    fn stops_at(&self, timeline: &Timeline) -> bool {
+        timeline.is_at_stop()
+            || timeline.latest().is_some_and(|moment| {
+                let delivered = timeline.deliveries_in(moment.place..moment.place + 1).next();
+                let command = delivered.map_or(Command::Step, Command::Deliver);
+                self.seats.turn_before(&moment.before, &command, true).is_some()
+            })
     }
 
     /// Returns the leap that Step takes first, unless the very next step ends at a stop.
@@ -49,22 +60,21 @@ impl AppState {
             let (before, command) = ahead
                 .recorded_next()
                 .unwrap_or_else(|| ((**ahead.cluster()).clone(), Command::Step));
-            let (until, message) = match before.next() {
-                Some((at, Next::Envelope(id)))
-                    if self.cluster().network().envelope(id).is_some() =>
-                {
-                    (at, Some(id))
-                }
+            let delivery = match (&command, before.next()) {
+                (Command::Deliver(id), _) => Some((before.now(), *id)),
+                (_, Some((at, Next::Envelope(id)))) => Some((at, id)),
+                _ => None,
+            };
+            let (until, message) = match delivery {
+                Some((at, id)) if self.cluster().network().envelope(id).is_some() => (at, Some(id)),
                 _ => (now, None),
             };
-            let before = Rc::new(before);
-            let asks_user = self.seats.turn_before(&before, &command, true).is_some();
-            ahead.show_cluster(before);
+            ahead.show_cluster(Rc::new(before));
             if ahead.execute(&command).is_err() {
                 break;
             }
             leap = Some(Leap { end, message, until });
-            if asks_user || ahead.is_at_stop() {
+            if self.stops_at(&ahead) {
                 break;
             }
         }

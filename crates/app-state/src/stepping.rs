@@ -182,12 +182,13 @@ impl AppState {
         };
         match &animation.step {
             PendingStep::Deliveries(messages) => messages.clone(),
-            PendingStep::Leap { .. } => {
+            PendingStep::Leap { end, .. } => {
                 let cluster = self.cluster();
                 let due = cluster.network().envelopes().iter().filter(|message| {
                     message.ends_at() < animation.until && !cluster.is_blocked(message)
                 });
-                due.map(|message| message.id).collect()
+                let recorded = self.timeline.deliveries_in(self.position()..*end);
+                due.map(|message| message.id).chain(recorded).collect()
             }
             PendingStep::Recorded | PendingStep::Beat => {
                 let batch = self.timeline.next_commands().filter(|(steps, _)| *steps == 0);

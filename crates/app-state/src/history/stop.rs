@@ -17,13 +17,16 @@ impl Timeline {
     /// routine messages.
     ///
     /// There is a stop after every step that is not routine or that features a heartbeat, and on both
-    /// sides of a command, a held message and a script's line.
+    /// sides of a command, a series of deliveries, a held message and a script's line.
     #[must_use]
     pub fn is_at_stop(&self) -> bool {
         let Some(moment) = self.latest() else { return true };
         let branch = self.history.branch();
+        // A saved run has no batches, so Deliver all becomes a series of single deliveries.
+        let is_in_series =
+            self.is_single_delivery(moment.place) && self.is_single_delivery(self.position);
         let is_manual = |place: u64| {
-            branch.is_command(place)
+            (branch.is_command(place) && !is_in_series)
                 || branch.mode_at(place + 1) == Mode::Hold
                 || self.is_scripted(place)
         };

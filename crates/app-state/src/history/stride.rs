@@ -7,8 +7,8 @@
 use std::ops::Range;
 use std::rc::Rc;
 
-use cluster::Command;
 use cluster::history::TimedCommand;
+use cluster::{Command, EnvelopeId};
 use diagnosis::Report;
 
 use super::timeline::Timeline;
@@ -58,6 +58,20 @@ impl Timeline {
             None => self.history.branch().moments(start..self.position),
         };
         Report::of_batch(&moments, &self.cluster)
+    }
+
+    /// Iterates over the messages that the commands at these positions deliver.
+    pub(crate) fn deliveries_in(&self, positions: Range<u64>) -> impl Iterator<Item = EnvelopeId> {
+        self.commands_in(positions).filter_map(|timed| match timed.command {
+            Command::Deliver(message) => Some(message),
+            _ => None,
+        })
+    }
+
+    /// Returns whether the moment at `position` is a command that delivers a message outside a batch.
+    pub(super) fn is_single_delivery(&self, position: u64) -> bool {
+        self.deliveries_in(position..position + 1).next().is_some()
+            && self.batch_at(position).is_none()
     }
 
     /// Returns the position that the Step button goes to when it replays recorded history.

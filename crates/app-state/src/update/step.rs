@@ -63,10 +63,9 @@ fn perform(state: &mut AppState, step: &PendingStep) -> Outcome {
         PendingStep::Leap { end, .. } => {
             run_routine(state, *end, Micros::MAX)?;
             // The wait for a timer has an animation of its own.
-            match state.cluster().next() {
-                Some((_, Next::Envelope(_))) => without_animation(state, start_next),
-                _ => start_next(state),
-            }
+            let delivers = state.history().branch().is_command(*end)
+                || matches!(state.cluster().next(), Some((_, Next::Envelope(_))));
+            if delivers { without_animation(state, start_next) } else { start_next(state) }
         }
         PendingStep::Recorded => replay_step(state),
         // The delivery has just been animated, so don't animate it again.
