@@ -32,6 +32,7 @@ impl Timeline {
         };
         is_manual(moment.place)
             || is_manual(self.position)
+            || self.has_unrecorded_mode()
             || self.program().is_some_and(|program| program.next_line().is_some())
             || !is_routine_step(moment, &self.cluster)
             || features_heartbeat(moment)

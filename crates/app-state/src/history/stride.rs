@@ -97,9 +97,30 @@ impl Timeline {
     /// Goes back one stride. Returns `false` at the start of the run.
     pub(crate) fn stride_back(&mut self) -> bool {
         let Some(start) = self.stride_start() else { return false };
+        let recorded_mode = self.history.branch().mode_at(self.position);
+        if self.cluster.mode() != recorded_mode && self.recorded_next().is_none() {
+            self.unrecorded_mode = Some(self.cursor());
+        }
         while self.position > start && self.step_back() {}
         self.show_line_end();
         true
+    }
+
+    /// Returns whether Back left a change of mode behind at the current position.
+    pub(super) fn has_unrecorded_mode(&self) -> bool {
+        self.unrecorded_mode.as_ref().is_some_and(|left| {
+            left.position == self.position && left.branch == self.cursor().branch
+        })
+    }
+
+    /// Restores the change of mode that Back left behind at the current position, if there is one.
+    pub(crate) fn restore_mode(&mut self) {
+        if self.has_unrecorded_mode()
+            && let Some(left) = self.unrecorded_mode.take()
+        {
+            self.idle_until(left.at);
+            self.set_mode(left.mode);
+        }
     }
 
     /// Records that one action issued the commands between `start` and the current position.

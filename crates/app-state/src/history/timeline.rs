@@ -99,6 +99,8 @@ pub struct Timeline {
     pub(super) programs: Programs,
     /// The commands of the latest actions that issued more than one.
     pub(super) batches: Rc<Vec<Rc<[TimedCommand]>>>,
+    /// Where Back left a change of mode behind. The history records one only with the next step.
+    pub(super) unrecorded_mode: Option<Cursor>,
     is_scrubbing: bool,
     /// The distance of the last seek, in moments. While the user is scrubbing, the value is
     /// smoothed: it drops by at most half from one seek to the next.
@@ -350,6 +352,7 @@ impl Timeline {
             }
             past.push_back(Rc::new(Moment { place: self.position, before, events: events.into() }));
         }
+        self.unrecorded_mode.take_if(|left| left.position < position);
         self.position = position;
         Ok(())
     }
@@ -420,6 +423,7 @@ impl Timeline {
     /// scrubbing seeks many times a second. Reusing them also lets the page keep anything that it
     /// has computed from them.
     pub(crate) fn seek(&mut self, position: u64) {
+        self.unrecorded_mode = None;
         let branch = self.history.branch();
         let position = position.min(branch.len());
         // The speed of a drag is uneven, so smooth the distance. Otherwise a single short move in a
@@ -486,6 +490,7 @@ impl Timeline {
             past: Rc::default(),
             programs: Programs::default(),
             batches: Rc::default(),
+            unrecorded_mode: None,
             is_scrubbing: false,
             seek_distance: 0,
         })

@@ -114,7 +114,9 @@ pub(super) fn replay_step(state: &mut AppState) -> Outcome {
     while state.position() < end {
         advance(state)?;
     }
-    finish_line(state)
+    let outcome = finish_line(state);
+    state.timeline.restore_mode();
+    outcome
 }
 
 /// Animates the next recorded step, or replays it immediately if there is nothing to animate.

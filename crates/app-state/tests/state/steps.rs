@@ -134,7 +134,7 @@ fn a_rejected_command_is_not_a_step() {
 }
 
 #[test]
-fn back_and_step_show_the_recorded_mode() {
+fn back_shows_the_recorded_mode_and_step_restores_the_current_one() {
     let mut app = TestApp::new(5);
     for _ in 0..8 {
         app.apply(ClockAction::Step);
@@ -144,7 +144,7 @@ fn back_and_step_show_the_recorded_mode() {
     app.apply(TravelAction::Back);
     assert_eq!(app.cluster(), &*before);
     app.apply(ClockAction::Step);
-    assert!(app.0.timeline().is_at_end() && !app.0.timeline().is_holding());
+    assert!(app.0.timeline().is_at_end() && app.0.timeline().is_holding());
 }
 
 /// Only recent steps are cached, so going further back has to replay the run.
