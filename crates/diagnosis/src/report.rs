@@ -263,7 +263,7 @@ fn narrated(points: &[TurningPoint], outcomes: &[Outcome]) -> Vec<Outcome> {
         [] => !kind.is_refusal() || refusal.is_none(),
         [TurningPoint::SteppedDown(..)] => kind == OutcomeKind::Voted,
         [TurningPoint::CommittedEverywhere(..)] => {
-            matches!(kind, OutcomeKind::Appended(..) | OutcomeKind::LearnedCommit(..))
+            matches!(kind, OutcomeKind::Appended(..))
         }
         _ => false,
     });

@@ -18,6 +18,8 @@ pub struct Explanation {
     /// Whether the event is significant enough to keep in the event list. Votes, role changes, log
     /// changes, commits and faults are notable. Heartbeats and their replies are not.
     pub is_notable: bool,
+    /// Whether the event looks wrong without its reason, which must therefore never be left out.
+    pub is_surprising: bool,
     /// The disabled rules that would have prevented the event if they had been enabled.
     pub violated_rules: BrokenRules,
 }
@@ -32,6 +34,7 @@ impl Explanation {
             server: None,
             text,
             is_notable: false,
+            is_surprising: false,
             violated_rules,
         }
     }

@@ -73,14 +73,14 @@ figure-broken = { $condition } (rule disabled)
 
 ## [startup]
 
-event-campaigns = { $server } times out and starts an election for term { $term }: it has not heard from a leader for { $ms } ms.
+event-campaigns = { $server } times out and starts an election for term { $term }: it heard from no leader during its timeout of { $ms } ms.
 event-campaigns-untimed = { $server } times out and starts an election for term { $term }: it votes for itself and requests votes.
 event-campaigns-again = { $server } starts a new election for term { $term }: it did not win a majority within { $ms } ms.
 event-campaigns-alone = { $server } is elected leader of term { $term }: its own vote is a majority.
 event-retry-votes = { $server } resends RequestVote: it has no reply from { $silent }.
 event-retry-pre-votes = { $server } resends PreVote: it has no reply from { $silent }.
 event-retry-nobody = { $server } resends nothing: no retry is due.
-event-asks-first = { $server } times out and starts a pre-vote for term { $term }: it has not heard from a leader for { $ms } ms.
+event-asks-first = { $server } times out and starts a pre-vote for term { $term }: it heard from no leader during its timeout of { $ms } ms.
 event-asks-first-untimed = { $server } times out and starts a pre-vote for term { $term }: it keeps its current term until it knows that it can win.
 event-asks-first-again = { $server } repeats its pre-vote for term { $term }: it did not get a majority within { $ms } ms.
 event-pre-votes =
@@ -98,11 +98,14 @@ event-rejects-leader-alive =
     }
 event-sticks-to-leader =
     { $subjects ->
-        [several] { $server } ignore { $from }’s RequestVote for term { $term }: they recently heard from leader { $leader } (leader stickiness).
+        [several] { $server } ignore { $from }’s RequestVote for term { $term }: they recently heard from leader { $leader }
        *[single] { $server } ignores { $from }’s { message-word } for term { $term }: { $leads ->
             [yes] it is the leader itself
            *[no] it recently heard from leader { $leader }
-        } (leader stickiness).
+        }
+    }. { $kind ->
+        [request-vote] Leader stickiness is an exception for vote requests only.
+       *[other] This exception extends leader stickiness.
     }
 event-whose-pre-vote = { $subjects ->
         [several] the pre-votes of { $voter }
@@ -188,7 +191,7 @@ event-wins = { $server } is elected leader of term { $term }: with { $voter }’
 event-wins-joint = { $server } is elected leader of term { $term }: with { $voter }’s vote it has majorities in C-old ({ $votes }) and C-new ({ $newvotes }).
 event-announces = { $server } sends heartbeats immediately: they prevent new elections.
 event-opens = { $server } appends a no-op entry at index { $id } and replicates it.
-event-adopts = { $server } moves to term { $term }: a server adopts any higher term that it sees, here from { $from }.
+event-adopts = { $server } moves to term { $term }: a server adopts a higher term that it sees, here from { $from }.
 event-steps-down =
     { $role ->
         [leader] Leader { $server }
@@ -197,7 +200,7 @@ event-steps-down =
     } steps down: { $from } { $via ->
         [reply] replied with
        *[request] has
-    } term { $term }, and any higher term makes a server a follower.
+    } term { $term }, and a higher term makes a server a follower.
 event-follows =
     { $server } { $subjects ->
         [several] recognize
@@ -219,7 +222,7 @@ event-range =
     }
 event-heartbeat = { $server } sends heartbeats: they assert its leadership of term { $term }.
 event-heartbeat-commit = { $server } sends heartbeats: they announce that the log is committed up to index { $index }.
-event-heartbeat-entries = { $server } sends heartbeats for term { $term }: they carry entries to { $lacking }, because a leader resends whatever is unacknowledged.
+event-heartbeat-entries = { $server } sends AppendEntries for term { $term }: it includes entries for { $lacking }, because a leader resends whatever is unacknowledged.
 event-heartbeat-nobody = { $server } sends no heartbeats: it is the only member.
 event-hears =
     { $subjects ->
@@ -405,14 +408,14 @@ event-candidate-leaves = Candidate { $server } steps down despite its votes: it 
 event-leaves-cluster = Leader { $server } steps down: the new configuration is committed, and it is not a voter in it.
 event-not-a-voter = { $server } ignores { $from }’s { message-word }: it is not a voting member.
 event-lease-may-hold = { $server } ignores { $from }’s { message-word }: a leader that it recently confirmed may still hold a lease.
-event-takes-snapshot = { $server } takes a snapshot up to index { $last }: each server compacts its own log, and only what it has applied.
-event-sends-snapshot = { $server } sends { $follower } its snapshot up to index { $last }: it has compacted the entries that it would send next.
+event-takes-snapshot = { $server } takes a snapshot up to index { $last }: it saves the applied state and discards those entries from its own log.
+event-sends-snapshot = { $server } sends { $follower } its snapshot up to index { $last }: it has discarded the entries that it would send next.
 event-stores-chunk =
     { $server } stores a chunk of { $leader }’s snapshot up to index { $last }: it has { $received ->
         [one] { $received } value
        *[other] { $received } values
     } so far.
-event-installs = { $server } replaces its log with the leader’s snapshot up to index { $last }: the entries that it lacks were compacted.
+event-installs = { $server } replaces its log with the leader’s snapshot up to index { $last }: the leader has discarded the entries that it lacks.
 event-installs-and-keeps = { $server } installs the snapshot up to index { $last }: it keeps any entries that follow.
 event-snapshot-known = { $server } already has this chunk of the snapshot up to index { $last }.
 event-next-chunk =

@@ -60,7 +60,8 @@ narration-outdated = { $server } still acts as the leader: it has not heard that
 narration-two-leaders = { $server } is the leader of term { $term }. { $other } has not heard of that term and still acts as the leader of term { $old }.
 narration-still-leads = { $other } still acts as the leader of term { $old }.
 narration-write-survived = The write “{ $value }” survived: only a server that stores it can win.
-narration-survived-committed = “{ $value }” survived and stays committed: logs are kept on disk. Leader { $server } marks it as committed with its own next entry.
+narration-lacks-write = So it also lacks the committed write “{ $value }”.
+narration-survived-committed = “{ $value }” survived and stays committed: a majority stored it. Leader { $server } marks it as committed with its own next entry.
 narration-survived-uncommitted = “{ $value }” survived and cannot be lost. Leader { $server } commits it only together with an entry of its own term.
 narration-ms = { $fixed ->
         [yes] { $min } ms
@@ -96,7 +97,7 @@ narration-members-committed = The membership change is complete: { $count ->
         [1] { $servers } now votes
        *[other] { $servers } now vote
     }, and a majority is { $needed } of { $members }.
-narration-committed-everywhere = All { $count } servers have committed “{ $values }”: each has applied the log that far to its state machine.
+narration-committed-everywhere = All { $count } servers have committed “{ $values }”: followers learn of a commit from the leader’s next message, and { $server } was the last.
 narration-overwrites =
     { $servers } { $count ->
         [1] overwrites
@@ -164,6 +165,7 @@ step-check-leader-commit = Leader has committed more
 step-check-nothing-to-commit = Nothing new to commit
 step-check-leader = Is the leader
 step-check-does-not-lead = Is not the leader
+step-check-stepped-down = No longer the leader
 step-check-relevant = Reply is still relevant
 step-check-outdated = Message is outdated
 step-check-success = Follower accepted

@@ -60,14 +60,14 @@ figure-broken = { $condition } (правило отключено)
 
 ## Elections
 
-event-campaigns = { $server } начинает выборы в терме { $term } по таймауту: от лидера нет сообщений уже { $ms } мс.
+event-campaigns = { $server } начинает выборы в терме { $term }: за время таймаута ({ $ms } мс) от лидера не было сообщений.
 event-campaigns-untimed = { $server } начинает выборы в терме { $term } по таймауту: голосует за себя и запрашивает голоса.
 event-campaigns-again = { $server } начинает новые выборы в терме { $term }: за { $ms } мс он не набрал большинства.
 event-campaigns-alone = { $server } избран лидером терма { $term }: его собственный голос — уже большинство.
 event-retry-votes = { $server } повторяет RequestVote: нет ответа от { $silent }.
 event-retry-pre-votes = { $server } повторяет PreVote: нет ответа от { $silent }.
 event-retry-nobody = { $server } ничего не отправляет повторно.
-event-asks-first = { $server } начинает pre-vote для терма { $term } по таймауту: от лидера нет сообщений уже { $ms } мс.
+event-asks-first = { $server } начинает pre-vote для терма { $term }: за время таймаута ({ $ms } мс) от лидера не было сообщений.
 event-asks-first-untimed = { $server } начинает pre-vote для терма { $term } по таймауту: он не повысит терм, пока не узнает, что может победить.
 event-asks-first-again = { $server } повторяет pre-vote для терма { $term }: за { $ms } мс он не набрал большинства.
 event-pre-votes =
@@ -90,6 +90,9 @@ event-sticks-to-leader =
             [yes] он сам лидер
            *[no] он недавно получал сообщения от лидера { $leader }
         }.
+    } { $kind ->
+        [request-vote] Это исключение только для запросов голоса.
+       *[other] Это исключение из правила о термах.
     }
 event-whose-pre-vote = pre-vote от { $voter }
 event-counts-pre-vote = { $server } получает { event-whose-pre-vote }: голосов теперь { $votes }, а нужно { $majority }.
@@ -169,7 +172,7 @@ event-wins = { $server } избран лидером терма { $term }: с г
 event-wins-joint = { $server } избран лидером терма { $term }: с голосом { $voter } у него большинство и в C-old ({ $votes }), и в C-new ({ $newvotes }).
 event-announces = { $server } сразу рассылает heartbeat: это предотвращает новые выборы.
 event-opens = { $server } добавляет пустую запись { $id } и реплицирует её.
-event-adopts = { $server } переходит в терм { $term }: сервер принимает любой более высокий терм, а этот сообщил { $from }.
+event-adopts = { $server } переходит в терм { $term }: сервер принимает более высокий терм, а этот сообщил { $from }.
 event-steps-down =
     { $role ->
         [leader] Лидер { $server }
@@ -178,7 +181,7 @@ event-steps-down =
     } становится фолловером: { $via ->
         [reply] { $from } ответил с термом
        *[request] у { $from } терм
-    } { $term }, а более высокому терму уступает любой сервер.
+    } { $term }, а более высокому терму сервер уступает.
 event-follows =
     { $server } { $subjects ->
         [several] признают
@@ -200,7 +203,7 @@ event-range =
     }
 event-heartbeat = { $server } рассылает heartbeat: так он подтверждает лидерство в терме { $term }.
 event-heartbeat-commit = { $server } рассылает heartbeat: они сообщают, что журнал зафиксирован до индекса { $index }.
-event-heartbeat-entries = { $server } рассылает heartbeat в терме { $term }: с ними уходят записи для { $lacking }, ведь лидер повторяет всё неподтверждённое.
+event-heartbeat-entries = { $server } рассылает AppendEntries в терме { $term }: для { $lacking } в них есть записи, ведь лидер повторяет всё неподтверждённое.
 event-heartbeat-nobody = { $server } не рассылает heartbeat: в составе только он.
 event-hears =
     { $subjects ->
@@ -386,10 +389,10 @@ event-candidate-leaves = Кандидат { $server } становится фо�
 event-leaves-cluster = { $server } слагает полномочия: запись C-new зафиксирована, а он в этот состав не входит.
 event-not-a-voter = { $server } игнорирует { message-word } от { $from }: у него нет права голоса.
 event-lease-may-hold = { $server } игнорирует { $from }: у лидера, которого он недавно подтвердил, ещё может действовать аренда.
-event-takes-snapshot = { $server } делает снапшот до записи { $last }: каждый сервер сжимает журнал сам, и только применённую часть.
+event-takes-snapshot = { $server } делает снапшот до записи { $last }: он сохраняет применённое состояние и удаляет эти записи из своего журнала.
 event-sends-snapshot = { $server } отправляет { $follower } снапшот до записи { $last }: следующих по очереди записей в журнале уже нет.
 event-stores-chunk = { $server } сохраняет фрагмент снапшота { $leader } до записи { $last }: получено значений — { $received }.
-event-installs = { $server } заменяет журнал снапшотом лидера до записи { $last }: недостающие ему записи уже сжаты.
+event-installs = { $server } заменяет журнал снапшотом лидера до записи { $last }: недостающие ему записи лидер уже удалил.
 event-installs-and-keeps = { $server } устанавливает снапшот до записи { $last }: следующие записи, если они есть, он сохраняет.
 event-snapshot-known = У { $server } уже есть этот фрагмент снапшота до записи { $last }.
 event-next-chunk =

@@ -55,7 +55,8 @@ narration-outdated = { $server } всё ещё считает себя лиде�
 narration-two-leaders = { $server } — лидер терма { $term }. { $other } об этом терме не знает и всё ещё считает себя лидером терма { $old }.
 narration-still-leads = { $other } всё ещё считает себя лидером терма { $old }.
 narration-write-survived = Запись «{ $value }» сохранилась: победить может только тот, у кого она есть.
-narration-survived-committed = Запись «{ $value }» сохранилась и остаётся зафиксированной: журналы лежат на диске. Лидер { $server } отметит это вместе со своей следующей записью.
+narration-lacks-write = Значит, у него нет и зафиксированной записи «{ $value }».
+narration-survived-committed = Запись «{ $value }» сохранилась и остаётся зафиксированной: её сохранило большинство. Лидер { $server } отметит это вместе со своей следующей записью.
 narration-survived-uncommitted = Запись «{ $value }» сохранилась и уже не пропадёт. Лидер { $server } зафиксирует её только вместе с записью своего терма.
 narration-ms = { $fixed ->
         [yes] { $min } мс
@@ -91,7 +92,7 @@ narration-members-committed = Смена состава завершена: { $c
         [1] { $servers } теперь голосует
        *[other] { $servers } теперь голосуют
     }, а большинство — { $needed } из { $members }.
-narration-committed-everywhere = Все серверы ({ $count }) зафиксировали «{ $values }»: каждый применил журнал до этого места к своему автомату.
+narration-committed-everywhere = Все серверы ({ $count }) зафиксировали «{ $values }»: фолловеры узнают о фиксации из следующего сообщения лидера, и { $server } узнал последним.
 narration-overwrites =
     { $servers } { $count ->
         [1] заменяет
@@ -159,6 +160,7 @@ step-check-leader-commit = Лидер зафиксировал больше
 step-check-nothing-to-commit = Фиксировать нечего
 step-check-leader = Сервер — лидер
 step-check-does-not-lead = Сервер не лидер
+step-check-stepped-down = Уже не лидер
 step-check-relevant = Ответ ещё актуален
 step-check-outdated = Сообщение устарело
 step-check-success = Фолловер принял запрос

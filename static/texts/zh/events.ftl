@@ -60,14 +60,14 @@ figure-broken = { $condition }（规则已关闭）
 
 ## Elections
 
-event-campaigns = { $server } 超时，发起任期 { $term } 的选举：它已有 { $ms } ms 没有收到领导者的消息。
+event-campaigns = { $server } 超时，发起任期 { $term } 的选举：它在 { $ms } ms 的超时时间内没有收到领导者的消息。
 event-campaigns-untimed = { $server } 超时，发起任期 { $term } 的选举：它投票给自己并请求投票。
 event-campaigns-again = { $server } 重新发起选举，任期为 { $term }：它在 { $ms } ms 内没有获得多数票。
 event-campaigns-alone = { $server } 当选任期 { $term } 的领导者：它自己的一票就是多数。
 event-retry-votes = { $server } 重发 RequestVote：尚未收到 { $silent } 的回复。
 event-retry-pre-votes = { $server } 重发 PreVote：尚未收到 { $silent } 的回复。
 event-retry-nobody = { $server } 此刻没有需要重发的消息。
-event-asks-first = { $server } 超时，发起任期 { $term } 的预投票：它已有 { $ms } ms 没有收到领导者的消息。
+event-asks-first = { $server } 超时，发起任期 { $term } 的预投票：它在 { $ms } ms 的超时时间内没有收到领导者的消息。
 event-asks-first-untimed = { $server } 超时，发起任期 { $term } 的预投票：确认能当选之前，它不增加任期。
 event-asks-first-again = { $server } 再次发起任期 { $term } 的预投票：它在 { $ms } ms 内没有获得多数票。
 event-pre-votes =
@@ -90,6 +90,9 @@ event-sticks-to-leader =
             [yes] 它自己就是领导者
            *[no] 它刚收到过领导者 { $leader } 的消息
         }。
+    }{ $kind ->
+        [request-vote] 这是只针对投票请求的例外。
+       *[other] 这是任期规则的例外。
     }
 event-whose-pre-vote = { $voter } 的预投票
 event-counts-pre-vote = { $server } 收到 { event-whose-pre-vote }：现有 { $votes } 票，需要 { $majority } 票。
@@ -151,7 +154,7 @@ event-steps-down =
     } 退为跟随者：{ $from } { $via ->
         [reply] 回复的任期
        *[request] 的任期
-    }是 { $term }，任何服务器看到更高的任期都会退位。
+    }是 { $term }，服务器看到更高的任期就会退位。
 event-follows = { $server } 承认 { $leader } 是任期 { $term } 的领导者：跟随者从当选者发来的消息得知选举结果。
 event-gives-way =
     { $role ->
@@ -169,7 +172,7 @@ event-range =
     }
 event-heartbeat = { $server } 发送心跳：以维持它在任期 { $term } 的领导权。
 event-heartbeat-commit = { $server } 发送心跳：通知跟随者日志已提交到索引 { $index }。
-event-heartbeat-entries = { $server } 发送任期 { $term } 的心跳：同时向 { $lacking } 发送条目，因为领导者会一直重发未确认的条目。
+event-heartbeat-entries = { $server } 发送任期 { $term } 的 AppendEntries：发给 { $lacking } 的带有条目，因为领导者会一直重发未确认的条目。
 event-heartbeat-nobody = { $server } 不发送心跳：它是唯一的成员。
 event-hears =
     { $subjects ->
@@ -315,10 +318,10 @@ event-candidate-leaves = 候选人 { $server } 虽获得选票仍退为跟随者
 event-leaves-cluster = { $server } 退位：C-new 已提交，而它不在其中。
 event-not-a-voter = { $server } 忽略 { $from } 的{ message-word }：它不是有投票权的成员。
 event-lease-may-hold = { $server } 忽略 { $from }：它刚确认过的领导者可能仍持有租约。
-event-takes-snapshot = { $server } 生成到索引 { $last } 为止的快照：每台服务器各自压缩日志，且只压缩已应用的部分。
-event-sends-snapshot = { $server } 向 { $follower } 发送到索引 { $last } 为止的快照：接下来要发送的条目已被压缩。
+event-takes-snapshot = { $server } 生成到索引 { $last } 为止的快照：它保存已应用的状态，并从自己的日志中丢弃这些条目。
+event-sends-snapshot = { $server } 向 { $follower } 发送到索引 { $last } 为止的快照：接下来要发送的条目已被丢弃。
 event-stores-chunk = { $server } 保存 { $leader } 的一个快照分块（到索引 { $last } 为止）：目前已收到 { $received } 个值。
-event-installs = { $server } 用领导者到索引 { $last } 为止的快照替换自己的日志：它缺少的条目已被压缩。
+event-installs = { $server } 用领导者到索引 { $last } 为止的快照替换自己的日志：它缺少的条目已被领导者丢弃。
 event-installs-and-keeps = { $server } 安装到索引 { $last } 为止的快照：其后如有条目，它会保留。
 event-snapshot-known = { $server } 已有这个快照分块（到索引 { $last } 为止）。
 event-next-chunk =

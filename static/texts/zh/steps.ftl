@@ -51,7 +51,8 @@ narration-outdated = { $server } 仍以领导者自居：它还不知道任期 {
 narration-two-leaders = { $server } 是任期 { $term } 的领导者。{ $other } 还不知道这个任期，仍以任期 { $old } 的领导者自居。
 narration-still-leads = { $other } 仍自认为是任期 { $old } 的领导者。
 narration-write-survived = 写入的“{ $value }”保留了下来：只有存有它的服务器才能当选。
-narration-survived-committed = “{ $value }”保留了下来，且仍是已提交的：日志保存在磁盘上。领导者 { $server } 会随自己的下一个条目把它标为已提交。
+narration-lacks-write = 因此它也缺少已提交的写入“{ $value }”。
+narration-survived-committed = “{ $value }”保留了下来，且仍是已提交的：多数派已存储它。领导者 { $server } 会随自己的下一个条目把它标为已提交。
 narration-survived-uncommitted = “{ $value }”保留了下来，且不会丢失。领导者 { $server } 只能随本任期的条目一起提交它。
 narration-ms = { $fixed ->
         [yes] { $min } ms
@@ -83,7 +84,7 @@ narration-members-committed = 成员变更已完成：{ $count ->
         [0] 现在只有 { $voters } 有投票权
        *[other] { $servers } 现在有投票权
     }，多数派是 { $members } 台中的 { $needed } 台。
-narration-committed-everywhere = 全部 { $count } 台服务器都已提交“{ $values }”：每台都已把到此为止的日志应用到状态机。
+narration-committed-everywhere = 全部 { $count } 台服务器都已提交“{ $values }”：跟随者从领导者的下一条消息得知提交，{ $server } 是最后一个。
 narration-overwrites =
     { $servers } 在索引 { $index } 处用“{ $new }”覆盖“{ $old }”：{ $committed ->
         [yes] 一个已提交的条目丢失了
@@ -148,6 +149,7 @@ step-check-leader-commit = 领导者的提交索引更大
 step-check-nothing-to-commit = 没有新的可提交条目
 step-check-leader = 是领导者
 step-check-does-not-lead = 不是领导者
+step-check-stepped-down = 已不再是领导者
 step-check-relevant = 回复仍然有效
 step-check-outdated = 消息已过时
 step-check-success = 跟随者已接受

@@ -61,6 +61,9 @@ impl<'a> Checklist<'a> {
             (Condition::IsCandidate | Condition::IsLeader, Verdict::Bypassed) => {
                 key!("step-check-keeps-role")
             }
+            (Condition::IsLeader, Verdict::Failed) if self.server.is_leader() => {
+                key!("step-check-stepped-down")
+            }
             _ => condition.key(verdict == Verdict::Passed),
         };
         let conflict = self.effects.truncated.map(|(first, _)| ("index", first.index.into()));

@@ -65,7 +65,7 @@ pub fn narrate_step(texts: &Texts, report: &Report) -> Narration {
 
 /// Returns a report's sentences in order, and whether Raft says no in each.
 fn sentences(texts: &Texts, report: &Report) -> Vec<(Explanation, bool)> {
-    let mut all = Vec::new();
+    let mut all: Vec<(Explanation, bool)> = Vec::new();
     // Dropping a message is an intervention, but its outcome can speak for a whole batch.
     let is_drop = report.outcomes.iter().any(|it| matches!(it.kind, OutcomeKind::Lost(_)));
     let intervention = report.intervention.filter(|_| !is_drop);
@@ -82,10 +82,13 @@ fn sentences(texts: &Texts, report: &Report) -> Vec<(Explanation, bool)> {
         let Some(mut line) = outcome_line(texts, outcome) else { continue };
         // One rule is enough for one press.
         let has_rule = all.iter().any(|(_, says_no)| *says_no);
-        if has_rule && !outcome.kind.is_refusal() && line.violated_rules.is_empty() {
+        if line.is_surprising {
+            all.iter_mut().for_each(|(_, says_no)| *says_no = false);
+        } else if has_rule && !outcome.kind.is_refusal() && line.violated_rules.is_empty() {
             line.text = headline_only(line.text);
         }
-        let says_no = outcome.kind.is_refusal() || line.rule == Some(Rule::NewerTerm);
+        let says_no =
+            outcome.kind.is_refusal() || line.is_surprising || line.rule == Some(Rule::NewerTerm);
         all.push((line, says_no));
     }
     // What a disabled rule allowed is the point of the run, so nothing else may hide it.

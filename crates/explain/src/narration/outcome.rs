@@ -1,7 +1,7 @@
 //! Chooses the sentence about an outcome from the explanations of its step.
 
 use cluster::history::Moment;
-use cluster::{ClientEvent, DiskEvent, EventKind, ServerEvent};
+use cluster::{ClientEvent, DiskEvent, EventKind, ReadEvent, ServerEvent};
 use diagnosis::{Milestone, Outcome, OutcomeKind};
 use raft::Rule;
 use text::{Texts, key};
@@ -36,15 +36,18 @@ pub(super) fn outcome_line(texts: &Texts, outcome: &Outcome) -> Option<Explanati
         .cloned()
 }
 
-/// Returns the sentence about the redirect of a new request, if the leader then accepts it.
+/// Returns the sentence about the redirect of a new write or read, if the leader then accepts it.
 pub(super) fn redirect_line(texts: &Texts, moment: &Moment) -> Option<Explanation> {
-    let is_request =
-        matches!(moment.events.first()?.kind, EventKind::Client(ClientEvent::Asked(..)));
+    let is_request = matches!(
+        moment.events.first()?.kind,
+        EventKind::Client(ClientEvent::Asked(..) | ClientEvent::Read(_, _, ReadEvent::Asked))
+    );
     if !is_request {
         return None;
     }
     let lines = explain_step_with_state(texts, &moment.before, &moment.events);
-    let is_accepted = lines.iter().any(|line| line.rule == Some(Rule::ClientRequest));
+    let is_accepted =
+        lines.iter().any(|line| matches!(line.rule, Some(Rule::ClientRequest | Rule::ReadIndex)));
     lines.into_iter().find(|line| is_accepted && line.rule == Some(Rule::RedirectClient))
 }
 

@@ -1,7 +1,7 @@
 //! The sentences about turning points.
 
 use cluster::history::Moment;
-use cluster::{Cluster, EventKind, ServerEvent};
+use cluster::{Cluster, EventKind, ServerEvent, Violation};
 use diagnosis::{Report, Survivor, TurningPoint, message_of};
 use raft::{BreakableRule, Effect, EntryId, Payload, RoleKind, Rule, ServerId, ServerSet, Term};
 use text::{Arg, Texts, key};
@@ -59,7 +59,11 @@ pub(super) fn turning_point_line(
         TurningPoint::Committed(id, _) => return by(*id, &[Rule::AdvanceCommitIndex]),
         TurningPoint::CommittedEverywhere(_, applied) => (
             key!("narration-committed-everywhere"),
-            vec![("count", cluster.nodes().len().into()), ("values", values(applied))],
+            vec![
+                ("count", cluster.nodes().len().into()),
+                ("values", values(applied)),
+                ("server", message_of(&report.moment)?.to.into()),
+            ],
         ),
         TurningPoint::CommitHeldBack(id, _, None) => return by(*id, &[Rule::CurrentTermOnly]),
         TurningPoint::CommitHeldBack(id, _, Some(survivor)) => {
@@ -104,7 +108,22 @@ fn is_needless(cluster: &Cluster, old: &[Payload], new: &[Payload]) -> bool {
 /// Returns the sentence about the safety property that a cluster has violated.
 pub(super) fn violation_text(texts: &Texts, cluster: &Cluster) -> String {
     let found = cluster.violation().map(|found| violation(texts, found));
-    texts.with(key!("event-violated"), &[("violation", found.unwrap_or_default().into())])
+    let text =
+        texts.with(key!("event-violated"), &[("violation", found.unwrap_or_default().into())]);
+    let Some(value) = write_after_missing_entry(cluster) else { return text };
+    let loss = texts.with(key!("narration-lacks-write"), &[("value", value.into())]);
+    join_sentences(texts, text, loss)
+}
+
+/// Returns the first committed write that a leader lacks, if the violation names only an entry that
+/// means nothing to a client, such as a no-op.
+fn write_after_missing_entry(cluster: &Cluster) -> Option<String> {
+    let Violation::LeaderLacks { id, .. } = cluster.violation()? else { return None };
+    let mut missing = cluster.safety()?.committed().skip(id.index as usize - 1);
+    if missing.next()?.value().is_some() {
+        return None;
+    }
+    missing.find_map(|payload| payload.value().map(ToString::to_string))
 }
 
 /// Returns the last explanation in a report's steps in which a server acts on one of `rules`.

@@ -228,9 +228,12 @@ pub(crate) fn request_vote(
         true => key!("event-votes"),
         false => key!("event-votes-again"),
     };
-    let text = vote_for_later_term(narrator, envelope).filter(|_| is_first_vote);
-    let text = text.unwrap_or_else(|| narrator.for_receivers(key, &args));
-    let line = Explanation::for_rule(Rule::GrantVote, text);
+    let line = match vote_for_later_term(narrator, envelope) {
+        Some(text) if is_first_vote => {
+            Explanation { is_surprising: true, ..Explanation::for_rule(Rule::GrantVote, text) }
+        }
+        _ => Explanation::for_rule(Rule::GrantVote, narrator.for_receivers(key, &args)),
+    };
     lines.push(if is_first_vote { line.notable() } else { line });
     lines
 }
