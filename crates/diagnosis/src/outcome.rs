@@ -179,6 +179,38 @@ impl Outcome {
         }
     }
 
+    /// Classifies consecutive steps. A server's appends count as one, and equal outcomes are merged.
+    pub(crate) fn of_batch(moments: &[Rc<Moment>]) -> Vec<Self> {
+        let mut singles: Vec<Self> = Vec::new();
+        for moment in moments {
+            let mut outcome = Self::of(moment);
+            singles.retain(|earlier| !outcome.continue_append(earlier));
+            singles.push(outcome);
+        }
+        let mut merged: Vec<Self> = Vec::new();
+        for outcome in singles {
+            if !merged.iter_mut().any(|earlier| earlier.absorb(&outcome)) {
+                merged.push(outcome);
+            }
+        }
+        merged
+    }
+
+    /// Extends an append to the entries that its server appended just before them in an earlier step.
+    /// Returns whether it did.
+    fn continue_append(&mut self, earlier: &Self) -> bool {
+        let is_same_link = (self.senders, self.receivers) == (earlier.senders, earlier.receivers);
+        match (earlier.kind, &mut self.kind) {
+            (OutcomeKind::Appended(start, end), OutcomeKind::Appended(first, _))
+                if is_same_link && end.index + 1 == *first =>
+            {
+                *first = start;
+                true
+            }
+            _ => false,
+        }
+    }
+
     /// Extends this outcome with that of a later step, if one sentence is true of both. Returns
     /// whether it did.
     pub(crate) fn absorb(&mut self, later: &Self) -> bool {

@@ -78,14 +78,10 @@ impl Report {
         let clusters = moments.get(1..)?.iter().map(|it| &it.before).chain([after]);
         let mut steps: Vec<Self> =
             moments.iter().zip(clusters).map(|(it, after)| Self::new(it, after)).collect();
-        let mut outcomes: Vec<Outcome> = Vec::new();
         for step in &mut steps {
             step.turning_points.retain(|point| point.holds(after));
-            let outcome = Outcome::of(&step.moment);
-            if !outcomes.iter_mut().any(|it| it.absorb(&outcome)) {
-                outcomes.push(outcome);
-            }
         }
+        let outcomes = Outcome::of_batch(moments);
         let rank = |it: &Self| it.turning_points.iter().map(TurningPoint::milestone).max();
         let (nth, main) = steps.iter().enumerate().rev().max_by_key(|(_, it)| rank(it))?;
         let outcomes = narrated(&main.turning_points, &outcomes);
@@ -277,10 +273,15 @@ fn narrated(points: &[TurningPoint], outcomes: &[Outcome]) -> Vec<Outcome> {
         })
     };
     let refusal = refusal.filter(|refusal| !is_past(refusal));
-    // Votes for one candidate are only half of the picture if a rival gets some too.
-    let is_rival = |it: &&Outcome| {
-        main.is_some_and(|main| {
-            [main.kind, it.kind] == [OutcomeKind::Voted; 2] && main.senders != it.senders
+    // Votes are only half of the picture if a rival gets some too, and so are entries if other
+    // servers append different ones.
+    let is_rival = |other: &&Outcome| {
+        main.is_some_and(|main| match (main.kind, other.kind) {
+            (OutcomeKind::Voted, OutcomeKind::Voted) => main.senders != other.senders,
+            (OutcomeKind::Appended(..), OutcomeKind::Appended(..)) => {
+                main.receivers.intersection(other.receivers).is_empty()
+            }
+            _ => false,
         })
     };
     let rival = outcomes.iter().find(is_rival).filter(|_| refusal.is_none());

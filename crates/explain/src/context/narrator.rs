@@ -3,7 +3,7 @@
 //! that one server did in response to one input.
 
 use cluster::{Cluster, Deviation, Envelope, Node, Origin};
-use diagnosis::Outcome;
+use diagnosis::{Outcome, OutcomeKind};
 use raft::{EntryId, Micros, Payload, Role, RoleKind, ServerId, ServerSet};
 use text::{Arg, Key, Texts, key};
 
@@ -34,6 +34,21 @@ impl<'a> Narrator<'a> {
         self.earlier_commits
             .filter(|(leader, _)| *leader == server)
             .map_or(&[], |(_, entries)| entries)
+    }
+
+    /// Returns the entries that a sentence about a follower's append covers, including those from
+    /// earlier steps of a batch.
+    pub(crate) fn appended(&self, reaction: &Reaction<'_>) -> Vec<(EntryId, Payload)> {
+        let latest = &reaction.effects.appended;
+        let mut all = Vec::new();
+        if let Some(&Outcome { kind: OutcomeKind::Appended(first, _), .. }) = self.group
+            && let Some((node, (next, _))) = self.node(reaction.server).zip(latest.first())
+        {
+            let stored = node.persistent().log.iter().map(|(id, entry)| (id, entry.payload));
+            all.extend(stored.filter(|(id, _)| (first..next.index).contains(&id.index)));
+        }
+        all.extend(latest.iter().copied());
+        all
     }
 
     /// Formats a text that has a plural form for several receivers, which `$server` then lists.

@@ -213,7 +213,7 @@ fn appended_entries(
     reaction: &Reaction<'_>,
     prev: EntryId,
 ) -> Explanation {
-    let appended = &reaction.effects.appended;
+    let appended = &narrator.appended(reaction);
     let index_of = |entry: Option<&(EntryId, Payload)>| entry.map_or(0, |(id, _)| id.index);
     let first = index_of(appended.first());
     let before = match narrator.skipped_consistency_check(reaction.server, prev) {
