@@ -78,8 +78,7 @@ impl FrameClock {
         let now = state.cluster().now() as f64;
         let mut frame = Frame { clock: now, time: now, elapsed_ms, ..Frame::default() };
         let paced_ms = elapsed_ms * state.playback.speed().auto_rate();
-        let is_reading =
-            state.playback.is_auto() && state.spotlight.unread_turning_point().is_some();
+        let is_reading = state.playback.is_auto() && state.spotlight.unread().is_some();
         match state.playback.animation() {
             Some(animation) if animation.is_beat() && state.is_playing() && is_reading => {}
             Some(animation) => return self.animate(state, animation, at_ms, frame),

@@ -3,11 +3,12 @@
 //! While the clock is stopped, that depends only on the position. While it runs, steps follow each other
 //! faster than anyone can read, so a step keeps the *spotlight* until it has been read, a more
 //! important step follows, or it no longer matches the screen. At the Auto speed, the clock slows
-//! down until a turning point or the user's own action has been read: see [`AppState::frame_span_us`](crate::AppState::frame_span_us).
+//! down until each caption has been read: see [`AppState::frame_span_us`](crate::AppState::frame_span_us).
 
 use std::rc::Rc;
 
-use diagnosis::{Explained, Report, is_routine_step, is_uneventful, message_of};
+use cluster::Cluster;
+use diagnosis::{Explained, Outlook, Report, is_routine_step, is_uneventful, message_of};
 use raft::Micros;
 
 use crate::history::Timeline;
@@ -15,13 +16,24 @@ use crate::history::Timeline;
 /// The real time that it takes to read one sentence, in milliseconds.
 pub const READING_MS: u32 = 2_500;
 
+/// The identity of a caption. One that gains another server or sentence stays the same caption.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub(crate) enum Caption {
+    /// The report on the step at this position.
+    Step(u64),
+    /// The summary of the cluster.
+    Summary(Outlook),
+}
+
 /// The step in the spotlight, and how long it has been there.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub(crate) struct Spotlight {
     /// The step, or `None` if the narration summarizes the cluster.
     report: Option<Rc<Report>>,
-    /// Whether the step has been shown for its reading time. It then stays for as long again, unless
-    /// another notable step follows.
+    /// The summary that takes the place of a report. It is followed only at the Auto speed.
+    summary: Option<Outlook>,
+    /// Whether the caption has been shown for its reading time. A report then stays for as long again,
+    /// unless another notable step follows.
     is_read: bool,
     /// Whether the step is the user's own action, other than delivering or dropping a message.
     is_action: bool,
@@ -44,19 +56,42 @@ impl Spotlight {
         self.step.as_ref().or(self.report.as_ref())
     }
 
-    /// Returns the report if it has a turning point, a refusal or the user's action, and has not been
-    /// read yet.
-    pub(crate) fn unread_turning_point(&self) -> Option<&Rc<Report>> {
-        self.report
-            .as_ref()
-            .filter(|report| !self.is_read && (self.is_action || report.needs_reading()))
+    /// Returns the caption if it has not been read yet.
+    pub(crate) fn unread(&self) -> Option<Caption> {
+        match &self.report {
+            _ if self.is_read => None,
+            Some(report) => Some(Caption::Step(report.moment.place)),
+            None => self.summary.clone().map(Caption::Summary),
+        }
     }
 
-    /// Records that another period of reading time has passed.
-    pub(crate) fn age(&mut self) {
-        if std::mem::replace(&mut self.is_read, true) {
-            self.report = None;
+    /// Returns whether the clock may fast-forward. Unless the caption reports a turning point or a
+    /// refusal, the wait for what follows is its reading time.
+    pub(crate) fn may_fast_forward(&self) -> bool {
+        match &self.report {
+            _ if self.is_read => true,
+            Some(report) => !report.needs_reading(),
+            // A new cluster starts just before its first event.
+            None => self.seen.is_some(),
         }
+    }
+
+    /// Records that another period of reading time has passed. The fate of a write stays on screen
+    /// while the summary would only describe heartbeats.
+    pub(crate) fn age(&mut self, cluster: &Cluster) {
+        if std::mem::replace(&mut self.is_read, true) {
+            self.report
+                .take_if(|report| !(report.settles_write() && Outlook::of(cluster).is_healthy()));
+        }
+    }
+
+    /// Starts the reading time of the summary, if it is on screen and has changed.
+    pub(crate) fn follow_summary(&mut self, cluster: &Cluster) {
+        let summary = self.report.is_none().then(|| Outlook::of(cluster));
+        if summary.is_some() && summary != self.summary {
+            self.is_read = false;
+        }
+        self.summary = summary;
     }
 
     /// Considers the steps that have happened since the last call.
@@ -92,21 +127,25 @@ impl Spotlight {
                 let latest = || Some(Report::new(past.back()?, timeline.cluster()));
                 self.step = timeline.batch_report().or_else(latest).map(Rc::new);
                 self.report = self.step.as_ref().map(|step| timeline.narrated(step, is_in_lesson));
+                self.summary = None;
                 (self.is_read, self.explained) = (true, Explained::default());
             }
         }
     }
 
     fn offer(&mut self, new: Report, is_command: bool) {
-        let merged =
-            self.unread_turning_point().filter(|_| !is_command).and_then(|it| it.merged(&new));
-        self.report.take_if(|report| !report.holds(&new.after));
+        let merged = match &self.report {
+            Some(report) if !(self.is_read || self.is_action || is_command) => report.merged(&new),
+            _ => None,
+        };
+        let is_vacant = self.report.take_if(|report| !report.holds(&new.after)).is_some();
+        let is_free = self.unread().is_none();
         if is_command {
             self.explained = Explained::default();
         }
         // While something is stuck, the summary says why. Futile elections would
         // only distract from that.
-        let has_room = || (self.report.is_none() || self.is_read) && !new.is_distraction();
+        let has_room = || (is_vacant || (is_free && !new.is_fleeting())) && !new.is_distraction();
         let is_wanted = || new.needs_reading() || (new.is_notable() && (is_command || has_room()));
         if merged.is_some() || (!self.explained.covers(&new) && is_wanted()) {
             self.explained.add(&new);
@@ -116,10 +155,11 @@ impl Spotlight {
     }
 }
 
-/// A stopwatch for the real time that the step in the spotlight has been on screen.
+/// A stopwatch for the real time that the caption has been on screen.
 #[derive(Default, Debug)]
 pub struct ReadingTimer {
-    timed: Option<(Rc<Report>, bool)>,
+    /// The spotlight when the current period of reading time began.
+    timed: Option<Spotlight>,
     remaining_ms: f64,
     /// The virtual time at which the step will lose the spotlight, if that is before `horizon`.
     deadline: Option<Micros>,
@@ -130,13 +170,19 @@ pub struct ReadingTimer {
 impl ReadingTimer {
     /// Adds the real time of one frame, and returns whether a period of reading time has ended.
     pub(crate) fn add(&mut self, spotlight: &Spotlight, elapsed_ms: f64) -> bool {
-        let Some(report) = &spotlight.report else { return false };
-        self.follow(report, spotlight.is_read);
+        if spotlight.report.is_none() && spotlight.unread().is_none() {
+            return false;
+        }
+        self.follow(spotlight);
         self.remaining_ms -= elapsed_ms;
-        self.remaining_ms <= 0.0
+        let has_ended = self.remaining_ms <= 0.0;
+        if has_ended {
+            self.timed = None;
+        }
+        has_ended
     }
 
-    /// Returns the speed at which the clock gets from `now` to the end of an unread turning point
+    /// Returns the speed at which the clock gets from `now` to the end of an unread caption
     /// just as it has been read, in virtual microseconds per real millisecond. Returns `None` if that
     /// end is out of reach at `speed`. `find_deadline` looks for it before a virtual time.
     pub(crate) fn speed_limit(
@@ -146,7 +192,8 @@ impl ReadingTimer {
         speed: f64,
         find_deadline: impl FnOnce(Micros) -> Option<Micros>,
     ) -> Option<f64> {
-        self.follow(spotlight.unread_turning_point()?, false);
+        spotlight.unread()?;
+        self.follow(spotlight);
         let reach = speed * self.remaining_ms;
         if self.deadline.is_none() && now + reach > self.horizon {
             self.horizon = now + 2.0 * reach;
@@ -157,13 +204,15 @@ impl ReadingTimer {
     }
 
     /// Restarts the stopwatch if a new period of reading time has begun.
-    fn follow(&mut self, report: &Rc<Report>, is_read: bool) {
-        if self.timed.as_ref().is_some_and(|it| Rc::ptr_eq(&it.0, report) && it.1 == is_read) {
+    fn follow(&mut self, spotlight: &Spotlight) {
+        let period = |shown: &Spotlight| (shown.report.as_ref().map(Rc::as_ptr), shown.unread());
+        if self.timed.as_ref().map(period) == Some(period(spotlight)) {
             return;
         }
+        let sentences = spotlight.report.as_ref().map_or(1, |report| report.sentences());
         *self = Self {
-            timed: Some((report.clone(), is_read)),
-            remaining_ms: f64::from(READING_MS) * report.sentences() as f64,
+            timed: Some(spotlight.clone()),
+            remaining_ms: f64::from(READING_MS) * sentences as f64,
             ..Self::default()
         };
     }

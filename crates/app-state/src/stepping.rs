@@ -21,10 +21,7 @@ impl AppState {
             return crate::lesson::story_pace(self.cluster());
         }
         if self.playback.is_auto() {
-            // After the user's own action, the wait for what follows from it is the reading time.
-            let may_skip =
-                self.spotlight.unread_turning_point().is_none_or(|report| !report.needs_reading());
-            return Pace::auto(self.cluster(), may_skip);
+            return Pace::auto(self.cluster(), self.spotlight.may_fast_forward());
         }
         Pace { slowdown: self.playback.slowdown(), is_fast_forward: false }
     }
@@ -32,7 +29,7 @@ impl AppState {
     /// Returns the virtual time that passes in a frame that starts at the virtual time `now` and
     /// takes `elapsed_ms` of real time.
     ///
-    /// If the Auto speed would have to wait for a turning point to be read (see
+    /// If the Auto speed would have to wait for a caption to be read (see
     /// [`Self::readable_until`]), it spreads the wait over the time before, so that messages fly
     /// more slowly instead of stopping at their receivers.
     pub fn frame_span_us(&self, timer: &mut ReadingTimer, now: f64, elapsed_ms: f64) -> f64 {

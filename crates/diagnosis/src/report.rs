@@ -4,7 +4,7 @@ use std::rc::Rc;
 
 use cluster::history::Moment;
 use cluster::{
-    ClientEvent, Cluster, Event, EventKind, Node, OperatorEvent, ReadEvent, ServerEvent,
+    ClientEvent, Cluster, Command, Event, EventKind, Node, OperatorEvent, ReadEvent, ServerEvent,
 };
 use raft::{Effect, Server, ServerId, ServerSet};
 
@@ -19,6 +19,9 @@ use crate::turning_point::{TurningPoint, server_events};
 
 /// The number of turning points whose sentences fit in the narration line.
 const MAX_TURNING_POINTS: usize = 3;
+
+/// The most steps for which [`Report::is_fleeting`] looks ahead.
+const MAX_STEPS_AHEAD: usize = 40;
 
 /// What the narration, the inspector and the highlight show about one step, or about several steps
 /// that share a sentence.
@@ -120,7 +123,7 @@ impl Report {
         self.needs_reading() || !is_uneventful(&self.moment.events)
     }
 
-    /// Returns whether the running clock should wait until the report has been read.
+    /// Returns whether the report must be shown even while the clock runs.
     #[must_use]
     pub fn needs_reading(&self) -> bool {
         !self.turning_points.is_empty() || self.outcomes.iter().any(|it| it.kind.needs_explaining())
@@ -161,6 +164,41 @@ impl Report {
         use Milestone::{Committed, Elected, Reconfigured, SplitVote};
         let mut milestones = self.turning_points.iter().map(TurningPoint::milestone);
         milestones.any(|kind| matches!(kind, Committed | Elected | Reconfigured | SplitVote))
+    }
+
+    /// Returns whether the report says that a write was committed, survived or was overwritten.
+    #[must_use]
+    pub fn settles_write(&self) -> bool {
+        use TurningPoint::{Committed, CommittedEverywhere, Elected, Overwritten};
+        self.turning_points.iter().any(|point| {
+            matches!(
+                point,
+                Committed(..)
+                    | CommittedEverywhere(..)
+                    | Elected(_, _, Some(_))
+                    | Overwritten { .. }
+            )
+        })
+    }
+
+    /// Returns whether the report will be replaced within a round trip, which is too soon to read it.
+    #[must_use]
+    pub fn is_fleeting(&self) -> bool {
+        let end = self.after.now() + 2 * self.after.settings().latency_max_us;
+        let mut before = self.after.clone();
+        for place in (self.moment.place + 1..).take(MAX_STEPS_AHEAD) {
+            let (mut after, mut events) = (Cluster::clone(&before), Vec::new());
+            if after.apply(&Command::Step, &mut events).is_err() || after.now() > end {
+                break;
+            }
+            let moment = Rc::new(Moment { place, before, events: events.into() });
+            let later = Self::new(&moment, &Rc::new(after));
+            if later.needs_reading() || !self.holds(&later.after) {
+                return true;
+            }
+            before = later.after;
+        }
+        false
     }
 
     /// Returns whether the report still matches the screen after later steps have led to `now`.

@@ -85,7 +85,10 @@ narration-remedy-resume = Resume { $servers }.
 narration-remedy-add = Add { $server } again.
 narration-remedy-wipe = Erase its disk.
 narration-remedy-loss = Lower the message loss.
-narration-timeouts = { $servers } start elections for term { $term }: each votes for itself and requests votes.
+narration-timeouts = { $cause ->
+        [timer] { $servers } time out and start elections for term { $term }: they heard from no leader during their timeouts.
+       *[message] { $servers } start elections for term { $term }: each votes for itself and requests votes.
+    }
 narration-pre-votes = { $servers } start pre-votes for term { $term }: a pre-vote changes no server’s term.
 narration-defeated = { $server } loses the election for term { $term }.
 narration-caught-up = { $servers } { $count ->

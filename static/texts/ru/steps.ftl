@@ -80,7 +80,10 @@ narration-remedy-resume = Возобновите { $servers }.
 narration-remedy-add = Добавьте { $server } снова.
 narration-remedy-wipe = Сотрите его диск.
 narration-remedy-loss = Уменьшите долю потерь.
-narration-timeouts = { $servers } начинают выборы в терме { $term }: каждый голосует за себя и запрашивает голоса.
+narration-timeouts = { $servers } начинают выборы в терме { $term }: { $cause ->
+        [timer] за время таймаута от лидера не было сообщений
+       *[message] каждый голосует за себя и запрашивает голоса
+    }.
 narration-pre-votes = { $servers } начинают pre-vote для терма { $term }: pre-vote не меняет термы серверов.
 narration-defeated = { $server } проигрывает выборы в терме { $term }.
 narration-caught-up = { $servers } { $count ->

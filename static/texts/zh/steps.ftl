@@ -76,7 +76,10 @@ narration-remedy-resume = 请恢复 { $servers }。
 narration-remedy-add = 请重新添加 { $server }。
 narration-remedy-wipe = 请清空它的磁盘。
 narration-remedy-loss = 请降低丢包率。
-narration-timeouts = { $servers } 发起任期 { $term } 的选举：各自投票给自己并请求选票。
+narration-timeouts = { $cause ->
+        [timer] { $servers } 超时，发起任期 { $term } 的选举：它们在超时时间内没有收到领导者的消息。
+       *[message] { $servers } 发起任期 { $term } 的选举：各自投票给自己并请求选票。
+    }
 narration-pre-votes = { $servers } 发起任期 { $term } 的预投票：预投票不会改变任何服务器的任期。
 narration-defeated = { $server } 在任期 { $term } 的选举中落败。
 narration-caught-up = { $servers } 已追上进度。

@@ -22,7 +22,7 @@ pub(super) fn handle(state: &mut AppState, action: ClockAction) -> Outcome {
         ClockAction::ToggleHold => return toggle_hold(state),
         ClockAction::Step => return navigation::step(state),
         ClockAction::FinishStep(number) => return step::animation_ended(state, number),
-        ClockAction::FinishReading => state.spotlight.age(),
+        ClockAction::FinishReading => state.spotlight.age(state.timeline.cluster()),
         ClockAction::Slower => state.playback.slow_down(),
         ClockAction::Faster => state.playback.speed_up(),
         ClockAction::Auto => state.playback.set_auto(),

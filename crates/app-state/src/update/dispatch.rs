@@ -38,18 +38,20 @@ impl AppState {
             let is_in_lesson = self.is_following_lesson();
             self.spotlight.follow(&self.timeline, is_running, is_in_lesson);
         }
+        if is_running && self.playback.is_auto() {
+            self.spotlight.follow_summary(self.timeline.cluster());
+        }
         self
     }
 
     /// Returns how far the clock may run toward the virtual time `now` in this frame. At the Auto
-    /// speed, it stops at each turning point, and then waits just before any event that would end
-    /// the turning point's sentence before it has been read.
+    /// speed, it stops at each new caption, and then waits just before any event that would replace
+    /// that caption before it has been read.
     ///
     /// This only delays ticks, so it cannot change the run.
     #[must_use]
     pub fn readable_until(&self, now: Micros) -> Micros {
-        let unread =
-            |state: &Self| state.spotlight.unread_turning_point().map(|it| it.moment.place);
+        let unread = |state: &Self| state.spotlight.unread();
         let mut ahead = Cow::Borrowed(self);
         while self.playback.is_auto()
             && let Some(due) = ahead.timeline.due()

@@ -38,7 +38,8 @@ pub(super) fn turning_point_line(
                 RoleKind::PreCandidate => (key!("narration-pre-votes"), term + 1),
                 _ => (key!("narration-timeouts"), *term),
             };
-            (key, [names(*set), vec![("term", term.into())]].concat())
+            let cause = if message_of(&report.moment).is_some() { "message" } else { "timer" };
+            (key, [names(*set), vec![("term", term.into()), ("cause", cause.into())]].concat())
         }
         TurningPoint::Elected(id, term, survivor) => {
             let line = by(*id, &[Rule::CountVotes])?;
