@@ -61,6 +61,8 @@ fn the_buttons_control_playback() {
     page.wait_until("a step is taken", |state| state.events > paused.events);
     page.click("Back");
     page.wait_until("the step is reverted", |state| state.events <= paused.events);
+    page.click("Step");
+    page.wait_until("one press returns", |state| state.events > paused.events);
     page.click("Play");
     page.wait_until("playback is running", |state| state.playing && state.events > paused.events);
 }
@@ -75,6 +77,8 @@ fn keys_control_playback_but_open_no_panels() {
     page.wait_until("a step is taken", |state| state.events > paused.events);
     page.press(&["ArrowLeft"]);
     page.wait_until("the step is reverted", |state| state.events <= paused.events);
+    page.press(&["ArrowRight"]);
+    page.wait_until("one press returns", |state| state.events > paused.events);
     page.press(&["Space"]);
     page.wait_until("playback is running", |state| state.playing);
     let regions = || page.whole().find_all("region", "").iter().map(Element::label).collect();

@@ -5,11 +5,11 @@ use cluster::{Command, Settings};
 use raft::ServerId;
 use test_support::{granted, s};
 
-/// Returns a new cluster with the clock running, animations off and one event per press.
+/// Returns a new cluster with the default settings. Its steps end at once, without frames.
 pub fn fresh(servers: usize) -> AppState {
     let settings = Settings { servers, ..Settings::default() };
     let state = AppState::new(settings).expect("the settings are valid");
-    state.after(ClockAction::Animate(false)).after(ClockAction::SkipRoutine(false))
+    state.after(ClockAction::Animate(false))
 }
 
 /// Applies the actions in order. Panics if one of them produces an error or warning.

@@ -85,6 +85,8 @@ pub fn main_buttons_and_stepping(engine: Engine) {
     window.until(&format!("{APP}.events > {events}"));
     window.click_action("back");
     window.until(&format!("{APP}.events <= {events}"));
+    window.click_action("step");
+    window.until(&format!("{APP}.events > {events}"));
 }
 
 /// Disables one of Raft's rules, and waits for the model checker to find a safety violation.

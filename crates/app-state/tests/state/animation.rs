@@ -68,7 +68,7 @@ fn the_clock_pauses_during_a_manual_delivery() {
 
 #[test]
 fn a_second_step_finishes_the_animation_first() {
-    let mut app = TestApp::animated(5);
+    let mut app = TestApp::animated(5).without_skipping();
     for steps in 0..20 {
         assert_eq!(app.moment_count(), steps);
         app.apply(ClockAction::Step);

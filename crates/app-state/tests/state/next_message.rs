@@ -31,7 +31,8 @@ fn eventful_run(app: &mut TestApp) -> Vec<Option<EnvelopeId>> {
 }
 
 fn paused(seed: u64, action: ClockAction) -> TestApp {
-    let mut app = TestApp::with_settings(Settings { seed, loss_percent: 5, ..Settings::default() });
+    let mut app = TestApp::with_settings(Settings { seed, loss_percent: 5, ..Settings::default() })
+        .without_skipping();
     app.apply(action);
     app
 }

@@ -8,14 +8,19 @@ use raft::{Micros, ServerId};
 pub struct TestApp(pub AppState);
 
 impl TestApp {
-    /// Creates a new cluster with the clock running, animations off and one event per press.
+    /// Creates a new cluster with the default settings. Its steps end at once, without frames.
     pub fn new(servers: usize) -> Self {
         Self::with_settings(Settings { servers, ..Settings::default() })
     }
 
     pub fn with_settings(settings: Settings) -> Self {
         let state = AppState::new(settings).expect("the settings are valid");
-        Self(state.after(ClockAction::Animate(false)).after(ClockAction::SkipRoutine(false)))
+        Self(state.after(ClockAction::Animate(false)))
+    }
+
+    /// Makes each press of Step or Back move by one event.
+    pub fn without_skipping(self) -> Self {
+        Self(self.0.after(ClockAction::SkipRoutine(false)))
     }
 
     /// Like `new`, with animated steps.

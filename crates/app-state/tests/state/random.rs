@@ -148,11 +148,11 @@ fn interface_action(server: ServerId, message: EnvelopeId, which: u8) -> Action 
 }
 
 fn any_state() -> impl Strategy<Value = AppState> {
-    (1..=MAX_SERVERS, any::<u64>(), 0..=20_u8, any::<bool>()).prop_map(
-        |(servers, seed, loss_percent, animate)| {
+    (1..=MAX_SERVERS, any::<u64>(), 0..=20_u8, any::<[bool; 2]>()).prop_map(
+        |(servers, seed, loss_percent, [animate, skips])| {
             let settings = Settings { servers, seed, loss_percent, ..Settings::default() };
             let state = AppState::new(settings).expect("the settings are valid");
-            state.after(ClockAction::Animate(animate)).after(ClockAction::SkipRoutine(false))
+            state.after(ClockAction::Animate(animate)).after(ClockAction::SkipRoutine(skips))
         },
     )
 }
@@ -286,7 +286,8 @@ proptest! {
                 && state.timeline().latest().is_some_and(|moment| moment.before == *before.cluster());
             let ends_batch = state.inspected().is_some_and(|step| step.moments.len() > 1)
                 || state.timeline().last_command().is_some_and(|start| start < before.position() && state.history().branch().is_command(before.position()));
-            if took_one_step && !ends_batch {
+            let began_at_stop = !before.playback().skips_routine() || before.timeline().is_at_stop();
+            if took_one_step && began_at_stop && !ends_batch {
                 let mut back = state.clone().after(TravelAction::Back);
                 if has_pending_step(&state) {
                     back = back.after(TravelAction::Back);

@@ -506,7 +506,7 @@ proptest! {
         actions in vec((0..14_u8, any::<u8>()), 0..120),
         is_correct: bool
     ) {
-        let (mut app, mut unseated) = (TestApp::new(5), TestApp::new(5));
+        let (mut app, mut unseated) = (TestApp::new(5).without_skipping(), TestApp::new(5).without_skipping());
         app.apply(SeatAction::TakeOnly(ServerSet::first(5)));
         for it in actions {
             let action = random_action(&unseated.0, it);

@@ -9,7 +9,7 @@ use super::page::TestApp;
 
 #[test]
 fn a_step_is_one_event_and_stops_the_clock() {
-    let mut app = TestApp::new(5);
+    let mut app = TestApp::new(5).without_skipping();
     for step in 1..=200 {
         let (at, next) = app.cluster().next().expect("an election timer is running");
         app.apply(ClockAction::Step);
@@ -135,7 +135,7 @@ fn a_rejected_command_is_not_a_step() {
 
 #[test]
 fn back_shows_the_recorded_mode_and_step_restores_the_current_one() {
-    let mut app = TestApp::new(5);
+    let mut app = TestApp::new(5).without_skipping();
     for _ in 0..8 {
         app.apply(ClockAction::Step);
     }
@@ -150,7 +150,7 @@ fn back_shows_the_recorded_mode_and_step_restores_the_current_one() {
 /// Only recent steps are cached, so going further back has to replay the run.
 #[test]
 fn back_works_beyond_the_cached_moments() {
-    let mut app = TestApp::new(3);
+    let mut app = TestApp::new(3).without_skipping();
     let start = app.cluster().clone();
     let steps = 5 * RECENT_MOMENTS;
     for _ in 0..steps {

@@ -87,6 +87,7 @@ fn the_past_replays_as_recorded() {
     app.apply(TravelAction::Seek(crashed - 5));
     assert!(app.cluster().node(leader).is_some_and(|node| node.is_up()));
     assert!(!app.0.is_playing());
+    let mut app = app.without_skipping();
     for _ in crashed - 5..len {
         app.apply(ClockAction::Step);
     }
