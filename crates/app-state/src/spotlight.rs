@@ -143,9 +143,11 @@ impl Spotlight {
         if is_command {
             self.explained = Explained::default();
         }
+        // A delivery can be seen on the stage, so it needs no caption that would hold up the clock.
+        let is_passing = || message_of(&new.moment).is_some() && new.is_fleeting();
         // While something is stuck, the summary says why. Futile elections would
         // only distract from that.
-        let has_room = || (is_vacant || (is_free && !new.is_fleeting())) && !new.is_distraction();
+        let has_room = || (is_vacant || (is_free && !is_passing())) && !new.is_distraction();
         let is_wanted = || new.needs_reading() || (new.is_notable() && (is_command || has_room()));
         if merged.is_some() || (!self.explained.covers(&new) && is_wanted()) {
             self.explained.add(&new);

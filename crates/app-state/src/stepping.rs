@@ -4,7 +4,7 @@
 use std::rc::Rc;
 
 use cluster::{Cluster, Command, Envelope, EnvelopeId, Event, EventKind, Loss, NetworkEvent, Next};
-use diagnosis::{Durability, Report, is_routine, is_routine_step, message_of};
+use diagnosis::{Durability, Report, is_last_heartbeat, is_routine, is_routine_step, message_of};
 use raft::Index;
 
 use crate::lesson::{Forward, Reading};
@@ -64,8 +64,9 @@ impl AppState {
             return Vec::new();
         };
         let (cluster, moment) = (self.cluster(), &report.moment);
-        let answers_routine =
-            message_of(moment).is_some() && is_routine_step(moment, &report.after);
+        let answers_routine = is_routine_step(moment, &report.after)
+            && message_of(moment)
+                .is_some_and(|request| !is_last_heartbeat(&moment.before, request));
         let sent = moment.events.iter().filter_map(|event| match &event.kind {
             EventKind::Network(NetworkEvent::Sent(message)) => {
                 cluster.network().envelope(message.id)

@@ -5,11 +5,13 @@
 //! and a claim about the future is tested by running a copy of the cluster forward.
 
 mod stage {
+    mod causes;
     mod claims;
     mod durability;
     mod experiments;
     mod failover;
     mod findings;
+    mod heartbeats;
     mod legibility;
     mod navigation;
     mod presenter;

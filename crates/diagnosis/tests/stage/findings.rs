@@ -95,19 +95,19 @@ fn healing_names_the_deposed_leader_and_the_lost_entry() {
         The network is partitioned: only S3, S4 and S5 form a majority, so only they can win a new election or commit a new command.
         S1 appends “a” at index 1. Leader S1 cannot reach a majority: it still accepts commands, but cannot commit them.
         Leader S1 cannot reach a majority: it still accepts commands, but cannot commit them. Heal the network.
-        S4 times out and starts an election for term 2: it has not heard from a leader for 204 ms.
-        S4 and S5 start elections for term 2: each votes for itself and requests votes.
+        S4 times out and starts an election for term 2: it heard from no leader during its timeout of 204 ms.
+        S4 and S5 time out and start elections for term 2: they heard from no leader during their timeouts.
         Split vote 2–1: even with S3’s vote for S4, no candidate can reach 3 of 5 votes. Random timeouts break the tie.
         Split vote 2–1: no candidate can reach 3 of 5 votes. Random timeouts break the tie.
         S4 starts a new election for term 3: it did not win a majority within 209 ms.
-        S3 and S4 start elections for term 3: each votes for itself and requests votes.
+        S3 and S4 time out and start elections for term 3: they heard from no leader during their timeouts.
         Split vote 2–1: even with S5’s vote for S4, no candidate can reach 3 of 5 votes. Random timeouts break the tie.
         Split vote 2–1: no candidate can reach 3 of 5 votes. Random timeouts break the tie.
         S3 starts a new election for term 4: it did not win a majority within 206 ms.
-        S3 and S4 start elections for term 4: each votes for itself and requests votes.
+        S3 and S4 time out and start elections for term 4: they heard from no leader during their timeouts.
         Split vote 2–1: even with S5’s vote for S3, no candidate can reach 3 of 5 votes. Random timeouts break the tie.
         Split vote 2–1: no candidate can reach 3 of 5 votes. Random timeouts break the tie.
-        S5 times out and starts an election for term 5: it has not heard from a leader for 169 ms.
+        S5 times out and starts an election for term 5: it heard from no leader during its timeout of 169 ms.
         S5 is elected leader of term 5: with S3’s vote it has 3 of 5, a majority. S1 still acts as the leader of term 1.
         S5 is the leader of term 5. A request is stuck at the old leader S1, which has no majority. Heal the network.
         S5 appends “b” at index 1: a leader answers the client only once a majority stores the entry.
@@ -117,7 +117,6 @@ fn healing_names_the_deposed_leader_and_the_lost_entry() {
         The network is healed: no link is blocked anymore.
         S2 overwrites “a” with “b” at index 1: “a” was not committed.
         Leader S1 steps down: S5 is the leader of term 5, and everyone follows the newest term’s leader. S1 overwrites “a” with “b” at index 1: “a” was not committed.
-        S5 is the leader of term 5. Its heartbeats keep the followers’ election timers from expiring.
     "#]]);
     let state = &demo.audience.state;
     let outcome = layout::latest_client_activity(state.past(), state.cluster());
@@ -150,7 +149,7 @@ fn a_split_vote_names_every_vote_that_is_granted() {
     (0..30).for_each(|_| demo.press(ClockAction::Step));
     demo.lines.retain(|line| line.contains("votes for") || line.contains("’s vote"));
     demo.assert_lines(&expect![[r#"
-        Leader S1 steps down: S2 has term 2, and any higher term makes a server a follower. S1 votes for S2.
+        Leader S1 steps down: S2 has term 2, and a higher term makes a server a follower. S1 votes for S2.
         S5 votes for S3: a server’s one vote in term 2 goes to the first candidate with an up-to-date log.
         S2 receives S1’s vote: it has 2 and needs 3.
         Split vote 2–2–1: even with S5’s vote for S3, no candidate can reach 3 of 5 votes. Random timeouts break the tie.
@@ -213,7 +212,7 @@ fn the_summary_says_what_is_stuck_and_what_frees_it() {
         S4 is the leader of term 2. A request is stuck at S1, which is paused. Resume S1.
         S1 keeps an uncommitted entry at index 1: leader S2 has no entry to overwrite it with. Send a client request.
         S6 cannot catch up on the log: leader S1 gets no replies from it. Heal the network.
-        “a” survived and stays committed: logs are kept on disk. Leader S1 marks it as committed with its own next entry. Send a client request.
+        “a” survived and stays committed: a majority stored it. Leader S1 marks it as committed with its own next entry. Send a client request.
         S1 cannot transfer leadership: its messages do not get through to S2. Restart S2.
         No leader can be elected: 1 of 5 voters is running, and a majority is still 3. Heal the network. Restart S1 and S2.
         Leader S1 cannot commit: too few replies reach it. Its heartbeats still get through, so those followers start no election. Heal the network.
@@ -279,8 +278,8 @@ fn a_refusal_that_keeps_repeating_is_explained_once() {
     demo.play(1_500);
     demo.lines.retain(|line| line.contains("ignore"));
     demo.assert_lines(&expect![[r#"
-        S2 ignores S4’s RequestVote for term 2: it recently heard from leader S1 (leader stickiness).
-        S2, S3 and S5 ignore S4’s RequestVote for term 2: they recently heard from leader S1 (leader stickiness).
+        S2 ignores S4’s RequestVote for term 2: it recently heard from leader S1. Leader stickiness is an exception for vote requests only.
+        S2, S3 and S5 ignore S4’s RequestVote for term 2: they recently heard from leader S1. Leader stickiness is an exception for vote requests only.
     "#]]);
 }
 
@@ -304,15 +303,13 @@ fn a_retried_command_is_applied_once_and_a_removed_leader_says_why_it_leaves() {
         S2, S3, S4 and S5 append “a” at index 1: a leader sends each follower whatever its log lacks.
         Leader S1 is down: it sends no more heartbeats to reset the followers’ election timers.
         There is no leader. The first server whose election timer expires will start an election.
-        The client retries “a” at S2: the request timed out. It keeps its ID, C1.1.
-        S3 times out and starts an election for term 2: it has not heard from a leader for 206 ms.
-        S3 and S4 start elections for term 2: each votes for itself and requests votes.
+        S3 times out and starts an election for term 2: it heard from no leader during its timeout of 206 ms.
+        S3 and S4 time out and start elections for term 2: they heard from no leader during their timeouts.
         S3 is elected leader of term 2: with S5’s vote it has 3 of 5, a majority. The write “a” survived: only a server that stores it can win.
         “a” survived and cannot be lost. Leader S3 commits it only together with an entry of its own term.
         S3 is the leader of term 2. It reaches 4 of 5 voters, and any 3 are enough to commit.
-        S3 appends “a” at index 2: the client got no reply and retried its command.
+        S3 is replicating index 2: it commits the entry once a majority stores it.
         S3 commits “a” at index 1. S3 skips the duplicate at index 2: a retry has the same client ID and request number, so it is applied only once.
-        S3 is the leader of term 2. It reaches 4 of 5 voters, and any 3 are enough to commit.
         S3 appends C-old,new: every decision now needs a majority of S1, S2, S3, S4 and S5 and a majority of S1, S2, S4 and S5.
         S3 commits “C-old,new” at index 3: with S5, majorities of both C-old and C-new store the log that far.
         The membership change is complete. Leader S3 steps down: the new configuration is committed, and it is not a voter in it.

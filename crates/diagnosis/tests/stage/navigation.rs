@@ -52,8 +52,17 @@ fn back(state: &AppState, times: usize) -> (AppState, usize) {
 #[test]
 fn back_and_step_are_inverses() {
     explore(|state, context| {
+        let returned = state.clone().after(TravelAction::Back).after(ClockAction::Step);
+        let timeline = state.timeline();
+        if state.position() > 0
+            && timeline.is_at_end()
+            && (timeline.is_at_stop() || timeline.is_holding())
+        {
+            assert_eq!(returned.position(), state.position(), "{context}");
+            assert_eq!(returned.cluster().mode(), state.cluster().mode(), "{context}");
+        }
         // Play and a seek can end between two stops, or long after the last possible event.
-        let state = &state.clone().after(TravelAction::Back).after(ClockAction::Step);
+        let state = &returned;
         for times in [1, 3, 12] {
             let (earlier, pressed) = back(state, times);
             assert!(branches(&earlier) == branches(state), "{context}: Back changed the branches");

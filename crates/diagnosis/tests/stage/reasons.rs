@@ -18,7 +18,7 @@ const SEQUENCES: u64 = 150;
 const RARE_SEEDS: &[u64] = &[1_020_313, 1_253_216, 1_091_531];
 
 /// Presses random controls with the extensions on, and then steps or delivers everything a few times.
-/// Calls `check` with the steps of each such press and the line that it leaves on screen.
+/// Calls `check` with the steps that each such press does not pass over, and the line that it leaves on screen.
 fn narrations(mut check: impl FnMut(&[Rc<Moment>], &str) -> bool) {
     let (texts, mut failures) = (Texts::english(), Vec::new());
     let usual = seeds(0..SEQUENCES).map(|it| it % FIRST_EXPERT + FIRST_EXPERT);
@@ -41,16 +41,14 @@ fn narrations(mut check: impl FnMut(&[Rc<Moment>], &str) -> bool) {
             for _ in 0..times {
                 let start = state.position();
                 state = state.after(action.clone());
-                let steps: Vec<_> =
-                    state.past().iter().filter(|it| it.place >= start).cloned().collect();
-                let Some(report) = state.report().filter(|_| !steps.is_empty()) else { continue };
+                let Some(report) = state.report() else { continue };
                 // An earlier conclusion has been checked already.
                 if report.moment.place < start {
                     continue;
                 }
                 let line = explain::narrate_step(&texts, &report);
                 let line = format!("{} {}", line.headline, line.reason);
-                if line.contains('{') || !check(&steps, &line) {
+                if line.contains('{') || !check(&report.moments, &line) {
                     failures.push(format!("seed {seed}, position {start}: {line}"));
                 }
             }

@@ -25,6 +25,7 @@ const RARE_CASES: &[&str] = &[
     "set no-op on;set client-retry 1s;request \"a\";deliver all;crash S1;timeout S2;settle;run 1100ms",
     "break session-dedup;set no-op on;set client-retry 1s;request \"a\";deliver all;crash S1;timeout S2;settle;run 1100ms",
     "set client-retry 50ms;timeout S2;settle;crash S1;request S1 \"a\";transfer S2 S1;run 60ms",
+    "cluster 3;set no-op on;hold;break up-to-date-check;crash S3;timeout S1;settle;request \"a\";settle;crash S1;restart S3;timeout S3;drop all;timeout S3;deliver all;deliver all",
     "crash S1;request S2 \"a\"",
     "break joint-consensus;members S1;drop all;partition S1 | S2 S3",
     "remove S1;settle;set leader-stickiness off;timeout S1;deliver all;deliver all",

@@ -45,24 +45,15 @@ fn with_leader(seed: u64) -> AppState {
     with_servers(5, seed)
 }
 
-fn with_servers(servers: usize, seed: u64) -> AppState {
+pub fn with_servers(servers: usize, seed: u64) -> AppState {
     let state = AppState::new(Settings { servers, seed, ..Settings::default() })
         .expect("the settings are valid");
     skipping(&state.after(ClockAction::Animate(false)).after(ClockAction::Tick(1_200_000)))
 }
 
 #[test]
-fn an_idle_cluster_stops_at_each_round_of_heartbeats_and_a_selection_takes_one_press() {
-    let round = with_leader(3).after(ClockAction::Step);
-    let next_round = round.clone().after(ClockAction::Step);
-    let interval = round.cluster().settings().raft.heartbeat_us;
-    assert_eq!(next_round.cluster().now() - round.cluster().now(), interval);
-    assert_eq!(next_round.in_flight().len(), 4);
-    assert!(
-        caption(&next_round).contains("sends heartbeats. S1 is the leader"),
-        "{}",
-        caption(&next_round)
-    );
+fn a_selected_heartbeat_takes_one_press() {
+    let round = with_leader(3).after(ClusterAction::SendHeartbeat);
     let heartbeat = round.in_flight()[2].id;
     let after = round.after(UiAction::SelectMessage(Some(heartbeat))).after(ClockAction::Step);
     let delivered = after.timeline().latest().and_then(|moment| message_of(moment));
@@ -88,7 +79,7 @@ fn the_second_leader_is_a_few_presses_away() {
             counts.partition_point(|it| *it <= 10)
         )
     });
-    expect!["median 33, at most 10 for 0 seeds; skipping: median 5, at most 10 for 93 seeds"]
+    expect!["median 33, at most 10 for 0 seeds; skipping: median 5, at most 10 for 90 seeds"]
         .assert_eq(&summary.join("; skipping: "));
 }
 

@@ -1,10 +1,13 @@
 //! The law of stops: where presses end, and what is said there, depends only on the run.
 
-use app_state::{Action, AppState, ClockAction, ClusterAction, TravelAction};
+use app_state::{AppState, ClockAction, ClusterAction, SeatAction, TravelAction};
+use cluster::Command;
+use diagnosis::{features_heartbeat, is_routine_step};
 use test_support::cases::seeds;
 
 use super::presenter::{FIRST_EXPERT, Presenter};
 use super::presses::{caption, skipping};
+use super::skipping::with_servers;
 
 /// Runs that add a server during a partition, and that play until nothing can happen.
 const RARE_SEEDS: [u64; 2] = [1_445_331, 1_200_719];
@@ -17,20 +20,17 @@ fn stop(state: &AppState) -> Stop {
 }
 
 /// Records a run with random controls, Play and Step, and returns it with the stops of its last presses.
-/// A saved run does not record which commands one click issued, so each click here issues one.
 fn record(seed: u64) -> (AppState, Vec<Stop>) {
     let mut presenter = Presenter::new(seed);
     let mut state = presenter.open().after(ClockAction::Tick(400_000));
-    let press = |state: AppState, action: Action| {
-        let is_click = matches!(action, Action::Cluster(_));
-        let next = state.clone().after(action);
-        if is_click && next.position() > state.position() + 1 { state } else { next }
-    };
-    for _ in 0..6 {
+    for nth in 0..6 {
         let (frames, span_us) = presenter.watches();
         let until = state.cluster().now() + frames as u64 * span_us;
         state = state.after(ClockAction::Tick(until));
-        state = presenter.presses(&state).into_iter().fold(state, press);
+        state = presenter.presses(&state).into_iter().fold(state, AppState::after);
+        if (seed + nth).is_multiple_of(7) {
+            state = state.after(ClusterAction::DeliverAll);
+        }
     }
     state = skipping(&state).after(TravelAction::Seek(u64::MAX));
     let mut stops = Vec::new();
@@ -67,6 +67,52 @@ fn backward(state: &AppState) -> Vec<Stop> {
     stops
 }
 
+/// Returns the stops that a saved run must keep. It does not record which commands one click issued,
+/// so it may stop between them, and it narrates only the last.
+fn outside_batches(state: &AppState, stops: &[Stop]) -> Vec<Stop> {
+    let is_command = |place| state.history().branch().is_command(place);
+    let is_between =
+        |position: u64| position > 0 && is_command(position - 1) && is_command(position);
+    let outside = stops.iter().filter(|(position, _)| !is_between(*position));
+    let kept = |(position, line): &Stop| {
+        (*position, if is_between(position - 1) { String::new() } else { line.clone() })
+    };
+    outside.map(kept).collect()
+}
+
+#[test]
+fn a_reload_adds_no_stop_for_the_routine_messages_of_deliver_all() {
+    for (seed, servers) in seeds(1..=21).zip((3..=9).cycle()) {
+        let forced = with_servers(servers, seed).after(ClusterAction::Execute(Command::SplitVote));
+        let state =
+            forced.clone().after(ClusterAction::DeliverAll).after(ClusterAction::DeliverAll);
+        let (reloaded, _) = AppState::restored(&state.stored()).expect("the session opens");
+        let mut state = reloaded.after(TravelAction::Back);
+        while state.position() > forced.position() {
+            let step = state.timeline().latest().expect("a message was delivered");
+            assert!(
+                !is_routine_step(step, state.cluster()) || features_heartbeat(step),
+                "seed {seed}"
+            );
+            state = state.after(TravelAction::Back);
+        }
+        assert_eq!(state.position(), forced.position(), "seed {seed}");
+    }
+}
+
+#[test]
+fn back_and_step_both_stop_at_the_decisions_of_a_played_server() {
+    let mut decisions = 0;
+    for seed in seeds(0..30) {
+        let (state, _) = record(seed % FIRST_EXPERT);
+        let seated = state.clone().after(SeatAction::Take(test_support::s(1 + seed as usize % 3)));
+        let stops = forward(&seated, state.position());
+        assert_eq!(backward(&seated), stops, "seed {seed}");
+        decisions += stops.len() - backward(&state).len();
+    }
+    assert!(decisions > 0);
+}
+
 #[test]
 fn the_stops_and_their_sentences_do_not_depend_on_how_they_are_reached() {
     let mut count = 0;
@@ -79,11 +125,16 @@ fn the_stops_and_their_sentences_do_not_depend_on_how_they_are_reached() {
         assert_eq!(backward(&state), stops, "seed {seed}, Back");
 
         let (reloaded, _) = AppState::restored(&state.stored()).expect("the session opens");
-        assert_eq!(backward(&reloaded), stops, "seed {seed}, reload");
+        let saved_stops = backward(&reloaded);
+        assert_eq!(
+            outside_batches(&state, &saved_stops),
+            outside_batches(&state, &stops),
+            "seed {seed}, reload"
+        );
         let link = share::link::to_fragment(&state.saved()).expect("the run fits in a link");
         let saved = share::link::from_fragment(&link).expect("the link opens");
         let shared = AppState::opened(&saved).expect("the run replays");
-        assert_eq!(forward(&shared, end), stops, "seed {seed}, link");
+        assert_eq!(forward(&shared, end), saved_stops, "seed {seed}, link");
 
         for (nth, (position, _)) in stops.iter().enumerate().skip(seed as usize % 7).step_by(7) {
             let sought = state.clone().after(TravelAction::Seek(*position));

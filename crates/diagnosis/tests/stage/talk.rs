@@ -3,12 +3,13 @@
 
 use std::fmt::Write;
 
-use app_state::{AppState, ClockAction, ClusterAction, FrameClock, Preset};
+use app_state::{AppState, ClockAction, ClusterAction, FrameClock, Preset, READING_MS};
 use cluster::{Cluster, Command, Envelope, Settings};
 use diagnosis::message_of;
 use expect_test::expect_file;
 use layout::Form;
 use raft::{Message, Micros};
+use test_support::cases::seeds;
 
 use super::presses::{caption, cards, drawn};
 
@@ -193,4 +194,37 @@ fn the_usual_talk_matches_its_snapshots() {
     let talks = |give: fn(usize, u64) -> String| runs.map(|(servers, seed)| give(servers, seed));
     expect_file!["talk-by-clicker.txt"].assert_eq(&talks(by_clicker).join("\n"));
     expect_file!["talk-playing.txt"].assert_eq(&talks(playing).join("\n"));
+}
+
+#[test]
+fn every_caption_of_a_playing_talk_stays_long_enough_to_be_read() {
+    let step = |shown: &Shown| shown.state.report().map(|report| report.moment.place);
+    for (seed, servers) in seeds(1..=7).zip(3..=9) {
+        for (title, captions) in play(servers, seed) {
+            // A caption may gain another server, and the presenter ends the last one of each part.
+            for pair in captions.windows(2) {
+                let is_extended = step(&pair[0]).is_some() && step(&pair[0]) == step(&pair[1]);
+                let Shown { state, ms } = &pair[0];
+                assert!(
+                    is_extended || *ms >= READING_MS,
+                    "{servers} servers, seed {seed}, {title}, {ms} ms: {}",
+                    caption(state)
+                );
+            }
+        }
+    }
+}
+
+/// With `--nocapture`, this prints the talks for proofreading.
+#[test]
+fn every_talk_shows_its_results() {
+    let results = ["commits “a”", "“a” survived", "still acts", "“b” with “c”", "Split vote"];
+    for seed in seeds(1..=5) {
+        for talk in [by_clicker(5, seed), playing(5, seed)] {
+            println!("{talk}");
+            for result in results {
+                assert!(talk.contains(result), "seed {seed}: {result}");
+            }
+        }
+    }
 }
