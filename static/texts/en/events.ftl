@@ -75,7 +75,7 @@ figure-broken = { $condition } (rule disabled)
 
 event-campaigns = { $server } times out and starts an election for term { $term }: it heard from no leader during its timeout of { $ms } ms.
 event-campaigns-untimed = { $server } times out and starts an election for term { $term }: it votes for itself and requests votes.
-event-campaigns-again = { $server } starts a new election for term { $term }: it did not win a majority within { $ms } ms.
+event-campaigns-again = { $server } times out and starts a new election for term { $term }: it neither won nor heard from a winner within { $ms } ms.
 event-campaigns-alone = { $server } is elected leader of term { $term }: its own vote is a majority.
 event-retry-votes = { $server } resends RequestVote: it has no reply from { $silent }.
 event-retry-pre-votes = { $server } resends PreVote: it has no reply from { $silent }.
@@ -104,7 +104,7 @@ event-sticks-to-leader =
            *[no] it recently heard from leader { $leader }
         }
     }. { $kind ->
-        [request-vote] Leader stickiness is an exception for vote requests only.
+        [request-vote] Leader stickiness is an exception for vote requests.
        *[other] This exception extends leader stickiness.
     }
 event-whose-pre-vote = { $subjects ->
@@ -139,8 +139,8 @@ event-rejects-begun =
     }
 event-rejects-behind =
     { $subjects ->
-        [several] { $server } deny { $from } a pre-vote: their own logs are more up to date than { $from }’s.
-       *[single] { $server } denies { $from } a pre-vote: its own log is more up to date than { $from }’s.
+        [several] { $server } deny { $from } a pre-vote: their own logs are more up to date than the one in the request.
+       *[single] { $server } denies { $from } a pre-vote: its own log is more up to date than the one in the request.
     }
 event-rejects-voted =
     { $subjects ->
@@ -229,8 +229,8 @@ event-hears =
         [several] { $server } receive a heartbeat from { $leader }: they reset their election timers.
        *[single] { $server } receives a heartbeat from { $leader }: it resets its election timer.
     }
-event-hears-last = { $server } receives a last message from { $leader }: it was already in flight. No more heartbeats will reset { $server }’s election timer.
-event-retry-entries = { $server } resends entries: { $silent } did not acknowledge them, and a leader never gives up.
+event-hears-last = { $server } receives a last message from { $leader }: it was already in flight. No later heartbeat from { $leader } resets its election timer.
+event-retry-entries = { $server } resends entries: { $silent } did not acknowledge them, so it tries again.
 event-takes = { $server } appends “{ $values }” at index { $index }: a leader answers the client only once a majority stores the entry.
 event-takes-alone = { $server } appends the client’s command “{ $values }” at index { $index }.
 event-sends-on = { $server } redirects the request “{ $values }” to { $leader }, its last known leader: only a leader accepts commands.
@@ -293,9 +293,9 @@ event-replica =
         [several] store
        *[single] stores
     } its log up to index { $match }: { $more ->
-        [yes] it sends the next entries
+        [yes] the later entries are unacknowledged, so it sends them
         [committed] that was committed already, without waiting for this reply
-       *[no] a leader counts acknowledgments to find a majority
+       *[no] a leader needs acknowledgments from a majority of voters
     }.
 event-answer =
     { $subjects ->
@@ -323,7 +323,7 @@ event-applies =
        *[other] “{ $values }” at { event-indexes }
     }
 event-commits =
-    { $server } commits { event-applies }: with { $follower }, a majority stores { $count ->
+    { $server } commits { event-applies }: with { $follower }’s reply, it knows that a majority stores { $count ->
         [1] it
        *[other] them
     }.
@@ -549,7 +549,10 @@ event-set-entries =
         [one] { $value } entry
        *[other] { $value } entries
     }.
-event-set-messages = Enabled: { $setting }, with up to { $value } requests in flight.
+event-set-messages = Enabled: { $setting }, with up to { $value } { $value ->
+        [one] request
+       *[other] requests
+    } in flight.
 event-set-ms = Enabled: { $setting }, { $value } ms.
 event-broken = The rule “{ $rule }” is disabled. { $instead }
 event-restored = The rule “{ $rule }” is restored. { $demand }
@@ -637,7 +640,7 @@ explanation-gap = { $follower }’s log ends before index { $prev }
 explanation-conflict = { $follower }’s log conflicts with index { $prev }
 explanation-no-conflict = nothing in the request conflicts with its log
 explanation-applied = it has already applied command { $session }
-explanation-no-joint = it no longer waits for a majority of the old members
+explanation-no-joint = it skips the joint configuration
 explanation-on-paper = both must be persisted
 explanation-asked-nobody = it has not confirmed its leadership
 explanation-asked-no-leader = it has not asked the leader for the read index
@@ -655,7 +658,10 @@ caption-retry = resends · no reply from { $servers }
 caption-retry-nobody = nothing to resend
 caption-asks-first = starts a pre-vote for term { $term }
 caption-pre-votes = pre-vote for { $candidate } · no active leader
-caption-counts-pre-vote = { $votes } pre-votes · needs { $majority }
+caption-counts-pre-vote = { $votes } { $votes ->
+        [one] pre-vote
+       *[other] pre-votes
+    } · needs { $majority }
 caption-counts-joint = C-old { $votes }, needs { $majority } · C-new { $newvotes }, needs { $newmajority }
 caption-pre-vote-rejected = pre-vote denied by { $voter }
 caption-campaigns-pre-voted = candidate in term { $term } · won the pre-vote
@@ -674,9 +680,15 @@ caption-rejects-behind = denies { $from } · own log is more up to date
 caption-rejects-gap = rejects { $from } · no entry at index { $index }
 caption-rejects-conflict = rejects { $from } · conflict at index { $index }
 caption-overridden = answers { $from } as instructed
-caption-counts = { $votes } votes · needs { $majority }
+caption-counts = { $votes } { $votes ->
+        [one] vote
+       *[other] votes
+    } · needs { $majority }
 caption-counts-rejection = vote denied by { $voter }
-caption-leads = leader of term { $term } · { $votes } of { $members } votes
+caption-leads = leader of term { $term } · { $votes } of { $members } { $members ->
+        [one] vote
+       *[other] votes
+    }
 caption-adopts = moves to term { $term }
 caption-steps-down = steps down · higher term { $term }
 caption-follows = follows { $leader } · leader of term { $term }

@@ -7,7 +7,10 @@
 narration-leader-down = Leader { $server } is down: it sends no more heartbeats to reset the followers’ election timers.
 narration-needed =
     { $set ->
-        [only] { $needed } of { $members } votes
+        [only] { $needed } of { $members } { $members ->
+            [one] vote
+           *[other] votes
+        }
        *[other] majorities of C-old and C-new
     }
 narration-voters =
@@ -27,7 +30,7 @@ narration-split-vote =
     }. { $timeouts ->
         [fixed] With equal timeouts, the tie is likely to repeat.
         [narrow] Every timeout is { $timeout }, so the servers tend to time out together.
-       *[random] Random timeouts break the tie.
+       *[random] Random timeouts decide who tries next.
     }
 narration-no-leader = There is no leader. The first server whose election timer expires will start an election.
 narration-paused = Leader { $server } is paused: it sends no heartbeats, so the others can elect a new leader.
@@ -71,7 +74,7 @@ narration-short-timeout = The election timeout is too short for this network: a 
 narration-stall-loss = No message arrives: the network loses all of them.
 narration-stall-read = Leader { $server } cannot serve the read yet: it must first commit an entry of its own term.
 narration-stall-earlier-term = Leader { $server } cannot mark index { $index } as committed: it must first commit an entry of its own term.
-narration-stall-old-leader = { $server } is the leader of term { $term }. A request is stuck at the old leader { $other }, which has no majority.
+narration-stall-old-leader = { $server } is the leader of term { $term }. A request waits in vain at the old leader { $other }, which has no majority.
 narration-stall-paused = { $server } is the leader of term { $term }. A request is stuck at { $other }, which is paused.
 narration-stall-follower = A read is stuck at { $other }: it cannot exchange messages with the current leader, { $server }.
 narration-stall-joining = { $other } cannot catch up on the log: leader { $server } gets no replies from it.
@@ -100,14 +103,14 @@ narration-members-committed = The membership change is complete: { $count ->
         [1] { $servers } now votes
        *[other] { $servers } now vote
     }, and a majority is { $needed } of { $members }.
-narration-committed-everywhere = All { $count } servers have committed “{ $values }”: followers learn of a commit from the leader’s next message, and { $server } was the last.
+narration-committed-everywhere = All { $count } servers now know that “{ $values }” is committed: { $server } learned it from the leader’s message.
 narration-overwrites =
     { $servers } { $count ->
         [1] overwrites
        *[other] overwrite
     } “{ $old }” with “{ $new }” at index { $index }: { $committed ->
         [yes] a committed entry is lost
-       *[no] “{ $old }” was not committed
+       *[no] the leader’s log wins, and “{ $old }” was not committed
     }.
 
 ## The inspector's tabs

@@ -62,7 +62,7 @@ figure-broken = { $condition } (правило отключено)
 
 event-campaigns = { $server } начинает выборы в терме { $term }: за время таймаута ({ $ms } мс) от лидера не было сообщений.
 event-campaigns-untimed = { $server } начинает выборы в терме { $term } по таймауту: голосует за себя и запрашивает голоса.
-event-campaigns-again = { $server } начинает новые выборы в терме { $term }: за { $ms } мс он не набрал большинства.
+event-campaigns-again = { $server } начинает новые выборы в терме { $term }: за { $ms } мс он не победил и не узнал о победителе.
 event-campaigns-alone = { $server } избран лидером терма { $term }: его собственный голос — уже большинство.
 event-retry-votes = { $server } повторяет RequestVote: нет ответа от { $silent }.
 event-retry-pre-votes = { $server } повторяет PreVote: нет ответа от { $silent }.
@@ -91,7 +91,7 @@ event-sticks-to-leader =
            *[no] он недавно получал сообщения от лидера { $leader }
         }.
     } { $kind ->
-        [request-vote] Это исключение только для запросов голоса.
+        [request-vote] Это исключение для запросов голоса.
        *[other] Это исключение из правила о термах.
     }
 event-whose-pre-vote = pre-vote от { $voter }
@@ -123,8 +123,8 @@ event-rejects-begun =
     }
 event-rejects-behind =
     { $subjects ->
-        [several] { $server } отказывают { $from } в предварительном голосе: их журналы актуальнее, чем у { $from }.
-       *[single] { $server } отказывает { $from } в предварительном голосе: его журнал актуальнее, чем у { $from }.
+        [several] { $server } отказывают { $from } в предварительном голосе: их журналы актуальнее, чем указано в запросе.
+       *[single] { $server } отказывает { $from } в предварительном голосе: его журнал актуальнее, чем указано в запросе.
     }
 event-rejects-voted =
     { $subjects ->
@@ -210,8 +210,8 @@ event-hears =
         [several] { $server } получают heartbeat от { $leader }: они сбрасывают таймеры выборов.
        *[single] { $server } получает heartbeat от { $leader }: он сбрасывает таймер выборов.
     }
-event-hears-last = { $server } получает последнее сообщение от { $leader }: оно уже было в пути. Больше heartbeat не сбросит его таймер выборов.
-event-retry-entries = { $server } повторно отправляет записи: нет подтверждения от { $silent }, а лидер повторяет, пока не получит его.
+event-hears-last = { $server } получает последнее сообщение от { $leader }: оно уже было в пути. Больше { $leader } не сбросит его таймер выборов.
+event-retry-entries = { $server } повторно отправляет записи: нет подтверждения от { $silent }.
 event-takes = { $server } добавляет «{ $values }» по индексу { $index }: лидер ответит клиенту, только когда запись сохранит большинство.
 event-takes-alone = { $server } добавляет команду клиента «{ $values }» по индексу { $index }.
 event-sends-on = { $server } перенаправляет запрос «{ $values }» к { $leader }, последнему известному лидеру: команды принимает только лидер.
@@ -274,9 +274,9 @@ event-replica =
         [several] хранят
        *[single] хранит
     } его журнал до индекса { $match }: { $more ->
-        [yes] он отправляет следующие записи
+        [yes] следующие записи не подтверждены, и он их отправляет
         [committed] это уже зафиксировано, и этого ответа никто не ждал
-       *[no] по таким подтверждениям лидер считает большинство
+       *[no] лидеру нужны подтверждения большинства голосующих
     }.
 event-answer =
     { $subjects ->
@@ -304,7 +304,7 @@ event-applies =
        *[other] { event-indexes } («{ $values }»)
     }
 event-commits =
-    { $server } фиксирует { event-applies }: с учётом { $follower } { $count ->
+    { $server } фиксирует { event-applies }: после ответа { $follower } он знает, что { $count ->
         [1] её
        *[other] их
     } хранит большинство.
@@ -608,7 +608,7 @@ explanation-gap = журнал { $follower } не доходит до запис
 explanation-conflict = журнал { $follower } конфликтует с записью { $prev }
 explanation-no-conflict = запрос не конфликтует с его журналом
 explanation-applied = команду { $session } он уже применил
-explanation-no-joint = он больше не ждёт большинства старого состава
+explanation-no-joint = он пропускает совместную конфигурацию
 explanation-on-paper = их нужно сохранять на диск
 explanation-asked-nobody = он не подтвердил своё лидерство
 explanation-asked-no-leader = он не запросил у лидера индекс чтения

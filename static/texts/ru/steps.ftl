@@ -5,7 +5,10 @@
 narration-leader-down = Лидер { $server } упал: он больше не шлёт heartbeat, которые сбрасывают таймеры выборов у фолловеров.
 narration-needed =
     { $set ->
-        [only] { $needed } из { $members } голосов
+        [only] { $needed } из { $members } { $members ->
+            [one] голоса
+           *[other] голосов
+        }
        *[other] большинство и в C-old, и в C-new
     }
 narration-voters =
@@ -25,7 +28,7 @@ narration-split-vote =
     }. { $timeouts ->
         [fixed] При равных таймаутах ничья, скорее всего, повторится.
         [narrow] Таймаут у всех { $timeout }, и таймеры обычно истекают разом.
-       *[random] Ничью разрешают случайные таймауты.
+       *[random] Следующего кандидата выберут случайные таймауты.
     }
 narration-no-leader = Лидера нет. Выборы начнёт сервер, у которого первым истечёт таймер.
 narration-paused = Лидер { $server } приостановлен: он не шлёт heartbeat, и остальные могут избрать нового лидера.
@@ -66,7 +69,7 @@ narration-short-timeout = Таймаут выборов слишком мал д
 narration-stall-loss = Сообщения не доходят: сеть теряет их все.
 narration-stall-read = Лидер { $server } пока не может ответить на чтение: сначала нужно зафиксировать запись своего терма.
 narration-stall-earlier-term = Лидер { $server } не может считать запись { $index } зафиксированной: сначала нужно зафиксировать запись своего терма.
-narration-stall-old-leader = { $server } — лидер терма { $term }. Запрос застрял у прежнего лидера { $other }: ему недоступно большинство.
+narration-stall-old-leader = { $server } — лидер терма { $term }. Запрос напрасно ждёт у прежнего лидера { $other }: ему недоступно большинство.
 narration-stall-paused = { $server } — лидер терма { $term }. Запрос застрял у { $other }: он приостановлен.
 narration-stall-follower = Чтение застряло у { $other }: у него нет двусторонней связи с лидером { $server }.
 narration-stall-joining = { $other } не может догнать журнал: лидер { $server } не получает от него ответов.
@@ -95,14 +98,14 @@ narration-members-committed = Смена состава завершена: { $c
         [1] { $servers } теперь голосует
        *[other] { $servers } теперь голосуют
     }, а большинство — { $needed } из { $members }.
-narration-committed-everywhere = Все серверы ({ $count }) зафиксировали «{ $values }»: фолловеры узнают о фиксации из следующего сообщения лидера, и { $server } узнал последним.
+narration-committed-everywhere = Теперь все серверы ({ $count }) знают, что «{ $values }» зафиксировано: { $server } узнал это из сообщения лидера.
 narration-overwrites =
     { $servers } { $count ->
         [1] заменяет
        *[other] заменяют
     } «{ $old }» на «{ $new }» по индексу { $index }: { $committed ->
         [yes] потеряна зафиксированная запись
-       *[no] «{ $old }» не было зафиксировано
+       *[no] журнал лидера главнее, а «{ $old }» не зафиксировано
     }.
 
 ## The inspector's tabs

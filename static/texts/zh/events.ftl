@@ -62,7 +62,7 @@ figure-broken = { $condition }（规则已关闭）
 
 event-campaigns = { $server } 超时，发起任期 { $term } 的选举：它在 { $ms } ms 的超时时间内没有收到领导者的消息。
 event-campaigns-untimed = { $server } 超时，发起任期 { $term } 的选举：它投票给自己并请求投票。
-event-campaigns-again = { $server } 重新发起选举，任期为 { $term }：它在 { $ms } ms 内没有获得多数票。
+event-campaigns-again = { $server } 超时，重新发起任期 { $term } 的选举：它在 { $ms } ms 内既未当选，也没有收到胜者的消息。
 event-campaigns-alone = { $server } 当选任期 { $term } 的领导者：它自己的一票就是多数。
 event-retry-votes = { $server } 重发 RequestVote：尚未收到 { $silent } 的回复。
 event-retry-pre-votes = { $server } 重发 PreVote：尚未收到 { $silent } 的回复。
@@ -91,7 +91,7 @@ event-sticks-to-leader =
            *[no] 它刚收到过领导者 { $leader } 的消息
         }。
     }{ $kind ->
-        [request-vote] 这是只针对投票请求的例外。
+        [request-vote] 这是针对投票请求的例外。
        *[other] 这是任期规则的例外。
     }
 event-whose-pre-vote = { $voter } 的预投票
@@ -109,7 +109,7 @@ event-votes-later-term = { $server } 投票给 { $candidate }：最后一条的�
 event-votes-again = { $server } 再次确认投票给 { $candidate }：请求再次到达，而它在任期 { $term } 已经投给了 { $candidate }。
 event-rejects-stale = { $server } 拒绝 { $from } 的请求：任期 { $theirs } 已过期，处于任期 { $ours } 的服务器拒绝一切更早任期的请求。
 event-rejects-begun = { $server } 拒绝 { $from } 的预投票：任期 { $ours } 已经开始。
-event-rejects-behind = { $server } 拒绝 { $from } 的预投票：{ $from } 的日志不够新。
+event-rejects-behind = { $server } 拒绝 { $from } 的预投票：请求中的日志不够新。
 event-rejects-voted = { $server } 拒绝投票给 { $from }：在任期 { $term } 已经投给了 { $other }，而每个任期只能投一票。
 event-rejects-campaigns = { $server } 拒绝投票给 { $from }：候选人总是投给自己，任期 { $term } 的票已经用掉。
 event-rejects-shorter =
@@ -179,8 +179,8 @@ event-hears =
         [several] { $server } 收到 { $leader } 的心跳：它们重置选举计时器。
        *[single] { $server } 收到 { $leader } 的心跳：它重置选举计时器。
     }
-event-hears-last = { $server } 收到 { $leader } 的最后一条消息：它早已在传输中。此后不再有心跳重置 { $server } 的选举计时器。
-event-retry-entries = { $server } 重发条目：尚未收到 { $silent } 的确认，领导者会一直重试。
+event-hears-last = { $server } 收到 { $leader } 的最后一条消息：它早已在传输中。此后 { $leader } 的心跳不会再重置它的选举计时器。
+event-retry-entries = { $server } 重发条目：尚未收到 { $silent } 的确认，所以再次尝试。
 event-takes = { $server } 在索引 { $index } 追加“{ $values }”：多数派存有该条目之后，领导者才回复客户端。
 event-takes-alone = { $server } 在索引 { $index } 追加客户端命令“{ $values }”。
 event-sends-on = { $server } 把请求“{ $values }”重定向到它最后所知的领导者 { $leader }：只有领导者接受命令。
@@ -218,9 +218,9 @@ event-rejects-gap =
 event-rejects-conflict = { $server } 拒绝 { $from } 的 AppendEntries：前一个条目必须一致，但索引 { $index } 属于任期 { $ours }，而 prevLogTerm 是 { $theirs }。
 event-replica =
     { $server } 得知 { $follower } 已复制到索引 { $match }：{ $more ->
-        [yes] 它继续发送后面的条目
+        [yes] 后面的条目尚未确认，所以它发送这些条目
         [committed] 这部分早已提交，并没有等待这条回复
-       *[no] 领导者靠统计确认来判断是否达到多数
+       *[no] 领导者需要多数投票成员的确认
     }。
 event-answer = { $server } 收到 { $follower } 的确认：matchIndex 不变。
 event-backs-up = { $server } 从索引 { $next } 重试：{ $follower } 没有前一个条目，领导者会逐步回退，直到两份日志一致。
@@ -240,7 +240,7 @@ event-applies =
         [0] { event-indexes } 处的条目
        *[other] { event-indexes } 处的条目（“{ $values }”）
     }
-event-commits = { $server } 提交{ event-applies }：加上 { $follower }，多数派已完成复制。
+event-commits = { $server } 提交{ event-applies }：收到 { $follower } 的回复后，它知道多数派已完成复制。
 event-commits-joint = { $server } 提交{ event-applies }：加上 { $follower }，C-old 和 C-new 的多数派都已完成复制。
 event-commits-older = { $server } 提交{ event-applies }：加上 { $follower }，多数派已存有当前任期 { $term } 的索引 { $last }，之前的条目随之提交。
 event-commits-alone = { $server } 提交{ event-applies }：算上它自己的副本已达到多数。
@@ -533,7 +533,7 @@ explanation-gap = 跟随者 { $follower } 的日志还不到索引 { $prev }
 explanation-conflict = 跟随者 { $follower } 的日志在索引 { $prev } 处冲突
 explanation-no-conflict = 请求与它的日志并无冲突
 explanation-applied = 它已经应用过命令 { $session }
-explanation-no-joint = 它现在做决定不再需要旧成员的多数派
+explanation-no-joint = 它跳过了联合配置
 explanation-on-paper = 两者都必须持久化
 explanation-asked-nobody = 它没有确认自己的领导权
 explanation-asked-no-leader = 它没有向领导者询问读索引

@@ -25,7 +25,7 @@ narration-split-vote =
     }。{ $timeouts ->
         [fixed] 超时时间相同时，平局很可能重演。
         [narrow] 每台服务器的选举超时都是 { $timeout }，所以它们往往同时超时。
-       *[random] 随机超时会打破平局。
+       *[random] 随机超时决定谁先重试。
     }
 narration-no-leader = 目前没有领导者。选举计时器最先超时的服务器将发起选举。
 narration-paused = 领导者 { $server } 已暂停：它不再发送心跳，其他服务器可以选出新的领导者。
@@ -62,7 +62,7 @@ narration-short-timeout = 选举超时对这个网络来说太短：选票往返
 narration-stall-loss = 没有消息能送达：网络丢弃了全部消息。
 narration-stall-read = 领导者 { $server } 还不能回复读请求：它必须先提交一个本任期的条目。
 narration-stall-earlier-term = 领导者 { $server } 不能把索引 { $index } 标为已提交：它必须先提交一个本任期的条目。
-narration-stall-old-leader = { $server } 是任期 { $term } 的领导者。请求卡在旧领导者 { $other } 上，它联系不上多数派。
+narration-stall-old-leader = { $server } 是任期 { $term } 的领导者。请求在旧领导者 { $other } 上徒劳等待，它联系不上多数派。
 narration-stall-paused = { $server } 是任期 { $term } 的领导者。请求卡在已暂停的 { $other } 上。
 narration-stall-follower = 读取卡在 { $other } 上：它无法与领导者 { $server } 双向通信。
 narration-stall-joining = { $other } 无法追上日志：领导者 { $server } 收不到它的回复。
@@ -87,11 +87,11 @@ narration-members-committed = 成员变更已完成：{ $count ->
         [0] 现在只有 { $voters } 有投票权
        *[other] { $servers } 现在有投票权
     }，多数派是 { $members } 台中的 { $needed } 台。
-narration-committed-everywhere = 全部 { $count } 台服务器都已提交“{ $values }”：跟随者从领导者的下一条消息得知提交，{ $server } 是最后一个。
+narration-committed-everywhere = 全部 { $count } 台服务器现在都知道“{ $values }”已提交：{ $server } 从领导者的消息中得知。
 narration-overwrites =
     { $servers } 在索引 { $index } 处用“{ $new }”覆盖“{ $old }”：{ $committed ->
         [yes] 一个已提交的条目丢失了
-       *[no] “{ $old }”没有被提交
+       *[no] 以领导者的日志为准，且“{ $old }”没有被提交
     }。
 
 ## The inspector's tabs
