@@ -36,12 +36,10 @@ use crate::ui::keyboard;
 use crate::ui::language;
 use crate::ui::latest::use_latest;
 use crate::ui::loading_screen::report_panics;
+use crate::ui::style::include_styles;
 
 /// The styles that this window needs in addition to the shared ones.
-const STYLE: &str = concat!(
-    include_str!("../../static/style/lesson.css"),
-    include_str!("../../static/style/presenter.css")
-);
+const STYLE: &str = include_styles!("lesson.css", "presenter.css");
 
 /// Loads the translations and then renders the presenter's window.
 pub fn run() {

@@ -26,9 +26,10 @@ use super::timeline::timeline;
 use crate::ui::browser::prevent_focus_on_click;
 use crate::ui::button::Button;
 use crate::ui::icon::Icon;
+use crate::ui::style::include_styles;
 
 /// The viewer's own styles. They apply in addition to the page's shared styles.
-pub(super) const STYLE: &str = include_str!("../../static/style/trace.css");
+pub(super) const STYLE: &str = include_styles!("trace.css");
 
 /// The maximum number of violations marked on the timeline. Later violations are often just
 /// consequences of the first one.

@@ -30,5 +30,6 @@ pub mod select;
 pub mod shared;
 pub mod space;
 pub(crate) mod speed;
+pub(crate) mod style;
 pub mod toggle;
 pub mod view_picker;

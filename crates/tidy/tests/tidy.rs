@@ -4,7 +4,6 @@ mod tidy {
     mod cycles;
     mod documents;
     mod items;
-    mod layouts;
     mod manifests;
     mod public_types;
     mod seeds;

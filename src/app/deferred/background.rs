@@ -23,6 +23,7 @@ use crate::ui::browser::query_param;
 use crate::ui::focus::use_focus_fallback;
 use crate::ui::presenter::PresenterState;
 use crate::ui::shared::use_shared;
+use crate::ui::style::include_styles;
 
 /// The state and callbacks that [`Background`] provides to the rest of the page.
 #[derive(Clone, PartialEq, Default)]
@@ -55,22 +56,22 @@ pub struct BackgroundProps {
 }
 
 /// The styles for everything that the deferred code renders.
-const STYLE: &str = concat!(
-    include_str!("../../../static/style/diagram.css"),
-    include_str!("../../../static/style/panels.css"),
-    include_str!("../../../static/style/server.css"),
-    include_str!("../../../static/style/share.css"),
-    include_str!("../../../static/style/lesson.css"),
-    include_str!("../../../static/style/exam.css"),
-    include_str!("../../../static/style/experiment.css"),
-    include_str!("../../../static/style/seat.css"),
-    include_str!("../../../static/style/props.css"),
-    include_str!("../../../static/style/presenter.css"),
-    include_str!("../../../static/style/room.css"),
-    include_str!("../../../static/style/projector.css"),
-    include_str!("../../../static/style/player.css"),
-    include_str!("../../../static/style/story.css"),
-    include_str!("../../../static/style/accessibility.css"),
+const STYLE: &str = include_styles!(
+    "diagram.css",
+    "panels.css",
+    "server.css",
+    "share.css",
+    "lesson.css",
+    "exam.css",
+    "experiment.css",
+    "seat.css",
+    "props.css",
+    "presenter.css",
+    "room.css",
+    "projector.css",
+    "player.css",
+    "story.css",
+    "accessibility.css"
 );
 
 /// Runs the background tasks. It renders only the deferred styles and the room's status.

@@ -6,7 +6,6 @@ mod files;
 mod offline;
 mod policy;
 mod single;
-mod styles;
 
 use std::{env, fs, path::Path};
 
@@ -115,11 +114,7 @@ fn add_deployment_files(dist: &Path) -> Result<()> {
 
 fn build_page(toolbox: &Toolbox, dist: &Path) -> Result<()> {
     shell::run(trunk::command(toolbox, "build").arg("--release").arg("--dist").arg(dist))
-        .context("cannot build the page")?;
-    let index = dist.join("index.html");
-    let html = fs::read_to_string(&index)
-        .with_context(|| format!("Trunk did not create {}", index.display()))?;
-    fs::write(&index, styles::without_comments(&html)).context("cannot write dist/index.html")
+        .context("cannot build the page")
 }
 
 fn write_single_file(dist: &Path) -> Result<()> {

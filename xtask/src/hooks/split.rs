@@ -15,6 +15,7 @@ use std::{
 
 use anyhow::{Context, Result, anyhow, ensure};
 
+use super::styles;
 use crate::{
     project, shell,
     tools::{self, Need, optimizer::Optimizer, toolbox::Toolbox},
@@ -48,7 +49,7 @@ const FEATURES: [&str; 6] = [
     "--enable-sign-ext",
 ];
 
-/// Splits the page's module when Trunk builds a release. Does nothing for a debug build.
+/// Compiles the inlined stylesheets, and then splits the page's module if Trunk builds a release.
 ///
 /// # Errors
 /// Fails if any argument is given, a tool cannot be installed, or the build output is not as
@@ -57,11 +58,12 @@ pub fn run(mut arguments: lexopt::Parser) -> Result<()> {
     if let Some(argument) = arguments.next()? {
         return Err(argument.unexpected().into());
     }
+    let page = project::page_dir();
+    styles::compile_in(&page)?;
     if env::var("TRUNK_PROFILE").is_ok_and(|profile| profile != "release") {
         return Ok(());
     }
     let toolbox = Toolbox::with(NEEDS)?;
-    let page = project::page_dir();
     let name = hashed_name(&page, "_bg.wasm")?;
     rename_script(&page, &name)?;
     // The path is `PROFILE/BINARY.wasm`. The Cargo profile and the binary are both called `page`.
