@@ -5,8 +5,9 @@ use raft::{Entry, Index};
 
 use super::row::Detail;
 
-/// The minimum number of entry columns if there is room, even if the logs are shorter.
-const MIN_COLUMNS: f64 = 6.0;
+/// The minimum number of entry columns if there is room, even if the logs are shorter. The spare
+/// column for the next entry is not counted.
+const MIN_COLUMNS: f64 = 5.0;
 
 /// The maximum number of entry columns.
 const MAX_COLUMNS: Index = 40;
@@ -22,6 +23,17 @@ const DIGIT_EM: f64 = 0.53;
 
 /// The font size of a term, and of a value with several characters, in em.
 const SMALL_EM: f64 = 0.8;
+
+/// Where a table is shown.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum Placement {
+    /// Next to the stage.
+    Side,
+    /// Next to the stage in the projector view.
+    ProjectedSide,
+    /// Instead of the stage.
+    LogsView,
+}
 
 /// The columns of a table.
 pub(super) struct Columns {
@@ -40,10 +52,11 @@ impl Columns {
         cluster: &Cluster,
         first: Option<Index>,
         width: f64,
-        is_large: bool,
+        placement: Placement,
         shows_progress: bool,
     ) -> Self {
         let longest = layout::Logs::longest(cluster);
+        let is_large = placement == Placement::LogsView;
         let is_roomy = is_large && width > FULL_DETAIL_REM * 0.75;
         let (min_font, max_font) = if is_roomy { (1.3, 4.0) } else { (1.05, f64::INFINITY) };
         let entry = widest_entry(cluster, first, longest);
@@ -58,7 +71,9 @@ impl Columns {
             () => Detail::Next,
         };
         let room = room(detail);
-        let wanted = (longest as f64 + 1.0).max(MIN_COLUMNS).max(room / (entry * max_font));
+        // On a projector, the larger labels take the width of the spare column, and not of the entries.
+        let spare = if placement == Placement::ProjectedSide { 0.0 } else { 1.0 };
+        let wanted = (MIN_COLUMNS.max(longest as f64) + spare).max(room / (entry * max_font));
         let count = wanted.min(room / narrowest).floor().clamp(2.0, MAX_COLUMNS as f64);
         Self { detail, count: count as usize, font: (room / count - GAP_REM) / entry }
     }

@@ -18,9 +18,10 @@ use raft::{EntryId, Index};
 use text::key;
 use yew::prelude::*;
 
-use self::columns::Columns;
+use self::columns::{Columns, Placement};
 use self::row::ServerLog;
 use self::window::{Bar, Scroller};
+use crate::ui::presenter::PresenterState;
 use crate::ui::shared::use_shared;
 use crate::ui::space::use_space;
 
@@ -97,8 +98,14 @@ pub fn Logs(props: &LogsProps) -> Html {
     let longest = layout::Logs::longest(cluster);
     // Rounding keeps the same columns on screens that differ only in their resolution.
     let width = (space.width / space.rem.max(1.0) * 4.0).round() / 4.0;
+    let presenter = use_context::<Option<PresenterState>>().flatten();
+    let placement = match presenter {
+        _ if is_large => Placement::LogsView,
+        Some(presenter) if presenter.is_projected => Placement::ProjectedSide,
+        _ => Placement::Side,
+    };
     let Columns { detail, count: columns, font } =
-        Columns::new(cluster, *first_index, width, is_large, shows_progress);
+        Columns::new(cluster, *first_index, width, placement, shows_progress);
     let style = format!("--logs--font: {font:.2}rem");
     // If all entries fit, start at index 1, even if that hides the empty column after the logs.
     let first = first_index.or((longest <= columns as Index).then_some(1));

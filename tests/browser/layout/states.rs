@@ -215,6 +215,30 @@ fn present_shows_the_same_picture_at_every_resolution() {
 }
 
 #[test]
+fn present_keeps_the_log_cells_large_and_still() {
+    let page = with_leader("en");
+    let cell_sizes = || {
+        [PROJECTOR, LAPTOP, window(1024, 768), window(1366, 650)].map(|screen| {
+            page.resize(screen);
+            let cell = edges(&page, "[data-log-row=S1] [data-index='1']");
+            [cell[2] - cell[0], cell[3] - cell[1]].map(|share| share * f64::from(screen.width))
+        })
+    };
+    let ordinary = cell_sizes();
+    page.click(t!("button-present"));
+    page.button(t!("present-exit"));
+    let presented = cell_sizes();
+    for (before, after) in ordinary.as_flattened().iter().zip(presented.as_flattened()) {
+        assert!(after + 0.5 >= *before, "{ordinary:?} became {presented:?}");
+    }
+    page.press(&["r"]);
+    for _ in 0..2 {
+        activate(&page, "deliver-all");
+        assert_eq!(cell_sizes(), presented);
+    }
+}
+
+#[test]
 fn the_list_uses_free_room_but_does_not_move_under_the_pointer() {
     let page = with_leader("en");
     let top = || edges(&page, "[data-action=deliver-all]")[1];
