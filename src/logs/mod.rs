@@ -3,6 +3,7 @@
 //! that has more columns.
 
 mod columns;
+mod legend;
 mod row;
 pub mod table;
 mod window;
@@ -119,11 +120,12 @@ pub fn Logs(props: &LogsProps) -> Html {
     let table = table::table(&shared.texts, &logs.columns, committed, &detail.headers(), rows);
     let next_entry = logs.entry_before(selected);
     let table = html! { <Scroller {window} scroll_to={scroll_to.clone()} {next_entry}>{ table }</Scroller> };
+    let legend = legend::legend(&shared.texts, &logs, committed);
     let label = shared.text(key!("logs-title"));
     if is_large {
         return html! {
             <main class="logs large" ref={node} aria-label={label} {style}>
-                <Bar {window} {committed} cluster={cluster.clone()} {scroll_to} />
+                <Bar {window} {legend} cluster={cluster.clone()} {scroll_to} />
                 { table }
             </main>
         };
@@ -138,7 +140,7 @@ pub fn Logs(props: &LogsProps) -> Html {
                 <h2>{ label }</h2>
                 { page(window.earlier(), key!("logs-earlier"), -window.page()) }
                 { page(window.later(), key!("logs-later"), window.page()) }
-                { table::table_key(&shared.texts, longest, committed) }
+                { legend }
             </div>
             { table }
         </section>

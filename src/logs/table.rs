@@ -53,20 +53,6 @@ pub fn table(
     }
 }
 
-/// Renders the table's key, which explains only what the table shows.
-pub(super) fn table_key(texts: &Texts, longest: Index, committed: Index) -> Html {
-    html! {
-        <small>
-            if committed > 0 {
-                <span class="cluster-committed">{ "✓ " }{ texts.get(key!("logs-committed")) }</span>
-                { " " }{ texts.get(key!("logs-known")) }
-            } else if longest > 0 {
-                { texts.get(key!("logs-hint")) }
-            }
-        </small>
-    }
-}
-
 /// Renders the cell for one log index. The description serves as both the tooltip and the text for
 /// screen readers.
 pub fn cell(index: u64, description: Option<String>, content: Html) -> Html {

@@ -10,7 +10,6 @@ use text::{Key, key};
 use web_sys::{Element, HtmlInputElement};
 use yew::prelude::*;
 
-use super::table::table_key;
 use crate::ui::button::Button;
 use crate::ui::latest::use_latest;
 use crate::ui::names::term_class;
@@ -25,7 +24,7 @@ const OVERVIEW_SAMPLES: Index = 120;
 #[derive(Clone, PartialEq, Properties)]
 pub(super) struct BarProps {
     pub(super) window: LogWindow,
-    pub(super) committed: Index,
+    pub(super) legend: Html,
     pub(super) cluster: Rc<Cluster>,
     pub(super) scroll_to: Callback<Option<Index>>,
 }
@@ -34,7 +33,7 @@ pub(super) struct BarProps {
 #[component]
 pub(super) fn Bar(props: &BarProps) -> Html {
     let shared = use_shared();
-    let BarProps { window, committed, cluster, scroll_to } = props;
+    let BarProps { window, legend, cluster, scroll_to } = props;
     let conflicts = layout::Logs::conflicts(cluster);
     let page = |key: Key, count: Index, none_key: Key, by: i64| {
         let to = window.moved(by);
@@ -53,7 +52,7 @@ pub(super) fn Bar(props: &BarProps) -> Html {
         <div class="logs-bar">
             if window.earlier() + window.later() == 0 {
                 <h2>{ shared.text(key!("logs-title")) }</h2>
-                { table_key(&shared.texts, window.longest, *committed) }
+                { legend.clone() }
             } else {
                 { page(key!("logs-earlier"), window.earlier(), key!("logs-none-earlier"), -window.page()) }
                 { overview(&shared, props, conflicts) }

@@ -65,6 +65,25 @@ fn the_commit_mark_outlasts_every_server_but_is_hidden_from_a_player() {
 }
 
 #[test]
+fn the_legend_has_a_sample_of_exactly_the_looks_in_the_table() {
+    let looks = [
+        (".sample-stored", ".log-table .entry:not(.gap, .removed, .compacted)"),
+        (".sample-committed", "th.cluster-committed"),
+        (".sample-conflict", "th.conflict"),
+        (".sample-known", ".log-table .committed, .log-table .skipped"),
+    ];
+    let crashes = (1..=5).map(|number| ClusterAction::Execute(Command::Crash(s(number))));
+    let crashed = apply(partitioned(), crashes);
+    let seated = apply(partitioned(), [SeatAction::Take(s(4))]);
+    for state in [fresh(3), partitioned(), crashed, seated].into_iter().chain(sample_states()) {
+        let rendered = page(&state);
+        for (sample, look) in looks {
+            assert_eq!(rendered.has(sample), rendered.has(look), "{sample}");
+        }
+    }
+}
+
+#[test]
 fn every_cell_describes_its_whole_entry() {
     let rendered = page(&partitioned());
     let long = "longest-value-16";

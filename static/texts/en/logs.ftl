@@ -7,7 +7,10 @@
 logs-title = Logs
 logs-hint = filled = known to be committed
 logs-committed = committed
-logs-known = filled = known to be committed
+logs-stored = stored
+logs-known = server knows it
+logs-known-committed = known to be committed
+logs-terms-differ = terms differ
 logs-index = index
 logs-commit = commit
 logs-machine = state

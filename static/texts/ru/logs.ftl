@@ -3,7 +3,10 @@
 logs-title = Журналы
 logs-hint = заливка = известно о фиксации
 logs-committed = зафиксировано
-logs-known = заливка = сервер знает
+logs-stored = записано
+logs-known = сервер знает
+logs-known-committed = известно о фиксации
+logs-terms-differ = разные термы
 logs-index = №
 logs-commit = коммит
 logs-machine = данные

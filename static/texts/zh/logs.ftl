@@ -3,7 +3,10 @@
 logs-title = 日志
 logs-hint = 实心 = 已知已提交
 logs-committed = 已提交
-logs-known = 实心 = 该服务器已得知
+logs-stored = 已存储
+logs-known = 服务器已得知
+logs-known-committed = 已知已提交
+logs-terms-differ = 任期不同
 logs-index = 索引
 logs-commit = 已提交
 logs-machine = 状态机
