@@ -141,8 +141,9 @@ fn render_cell(shared: &Shared, props: &ServerLogProps, index: Index, status: Ce
         CellStatus::Truncated(term, payload) => {
             cell(index, Some(describe(texts, term, &payload, "removed")), removed(term, &payload))
         }
-        CellStatus::Snapshot(term) => {
-            let content = html! { <span class="entry compacted" aria-hidden="true"><sub>{ term }</sub></span> };
+        CellStatus::Snapshot(_) => {
+            let is_first = props.row.cells.first().is_some_and(|(first, _)| *first == index);
+            let content = if is_first { snapshot_bar(texts, &props.row) } else { Html::default() };
             cell(index, Some(texts.get(key!("logs-in-snapshot"))), content)
         }
         CellStatus::Entry(LogEntry {
@@ -182,6 +183,18 @@ fn render_cell(shared: &Shared, props: &ServerLogProps, index: Index, status: Ce
             };
             clickable_cell(index, Some(describe(texts, term, &payload, state)), content, onclick)
         }
+    }
+}
+
+/// Renders one labeled bar that reaches across all visible indexes in a server's snapshot.
+fn snapshot_bar(texts: &Texts, row: &LogRow) -> Html {
+    let last = row.server.log.start();
+    let span = row.cells.iter().filter(|(index, _)| *index <= last.index).count();
+    html! {
+        <span class="entry compacted" aria-hidden="true" style={format!("--logs--span: {span}")}>
+            <b>{ texts.get(key!("logs-snapshot")) }</b>
+            <small>{ texts.with(key!("logs-last-term"), &[("term", last.term.into())]) }</small>
+        </span>
     }
 }
 

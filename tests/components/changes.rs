@@ -131,7 +131,8 @@ fn a_snapshot_replaces_its_entries() {
     assert_eq!(rendered.reason(en!("server-snapshot")), None);
     let state = apply(state, [ClusterAction::Execute(Command::TakeSnapshot(leader))]);
     let rendered = page(&apply(state, [UiAction::Open(Panel::Server(leader))]));
-    assert_eq!(rendered.all(&format!("[data-log-row={leader}] .compacted")).len(), 2);
+    let bar = format!("[data-log-row={leader}] .compacted");
+    assert_eq!(rendered.attr(&bar, "style"), Some("--logs--span: 2"));
     let card = format!("[data-server={leader}]");
     assert_eq!(rendered.attr(&card, "data-snapshot"), Some("2@1"));
     assert_eq!(rendered.attr(&card, "data-log"), Some(""));

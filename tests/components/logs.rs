@@ -165,13 +165,15 @@ fn the_logs_view_follows_the_end_and_has_a_slider() {
 }
 
 #[test]
-fn a_snapshot_shows_only_the_term_of_its_last_entry() {
+fn a_snapshot_is_one_bar_with_its_name_and_its_last_term() {
     let sim = TestCluster::booted(&[
         compacted(1, &[1, 1, 1], 2, simple(&[1, 2])),
         persistent_state(1, None, &[1, 1]),
     ]);
     let rendered = render(&sim, false);
-    assert_eq!(rendered.all_texts("[data-log-row=S1] .compacted"), ["", "1"]);
+    let label = [en!("logs-snapshot"), en!("logs-last-term", term = 1_u64)];
+    assert_eq!(rendered.all_texts("[data-log-row=S1] .compacted > *"), label);
+    assert_eq!(rendered.attr("[data-index='1'] .compacted", "style"), Some("--logs--span: 2"));
     assert_eq!(title(&rendered, "S1", 2), Some(en!("logs-in-snapshot")));
 }
 

@@ -28,6 +28,8 @@ logs-latest = Latest
 logs-ends = ‹ ends at index { $index }
 logs-to-conflict = Conflict at index { $index }
 logs-conflict = conflict
+logs-snapshot = snapshot
+logs-last-term = last term { $term }
 logs-in-snapshot = Compacted into the snapshot
 logs-entry =
     { $known ->

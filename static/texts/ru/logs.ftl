@@ -24,6 +24,8 @@ logs-latest = Последние
 logs-ends = ‹ кончается на № { $index }
 logs-to-conflict = Конфликт по индексу { $index }
 logs-conflict = конфликт
+logs-snapshot = снапшот
+logs-last-term = последний терм { $term }
 logs-in-snapshot = Вошла в снапшот
 logs-entry =
     { $known ->

@@ -24,6 +24,8 @@ logs-latest = 最新
 logs-ends = ‹ 止于索引 { $index }
 logs-to-conflict = 索引 { $index } 处冲突
 logs-conflict = 冲突
+logs-snapshot = 快照
+logs-last-term = 最后任期 { $term }
 logs-in-snapshot = 已压缩进快照
 logs-entry =
     { $known ->

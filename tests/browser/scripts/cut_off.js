@@ -3,7 +3,7 @@
 const ESSENTIAL = `:is(.narration, .step-title h2, .step-check.deciding, .step-result, .stage, ${arguments[0] ?? ""})`;
 // A text must stay inside these, unless it belongs to a tag or a button on their edge.
 const FRAMES = ".card, .message, .message-tag, .entry, .group, th, td, .button, .choice, .flight, .why, .lesson";
-const ON_EDGE = ".card-tags, .timer-next, .compact .timer-ms, .entry + .removed";
+const ON_EDGE = ".card-tags, .timer-next, .compact .timer-ms, .entry + .removed, .entry.compacted";
 // Names from a trace have any length, and the timeline and the diagram are windows onto a longer drawing.
 const EXEMPT = ".card-timer.long b, .card-timer.long ~ .card-vote, .timeline-strip, .diagram-scroll, select, textarea, [inert]";
 // The user opens these on top of the page.
