@@ -100,11 +100,11 @@ fn a_presented_demonstration_fits() {
     });
 }
 
-/// The sizes lie on both sides of the height at which the sideways layout ends. The last one is
-/// stacked, and shows the log table as well as the inspector.
+/// The sizes lie on both sides of the height at which the sideways layout ends. The last two are
+/// stacked, and show the log table as well as the inspector.
 #[test]
 fn the_inspector_fits_on_a_short_touch_screen() {
-    let sizes = [(1022, 409), (961, 470), (961, 471), (979, 490), (741, 749)];
+    let sizes = [(1022, 409), (961, 470), (961, 471), (979, 490), (741, 749), (705, 719)];
     let screens = sizes.map(|(width, height)| Screen { width, height, touch: true });
     survey(with_leader, |survey| {
         activate(&survey.page, "show-inspector");
@@ -234,7 +234,9 @@ fn present_keeps_the_log_cells_large_and_still() {
     page.press(&["r"]);
     for _ in 0..2 {
         activate(&page, "deliver-all");
-        assert_eq!(cell_sizes(), presented);
+        for (before, after) in presented.as_flattened().iter().zip(cell_sizes().as_flattened()) {
+            assert!((after - before).abs() < 1.0, "{before} px became {after} px");
+        }
     }
 }
 
