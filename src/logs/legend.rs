@@ -5,9 +5,9 @@ use raft::Index;
 use text::{Key, Texts, key};
 use yew::prelude::*;
 
-/// Renders the legend of a table in which the indexes up to `committed` are marked. Next to the
-/// stage, only the first three items have room.
-pub(super) fn legend(texts: &Texts, logs: &Logs, committed: Index) -> Html {
+/// Renders the legend of a table in which the indexes up to `committed` are marked. Only the
+/// large table has room to explain both a conflict and the filled entries.
+pub(super) fn legend(texts: &Texts, logs: &Logs, committed: Index, is_large: bool) -> Html {
     let (mut has_entry, mut has_filled_entry) = (false, false);
     for (_, status) in logs.rows.iter().flat_map(|row| &row.cells) {
         if let CellStatus::Entry(entry) = status {
@@ -17,8 +17,9 @@ pub(super) fn legend(texts: &Texts, logs: &Logs, committed: Index) -> Html {
     }
     let has_band = committed >= logs.window.first;
     let has_conflict = logs.columns.iter().any(|column| column.conflict);
-    // The shorter label refers to that of the band.
-    let known = if has_band { key!("logs-known") } else { key!("logs-known-committed") };
+    // The shorter label refers to that of the band, so it must come right after it.
+    let known =
+        if has_band && !has_conflict { key!("logs-known") } else { key!("logs-known-committed") };
     let item = |class: &'static str, sample: Html, label: Key| {
         html! { <span><b {class}>{ sample }</b>{ texts.get(label) }</span> }
     };
@@ -30,7 +31,7 @@ pub(super) fn legend(texts: &Texts, logs: &Logs, committed: Index) -> Html {
             }
             if has_band { { item("sample-committed", "✓".into(), key!("logs-committed")) } }
             if has_conflict { { item("sample-conflict", "≠".into(), key!("logs-terms-differ")) } }
-            if has_filled_entry { { item("sample-known", "a".into(), known) } }
+            if has_filled_entry && (is_large || !has_conflict) { { item("sample-known", "a".into(), known) } }
         </small>
     }
 }

@@ -76,7 +76,7 @@ fn the_legend_has_a_sample_of_exactly_the_looks_in_the_table() {
     let crashed = apply(partitioned(), crashes);
     let seated = apply(partitioned(), [SeatAction::Take(s(4))]);
     for state in [fresh(3), partitioned(), crashed, seated].into_iter().chain(sample_states()) {
-        let rendered = page(&state);
+        let rendered = large(state);
         for (sample, look) in looks {
             assert_eq!(rendered.has(sample), rendered.has(look), "{sample}");
         }
