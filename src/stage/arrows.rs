@@ -3,7 +3,7 @@
 use std::rc::Rc;
 
 use cluster::EnvelopeId;
-use layout::{Contest, Flight, LabeledMessage, Layout};
+use layout::{Contest, Flight, LabeledMessage, Layout, Weight};
 use yew::prelude::*;
 
 use super::message::outcome_class;
@@ -21,7 +21,7 @@ pub(super) fn arrows(
     let rank = |flight: &Flight| match () {
         () if highlighted.contains(&Some(flight.envelope.id)) => 3,
         () if flight.may_be_card => 2,
-        () => usize::from(!flight.recedes),
+        () => usize::from(!flight.recedes()),
     };
     let mut shown: Vec<&Flight> = Vec::new();
     for &(flight, _) in messages {
@@ -41,7 +41,9 @@ pub(super) fn arrows(
             () => "covered",
         };
         let term = term_class(flight.envelope.message.term());
-        let class = classes!("arrow", strength, outcome_class(message.label.is_positive), term);
+        let idle = (flight.weight == Weight::Idle).then_some("idle");
+        let class =
+            classes!("arrow", strength, idle, outcome_class(message.label.is_positive), term);
         Some(
             html! { <g key={id.0} {class} data-arrow={id.0.to_string()}>{ arrow_paths(flight.lane, layout.em) }</g> },
         )

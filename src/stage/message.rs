@@ -7,7 +7,7 @@ use app_state::{AppState, UiAction};
 use cluster::Envelope;
 use explain::MessageLabel;
 pub use layout::LabeledMessage;
-use layout::{Emphasis, Form, MAX_CARD_ENTRIES, stack_symbol};
+use layout::{Emphasis, Form, MAX_CARD_ENTRIES};
 use raft::{Entry, Message};
 use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlElement};
@@ -69,6 +69,12 @@ pub struct MessageViewProps {
     /// The number of messages that it represents.
     #[prop_or(1)]
     pub count: usize,
+    /// Whether those messages have different symbols.
+    #[prop_or_default]
+    pub is_mixed: bool,
+    /// Whether the message is a heartbeat or its reply in an idle cluster.
+    #[prop_or_default]
+    pub is_idle: bool,
     /// Whether the message is in the background.
     #[prop_or_default]
     pub recedes: bool,
@@ -102,7 +108,9 @@ pub fn MessageView(props: &MessageViewProps) -> Html {
         Form::Card => {
             ("as-card", card_content(title, short, props.message.entries().iter().map(cell)))
         }
-        Form::Dot if is_stack => ("as-dot", stack_symbol(props.count).into()),
+        Form::Dot if is_stack => {
+            ("as-dot", props.message.stack_text(props.count, props.is_mixed).into())
+        }
         Form::Dot => match props.message.dot_entry() {
             Some(entry) => (
                 "as-dot with-entry",
@@ -118,7 +126,8 @@ pub fn MessageView(props: &MessageViewProps) -> Html {
     let select = shared.callback::<()>(UiAction::SelectMessage(Some(id)));
     html! {
         <article class={classes!("message", class, outcome_class(*is_positive), term_class(message.term()),
-                props.is_selected.then_some("selected"), props.recedes.then_some("receding"), is_stack.then_some("stack"))}
+                props.is_selected.then_some("selected"), props.recedes.then_some("receding"),
+                props.is_idle.then_some("idle"), is_stack.then_some("stack"))}
             ref={node}
             tabindex={if props.is_tab_stop { "0" } else { "-1" }} aria-label={label.clone()}
             data-note={id.0.to_string()} data-kind={message.kind().name()}

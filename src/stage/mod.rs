@@ -17,6 +17,7 @@ pub mod paint;
 pub mod quorum;
 pub mod resting;
 pub mod specks;
+mod sprite;
 pub(crate) mod timer;
 pub mod view;
 

@@ -100,7 +100,7 @@ fn cut(layout: &Layout, link: CutLink) -> Html {
         <g class="cut" data-cut={format!("{from}-{to}")}>
             <path class="cut-line" d={path(&[lane.start, lane.end])} />
             { link.arrow(layout).map(|lane| arrow(layout, lane, classes!("negative"))) }
-            { cross(lane.at(0.5)) }
+            { mark(lane.at(0.5), "✕".to_owned()) }
         </g>
     }
 }
@@ -122,14 +122,14 @@ pub(super) fn arrow_paths(lane: Lane, em: f64) -> Html {
     }
 }
 
-/// Renders the line from a lane to a message that rests away from it.
-pub(super) fn connector(line: Lane, recedes: bool) -> Html {
-    html! { <path class={classes!("connector", recedes.then_some("receding"))} d={path(&[line.start, line.end])} /> }
+/// Renders the label of a lost message, at the end of the path that it has traveled.
+pub(super) fn loss(traveled: Lane, label: String) -> Html {
+    html! { <g class="loss"><path d={path(&[traveled.start, traveled.end])} />{ mark(traveled.end, label) }</g> }
 }
 
-/// Renders the cross that marks where a message is lost.
-pub(super) fn cross(Point { x, y }: Point) -> Html {
-    html! { <text class="lost" x={format!("{x:.0}")} y={format!("{y:.0}")}>{ "✕" }</text> }
+/// Renders the text that marks where messages are lost.
+fn mark(Point { x, y }: Point, text: String) -> Html {
+    html! { <text class="lost" x={format!("{x:.0}")} y={format!("{y:.0}")}>{ text }</text> }
 }
 
 pub(super) fn path(points: &[Point]) -> String {

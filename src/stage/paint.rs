@@ -7,9 +7,9 @@ use std::cell::RefCell;
 use std::rc::Rc;
 
 use app_state::Frame;
-use cluster::Cluster;
+use cluster::{Cluster, EnvelopeId};
 use layout::timeline::{TimelineUnit, TimelineWindow};
-use layout::{Dashes, Point, Pose, TimerView, Traffic};
+use layout::{TimerView, Traffic};
 use raft::Micros;
 use text::Texts;
 use wasm_bindgen::JsCast;
@@ -18,6 +18,7 @@ use yew::prelude::*;
 
 use super::frames::Frames;
 use super::specks::{Color, Specks};
+use super::sprite::Sprite;
 use super::timer::TimerElements;
 
 /// The data from which a frame is painted.
@@ -72,8 +73,10 @@ impl PartialEq for Painter {
 struct Canvas {
     input: Option<FrameInput>,
     root: Option<Element>,
-    /// Each message's element, and the CSS transform that was last written to it.
-    messages: Vec<(HtmlElement, String)>,
+    /// Each message's element, unless the messages are specks.
+    messages: Vec<Sprite>,
+    /// The tags and connectors that are hidden while a step delivers their messages.
+    hidden_tags: Vec<Element>,
     specks: Specks,
     /// The parts of each server's card that show its election timer.
     timers: Vec<TimerElements>,
@@ -85,7 +88,6 @@ struct Canvas {
     cursor_at: Option<i64>,
     /// The last window for which `onleave` was called.
     last_exited_window: Option<TimelineWindow>,
-    dashes: Dashes,
     frame: Frame,
     /// The frame that was painted last, or `None` if a repaint is due.
     painted: Option<Frame>,
@@ -119,15 +121,6 @@ impl Painter {
     /// Paints one frame, and requests another if `keeps_moving` is true.
     pub(super) fn paint(&self, frame: Frame, keeps_moving: bool) {
         let mut canvas = self.0.borrow_mut();
-        let canvas = &mut *canvas;
-        match canvas.input.as_ref().filter(|input| input.specks.is_none()) {
-            Some(input) => {
-                canvas.dashes.advance(&input.traffic, frame.time, frame.span_us, frame.elapsed_ms)
-            }
-            None => canvas.dashes = Dashes::default(),
-        }
-        // Unless a dash is in progress, a frame with the same virtual time needs no repaint.
-        canvas.painted.take_if(|_| !canvas.dashes.is_empty());
         canvas.frame = Frame { time: frame.time, delivery: frame.delivery, ..Frame::default() };
         canvas.paint();
         canvas.frames.iter().filter(|_| keeps_moving).for_each(Frames::request);
@@ -148,16 +141,13 @@ impl Canvas {
 
     fn collect_stage(&mut self) {
         let Some(root) = self.find_root() else { return };
-        let messages = match self.input.as_ref().and_then(|input| input.specks.as_ref()) {
-            Some(colors) => self.specks.take(query_all(&root, ".specks").pop(), colors),
-            None => query_all(&root, ".stage > .messages > *"),
-        };
-        self.messages = messages.into_iter().map(|element| (element, String::new())).collect();
-        let flights = self.input.iter().flat_map(|input| input.traffic.flights());
-        for (flight, (element, _)) in flights.zip(&self.messages) {
-            let (width, height) = flight.size(flight.form);
-            write_style(element, "width", &format!("{width:.1}px"));
-            write_style(element, "height", &format!("{height:.1}px"));
+        self.messages.clear();
+        match self.input.as_ref().and_then(|input| input.specks.as_ref()) {
+            Some(_) => self.specks.attach(&root),
+            None => {
+                let elements: Vec<HtmlElement> = query_all(&root, ".stage > .messages > *");
+                self.messages.extend(elements.iter().map(Sprite::new));
+            }
         }
         let cards: Vec<Element> = query_all(&root, ".stage > .cards > *");
         self.timers.resize_with(cards.len(), TimerElements::default);
@@ -184,16 +174,18 @@ impl Canvas {
             set_attribute(root, "data-time-us", &now.to_string());
         }
         self.move_cursor(now);
+        let (delivered, progress) = frame.delivery.unwrap_or_default();
+        self.hide_tags(&delivered);
         let Some(input) = &self.input else {
             return;
         };
-        let delivery = frame.delivery.as_ref().map(|(ids, progress)| (&ids[..], *progress));
-        let poses = self.dashes.poses(&input.traffic, now, delivery);
-        for (pose, (element, written)) in poses.into_iter().zip(&mut self.messages) {
-            let transform = transform(pose);
-            if *written != transform {
-                write_style(element, "transform", &transform);
-                *written = transform;
+        let poses = input.traffic.flights().iter().map(|flight| {
+            flight.pose(now, delivered.contains(&flight.envelope.id).then_some(progress))
+        });
+        match &input.specks {
+            Some(colors) => self.specks.paint(colors.iter().copied().zip(poses)),
+            None => {
+                self.messages.iter_mut().zip(poses).for_each(|(sprite, pose)| sprite.paint(pose))
             }
         }
         let timer_now = if input.is_playing { now - now % input.timer_grid_us.max(1) } else { now };
@@ -207,6 +199,20 @@ impl Canvas {
         }
     }
 
+    /// Hides the tags and connectors that these messages leave behind, and shows all others.
+    fn hide_tags(&mut self, delivered: &[EnvelopeId]) {
+        for tag in self.hidden_tags.drain(..) {
+            // This fails only for an invalid attribute name.
+            let _ = tag.remove_attribute("hidden");
+        }
+        let Some(root) = &self.root else { return };
+        for EnvelopeId(id) in delivered {
+            let selector = format!("[data-tag-of='{id}'], [data-connector-of='{id}']");
+            self.hidden_tags.append(&mut query_all(root, &selector));
+        }
+        self.hidden_tags.iter().for_each(|tag| set_attribute(tag, "hidden", ""));
+    }
+
     fn move_cursor(&mut self, now: Micros) {
         let (Some(scale), Some(cursor)) = (&self.scale, &self.cursor) else {
             return;
@@ -215,7 +221,8 @@ impl Canvas {
         let x = scale.window.x(now, scale.width);
         let quarters = (x * 4.0) as i64;
         if self.cursor_at.replace(quarters) != Some(quarters) {
-            write_style(cursor, "transform", &format!("translateX({x:.1}px)"));
+            // This fails only for a read-only style.
+            let _ = cursor.style().set_property("transform", &format!("translateX({x:.1}px)"));
         }
         let has_left = now >= scale.window.to;
         if has_left && self.last_exited_window.replace(scale.window) != Some(scale.window) {
@@ -224,19 +231,9 @@ impl Canvas {
     }
 }
 
-/// Returns the CSS transform that positions a message.
-fn transform(Pose { center: Point { x, y }, scale }: Pose) -> String {
-    format!("translate({x:.1}px, {y:.1}px) translate(-50%, -50%) scale({scale:.2})")
-}
-
 fn set_attribute(element: &Element, name: &str, value: &str) {
     // This fails only for an invalid attribute name.
     let _ = element.set_attribute(name, value);
-}
-
-fn write_style(element: &HtmlElement, name: &str, value: &str) {
-    // This fails only for a read-only style.
-    let _ = element.style().set_property(name, value);
 }
 
 fn query_all<T: JsCast>(root: &Element, selector: &str) -> Vec<T> {

@@ -4,11 +4,14 @@
 //! browser lay out and paint the page, whereas moving one does not. So the messages' own elements
 //! are hidden, and we draw them with a pool of squares that are only ever moved.
 
+use layout::{Point, Pose};
 use wasm_bindgen::JsCast;
-use web_sys::{Element, HtmlElement};
+use web_sys::Element;
 
-/// The transform that takes an unused square off the stage.
-const PARKED: &str = "translate(-99px, 0)";
+use super::sprite::Sprite;
+
+/// The position of an unused square, which is off the stage.
+const PARKED: Point = Point { x: -99.0, y: 0.0 };
 
 /// The CSS classes that determine a square's color: those of a reply's outcome, or of a term.
 pub type Color = &'static str;
@@ -17,40 +20,40 @@ pub type Color = &'static str;
 #[derive(Default)]
 pub(super) struct Specks {
     container: Option<Element>,
-    squares: Vec<(HtmlElement, Color)>,
+    squares: Vec<(Sprite, Color)>,
 }
 
 impl Specks {
-    /// Returns a square for each color, and parks the others. The squares are children of
-    /// `container`, and are discarded with it.
-    pub(super) fn take(
-        &mut self,
-        container: Option<Element>,
-        colors: &[Color],
-    ) -> Vec<HtmlElement> {
-        if self.container != container {
-            *self = Self { container, squares: Vec::new() };
+    /// Finds the element that holds the squares. They are discarded with it.
+    pub(super) fn attach(&mut self, root: &Element) {
+        if self.container.as_ref().is_none_or(|container| !container.is_connected()) {
+            *self = Self {
+                container: root.query_selector(".specks").ok().flatten(),
+                squares: Vec::new(),
+            };
         }
-        let mut unused = self.squares.clone();
-        let square = |color: &Color| match unused.iter().position(|it| it.1 == *color) {
-            Some(nth) => Some(unused.remove(nth).0),
-            None => self.add(color),
-        };
-        let taken = colors.iter().filter_map(square).collect();
-        for (square, _) in unused {
-            // This fails only for a read-only style.
-            let _ = square.style().set_property("transform", PARKED);
-        }
-        taken
     }
 
-    fn add(&mut self, color: Color) -> Option<HtmlElement> {
-        let container = self.container.as_ref()?;
+    /// Shows a square for each message, and parks the others.
+    pub(super) fn paint(&mut self, messages: impl Iterator<Item = (Color, Option<Pose>)>) {
+        let mut remaining: Vec<_> = messages.collect();
+        for (square, own_color) in &mut self.squares {
+            match remaining.iter().position(|(color, _)| color == own_color) {
+                Some(nth) => square.paint(remaining.remove(nth).1),
+                None => square.move_to(Some(PARKED)),
+            }
+        }
+        for (color, pose) in remaining {
+            let Some(mut square) = self.new_square(color) else { return };
+            square.paint(pose);
+            self.squares.push((square, color));
+        }
+    }
+
+    fn new_square(&self, color: Color) -> Option<Sprite> {
         let square = web_sys::window()?.document()?.create_element("div").ok()?;
         square.set_attribute("class", &format!("message as-speck {color}")).ok()?;
-        container.append_child(&square).ok()?;
-        let square: HtmlElement = square.unchecked_into();
-        self.squares.push((square.clone(), color));
-        Some(square)
+        self.container.as_ref()?.append_child(&square).ok()?;
+        Some(Sprite::new(square.unchecked_ref()))
     }
 }

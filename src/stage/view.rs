@@ -7,9 +7,10 @@ use std::rc::Rc;
 
 use app_state::{AppState, Pace, Reading, UiAction};
 use cluster::history::Moment;
-use cluster::{Cluster, Envelope, EnvelopeId, Event, EventKind, Loss, NetworkEvent, Node};
+use cluster::{Cluster, Envelope, EnvelopeId, Event, EventKind, NetworkEvent, Node};
 use layout::{
-    Contest, Flight, Layout, Membership, Quorum, Scene, ServerView, TimerDetail, Traffic,
+    Contest, Flight, Layout, Membership, Quorum, Scene, ServerView, TimerDetail, TimerLabel,
+    Traffic, Weight,
 };
 use raft::{Micros, RoleKind, ServerId, ServerSet};
 use text::{Texts, key};
@@ -31,10 +32,10 @@ use crate::ui::names::{side_name, term_class};
 use crate::ui::shared::{Shared, use_shared};
 use crate::ui::space::{UNMEASURED, use_space};
 
-/// The cross that marks a lost message disappears after this much virtual time.
+/// The label that marks a lost message disappears after this much virtual time.
 const LOSS_MARKER_US: Micros = 8_000;
 
-/// While the clock runs, the cross also disappears after this many steps, if that comes sooner.
+/// While the clock runs, the label also disappears after this many steps, if that comes sooner.
 const LOSS_MARKER_STEPS: usize = 12;
 
 /// The faint lines between servers are hidden in a contested election, and while more than this
@@ -157,8 +158,9 @@ pub fn Stage(props: &StageProps) -> Html {
     let servers = cluster.nodes().iter().map(|node| props.server(texts, &quorums, node));
     let servers: Vec<(ServerView, Vec<AttrValue>)> = servers.collect();
     let tagged = servers.iter().filter(|(_, tags)| !tags.is_empty()).map(|(it, _)| it.id).collect();
+    let timers = use_timers(cluster, props.timer_detail);
     let layout = use_memo(
-        (space, servers.len(), layout::sides(cluster), tagged, props.with_buttons),
+        (space, servers.len(), layout::sides(cluster), tagged, props.with_footers(&timers)),
         |&(space, servers, ref sides, tagged, with_buttons)| Layout {
             tagged,
             with_buttons,
@@ -168,7 +170,6 @@ pub fn Stage(props: &StageProps) -> Html {
     let cache = use_memo(shared.texts.clone(), |_| RefCell::new(MessageCache::default()));
     let mut cache = cache.borrow_mut();
     let tags = cache.update(props, texts, &layout);
-    let timers = use_timers(cluster, props.timer_detail);
     use_frame_input(&props.painter, props.frame_input(&cache, &timers, &shared));
     let messages = || cache.traffic.flights().iter().zip(&cache.labeled);
     let contest = Contest::of(cluster);
@@ -186,7 +187,7 @@ pub fn Stage(props: &StageProps) -> Html {
                 <svg class="stage-layer arrows" aria-hidden="true">
                     <g>{ contest.as_ref().map(|contest| votes(&layout, contest)) }</g>
                     { arrows(&layout, &messages().collect::<Vec<_>>(), [props.next, props.selected], props.is_playing) }
-                    { props.highlights_latest.then(|| props.losses(&layout)) }
+                    { props.highlights_latest.then(|| props.losses(&layout, texts)) }
                 </svg>
             } else {
                 <div class="stage-layer specks"></div>
@@ -279,6 +280,16 @@ impl StageProps {
         }
     }
 
+    /// Returns the servers with something below their cards that a resting message must not cover.
+    fn with_footers(&self, timers: &Timers) -> ServerSet {
+        let has_footer = |server: &ServerId| {
+            let is_next =
+                timers[server.slot()].is_some_and(|timer| timer.label == TimerLabel::Next);
+            self.with_buttons.contains(*server) || (is_next && !self.is_playing)
+        };
+        self.cluster.servers().iter().filter(has_footer).collect()
+    }
+
     /// Returns the contents of a server's card, and the tags above it.
     fn server(
         &self,
@@ -344,27 +355,27 @@ impl StageProps {
             && self.selected.or(self.next).map_or(nth == 0, |marked| marked == id);
         html! {
             <MessageView key={id.0} message={message.clone()} form={flight.form} {is_selected} {is_next}
-                count={flight.count} recedes={flight.recedes} {is_tab_stop} />
+                count={flight.count} is_mixed={flight.is_mixed} recedes={flight.recedes()}
+                is_idle={flight.weight == Weight::Idle} {is_tab_stop} />
         }
     }
 
-    /// Renders a cross for each message that has just been lost.
-    fn losses(&self, layout: &Layout) -> Html {
+    /// Renders a label for each message that has just been lost.
+    fn losses(&self, layout: &Layout, texts: &Texts) -> Html {
         let recent =
             self.past.iter().rev().take(if self.is_playing { LOSS_MARKER_STEPS } else { 1 });
         let events = recent.flat_map(|moment| moment.events.iter());
-        let cross = |event: &Event| match &event.kind {
+        let label = |event: &Event| match &event.kind {
             EventKind::Network(NetworkEvent::Lost(envelope, loss)) => {
-                let is_at_end = matches!(loss, Loss::AtWall | Loss::ReceiverCrashed);
-                let at =
-                    layout.path_of(envelope, &self.cluster).at(if is_at_end { 0.97 } else { 0.5 });
-                Some(network::cross(at))
+                let text = texts.get(key!("dot-lost"));
+                let width = layout::text_width(&text) * layout.small_font(1.0);
+                Some(network::loss(layout.lost_path(envelope, &self.cluster, *loss, width), text))
             }
             _ => None,
         };
         let is_recent =
             |event: &&Event| self.cluster.now().saturating_sub(event.at) < LOSS_MARKER_US;
-        events.filter(is_recent).filter_map(cross).collect()
+        events.filter(is_recent).filter_map(label).collect()
     }
 
     fn surroundings(&self, layout: &Rc<Layout>) -> Html {

@@ -20,15 +20,14 @@ pub use logs::{CellStatus, Column, LogEntry, LogRow, LogWindow, Logs};
 pub use roles::{ROLES_WIDTH, RoleArrow, Roles, Transition, last_transition};
 pub use stage::client::{ClientActivity, ClientRpc, latest_client_activity};
 pub use stage::contest::{Contest, outdated_leaders};
-pub use stage::dashes::Dashes;
 pub use stage::face::{
     HEARTBEAT, LabeledMessage, MAX_CARD_ENTRIES, cell_text, short_value, stack_symbol, text_width,
 };
+pub use stage::flight::{Flight, Form, Pose};
 pub use stage::lane::{CutLink, Lane, cut_links};
-pub use stage::motion::Pose;
 pub use stage::quorum::{Quorum, QuorumKind, quorums};
 pub use stage::ring::{Group, Layout, sides};
 pub use stage::server::{Membership, ServerView, Unwritten};
 pub use stage::timers::{TimerDetail, TimerLabel, TimerView, time_left_text};
-pub use stage::traffic::{Emphasis, Flight, Form, Scene, Traffic};
-pub use stage::weight::Weight;
+pub use stage::traffic::{Emphasis, Scene, Traffic};
+pub use stage::weight::{Weight, weights};

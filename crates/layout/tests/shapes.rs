@@ -14,15 +14,15 @@ mod shapes {
 
     mod stage {
         mod changes;
-        mod clearance;
         mod crowd;
         mod fixtures;
         mod lanes;
         mod legibility;
+        mod motion;
+        mod rest;
         mod ring;
         mod server;
         mod timers;
-        mod traffic;
         mod viewer;
     }
 }

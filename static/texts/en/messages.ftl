@@ -19,9 +19,9 @@ message-confirmed = ✓ Confirmed
 ## The second line of a card, at most 24 characters
 
 message-term = term { $term }
-message-candidate = for { $server }, term { $term }
+message-candidate = from { $server }, term { $term }
 message-heartbeat = heartbeat, term { $term }
-message-commit = leaderCommit { $commit }
+message-commit = heartbeat, commit { $commit }
 message-up-to = up to index { $index }
 message-why-stale = stale term: { $theirs } < { $ours }
 message-why-begun = already in term { $ours }
@@ -36,6 +36,8 @@ message-why-chunk = a chunk is missing
 
 dot-vote = Vote?
 dot-pre-vote = Pre-vote?
+dot-negative = ✕ No
+dot-lost = ✕ lost
 dot-snapshot = Snapshot
 dot-entries =
     { $count ->

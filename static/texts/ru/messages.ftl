@@ -17,9 +17,9 @@ message-confirmed = ✓ Подтверждено
 ## The second line of a card, at most 24 characters
 
 message-term = терм { $term }
-message-candidate = за { $server }, терм { $term }
+message-candidate = от { $server }, терм { $term }
 message-heartbeat = heartbeat, терм { $term }
-message-commit = leaderCommit { $commit }
+message-commit = heartbeat, коммит { $commit }
 message-up-to = до индекса { $index }
 message-why-stale = старый терм: { $theirs } < { $ours }
 message-why-begun = терм { $ours } уже идёт
@@ -34,6 +34,8 @@ message-why-chunk = не хватает фрагмента
 
 dot-vote = Голос?
 dot-pre-vote = Pre-vote?
+dot-negative = ✕ Нет
+dot-lost = ✕ потеряно
 dot-snapshot = Снапшот
 dot-entries =
     { $count ->

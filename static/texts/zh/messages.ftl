@@ -19,7 +19,7 @@ message-confirmed = ✓ 已确认
 message-term = 任期 { $term }
 message-candidate = { $server } 参选，任期 { $term }
 message-heartbeat = 心跳，任期 { $term }
-message-commit = leaderCommit { $commit }
+message-commit = 心跳，提交索引 { $commit }
 message-up-to = 直到索引 { $index }
 message-why-stale = 任期过期：{ $theirs } < { $ours }
 message-why-begun = 已处于任期 { $ours }
@@ -34,6 +34,8 @@ message-why-chunk = 缺少分块
 
 dot-vote = 投票?
 dot-pre-vote = 预投票?
+dot-negative = ✕ 否
+dot-lost = ✕ 已丢失
 dot-snapshot = 快照
 dot-entries = { $count } 个条目
 

@@ -1,4 +1,4 @@
-//! Checks on the rendered page that no message or tag covers anything, and that their
+//! Checks on the rendered page that no resting message or tag covers anything, and that their
 //! texts fit. Each cluster size uses a different language.
 
 use super::{COVERED, CUT_OFF, problems};
@@ -59,7 +59,7 @@ fn nine_servers_in_english() {
 }
 
 #[test]
-fn flying_messages_cover_nothing() {
+fn the_texts_of_flying_messages_fit() {
     let page = Page::open_on(LAPTOP, "seed=3&speed=100");
     page.wait_for_leader();
     for key in ["r", "r", "v"] {
@@ -69,7 +69,7 @@ fn flying_messages_cover_nothing() {
         page.press(&[key]);
         for _ in 0..8 {
             page.script::<()>("skip(100);", &[]);
-            assert_eq!(find_problems(&page, key), [""; 0]);
+            assert_eq!(problems(&page, CUT_OFF), [""; 0], "{key}");
         }
     }
 }

@@ -1,5 +1,4 @@
-// Returns the messages and tags that cover a server or each other. At rest, they must also spare the arrowheads and labels.
-const isResting = document.querySelector(".app").dataset.playing === "false";
+// Returns the resting messages and tags that cover a server, a label, the marked arrowhead or each other.
 const boxes = (selector) =>
   [...document.querySelectorAll(`.stage :is(${selector})`)]
     .filter((it) => it.checkVisibility({ visibilityProperty: true }))
@@ -17,8 +16,8 @@ const checkApart = (one, others) => {
     if (width > 1 && height > 1) problems.push(`${name(one)} covers ${name(other)}`);
   }
 };
-const labels = ".arrow > :last-child, .card-tags, .card-shortcuts .button, .group > b, .client li, .clock-sign";
-const fixed = boxes(isResting ? `.card, ${labels}` : ".card");
+const labels = ":is(.arrow.marked, .cut .arrow) > :last-child, .card-tags, .card-shortcuts .button, .group > b, .client li, .clock-sign";
+const fixed = boxes(`.card, ${labels}`);
 const placed = boxes("[data-note], .message-tag");
 placed.forEach((one, nth) => checkApart(one, [...fixed, ...placed.slice(0, nth)]));
 return problems;

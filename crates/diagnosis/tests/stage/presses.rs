@@ -51,7 +51,7 @@ pub fn drawn(state: &AppState) -> Vec<Flight> {
         measure,
     };
     let mut traffic = Traffic::default().updated(&scene);
-    traffic.rest(&scene, &|_| None);
+    traffic.rest(&scene, &|_, _| None);
     traffic.flights().to_vec()
 }
 
@@ -98,7 +98,7 @@ fn press(before: &AppState, is_usual: bool, context: &str) -> AppState {
         let flight = frame.iter().find(|flight| flight.envelope.id == message.id);
         let is_subject = before.narrated_messages().contains(&message.id);
         assert!(
-            flight.is_none_or(|flight| flight.recedes || (is_subject && !is_usual)),
+            flight.is_none_or(|flight| flight.recedes() || (is_subject && !is_usual)),
             "{context}: {message:?} is not gray"
         );
     }
@@ -185,7 +185,7 @@ fn a_write_takes_the_cards_from_heartbeats_and_late_votes() {
         for flight in others {
             // A vote or a heartbeat that is still going to change a server stays in the foreground.
             match flight.envelope.message {
-                raft::Message::RequestVoteReply(_) => assert!(flight.recedes, "{flight:?}"),
+                raft::Message::RequestVoteReply(_) => assert!(flight.recedes(), "{flight:?}"),
                 raft::Message::AppendEntries(_) => assert!(
                     !flight.may_be_card || state.next_message() == Some(flight.envelope.id),
                     "{flight:?}"

@@ -12,12 +12,13 @@ use super::canvas::{Align, Canvas, Font, REM, WIDTH, text_width};
 use super::subject::Subject;
 use crate::diagram::{Color, Shape, Stroke};
 use crate::geometry::{Point, Rect, Space};
-use crate::stage::face::{LabeledMessage, cell_text, cell_width, short_value, stack_symbol};
+use crate::stage::face::{LabeledMessage, cell_text, cell_width, short_value};
+use crate::stage::flight::{Flight, Form};
 use crate::stage::lane::{Lane, cut_links};
 use crate::stage::ring::{Layout, sides};
 use crate::stage::server::ServerView;
 use crate::stage::timers::{TimerDetail, TimerLabel, TimerView, time_left_text};
-use crate::stage::traffic::{Flight, Form, Scene, Traffic};
+use crate::stage::traffic::{Scene, Traffic};
 
 /// The height of the stage in pixels.
 const HEIGHT: f64 = 720.0;
@@ -50,10 +51,10 @@ pub(super) fn draw(canvas: &mut Canvas<'_>, subject: Subject<'_>) {
         measure: &measure,
     };
     let mut traffic = Traffic::default().updated(&scene);
-    traffic.rest(&scene, &|_| None);
+    traffic.rest(&scene, &|_, _| None);
     network(canvas, subject, &layout);
     for flight in traffic.flights().iter().filter(|flight| flight.count > 0) {
-        let color = if flight.recedes { Color::Grid } else { message_color(texts, flight) };
+        let color = if flight.recedes() { Color::Grid } else { message_color(texts, flight) };
         arrow(canvas, flight.lane, layout.em, color);
         if let Some(Lane { start, end }) = flight.connector() {
             canvas.shape(&Shape::Line(vec![start, end], Stroke::new(Color::Muted, 1.0)));
@@ -182,7 +183,7 @@ fn vote(texts: &Texts, server: &ServerView) -> String {
 
 fn message_color(texts: &Texts, flight: &Flight) -> Color {
     match explain::message_label(texts, &flight.envelope).is_positive {
-        _ if flight.recedes => Color::Muted,
+        _ if flight.recedes() => Color::Muted,
         Some(true) => Color::Success,
         Some(false) => Color::Error,
         None => Color::Term(flight.envelope.message.term()),
@@ -204,7 +205,12 @@ fn message(canvas: &mut Canvas<'_>, texts: &Texts, flight: &Flight, layout: &Lay
             canvas.text(area.center.offset(0.0, shift), detail, font, width);
         }
         Form::Dot if flight.count > 1 => {
-            canvas.text(area.center, &stack_symbol(flight.count), font, width);
+            canvas.text(
+                area.center,
+                &message.stack_text(flight.count, flight.is_mixed),
+                font,
+                width,
+            );
         }
         Form::Dot => {
             let mut taken = 0.0;

@@ -53,6 +53,8 @@ impl LabeledMessage {
             Message::RequestVote(_) => texts.get(key!("dot-vote")),
             Message::PreVote(_) => texts.get(key!("dot-pre-vote")),
             Message::InstallSnapshot(_) => texts.get(key!("dot-snapshot")),
+            // A bare cross could be taken for a lost message.
+            _ if label.is_positive == Some(false) => texts.get(key!("dot-negative")),
             reply if reply.kind().is_reply() => {
                 explain::short_name(reply.kind(), label.is_positive).to_owned()
             }
@@ -80,6 +82,12 @@ impl LabeledMessage {
     #[must_use]
     pub fn dot_entry(&self) -> Option<&Entry> {
         self.entries().first().filter(|_| self.entries().len() == 1)
+    }
+
+    /// Returns the text of a stack of `count` messages that has this one on top.
+    #[must_use]
+    pub fn stack_text(&self, count: usize, is_mixed: bool) -> String {
+        if is_mixed { stack_symbol(count) } else { format!("{} ×{count}", self.symbol) }
     }
 
     /// Returns the size of the dot and of the card. They are drawn at exactly these sizes.
@@ -116,7 +124,7 @@ impl LabeledMessage {
     }
 }
 
-/// Returns the text of a dot that represents several messages, which may be of different kinds.
+/// Returns the text of a dot that represents several messages of different kinds.
 #[must_use]
 pub fn stack_symbol(count: usize) -> String {
     format!("✉\u{fe0e} ×{count}")

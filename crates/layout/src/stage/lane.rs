@@ -1,7 +1,7 @@
 //! The straight paths along which messages travel between the server cards. The link between two
 //! servers has one such path, called a lane, for each direction.
 
-use cluster::{Cluster, Envelope, Fate};
+use cluster::{Cluster, Envelope, Fate, Loss};
 use raft::ServerId;
 
 use super::ring::Layout;
@@ -46,6 +46,18 @@ impl Lane {
         [self.end, base.offset(-y * half, x * half), base.offset(y * half, -x * half)]
     }
 
+    /// Returns the area of the arrowhead.
+    pub(super) fn head_area(&self, em: f64) -> Rect {
+        Rect::enclosing(self.arrowhead(em))
+    }
+
+    /// Returns the fraction of the path at which it is nearest to a point.
+    pub(super) fn fraction_of(&self, point: Point) -> f64 {
+        let (x, y) = (self.end.x - self.start.x, self.end.y - self.start.y);
+        let along = (point.x - self.start.x) * x + (point.y - self.start.y) * y;
+        (along / (x * x + y * y).max(f64::EPSILON)).clamp(0.0, 1.0)
+    }
+
     /// Returns the offset that moves a message of this size from the middle of the lane to its
     /// right. The message then still touches the lane, but stays on its own half of the link.
     pub(super) fn sidestep(&self, (width, height): Size, em: f64) -> Size {
@@ -66,7 +78,7 @@ impl Lane {
 
     /// Returns the point where the lane leaves `rect`, as a fraction of its length. The lane must
     /// start inside `rect`.
-    fn exit_fraction(&self, rect: &Rect) -> f64 {
+    pub(super) fn exit_fraction(&self, rect: &Rect) -> f64 {
         let along = |start: f64, end: f64, center: f64, size: f64| {
             let distance = end - start;
             let edge = center + (size / 2.0).copysign(distance);
@@ -76,7 +88,7 @@ impl Lane {
         x.min(along(self.start.y, self.end.y, rect.center.y, rect.height)).clamp(0.0, 1.0)
     }
 
-    fn reversed(self) -> Self {
+    pub(super) fn reversed(self) -> Self {
         Self { start: self.end, end: self.start }
     }
 }
@@ -145,7 +157,27 @@ impl Layout {
         }
     }
 
-    /// Returns the area that a message must stay in: the side of the partition on which its path
+    /// Returns the part of its path that a lost message has traveled. It ends at the center of the
+    /// label that marks the loss, which is `width` wide.
+    #[must_use]
+    pub fn lost_path(
+        &self,
+        envelope: &Envelope,
+        cluster: &Cluster,
+        loss: Loss,
+        width: f64,
+    ) -> Lane {
+        let path = self.path_of(envelope, cluster);
+        let obstacle = match loss {
+            Loss::AtWall => Rect::around(path.end, (self.em, self.em)),
+            Loss::ReceiverCrashed => self.outline(envelope.to),
+            Loss::ByChance | Loss::Dropped => return Lane { end: path.at(0.5), ..path },
+        };
+        let inset = path.reversed().exit_fraction(&obstacle.expanded(width, 2.0 * self.em));
+        Lane { end: path.at(1.0 - inset.min(0.5)), ..path }
+    }
+
+    /// Returns the area that a message must rest in: the side of the partition on which its path
     /// lies, or else the whole stage.
     pub(super) fn bounds_of(&self, envelope: &Envelope) -> Rect {
         let server = if envelope.fate == Fate::Arrives { envelope.to } else { envelope.from };

@@ -25,7 +25,7 @@ const MIN_FONT_PX: f64 = 12.0;
 /// The smallest font size that the back row can read on a projector, in CSS pixels.
 const PROJECTED_FONT_PX: f64 = 16.0;
 
-/// The font size of the smallest line on a server's card, in em. It must match `stage.css`.
+/// The font size of the smallest line on a server's card, in em. It must match `card.css`.
 const VOTE_FONT_EM: f64 = 0.92;
 
 /// The width and height that a message's card needs between two servers, in em.
@@ -118,7 +118,7 @@ impl Layout {
     pub fn new(space: Space, servers: usize, sides: &[ServerSet]) -> Self {
         let largest = Self::largest(space, servers, sides);
         if sides.is_empty() {
-            return largest;
+            return largest.widened();
         }
         // In a partition, the servers give up a little of their size if every link then has room
         // for a message's card, and preferably for some of its arrow too.
@@ -199,6 +199,19 @@ impl Layout {
             layout.groups.push(group);
         }
         layout
+    }
+
+    /// Moves five or seven servers toward the left and right edges of their ring, if they have room
+    /// there. A message's card is wider than it is high, so the level link at the bottom must be longer.
+    fn widened(self) -> Self {
+        let middle = self.space.width / 2.0;
+        let radius = self.cards.iter().map(|card| card.center.x - middle).fold(0.0, f64::max);
+        let mut wide = self.clone();
+        for card in wide.cards.iter_mut().skip(1) {
+            let offset = card.center.x - middle;
+            card.center.x = middle + (offset.abs() * radius).sqrt().copysign(offset);
+        }
+        if matches!(self.cards.len(), 5 | 7) && wide.has_gaps((1.6, 1.6)) { wide } else { self }
     }
 
     /// Turns the ring of each group whose links are too short for a message's card, if that helps.
@@ -386,6 +399,8 @@ fn margin(em: f64, is_compact: bool) -> f64 {
 fn groups_in(area: Rect, sides: &[ServerSet], em: f64) -> Vec<Group> {
     let weight = |side: &ServerSet| match side.len() {
         ..=2 => 1.0,
+        // A lone server has no links, and can spare some width for the level links of a square.
+        4 if sides.len() == 2 && sides.iter().any(|other| other.len() == 1) => 2.3,
         3 | 4 => 2.0,
         _ => 3.0,
     };

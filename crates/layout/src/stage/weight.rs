@@ -1,8 +1,8 @@
 //! Weighs a message by what its delivery would change.
 
 use cluster::{Cluster, Envelope, Fate, Node};
-use diagnosis::{ahead_of, is_routine};
-use raft::{Message, Reason, is_up_to_date};
+use diagnosis::{ahead_of, is_idle, is_routine};
+use raft::{Message, Reason, ServerSet, is_up_to_date};
 
 /// The importance of a message, from least to most.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
@@ -11,16 +11,43 @@ pub enum Weight {
     Routine,
     /// It is part of what is happening, but it is waiting or another message matters more.
     Secondary,
+    /// It is a heartbeat or its reply while nothing else happens (see [`is_idle`]).
+    Idle,
     /// It decides something.
     Decisive,
 }
 
+/// Weighs each message in flight, oldest first. The weights do not give away how the `undisclosed`
+/// servers will respond.
+#[must_use]
+pub fn weights(cluster: &Cluster, undisclosed: ServerSet) -> Vec<Weight> {
+    let is_idle = undisclosed.is_empty() && is_idle(cluster);
+    let weigh = |envelope: &Envelope| {
+        let is_heartbeat_or_reply =
+            matches!(envelope.message, Message::AppendEntries(_) | Message::AppendEntriesReply(_));
+        if undisclosed.contains(envelope.to) {
+            Weight::at_face_value(cluster, envelope)
+        } else if is_idle
+            && is_heartbeat_or_reply
+            && !cannot_arrive(cluster, envelope)
+            && !cluster.is_blocked(envelope)
+        {
+            Weight::Idle
+        } else {
+            Weight::of(cluster, envelope)
+        }
+    };
+    cluster.network().envelopes().iter().map(|envelope| weigh(envelope)).collect()
+}
+
+fn cannot_arrive(cluster: &Cluster, envelope: &Envelope) -> bool {
+    envelope.fate == Fate::LostAtWall || cluster.node(envelope.to).is_none_or(Node::is_crashed)
+}
+
 impl Weight {
     /// Weighs a message without predicting how its receiver will respond.
-    pub(super) fn at_face_value(cluster: &Cluster, envelope: &Envelope) -> Self {
-        let is_lost = envelope.fate == Fate::LostAtWall
-            || cluster.node(envelope.to).is_none_or(Node::is_crashed);
-        if is_lost || cluster.is_routine(envelope) {
+    fn at_face_value(cluster: &Cluster, envelope: &Envelope) -> Self {
+        if cannot_arrive(cluster, envelope) || cluster.is_routine(envelope) {
             Self::Routine
         } else if cluster.is_blocked(envelope) {
             Self::Secondary
@@ -30,7 +57,7 @@ impl Weight {
     }
 
     /// Weighs a message, assuming that all messages arrive in their scheduled order.
-    pub(super) fn of(cluster: &Cluster, envelope: &Envelope) -> Self {
+    fn of(cluster: &Cluster, envelope: &Envelope) -> Self {
         if is_routine(cluster, envelope) {
             Self::Routine
         } else if cluster.is_blocked(envelope) || is_outranked(cluster, envelope) {

@@ -6,7 +6,7 @@ use layout::{Contest, Flight, Form, Weight, outdated_leaders};
 use raft::Message;
 use test_support::cases::seeds;
 use test_support::harness::TestCluster;
-use test_support::{s, servers};
+use test_support::{request, s, servers};
 
 use super::fixtures::{LAPTOP, PRESENTED, PROJECTOR, random_run};
 use super::viewer::{Stage, for_random_steps};
@@ -22,13 +22,13 @@ fn a_crowd_has_few_cards_no_specks_and_two_markers_per_lane() {
         for_random_steps(is_resting, |_, stage, cluster| {
             let limit = if Contest::of(cluster).is_some() { 4 } else { 8 };
             assert!(cards(stage).len() <= limit, "{:?}", stage.forms());
-            let poses = stage.traffic.poses(stage.now + 3_000, None);
-            for (flight, pose) in stage.flights().iter().zip(poses) {
-                assert!(pose.scale == 0.0 || (pose.scale >= 0.5 && flight.form != Form::Speck));
-                assert!(flight.form != Form::Card || (flight.count == 1 && !flight.recedes));
+            for flight in stage.flights() {
+                assert_ne!(flight.form, Form::Speck);
+                assert!(flight.form != Form::Card || (flight.count == 1 && !flight.recedes()));
                 let on_lane = || stage.flights().iter().filter(|other| other.lane == flight.lane);
                 let markers = on_lane().filter(|other| other.count > 0);
-                assert!(markers.filter(|other| !stage.is_highlighted(other)).count() <= 2);
+                // A flying message keeps its marker when more important ones join it on its lane.
+                assert!(!is_resting || markers.filter(|other| !other.is_highlighted).count() <= 2);
                 assert_eq!(on_lane().map(|other| other.count).sum::<usize>(), on_lane().count());
                 stacks += usize::from(flight.count > 1);
             }
@@ -59,11 +59,14 @@ fn a_gray_message_changes_nothing_when_its_turn_comes() {
         random_run(settings, seed % 2 == 0, |cluster| {
             stage.show(cluster);
             for flight in stage.flights() {
-                assert_eq!(flight.recedes, diagnosis::is_routine(cluster, &flight.envelope));
+                assert_eq!(
+                    flight.recedes() || flight.weight == Weight::Idle,
+                    diagnosis::is_routine(cluster, &flight.envelope)
+                );
                 let is_due = cluster
                     .next()
                     .is_some_and(|(_, next)| next == Next::Envelope(flight.envelope.id));
-                if flight.recedes && is_due {
+                if flight.recedes() && is_due {
                     assert!(!changes_receiver(cluster, &flight.envelope), "{flight:?}");
                     gray += 1;
                 }
@@ -71,6 +74,35 @@ fn a_gray_message_changes_nothing_when_its_turn_comes() {
         });
     }
     assert!(gray > 100, "{gray}");
+}
+
+#[test]
+fn heartbeats_are_cards_until_something_else_begins() {
+    let views = [PROJECTOR, PRESENTED, LAPTOP].into_iter().cycle();
+    for (seed, space) in seeds(1..=24).zip(views) {
+        let count = [3, 5, 5, 4, 5][seed as usize % 5];
+        let mut sim = TestCluster::with(Settings { seed, servers: count, ..Settings::default() });
+        let mut stage = Stage { card: None, ..Stage::new(space, seed % 2 == 0) };
+        sim.elect();
+        sim.run(100_000);
+        for _ in 0..12 {
+            sim.apply(Command::Step);
+            stage.show(&sim.cluster);
+            assert_eq!(cards(&stage).len(), sim.envelopes().len(), "seed {seed}");
+            let split = Command::Split(vec![[sim.leader()].into_iter().collect()]);
+            for command in [request("x"), Command::Crash(sim.leader()), split] {
+                let (mut cluster, mut later) = (sim.cluster.clone(), stage.clone());
+                cluster.apply(&command, &mut Vec::new()).expect("the command applies");
+                later.show(&cluster);
+                assert!(
+                    later.pairs(&stage).all(|(_, new)| new.recedes()),
+                    "seed {seed}: {command:?}"
+                );
+                let writes = if command == request("x") { count - 1 } else { 0 };
+                assert_eq!(cards(&later).len(), writes, "seed {seed}: {command:?}");
+            }
+        }
+    }
 }
 
 /// Returns a cluster of five in which a split vote was forced at some point of a heartbeat round.

@@ -16,7 +16,7 @@ pub const PROJECTOR: Space = Space { width: 1286.0, height: 814.0, rem: 20.0, is
 pub const LAPTOP: Space = Space { width: 858.0, height: 534.0, rem: 14.0, is_touch: false };
 
 /// The stage of the projector view in that window.
-pub const PRESENTED: Space = Space { width: 909.0, height: 569.0, rem: 16.0, is_touch: false };
+pub const PRESENTED: Space = Space { width: 858.0, height: 569.0, rem: 16.0, is_touch: false };
 
 /// The stage on a 1024×768 tablet.
 pub const TABLET: Space = Space { width: 686.0, height: 560.0, rem: 14.0, is_touch: true };

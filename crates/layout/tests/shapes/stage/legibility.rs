@@ -1,7 +1,7 @@
 //! Measures for how much of their flight the messages that matter are readable cards.
 
 use cluster::{Command, Envelope, Fate, Settings};
-use layout::{Form, Space};
+use layout::{Form, Rect, Space};
 use raft::{Message, Micros};
 use test_support::cases::{has_fresh_seeds, seeds};
 use test_support::harness::TestCluster;
@@ -13,15 +13,12 @@ use super::viewer::Stage;
 /// The virtual time between two samples, which is about one frame at the Auto speed.
 const FRAME_US: Micros = 200;
 
-/// The smallest scale at which a message counts as readable.
-const READABLE: f64 = 0.75;
-
 /// A cluster that is played frame by frame.
 struct Demo {
     sim: TestCluster,
     stage: Stage,
-    /// The form and the scale of each message that matters, in each frame.
-    samples: Vec<(Form, f64)>,
+    /// The form of each message that matters in each frame, and whether the servers leave its middle visible.
+    samples: Vec<(Form, bool)>,
 }
 
 impl Demo {
@@ -52,10 +49,13 @@ impl Demo {
             if self.sim.cluster.steps() != steps {
                 self.stage.show(&self.sim.cluster);
             }
-            let poses = self.stage.traffic.poses(self.sim.cluster.now(), None);
-            for (flight, pose) in self.stage.flights().iter().zip(poses) {
+            for (flight, area) in self.stage.drawn(self.sim.cluster.now()) {
                 if self.matters(&flight.envelope) {
-                    self.samples.push((flight.form, pose.scale));
+                    let middle =
+                        Rect { width: area.width / 2.0, height: area.height / 2.0, ..area };
+                    let is_covered =
+                        self.stage.layout.cards.iter().any(|server| server.overlaps(&middle));
+                    self.samples.push((flight.form, !is_covered));
                 }
             }
         }
@@ -100,8 +100,7 @@ fn shares(space: Space, servers: usize, scenario: fn(&mut Demo)) -> [usize; 2] {
     }
     assert!(samples.len() > 1_000, "{}", samples.len());
     [Form::Card, Form::Dot].map(|smallest| {
-        let readable =
-            samples.iter().filter(|(form, scale)| *form >= smallest && *scale >= READABLE);
+        let readable = samples.iter().filter(|(form, is_visible)| *form >= smallest && *is_visible);
         readable.count() * 100 / samples.len()
     })
 }

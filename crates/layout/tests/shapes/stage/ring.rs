@@ -85,6 +85,15 @@ fn five_presented_servers_have_large_text_and_room_for_a_card_on_every_link() {
 }
 
 #[test]
+fn the_bottom_link_of_five_servers_has_room_for_a_card_and_its_arrow() {
+    for space in [PROJECTOR, PRESENTED, LAPTOP, TABLET, PHONE] {
+        let layout = Layout::new(space, 5, &[]);
+        let lane = layout.lane(s(4), s(3));
+        assert!(lane.end.x - lane.start.x >= 10.0 * layout.em, "{layout:?}");
+    }
+}
+
+#[test]
 fn a_menu_is_next_to_its_server_and_covers_no_other() {
     let window = Rect { center: Point { x: 640.0, y: 327.0 }, width: 1280.0, height: 720.0 };
     for count in 1..=MAX_SERVERS {

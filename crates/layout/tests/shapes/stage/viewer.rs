@@ -75,7 +75,10 @@ impl Stage {
         self.traffic = self.traffic.updated(&scene);
         if self.is_resting {
             let has_tag = |it: &Flight| it.waits || highlighted[0] == Some(it.envelope.id);
-            self.traffic.rest(&scene, &|it| has_tag(it).then_some((2.6 * em, 1.1 * em)));
+            self.traffic.rest(&scene, &|flight, shows_route| {
+                let width = if shows_route { 6.0 } else { 2.6 };
+                (shows_route || has_tag(flight)).then_some((width * em, 1.1 * em))
+            });
         }
     }
 
@@ -88,23 +91,15 @@ impl Stage {
     }
 
     pub fn centers(&self) -> Vec<Point> {
-        self.traffic.poses(self.now, None).iter().map(|pose| pose.center).collect()
+        self.drawn(self.now).iter().map(|(_, area)| area.center).collect()
     }
 
     /// Returns each visible message and the area that it covers at this time.
-    pub fn drawn(&self, now: Micros, delivery: Option<(EnvelopeId, f64)>) -> Vec<(&Flight, Rect)> {
-        let delivery =
-            delivery.as_ref().map(|(id, progress)| (std::slice::from_ref(id), *progress));
-        let poses = self.flights().iter().zip(self.traffic.poses(now, delivery));
-        let area = |(flight, pose): (&Flight, layout::Pose)| {
-            let (width, height) = flight.size(flight.form);
-            Rect { center: pose.center, width: width * pose.scale, height: height * pose.scale }
-        };
-        poses.filter(|(_, pose)| pose.scale > 0.0).map(|it| (it.0, area(it))).collect()
-    }
-
-    pub fn is_highlighted(&self, flight: &Flight) -> bool {
-        self.highlighted.contains(&Some(flight.envelope.id))
+    pub fn drawn(&self, now: Micros) -> Vec<(&Flight, Rect)> {
+        self.flights()
+            .iter()
+            .filter_map(|flight| Some((flight, flight.pose(now, None)?.area)))
+            .collect()
     }
 
     /// Pairs the earlier and the current [`Flight`] of each message that is on both stages.
