@@ -3,18 +3,21 @@
 use std::rc::Rc;
 
 use app_state::{ClockAction, ClusterAction, UiAction};
-use cluster::{Cluster, Command, Envelope, EnvelopeId, Fate, Node, Origin};
+use cluster::{Cluster, Command, Envelope, EnvelopeId};
 use explain::MessageLabel;
-use raft::{Entry, Message};
-use text::{Key, Texts, key};
+use layout::Weight;
+use raft::{Entry, Message, ServerSet};
+use text::{Texts, key};
 use yew::prelude::*;
 
 use super::pointing::{reveal_row, use_pointing};
+use super::rows::{Row, rows};
 use crate::stage::entry::{entry, short_value};
 use crate::stage::message::{card_content, outcome_class};
 use crate::ui::button::Button;
 use crate::ui::icon::Icon;
 use crate::ui::shared::{Shared, use_shared};
+use crate::ui::space::use_space;
 use crate::ui::toggle::Toggle;
 
 /// The maximum number of rows. Deliver all and Drop all cover the other messages too.
@@ -27,6 +30,8 @@ pub(super) struct MessageListProps {
     pub(super) selected: Option<EnvelopeId>,
     /// The message that Step delivers.
     pub(super) next: Option<EnvelopeId>,
+    /// The servers that the user plays, whose responses the list must not predict.
+    pub(super) seats: ServerSet,
     pub(super) skips_routine: bool,
 }
 
@@ -35,12 +40,29 @@ pub(super) fn MessageList(props: &MessageListProps) -> Html {
     let shared = use_shared();
     let messages = &props.messages;
     use_pointing();
-    use_effect_with(props.selected.or(props.next), |id| {
-        id.and_then(reveal_row);
+    let marked = props.selected.or(props.next);
+    let rows = rows(&props.cluster, messages, marked);
+    let marked_row = rows.iter().position(|row| Some(row.message.id) == marked);
+    // The list's height follows that of the inspector, which can change after this render.
+    let list = use_node_ref();
+    let space = use_space(&list);
+    use_effect_with((marked, marked_row, space), |(marked, ..)| {
+        marked.and_then(reveal_row);
     });
-    let shown: Html =
-        messages.iter().take(MAX_ROWS).map(|message| props.row(&shared, message)).collect();
-    let hidden = messages.len().saturating_sub(MAX_ROWS);
+    let weights = layout::weights(&props.cluster, props.seats);
+    let is_routine = |row: &Row<'_>| {
+        let mut weighed = props.cluster.network().envelopes().iter().zip(&weights);
+        weighed
+            .all(|(message, weight)| *weight == Weight::Routine || !row.ids.contains(&message.id))
+    };
+    let (mut shown, mut hidden) = (Vec::new(), 0_usize);
+    for (nth, row) in rows.iter().enumerate() {
+        if nth < MAX_ROWS || marked_row == Some(nth) {
+            shown.push(props.row(&shared, row, marked_row != Some(nth) && is_routine(row)));
+        } else {
+            hidden += row.ids.len();
+        }
+    }
     let names = [key!("flight-deliver-all"), key!("flight-drop-all")].map(|key| shared.text(key));
     html! {
         <section class="flight" aria-label={shared.text(key!("flight-label"))}>
@@ -48,8 +70,8 @@ pub(super) fn MessageList(props: &MessageListProps) -> Html {
                 <h2>{ shared.text(key!("flight-title")) }{ " " }<b>{ messages.len() }</b></h2>
                 { props.buttons(&shared, messages, names, false) }
             </div>
-            <ol class="flight-rows">
-                { shown }
+            <ol class="flight-rows" ref={list}>
+                { Html::from_iter(shown) }
                 if hidden > 0 {
                     <li>{ shared.texts.with(key!("overflow-messages"), &[("count", hidden.into())]) }</li>
                 }
@@ -62,29 +84,32 @@ pub(super) fn MessageList(props: &MessageListProps) -> Html {
 }
 
 impl MessageListProps {
-    fn row(&self, shared: &Shared, message: &Rc<Envelope>) -> Html {
+    fn row(&self, shared: &Shared, row: &Row<'_>, is_routine: bool) -> Html {
+        let message = row.message;
+        let ids: Vec<String> = row.ids.iter().map(|id| id.0.to_string()).collect();
         let (texts, id) = (&*shared.texts, message.id);
         let label = short_label(texts, message);
         let (is_next, is_selected) = (self.next == Some(id), self.selected == Some(id));
         let name = |key| texts.with(key, &[("label", label.as_str().into())]).into();
         html! {
-            <li key={id.0} class={classes!(is_next.then_some("next"), is_selected.then_some("chosen"))} data-message-row={id.0.to_string()}>
+            <li key={row.ids[row.ids.len() - 1].0} class={classes!(is_next.then_some("next"), is_selected.then_some("chosen"), is_routine.then_some("routine"))}
+                data-message-row={ids.join(" ")}>
                 <button type="button" class="flight-select" title={label.clone()}
                     aria-pressed={is_selected.to_string()}
-                    onclick={shared.callback(UiAction::SelectMessage(Some(id)))}>{ self.content(texts, message) }</button>
+                    onclick={shared.callback(UiAction::SelectMessage(Some(id)))}>{ Self::content(texts, row) }</button>
                 { self.buttons(shared, std::slice::from_ref(message), [key!("flight-deliver"), key!("flight-drop")].map(name), true) }
             </li>
         }
     }
 
-    fn content(&self, texts: &Texts, envelope: &Envelope) -> Html {
+    fn content(texts: &Texts, row: &Row<'_>) -> Html {
+        let (envelope, tag) = (row.message, row.tag);
         let MessageLabel { title, short, is_positive, .. } =
             explain::message_label(texts, envelope);
         let entries: &[Entry] = match &envelope.message {
             Message::AppendEntries(request) => &request.entries,
             _ => &[],
         };
-        let tag = self.tag(envelope);
         let cell = |it: &Entry| entry(&short_value(&it.payload), Some(it.term), classes!());
         html! {
             <>
@@ -92,21 +117,10 @@ impl MessageListProps {
                 <span class={classes!("flight-load", outcome_class(is_positive), tag.map(|_| "tagged"))}>
                     { card_content(&title, &short, entries.iter().map(cell)) }
                 </span>
-                if let Some(key) = tag { <em>{ texts.get(key) }</em> }
+                if row.ids.len() > 1 { <b>{ format!("×{}", row.ids.len()) }</b> }
+                if let Some(key) = tag { <em>{ texts.with(key, &[("server", envelope.to.into())]) }</em> }
             </>
         }
-    }
-
-    /// Returns the tag of a duplicate, or of a message that would not arrive if it were delivered now.
-    fn tag(&self, envelope: &Envelope) -> Option<Key> {
-        if self.cluster.is_blocked(envelope) {
-            return Some(key!("message-waiting"));
-        }
-        let is_down = self.cluster.node(envelope.to).is_some_and(Node::is_crashed);
-        if is_down || envelope.fate == Fate::LostAtWall {
-            return Some(key!("flight-lost"));
-        }
-        matches!(envelope.origin, Origin::CopyOf(_)).then_some(key!("message-copy"))
     }
 
     /// Renders the buttons that deliver and drop `messages`, which are one row or the whole list.

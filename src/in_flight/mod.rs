@@ -4,6 +4,7 @@
 mod actions;
 mod list;
 mod pointing;
+mod rows;
 
 use app_state::AppState;
 use text::{Texts, key};
@@ -26,7 +27,7 @@ pub fn in_flight(state: &AppState, texts: &Texts) -> Html {
             if let Some(message) = selected {
                 <MessageActions cluster={cluster.clone()} {message} />
             }
-            <MessageList cluster={cluster.clone()} messages={state.in_flight()} {selected}
+            <MessageList cluster={cluster.clone()} messages={state.in_flight()} {selected} seats={state.seats().taken()}
                 next={state.next_message()} skips_routine={state.playback().skips_routine()} />
             if let Some(text) = upcoming_text(state, texts) {
                 <p class="upcoming" role="status" data-upcoming="">{ text }</p>

@@ -142,8 +142,38 @@ fn every_resting_message_has_an_arrow_and_each_lane_shows_one() {
 fn many_messages_on_one_link_are_one_marker_with_a_count() {
     let copies = vec![Command::Duplicate(EnvelopeId(1)); 150];
     let rendered = page(&apply(election(), copies.into_iter().map(ClusterAction::Execute)));
-    assert_eq!(rendered.all_texts(".stack"), [layout::stack_symbol(150)]);
+    assert_eq!(rendered.all_texts(".stack"), [format!("{} ×150", en!("dot-vote"))]);
     assert_eq!(ids(&rendered, "[data-from=S1][data-to=S2]").len(), 151);
+}
+
+#[test]
+fn identical_messages_share_a_row_that_says_why_they_cannot_arrive() {
+    let copies = [Command::Duplicate(EnvelopeId(1)), Command::Duplicate(EnvelopeId(1))];
+    let faults = [Command::Crash(s(2)), Command::Pause(s(3))];
+    let state = apply(election(), copies.into_iter().chain(faults).map(ClusterAction::Execute));
+    let rendered = page(&apply(state, [UiAction::SelectMessage(Some(EnvelopeId(3)))]));
+    assert_eq!(rendered.all("[data-message-row]").len(), 4);
+    assert_eq!(rendered.attr(".flight-rows .routine", "data-message-row"), Some("1 5 6"));
+    assert_eq!(rendered.all_texts(".routine .flight-select > b"), ["S1→S2", "×3"]);
+    let reasons = [en!("flight-down", server = s(2)), en!("flight-paused", server = s(3))];
+    assert_eq!(rendered.all_texts(".flight-rows em"), reasons);
+}
+
+#[test]
+fn every_message_has_one_row_and_the_next_one_is_marked() {
+    for state in sample_states().into_iter().filter(|state| !state.is_playing()) {
+        let rendered = page(&state);
+        let listed = |selector| -> Vec<u64> {
+            let rows = rendered.all(selector);
+            let lists = rows.iter().filter_map(|row| row.attr("data-message-row"));
+            lists.flat_map(str::split_whitespace).filter_map(|id| id.parse().ok()).collect()
+        };
+        let mut all = listed(".flight-rows li");
+        all.sort_unstable();
+        assert_eq!(all, ids(&rendered, ""));
+        let marked = listed(".flight-rows .next:not(.routine)");
+        assert!(state.next_message().is_none_or(|next| marked.contains(&next.0)));
+    }
 }
 
 #[test]
@@ -201,6 +231,7 @@ fn a_lost_message_is_marked_briefly() {
     );
     let rendered = page(&state);
     assert_eq!((rendered.all(".arrows .lost").len(), ids(&rendered, "")), (1, vec![2]));
+    assert_eq!(rendered.plain_text(".arrows .lost"), en!("dot-lost"));
     let later = state.cluster().now() + 20_000;
     assert!(!page(&apply(state, [ClockAction::Tick(later)])).has(".arrows .lost"));
 }

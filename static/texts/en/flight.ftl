@@ -10,11 +10,20 @@ flight-none = No message is in flight.
 flight-deliver-all = Deliver all
 flight-drop-all = Drop all
 flight-skip = Skip routine messages
-flight-skip-help = Step passes over the gray messages, which change nothing: heartbeats, their replies and what is left of a decided election.
+flight-skip-help = While something else is happening, Step passes over the gray messages, which change nothing.
 flight-deliver = Deliver { $label }
 flight-drop = Drop { $label }
 flight-lost = will be lost
+flight-down = { $server } is down
+flight-paused = { $server } is paused
+flight-delayed = forced delay
 flight-selected = Selected message
 flight-select = Select a message first.
-undo-deliver-all = delivering { $count } messages
-undo-drop-all = dropping { $count } messages
+undo-deliver-all = delivering { $count } { $count ->
+        [one] message
+       *[other] messages
+    }
+undo-drop-all = dropping { $count } { $count ->
+        [one] message
+       *[other] messages
+    }
