@@ -63,7 +63,7 @@ pub struct AppProps {
 #[component]
 pub fn App(props: &AppProps) -> Html {
     // Long: this function creates all the contexts and nests their providers in one `html!` tree.
-    let state = use_reducer(|| Store::new(props.state.clone()));
+    let state = use_reducer_eq(|| Store::new(props.state.clone()));
     let clock = use_memo((), |()| Cell::new(state.cluster().now() as f64));
     let texts = use_state(|| props.texts.clone());
     let draft = use_memo((), |()| Draft::default());

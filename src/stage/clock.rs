@@ -36,6 +36,9 @@ pub fn use_painter(
                 let mut frame = frame_clock.frame(&state, clock.get(), at);
                 clock.set(frame.clock);
                 frame.actions.drain(..).for_each(|action| shared.advance(action));
+                if !state.is_rendered() {
+                    frame_painter.catch_up(state.cluster());
+                }
                 frame_painter.paint(frame, state.is_moving());
             });
             painter.set_frames(Some(frames));

@@ -9,15 +9,15 @@ use std::rc::Rc;
 use app_state::Frame;
 use cluster::{Cluster, EnvelopeId};
 use layout::timeline::{TimelineUnit, TimelineWindow};
-use layout::{TimerView, Traffic};
-use raft::Micros;
+use layout::{Flight, Layout, Scene, TimerDetail, TimerView, Traffic};
+use raft::{Micros, ServerSet};
 use text::Texts;
 use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlElement};
 use yew::prelude::*;
 
 use super::frames::Frames;
-use super::specks::{Color, Specks};
+use super::specks::{self, Specks};
 use super::sprite::Sprite;
 use super::timer::TimerElements;
 
@@ -28,8 +28,12 @@ pub struct FrameInput {
     pub cluster: Rc<Cluster>,
     /// The messages, in the same order as their DOM elements.
     pub traffic: Rc<Traffic>,
-    /// The color of each message if they move too fast to be read, and so are drawn as specks.
-    pub specks: Option<Vec<Color>>,
+    /// The arrangement of the servers.
+    pub layout: Rc<Layout>,
+    /// Whether there is time to read the messages. If not, they are drawn as specks.
+    pub is_readable: bool,
+    /// How much the timers reveal.
+    pub timer_detail: TimerDetail,
     /// The election timer of each server, S1 first.
     pub timers: Rc<Vec<Option<TimerView>>>,
     /// The texts, which give the time left on a timer its unit.
@@ -118,6 +122,26 @@ impl Painter {
         self.0.borrow_mut().paint();
     }
 
+    /// Shows the specks and timers of a cluster that the stage has not rendered.
+    pub(super) fn catch_up(&self, cluster: &Rc<Cluster>) {
+        let mut canvas = self.0.borrow_mut();
+        let Some(input) = &mut canvas.input else { return };
+        if input.is_readable || Rc::ptr_eq(&input.cluster, cluster) {
+            return;
+        }
+        input.traffic = Rc::new(input.traffic.updated(&Scene {
+            cluster,
+            undisclosed: ServerSet::default(),
+            layout: &input.layout,
+            is_readable: false,
+            highlighted: [None; 2],
+            subjects: &[],
+            measure: &|_| Default::default(),
+        }));
+        input.timers = Rc::new(TimerView::all(cluster, input.timer_detail));
+        input.cluster = cluster.clone();
+    }
+
     /// Paints one frame, and requests another if `keeps_moving` is true.
     pub(super) fn paint(&self, frame: Frame, keeps_moving: bool) {
         let mut canvas = self.0.borrow_mut();
@@ -142,12 +166,11 @@ impl Canvas {
     fn collect_stage(&mut self) {
         let Some(root) = self.find_root() else { return };
         self.messages.clear();
-        match self.input.as_ref().and_then(|input| input.specks.as_ref()) {
-            Some(_) => self.specks.attach(&root),
-            None => {
-                let elements: Vec<HtmlElement> = query_all(&root, ".stage > .messages > *");
-                self.messages.extend(elements.iter().map(Sprite::new));
-            }
+        if self.input.as_ref().is_some_and(|input| input.is_readable) {
+            let elements: Vec<HtmlElement> = query_all(&root, ".stage > .messages > *");
+            self.messages.extend(elements.iter().map(Sprite::new));
+        } else {
+            self.specks.attach(&root);
         }
         let cards: Vec<Element> = query_all(&root, ".stage > .cards > *");
         self.timers.resize_with(cards.len(), TimerElements::default);
@@ -159,7 +182,7 @@ impl Canvas {
             self.timers.iter_mut().for_each(TimerElements::forget_text);
         }
         // The clock may almost stop while an event is read, so a reset timer cannot wait for it.
-        self.timers_at.take_if(|_| input.specks.is_none());
+        self.timers_at.take_if(|_| input.is_readable);
         self.input = Some(input);
     }
 
@@ -179,14 +202,16 @@ impl Canvas {
         let Some(input) = &self.input else {
             return;
         };
-        let poses = input.traffic.flights().iter().map(|flight| {
+        let pose = |flight: &Flight| {
             flight.pose(now, delivered.contains(&flight.envelope.id).then_some(progress))
-        });
-        match &input.specks {
-            Some(colors) => self.specks.paint(colors.iter().copied().zip(poses)),
-            None => {
-                self.messages.iter_mut().zip(poses).for_each(|(sprite, pose)| sprite.paint(pose))
-            }
+        };
+        let flights = input.traffic.flights().iter();
+        if input.is_readable {
+            flights.zip(&mut self.messages).for_each(|(flight, sprite)| sprite.paint(pose(flight)));
+        } else {
+            self.specks.paint(
+                flights.map(|flight| (specks::color(&input.texts, &flight.envelope), pose(flight))),
+            );
         }
         let timer_now = if input.is_playing { now - now % input.timer_grid_us.max(1) } else { now };
         let timers_are_due =

@@ -4,17 +4,27 @@
 //! browser lay out and paint the page, whereas moving one does not. So the messages' own elements
 //! are hidden, and we draw them with a pool of squares that are only ever moved.
 
+use cluster::Envelope;
 use layout::{Point, Pose};
+use text::Texts;
 use wasm_bindgen::JsCast;
 use web_sys::Element;
 
+use super::message::outcome_class;
 use super::sprite::Sprite;
+use crate::ui::names::term_class;
 
 /// The position of an unused square, which is off the stage.
 const PARKED: Point = Point { x: -99.0, y: 0.0 };
 
 /// The CSS classes that determine a square's color: those of a reply's outcome, or of a term.
 pub type Color = &'static str;
+
+/// Returns the color of a message's square.
+pub(super) fn color(texts: &Texts, envelope: &Envelope) -> Color {
+    outcome_class(explain::is_positive(texts, envelope))
+        .unwrap_or(term_class(envelope.message.term()))
+}
 
 /// The pool of squares. Each keeps its color, because changing it would cause a repaint.
 #[derive(Default)]

@@ -21,14 +21,14 @@ use super::arrows::{arrows, votes};
 use super::card::ServerCard;
 use super::client::{self, Client, ClientProps};
 use super::link_editor::{LinkEditor, SplitDraft};
-use super::message::{LabeledMessage, MessageView, outcome_class};
+use super::message::{LabeledMessage, MessageView};
 use super::network::{self, Network, NetworkProps};
 use super::overlay::{Overlay, OverlayProps};
 use super::paint::{FrameInput, Painter, use_frame_input};
 use super::timer::{self, Timers, use_timers};
 use super::{quorum, resting};
 use crate::ui::icon::Icon;
-use crate::ui::names::{side_name, term_class};
+use crate::ui::names::side_name;
 use crate::ui::shared::{Shared, use_shared};
 use crate::ui::space::{UNMEASURED, use_space};
 
@@ -170,7 +170,7 @@ pub fn Stage(props: &StageProps) -> Html {
     let cache = use_memo(shared.texts.clone(), |_| RefCell::new(MessageCache::default()));
     let mut cache = cache.borrow_mut();
     let tags = cache.update(props, texts, &layout);
-    use_frame_input(&props.painter, props.frame_input(&cache, &timers, &shared));
+    use_frame_input(&props.painter, props.frame_input(&cache, &layout, &timers, &shared));
     let messages = || cache.traffic.flights().iter().zip(&cache.labeled);
     let contest = Contest::of(cluster);
     let card = |(server, tags)| props.card(&layout, contest.as_ref(), &timers, server, tags);
@@ -263,15 +263,20 @@ impl MessageCache {
 }
 
 impl StageProps {
-    fn frame_input(&self, messages: &MessageCache, timers: &Timers, shared: &Shared) -> FrameInput {
-        let color = |it: &Rc<LabeledMessage>| {
-            outcome_class(it.label.is_positive).unwrap_or(term_class(it.envelope.message.term()))
-        };
+    fn frame_input(
+        &self,
+        messages: &MessageCache,
+        layout: &Rc<Layout>,
+        timers: &Timers,
+        shared: &Shared,
+    ) -> FrameInput {
         let timer_step = if self.is_readable { TIMER_STEP_US } else { FAST_TIMER_STEP_US };
         FrameInput {
             cluster: self.cluster.clone(),
             traffic: messages.traffic.clone(),
-            specks: (!self.is_readable).then(|| messages.labeled.iter().map(color).collect()),
+            layout: layout.clone(),
+            is_readable: self.is_readable,
+            timer_detail: self.timer_detail,
             timers: timers.clone(),
             texts: shared.texts.clone(),
             timer_grid_us: timer_step / Micros::from(self.pace.slowdown),

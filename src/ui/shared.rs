@@ -15,19 +15,38 @@ use super::draft::Draft;
 /// The longest real time for which [`Store::calm`] ignores routine events.
 const MAX_CALM_US: Micros = 500_000;
 
-/// The Yew reducer around [`AppState`].
-#[derive(Clone, PartialEq)]
+/// The longest real time for which the page is not rendered, while only routine events race by.
+const MAX_UNRENDERED_US: Micros = 100_000;
+
+/// The Yew reducer around [`AppState`]. A store equals its predecessor if it needs no render.
+#[derive(Clone)]
 pub struct Store {
     state: AppState,
     calm: AppState,
     has_work: bool,
+    /// The number of states that have needed a render.
+    revision: u64,
+    /// The virtual time of the last of them.
+    rendered_at: Micros,
+}
+
+impl PartialEq for Store {
+    fn eq(&self, other: &Self) -> bool {
+        self.revision == other.revision
+    }
 }
 
 impl Store {
     /// Creates a store with this initial state.
     #[must_use]
     pub fn new(state: AppState) -> Self {
-        Self { calm: state.clone(), state, has_work: false }
+        Self {
+            calm: state.clone(),
+            rendered_at: state.cluster().now(),
+            state,
+            has_work: false,
+            revision: 0,
+        }
     }
 
     /// Returns whether the user has done any [work](Action::is_work) since the page loaded.
@@ -42,6 +61,25 @@ impl Store {
     #[must_use]
     pub fn calm(&self) -> &AppState {
         &self.calm
+    }
+
+    /// Returns whether the components get this state. If not, only the painter shows it.
+    #[must_use]
+    pub fn is_rendered(&self) -> bool {
+        self.rendered_at == self.cluster().now()
+    }
+
+    /// Returns whether the event after `next` comes soon enough to render both together.
+    fn can_postpone_render(&self, next: &AppState) -> bool {
+        let is_soon = |(at, _): (Micros, _)| {
+            at.saturating_sub(self.rendered_at).saturating_mul(next.pace().slowdown.into())
+                < MAX_UNRENDERED_US
+        };
+        // A participant's clock may stop before that event, to wait for the presenter's.
+        next.room().presenter_time().is_none()
+            && next.playback().animates()
+            && next.is_clock_running()
+            && next.cluster().next().is_some_and(is_soon)
     }
 
     /// Returns whether the clock races, and only routine events lead from this state to `next`.
@@ -75,8 +113,14 @@ impl Reducible for Store {
         if state == self.state {
             return self;
         }
-        let calm = if is_tick && self.stays_calm_until(&state) { &self.calm } else { &state };
-        Rc::new(Self { calm: calm.clone(), state, has_work })
+        let stays_calm = is_tick && self.stays_calm_until(&state);
+        let (revision, rendered_at) = if stays_calm && self.can_postpone_render(&state) {
+            (self.revision, self.rendered_at)
+        } else {
+            (self.revision + 1, state.cluster().now())
+        };
+        let calm = if stays_calm { &self.calm } else { &state };
+        Rc::new(Self { calm: calm.clone(), state, has_work, revision, rendered_at })
     }
 }
 

@@ -2,6 +2,8 @@
 //!
 //! Yew skips a component whose properties are equal to the previous ones, so the tests compare those.
 
+use std::rc::Rc;
+
 use app_state::{
     Action, AppState, ClockAction, ClusterAction, Notice, Panel, SeatAction, UiAction,
 };
@@ -9,9 +11,11 @@ use cluster::Command;
 use lesson::seat::Answer;
 use raft_workshop::stage::paint::Painter;
 use raft_workshop::stage::view::{StageOptions, stage};
+use raft_workshop::ui::shared::Store;
 use test_support::s;
+use yew::Reducible;
 
-use super::states::{apply, held, with_leader};
+use super::states::{apply, fresh, held, with_leader};
 
 fn rerenders_stage(before: &AppState, after: &AppState) -> bool {
     let painter = Painter::default();
@@ -40,6 +44,25 @@ fn typing_notices_and_side_panels_leave_the_stage_alone() {
         assert!(rerenders_stage(&state, &stepped), "step {step} is not drawn");
         state = stepped;
     }
+}
+
+#[test]
+fn a_racing_clock_renders_news_at_once_and_heartbeats_ten_times_a_second() {
+    let state = apply(fresh(5), [ClockAction::Animate(true)]).with_slowdown(1);
+    let mut store = Rc::new(Store::new(state));
+    let (mut rendered, mut renders) = (store.clone(), 0);
+    for frame in 1..=180 {
+        store = store.reduce(ClockAction::Tick(frame * 16_667).into());
+        if store != rendered {
+            rendered = store.clone();
+            renders += 1;
+        }
+        let (shown, actual) = (rendered.cluster(), store.cluster());
+        assert!(actual.now() - shown.now() < 100_000);
+        assert_eq!(shown.leaders().count(), actual.leaders().count());
+        assert!(store.clone().reduce(ClockAction::PlayPause.into()) != store);
+    }
+    assert!((30..70).contains(&renders), "{renders} renders in three seconds");
 }
 
 /// Unlike the value of a request, an answer goes into the app state with every key press.

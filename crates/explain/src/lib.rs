@@ -38,7 +38,7 @@ pub use inspection::step::{inspect_message, inspect_report, inspect_step};
 pub use labels::branch::branch_name;
 pub use labels::caption::{MAX_CAPTION_CHARS, caption};
 pub use labels::mark::mark;
-pub use labels::message::{MessageLabel, gist, message_label, short_name};
+pub use labels::message::{MessageLabel, gist, is_positive, message_label, short_name};
 pub use labels::task;
 pub use narration::durability::{inspect_entry, narrate_entry};
 pub use narration::line::{Narration, narrate_state, narrate_step, narrate_summary};

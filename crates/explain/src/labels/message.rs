@@ -67,6 +67,13 @@ pub fn message_label(texts: &Texts, envelope: &Envelope) -> MessageLabel {
     }
 }
 
+/// Returns [`MessageLabel::is_positive`] without formatting the labels.
+#[must_use]
+pub fn is_positive(texts: &Texts, envelope: &Envelope) -> Option<bool> {
+    let why = envelope.reason.as_ref().and_then(|reason| rejection::detail(texts, **reason));
+    reply(&envelope.message, why.is_some()).map(|(_, is_positive)| is_positive)
+}
+
 /// Returns the key of a reply's title and whether the reply reports success. Returns `None` for a
 /// request. Some kinds of reply have no success flag, and we treat those as rejections if they come
 /// with a reason.
