@@ -192,7 +192,7 @@ impl Round {
         let third_choice = match self.rules {
             Rules::V1 => return in_smallest,
             Rules::V2 | Rules::V3 => self.longest_awaited_seat(),
-            Rules::V4 | Rules::V5 => {
+            Rules::V4 | Rules::V5 | Rules::V6 => {
                 let is_shared = self.unfinished().any(|nth| size(&nth) > self.game.servers());
                 let fits = self.unfinished().count() < MAX_GROUPS
                     && self.groups.len() < MAX_GROUPS_PER_ROUND;

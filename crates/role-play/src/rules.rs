@@ -21,9 +21,11 @@ pub enum Rules {
     V4,
     /// The players of a group start at most one election that an outdated log is sure to lose.
     V5,
+    /// A group that stalls during the presenter's faults waits for their repair instead of ending.
+    V6,
 }
 
 impl Rules {
     /// The rules for new rounds.
-    pub const LATEST: Self = Self::V5;
+    pub const LATEST: Self = Self::V6;
 }

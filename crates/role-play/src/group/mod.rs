@@ -33,7 +33,7 @@ use crate::rules::Rules;
 const TIMEOUT_MS: (u32, u32) = (4_000, 8_000);
 
 /// The maximum number of consecutive heartbeat rounds without progress. A group that exceeds this
-/// limit is considered stuck.
+/// limit is considered stuck, unless the presenter has a fault to repair.
 const MAX_STALLED_HEARTBEATS: u32 = 3;
 
 /// The outcome of a group's game.
@@ -450,10 +450,25 @@ impl Group {
         if self.seats[server.slot()].has_timed_out {
             return Some(Input::Timeout);
         }
-        let may_time_out =
-            || self.first_to_time_out(server).is_none() && !self.is_timer_held(server);
-        next_input(self.game, self.cluster(), server)
-            .filter(|input| *input != Input::Timeout || may_time_out())
+        next_input(self.game, self.cluster(), server).filter(|input| match input {
+            Input::Timeout => {
+                self.first_to_time_out(server).is_none() && !self.is_timer_held(server)
+            }
+            Input::Heartbeat => !self.awaits_repair(),
+            _ => true,
+        })
+    }
+
+    fn is_stalled(&self) -> bool {
+        self.stalled_heartbeats > MAX_STALLED_HEARTBEATS
+    }
+
+    /// Returns whether heartbeats have stopped helping during a crash or a partition that the
+    /// presenter caused.
+    fn awaits_repair(&self) -> bool {
+        let has_crash = self.cluster().nodes().iter().any(Node::is_crashed);
+        let has_partition = !self.has_initial_partition && !self.cluster().network().is_whole();
+        self.rules >= Rules::V6 && self.is_stalled() && (has_crash || has_partition)
     }
 
     /// Returns the player who gets a seat's task: the one who already has it, or else the one who has
@@ -507,7 +522,7 @@ impl Group {
         } else if cluster.leaders().any(has_reached_goal) {
             Some(Outcome::Reached)
         } else {
-            let is_stuck = self.stalled_heartbeats > MAX_STALLED_HEARTBEATS;
+            let is_stuck = self.is_stalled() && !self.awaits_repair();
             (is_stuck || self.recording.is_full()).then_some(Outcome::Stuck)
         }
     }

@@ -61,30 +61,54 @@ fn each_game_demonstrates_its_scenario() {
     }
 }
 
+/// Plays a game for a while, with random faults and absences.
+fn disturbed(game: Game, rules: Rules, seed: u32) -> Class {
+    let player_count = 1 + seed % 4;
+    let mut class = Class::gather(player_count, seed);
+    class.begin(game, rules, seed, false);
+    for _ in 0..12 {
+        let (server, player) = (1 + class.random_below(5), ParticipantId(1 + seed % player_count));
+        let faults = [Fault::Crash(server), Fault::Restart(server), Fault::Partition, Fault::Heal];
+        match class.random_below(6) {
+            4 => class.post(None, Move::Away(player)),
+            5 => class.post(Some(player), Move::Join),
+            nth => class.post(None, Move::Fault { group: 0, fault: faults[nth] }),
+        }
+        class.step(20);
+    }
+    class
+}
+
+fn repair_and_finish(class: &mut Class) {
+    for fault in (1..=5).map(Fault::Restart).chain([Fault::Heal]) {
+        class.post(None, Move::Fault { group: 0, fault });
+    }
+    class.finish(20);
+}
+
 #[test]
 fn groups_recover_from_any_faults_and_absences() {
     for (game, seed) in Game::ALL.into_iter().flat_map(|game| seeds(0..60).map(move |n| (game, n)))
     {
-        let player_count = 1 + seed % 4;
-        let mut class = Class::start(game, player_count, seed, false);
-        for _ in 0..12 {
-            let (server, player) =
-                (1 + class.random_below(5), ParticipantId(1 + seed % player_count));
-            let faults =
-                [Fault::Crash(server), Fault::Restart(server), Fault::Partition, Fault::Heal];
-            match class.random_below(6) {
-                4 => class.post(None, Move::Away(player)),
-                5 => class.post(Some(player), Move::Join),
-                nth => class.post(None, Move::Fault { group: 0, fault: faults[nth] }),
-            }
-            class.step(20);
-        }
-        for fault in (1..=5).map(Fault::Restart).chain([Fault::Heal]) {
-            class.post(None, Move::Fault { group: 0, fault });
-        }
-        class.finish(20);
+        let mut class = disturbed(game, Rules::LATEST, seed);
+        repair_and_finish(&mut class);
         class.assert_reached((game, seed));
     }
+}
+
+#[test]
+fn a_group_that_the_presenter_has_blocked_waits_for_the_repair() {
+    // Fixed seeds: few runs leave a leader with heartbeats to send but without a majority.
+    let [mut stored, mut class] =
+        [Rules::V5, Rules::LATEST].map(|rules| disturbed(Game::Membership, rules, 853));
+    for _ in 0..50 {
+        class.step(20);
+    }
+    assert_eq!((class.group().outcome(), class.tasks().len()), (None, 0));
+    repair_and_finish(&mut class);
+    class.assert_reached("after the repair");
+    repair_and_finish(&mut stored);
+    assert_eq!(stored.group().outcome(), Some(Outcome::Stuck), "a stored game ends as it did");
 }
 
 #[test]

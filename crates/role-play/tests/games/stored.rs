@@ -145,3 +145,17 @@ fn a_game_under_the_fifth_rules_replays_as_it_was_played() {
         ]
     );
 }
+
+#[test]
+fn a_game_under_the_sixth_rules_replays_as_it_was_played() {
+    assert_eq!(
+        Game::ALL.map(|game| fingerprint(game, r#","rules":"v6""#)),
+        [
+            6193593734891498297,
+            7994384733573578088,
+            15096856074475919967,
+            6043160789723432551,
+            10366023467082627017
+        ]
+    );
+}
