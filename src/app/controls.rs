@@ -74,6 +74,8 @@ struct ClockProps {
     playing: bool,
     holding: bool,
     can_go_back: bool,
+    /// The key that has the same effect as the Step button, if there is one.
+    step_key: Option<&'static str>,
     /// The reason why the Step button is disabled, or `None` if there is a next step.
     step_rejection: Option<Notice>,
     /// The reason why the Play button is disabled, or `None` if the clock can run.
@@ -85,10 +87,12 @@ impl ClockProps {
     fn of(state: &AppState) -> Self {
         let timeline = state.timeline();
         let ending = timeline.is_replay_over().then_some(Notice::ReplayOver);
+        let arrow_steps = state.step_advances_lesson() || !state.arrow_is_forward_key();
         Self {
             playing: state.is_playing(),
             holding: state.timeline().is_holding(),
             can_go_back: state.can_go_back(),
+            step_key: arrow_steps.then_some("→"),
             step_rejection: timeline.check_step().err().map(Notice::Rejected).or(ending.clone()),
             play_rejection: timeline.stop_reason().map(Notice::Rejected).or(ending),
             speed: state.playback().speed(),
@@ -123,7 +127,7 @@ fn ClockButtons(props: &ClockProps) -> Html {
             <Button class={classes!((!props.holding).then_some("main"))} key_name="Space" action="play" {name} {icon}
                 reason={rejection_text(&shared, props.play_rejection.as_ref())}
                 onclick={shared.callback(ClockAction::PlayPause)} />
-            <Button class={classes!(props.holding.then_some("main"))} name={shared.text(key!("button-step"))} key_name="→" action="step" icon={Icon::Step}
+            <Button class={classes!(props.holding.then_some("main"))} name={shared.text(key!("button-step"))} key_name={props.step_key} action="step" icon={Icon::Step}
                 reason={rejection_text(&shared, props.step_rejection.as_ref())}
                 onclick={shared.callback(ClockAction::Step)} />
             <Button class="switch" name={shared.text(key!("button-hold"))} key_name="H" action="hold" pressed={props.holding}

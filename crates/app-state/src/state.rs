@@ -293,6 +293,22 @@ impl AppState {
         self.lessons.is_open() && !self.has_diverged()
     }
 
+    /// Returns whether Step takes the lesson's next step. A finished lesson has none, so Step then
+    /// steps the simulation.
+    #[must_use]
+    pub fn step_advances_lesson(&self) -> bool {
+        use Forward::{End, EndPlan, NextLesson, Repeat};
+        self.is_following_lesson()
+            && !matches!(self.forward_without_room(), Some(Repeat | NextLesson(_) | EndPlan | End))
+    }
+
+    /// Returns whether the right arrow is the forward key, rather than the key of Step. Some clickers
+    /// send it, so it has to lead from one lesson to the next.
+    #[must_use]
+    pub fn arrow_is_forward_key(&self) -> bool {
+        self.is_following_lesson() && self.forward() != Some(Forward::End)
+    }
+
     /// Returns whether a line of the lesson's script is suspended because a prompt or a verdict is
     /// on screen.
     pub(crate) fn is_within_lesson_line(&self) -> bool {

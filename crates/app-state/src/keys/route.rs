@@ -26,6 +26,9 @@ impl AppState {
             {
                 Some(Effect::Screen(ScreenEffect::Exit))
             }
+            Effect::Dispatch(_) if press.key == "ArrowRight" && self.arrow_is_forward_key() => {
+                self.route(Effect::Dispatch(LessonAction::Forward.into()), is_remote)
+            }
             // In front of an audience, the key that submits an answer also reveals one.
             Effect::Press(Control::SeatAnswer) if has_audience && !self.has_seat_answer() => {
                 self.route(Effect::Screen(ScreenEffect::Reveal), is_remote)

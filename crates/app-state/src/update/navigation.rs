@@ -94,8 +94,7 @@ fn is_overview_open(state: &AppState) -> bool {
 /// a lesson that has not ended, the button acts like the forward key. Otherwise, it steps the
 /// simulation.
 pub(super) fn step(state: &mut AppState) -> Outcome {
-    let is_guided = is_overview_open(state)
-        || (state.is_following_lesson() && state.forward() != Some(Forward::End));
+    let is_guided = is_overview_open(state) || state.step_advances_lesson();
     if is_guided { forward(state) } else { walkthrough::step_forward(state) }
 }
 

@@ -3,12 +3,13 @@
 
 use std::rc::Rc;
 
+use app_state::keys::{Effect, KeyPress, Screen};
 use app_state::{
     Action, AppState, ClockAction, Forward, LessonAction, MAX_UNDO, Panel, SeatAction,
     TravelAction, UiAction,
 };
 use cluster::{Cluster, Settings};
-use lesson::{Catalog, Curriculum, Plan};
+use lesson::{Catalog, Curriculum, Plan, Track};
 
 /// The plan for the paper role-play.
 const ROLE_PLAY: &str = "game-0,your-sheet,game-1,game-2,game-3,game-4,game-5";
@@ -155,12 +156,56 @@ fn navigation_works_the_same_with_animations() {
     assert!(visible_state(&state) == visible_state(&start));
 }
 
+fn after_key(state: AppState, key: &str, screen: Screen) -> AppState {
+    let press = KeyPress { key: key.to_owned(), ..KeyPress::default() };
+    match state.route_key(&press, screen) {
+        Some(Effect::Dispatch(action)) => state.after(action),
+        other => panic!("{key} has the effect {other:?}"),
+    }
+}
+
+#[test]
+fn both_kinds_of_clicker_get_through_every_track() {
+    let catalog = catalog("en");
+    for track in Track::ALL {
+        for key in ["PageDown", "ArrowRight"] {
+            let mut state = at_plan_overview(&catalog, &track.slugs().join(","));
+            let mut visited = Vec::new();
+            while state.forward() != Some(Forward::End) {
+                state = after_key(state, key, Screen::Projected);
+                assert!(!state.has_diverged(), "{key} at {}", describe(&state));
+                visited
+                    .extend(state.lessons().reading().map(|reading| reading.lesson().slug.clone()));
+            }
+            visited.dedup();
+            assert_eq!(visited, track.slugs(), "{key}");
+        }
+    }
+}
+
+#[test]
+fn step_steps_the_simulation_of_a_finished_lesson() {
+    let catalog = catalog("en");
+    for lesson in catalog.lessons() {
+        let end = at_plan_overview(&catalog, ROLE_PLAY)
+            .after(LessonAction::Open(lesson.clone(), usize::MAX));
+        let stepped = end.clone().after(ClockAction::Step);
+        let reading = stepped.lessons().open_reading().expect("the lesson stays open");
+        assert_eq!((&reading.lesson().slug, stepped.ui().panel()), (&lesson.slug, None));
+        if stepped.playback().prompt().is_none() {
+            let can_step = end.timeline().check_step().is_ok();
+            assert_eq!(stepped.position() > end.position(), can_step, "{}", lesson.slug);
+            assert!(stepped.forward() == end.forward(), "{}", lesson.slug);
+        }
+    }
+}
+
 /// Some presentation clickers send arrow keys instead of Page Up and Page Down.
 #[test]
 fn the_arrow_keys_navigate_like_a_clicker() {
     let mut state = at_plan_overview(&catalog("en"), ROLE_PLAY);
     while state.forward() != Some(Forward::End) {
-        let arrow = state.clone().after(ClockAction::Step);
+        let arrow = after_key(state.clone(), "ArrowRight", Screen::Page);
         let back = arrow.clone().after(TravelAction::Back);
         assert!(
             visible_state(&back) == visible_state(&state),
