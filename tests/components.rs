@@ -21,6 +21,7 @@ mod components {
     mod panel;
     mod presenter;
     mod props;
+    mod readme;
     mod rerendering;
     mod safety;
     mod search;

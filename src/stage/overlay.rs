@@ -29,6 +29,8 @@ pub struct OverlayProps {
     /// The lesson that the user is following.
     reading: Option<Rc<Reading>>,
     is_read_only: bool,
+    /// Whether a lesson or a walkthrough decides what happens next.
+    is_scripted: bool,
 }
 
 impl OverlayProps {
@@ -43,13 +45,26 @@ impl OverlayProps {
             seats: state.seats().taken(),
             reading: state.lessons().shared_reading().filter(|_| is_following).cloned(),
             is_read_only,
+            is_scripted: state.step_advances_lesson() || state.timeline().is_read_only(),
         }
+    }
+
+    /// Returns the controls that the stage offers at this point. **Client request** goes to the
+    /// newest leader, so they include a request to each older one.
+    fn targets(&self) -> Vec<Target> {
+        let mut targets = self.reading.as_deref().map(lesson_targets).unwrap_or_default();
+        if !self.is_scripted {
+            for leader in layout::outdated_leaders(&self.cluster).iter() {
+                targets.push(Target::Server(leader, Some(CardPart::Request)));
+            }
+        }
+        targets
     }
 
     /// Returns the servers that have shortcut buttons below their cards.
     #[must_use]
     pub fn servers_with_buttons(&self) -> ServerSet {
-        let targets = self.reading.as_deref().map(targets).unwrap_or_default();
+        let targets = self.targets();
         let has_buttons =
             |node: &&Node| !self.is_read_only && !shortcuts(node, &targets).is_empty();
         self.cluster.nodes().iter().filter(has_buttons).map(Node::id).collect()
@@ -60,8 +75,8 @@ impl OverlayProps {
 #[component]
 pub fn Overlay(props: &OverlayProps) -> Html {
     let shared = use_shared();
-    let OverlayProps { ref cluster, open, selected, seats, ref reading, is_read_only } = *props;
-    let targets = reading.as_deref().map(targets).unwrap_or_default();
+    let OverlayProps { ref cluster, open, selected, seats, is_read_only, .. } = *props;
+    let targets = props.targets();
     let shortcut = |node: &Node| {
         let (server, actions) = (node.id(), shortcuts(node, &targets));
         (!is_read_only && open != Some(server) && !actions.is_empty()).then(|| {
@@ -87,7 +102,7 @@ pub fn Overlay(props: &OverlayProps) -> Html {
 /// Returns the UI elements that the lesson refers to, either in the current task or in the text of
 /// the current lesson page. Once all of that page's steps have run, we leave out the elements that
 /// its text refers to. Their shortcut buttons would only repeat actions that are already done.
-fn targets(reading: &Reading) -> Vec<Target> {
+fn lesson_targets(reading: &Reading) -> Vec<Target> {
     let mut targets = reading.requested_action().map(Target::of_command).unwrap_or_default();
     let (done, steps) = reading.steps();
     if done < steps || steps == 0 {
@@ -97,7 +112,7 @@ fn targets(reading: &Reading) -> Vec<Target> {
 }
 
 /// Returns the actions that appear directly on a server's card, outside its menu: Restart or
-/// Resume, and any action that the lesson refers to.
+/// Resume, and any action among `targets`.
 fn shortcuts(node: &Node, targets: &[Target]) -> Vec<ServerAction> {
     let is_target = |action: ServerAction| {
         targets.iter().any(|target| match target {
