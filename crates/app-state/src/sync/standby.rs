@@ -53,6 +53,7 @@ impl AppState {
         let queued = self.room.leave_standby();
         self.room.stop_following();
         self.undo = UndoStack::default();
+        self.ui.continue_letters(self.timeline.history().branch());
         queued.into_iter().fold(self, Self::after)
     }
 }

@@ -5,7 +5,8 @@ mod panel;
 
 use std::rc::Rc;
 
-use cluster::{Cluster, EnvelopeId};
+use cluster::history::Branch;
+use cluster::{Cluster, Command, EnvelopeId};
 use raft::{BrokenRules, EntryId, ServerId, ServerSet, Value, ValueError};
 use share::View;
 
@@ -231,6 +232,18 @@ impl Ui {
             inputs.letters_used += 1;
         }
         inputs.typed_value.clear();
+    }
+
+    /// Continues the default values after the last letter that a recorded run has requested.
+    pub(crate) fn continue_letters(&mut self, branch: &Branch) {
+        for recorded in branch.commands().iter().rev() {
+            if let Command::Request(_, value) = &recorded.command
+                && let [letter @ b'a'..=b'z'] = value.as_str().as_bytes()
+            {
+                self.inputs_mut().letters_used = usize::from(letter - b'a') + 1;
+                return;
+            }
+        }
     }
 
     pub(crate) fn toggle_member(&mut self, server: ServerId, cluster: &Cluster) {

@@ -124,6 +124,7 @@ pub(crate) fn show_saved_moment(state: &mut AppState, shown: &Shown) {
     state.timeline.idle_until(shown.at);
     state.timeline.set_mode(shown.mode);
     state.ui.set_view(shown.view);
+    state.ui.continue_letters(state.timeline.history().branch());
 }
 
 /// Switches to a state that was restored from browser storage. If that state has a notice for the

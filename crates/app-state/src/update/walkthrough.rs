@@ -49,6 +49,7 @@ pub(super) fn leave(state: &mut AppState) -> Outcome {
         if !end.is_some_and(|end| return_to(state, &end)) {
             start_run(state, Settings::default())?;
         }
+        state.ui.continue_letters(state.timeline.history().branch());
     }
     state.undo.record_move(from, UndoLabel::LeftScript);
     Ok(())

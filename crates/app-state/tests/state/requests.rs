@@ -1,6 +1,6 @@
 //! Tests of client requests, which carry the typed value or else the next letter of the alphabet.
 
-use app_state::{ClusterAction, Notice, UiAction};
+use app_state::{AppState, ClusterAction, Notice, RunAction, UiAction};
 use cluster::{ClientEvent, EventKind, Refusal};
 use raft::{MAX_VALUE_BYTES, ValueError};
 use test_support::value;
@@ -87,4 +87,18 @@ fn a_rejected_request_keeps_its_value() {
     app.apply(UiAction::SetRequestValue(String::new()));
     app.assert_rejected(ClusterAction::Request(None), Notice::Rejected(Refusal::NoLeader));
     assert_eq!(app.0.ui().next_letter(), "a");
+}
+
+#[test]
+fn the_letters_continue_after_a_reload_and_in_a_shared_run() {
+    let (mut app, _) = TestApp::with_leader(3);
+    for typed in ["x=1", "", ""].repeat(14) {
+        app.apply(UiAction::SetRequestValue(typed.to_owned()));
+        app.apply(ClusterAction::Request(None));
+        let (reloaded, _) = AppState::restored(&app.0.stored()).expect("the run replays");
+        let shared = TestApp::new(3).0.after(RunAction::Open(app.0.saved().into()));
+        for state in [reloaded, shared] {
+            assert_eq!(state.ui().next_letter(), app.0.ui().next_letter());
+        }
+    }
 }
