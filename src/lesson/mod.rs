@@ -117,10 +117,11 @@ pub fn lesson_page(state: &AppState, poll: PollSlots) -> Html {
     let task = reading.and_then(|reading| shown_task(state, reading));
     let announced = reading.zip(task.as_ref());
     let announced = announced.map(|(reading, task)| (task_key(reading), task.instruction.clone()));
+    let timeline = state.timeline();
+    let is_busy = timeline.last_command().is_some() || timeline.walkthrough().is_some();
     html! {
         <>
-            <StoryOffer has_opened_lesson={lessons.reading().is_some()}
-                has_commands={state.timeline().last_command().is_some()} />
+            <StoryOffer has_opened_lesson={lessons.reading().is_some()} {is_busy} />
             <TaskAnnouncer task={announced} />
             if let Some(reading) = reading {
                 <Lesson reading={reading.clone()} forward={state.forward()} has_audience={lessons.has_audience()}

@@ -49,8 +49,8 @@ const DESTINATIONS: [&str; 15] = [
 pub(super) struct StoryOfferProps {
     /// Whether the user has opened the story or another lesson, which answers the offer.
     pub(super) has_opened_lesson: bool,
-    /// Whether the user is already giving commands, and should not be distracted.
-    pub(super) has_commands: bool,
+    /// Whether the user is giving commands or following a walkthrough, and should not be distracted.
+    pub(super) is_busy: bool,
 }
 
 /// Renders the offer to play the story, on every visit until the user answers it.
@@ -70,7 +70,7 @@ pub(super) fn StoryOffer(props: &StoryOfferProps) -> Html {
         }
         set_due.set(storage.get_item(ANSWERED_KEY) == Ok(None) && !has_destination());
     });
-    if is_answered || props.has_commands || !*is_due {
+    if is_answered || props.is_busy || !*is_due {
         return html! {};
     }
     let show = library.open.reform(|_: MouseEvent| (STORY.to_owned(), 0));
