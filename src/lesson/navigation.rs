@@ -14,7 +14,7 @@ use crate::ui::shared::use_shared;
 pub(crate) fn forward_label(forward: &Forward) -> Option<Key> {
     Some(match forward {
         Forward::StartPlan(_) => key!("plan-start"),
-        Forward::ResumePlan(..) => key!("track-continue"),
+        Forward::ResumePlan(..) | Forward::Room(RoomStep::ContinuePlan) => key!("track-continue"),
         Forward::Answer => key!("seat-answer"),
         Forward::ShowAnswer => key!("seat-show"),
         Forward::Continue => key!("seat-go-on"),

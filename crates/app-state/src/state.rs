@@ -226,7 +226,7 @@ impl AppState {
     /// Returns the effect that the forward key has unless a room takes it over.
     fn forward_without_room(&self) -> Option<Forward> {
         if self.ui.is_open(Panel::Plan) {
-            return Some(self.lessons.forward_from_plan());
+            return Some(self.lessons.forward_from_plan(self.room.keys.left_page));
         }
         let reading = self.lessons.open_reading()?;
         Some(if let Some(prompt) = self.playback.prompt() {

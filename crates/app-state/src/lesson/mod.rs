@@ -36,7 +36,7 @@ pub use self::records::{Completion, Record, Records};
 use crate::history::Timeline;
 use crate::notice::UrlParameterError;
 use crate::playback::Pace;
-use crate::room::RoomStep;
+use crate::room::{LeftPage, RoomStep};
 
 /// The extra time, in milliseconds, that a story page stays on screen on top of the time needed to
 /// read it.
@@ -307,8 +307,16 @@ impl Lessons {
     }
 
     /// Returns the effect of the forward key in the plan overview: it opens the lesson in progress,
-    /// in this visit or an earlier one, or else the plan's first lesson.
-    pub(crate) fn forward_from_plan(&self) -> Forward {
+    /// in this visit or an earlier one, or else the plan's first lesson. A room remembers an earlier
+    /// visit as `left_page`.
+    pub(crate) fn forward_from_plan(&self, left_page: Option<LeftPage>) -> Forward {
+        if self.planned_reading().is_none()
+            && let Some(LeftPage { lesson, page }) = left_page
+            && let Some(lesson) = self.curriculum.catalog.lessons().get(lesson)
+            && self.curriculum.plan.contains(&lesson.slug)
+        {
+            return Forward::ResumePlan(lesson.clone(), page);
+        }
         let first = self.curriculum.first_planned();
         match self.planned_reading() {
             Some(it) if it.is_over() && self.next().is_none() => Forward::End,

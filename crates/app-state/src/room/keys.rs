@@ -8,8 +8,10 @@ use role_play::Game;
 /// A step that a presenter takes through a room's activities.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum RoomStep {
-    /// Starts or continues the lesson plan.
+    /// Starts the lesson plan.
     StartPlan,
+    /// Returns to the page at which the presenter left the lesson plan.
+    ContinuePlan,
     /// Starts a game on the phones.
     Play(Game),
     /// Resumes the game that was ended early.
@@ -63,12 +65,21 @@ impl AfterLesson {
     }
 }
 
+/// The page at which a room's presenter last left the lesson plan.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub(crate) struct LeftPage {
+    /// The lesson's index in the catalog.
+    pub(crate) lesson: usize,
+    pub(crate) page: usize,
+}
+
 /// The steps that the two keys take. A key without a step has its usual effect.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
 pub struct RoomKeys {
     pub(crate) forward: Option<RoomStep>,
     pub(crate) backward: Option<RoomStep>,
     pub(crate) after_lesson: Option<AfterLesson>,
+    pub(crate) left_page: Option<LeftPage>,
     /// The step whose key was pressed, until the session has received it.
     pub(crate) pressed: Option<RoomStep>,
     /// Whether this tab presents a room.

@@ -12,7 +12,7 @@ use std::rc::Rc;
 
 use raft::Micros;
 
-pub(crate) use self::keys::{AfterLesson, game_of};
+pub(crate) use self::keys::{AfterLesson, LeftPage, game_of};
 pub use self::keys::{RoomKeys, RoomStep};
 
 /// The maximum number of queued actions. Without a limit, a presenter who keeps clicking while

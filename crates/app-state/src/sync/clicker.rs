@@ -83,10 +83,14 @@ pub(super) fn keys(state: &AppState, room: &Room, play: &RolePlay, activity: Act
 }
 
 fn from_stage(state: &AppState) -> Option<RoomStep> {
-    let has_plan =
-        matches!(state.lessons.forward_from_plan(), Forward::StartPlan(_) | Forward::Return);
-    let is_before_plan = state.ui.is_open(Panel::Room) && has_plan && !state.lessons.is_open();
-    is_before_plan.then_some(RoomStep::StartPlan)
+    if !state.ui.is_open(Panel::Room) || state.lessons.is_open() {
+        return None;
+    }
+    match state.lessons.forward_from_plan(state.room.keys.left_page) {
+        Forward::StartPlan(_) => Some(RoomStep::StartPlan),
+        Forward::Return | Forward::ResumePlan(..) => Some(RoomStep::ContinuePlan),
+        _ => None,
+    }
 }
 
 fn after_lesson(state: &AppState, play: &RolePlay) -> AfterLesson {

@@ -4,10 +4,13 @@
 
 use std::rc::Rc;
 
+use lesson::Catalog;
 use room::{Journal, RoomAction};
 use serde::{Deserialize, Serialize};
 
 use super::lesson_source::{LessonPart, LessonSource};
+use crate::lesson::Reading;
+use crate::room::LeftPage;
 
 /// A change to the workshop's state.
 #[derive(Serialize, Deserialize)]
@@ -22,6 +25,8 @@ pub(super) enum Cue {
     Lesson(LessonPart),
     /// Makes the host return a question's votes whenever the question is asked again.
     KeepVotes,
+    /// Records where the presenter left the plan, because a room publishes only an open lesson.
+    Left { lesson: String, page: usize },
 }
 
 /// What a room shows when it has neither a game nor a poll.
@@ -55,6 +60,8 @@ pub(super) struct Cues {
     pub(super) order: Option<Rc<str>>,
     pub(super) lesson: LessonSource,
     pub(super) keeps_votes: bool,
+    /// The lesson's ID and the page of the latest [`Cue::Left`].
+    left: Option<(String, usize)>,
 }
 
 impl Cues {
@@ -67,9 +74,24 @@ impl Cues {
                 Cue::Order(order) => self.order = Some(order.into()),
                 Cue::Lesson(part) => self.lesson.append(&part),
                 Cue::KeepVotes => self.keeps_votes = true,
+                Cue::Left { lesson, page } => self.left = Some((lesson, page)),
             }
         }
         self.applied = journal.posts().len();
+    }
+
+    /// Returns the cue that records the page of a closed lesson, unless the room has it already.
+    pub(super) fn cue_for_leaving(&self, reading: &Reading) -> Option<Cue> {
+        let (lesson, page) = (&reading.lesson().slug, reading.page());
+        let is_known = self.left.as_ref().is_some_and(|left| (&left.0, left.1) == (lesson, page));
+        (reading.is_closed() && !is_known).then(|| Cue::Left { lesson: lesson.clone(), page })
+    }
+
+    /// Returns the page at which the presenter last left the plan, if the catalog has its lesson.
+    pub(super) fn left_page(&self, catalog: &Catalog) -> Option<LeftPage> {
+        let (slug, page) = self.left.as_ref()?;
+        let lesson = catalog.lessons().iter().position(|lesson| lesson.slug == *slug)?;
+        Some(LeftPage { lesson, page: *page })
     }
 
     /// Returns the screen of a room in which this many games have been started.

@@ -135,8 +135,9 @@ impl Director {
             _ => step,
         };
         let (screen, panel) = match step {
-            RoomStep::StartPlan => {
-                let keys = UiAction::SetRoomKeys(RoomKeys::default());
+            RoomStep::StartPlan | RoomStep::ContinuePlan => {
+                let left_page = state.room.keys.left_page;
+                let keys = UiAction::SetRoomKeys(RoomKeys { left_page, ..RoomKeys::default() });
                 let plan = UiAction::Open(Panel::Plan);
                 return vec![keys.into(), plan.into(), LessonAction::Forward.into()];
             }

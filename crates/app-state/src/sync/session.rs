@@ -275,7 +275,8 @@ impl Session {
         let keys = self.director.keys(&self.client, state, &self.play);
         let is_presenter = self.client.is_presenter();
         let has_voters = is_presenter && !self.client.room().participants.is_empty();
-        let keys = RoomKeys { is_presenter, has_voters, ..keys };
+        let left_page = self.cues.left_page(&state.lessons.curriculum().catalog);
+        let keys = RoomKeys { is_presenter, has_voters, left_page, ..keys };
         if (actions.is_empty() || state.room.keys.pressed.is_some()) && keys != state.room.keys {
             actions.push(UiAction::SetRoomKeys(keys).into());
         }
@@ -369,6 +370,7 @@ impl Session {
             self.remove_next(now.ms);
             self.send_lesson(state);
             self.keep_votes();
+            self.keep_left_page(state);
         }
         let activity = self.activity();
         self.presenting.sync(&mut self.client, activity, state, now)
@@ -379,6 +381,17 @@ impl Session {
         let has_space = self.rejection() != Some(RoomRefusal::Full);
         if !self.cues.keeps_votes && self.client.room().poll.is_some() && has_space {
             self.client.submit(Cue::KeepVotes.into());
+        }
+    }
+
+    /// Stores the page at which the presenter has left the plan, so that a new tab can continue there.
+    fn keep_left_page(&mut self, state: &AppState) {
+        if self.client.is_conductor()
+            && !matches!(self.rejection(), Some(RoomRefusal::Full | RoomRefusal::TooMuch))
+            && let Some(reading) = state.lessons.planned_reading()
+            && let Some(cue) = self.cues.cue_for_leaving(reading)
+        {
+            self.client.submit(cue.into());
         }
     }
 

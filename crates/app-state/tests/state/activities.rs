@@ -157,6 +157,33 @@ fn opening_the_link_again_shows_the_plan_only_until_a_lesson_is_open() {
 }
 
 #[test]
+fn the_plan_continues_at_the_page_where_the_presenter_left_it() {
+    let returns: [fn(&mut Class, usize); 4] =
+        [|_, _| {}, Class::reload, Class::resume, Class::open_link_again];
+    for come_back in returns {
+        let mut class = Class::new(Track::Workshop, 2);
+        for (panel, page) in [(Panel::Room, 3), (Panel::Plan, 5)] {
+            class.apply(0, LessonAction::Open(lesson("game-2"), page));
+            class.apply(0, LessonAction::Leave);
+            class.restart_host();
+            come_back(&mut class, 0);
+            class.apply(0, UiAction::Open(panel));
+            assert!(matches!(
+                class.tabs[0].state.forward(),
+                Some(
+                    Forward::Room(RoomStep::ContinuePlan)
+                        | Forward::Return
+                        | Forward::ResumePlan(..)
+                )
+            ));
+            class.apply(0, LessonAction::Forward);
+            assert_eq!(class.tabs[0].lesson_page(), Some(("game-2".to_owned(), page)));
+            assert_eq!(class.tabs[0].state.ui().panel(), None);
+        }
+    }
+}
+
+#[test]
 fn going_back_leads_to_the_discussion_of_a_game_that_was_played() {
     let mut class = playing();
     class.finish_game();
