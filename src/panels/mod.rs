@@ -14,6 +14,7 @@ mod new_cluster;
 pub mod parameter;
 mod picture;
 mod rules;
+pub mod scales;
 mod script_field;
 mod server;
 mod setting;

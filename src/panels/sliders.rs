@@ -7,22 +7,13 @@ use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
 use super::parameter::Parameter;
+use super::scales::{Scale, Scales};
 use crate::ui::button::Button;
 use crate::ui::shared::use_shared;
 
 #[derive(Clone, PartialEq, Properties)]
 pub(super) struct SlidersProps {
     pub(super) settings: Settings,
-}
-
-/// Returns the start, the end and the step of a slider. The timeouts and the heartbeat share a
-/// scale, so that they can be compared.
-fn scale(parameter: Parameter) -> (u64, u64, u64) {
-    match parameter {
-        Parameter::TimeoutMin | Parameter::TimeoutMax | Parameter::Heartbeat => (10, 600, 10),
-        Parameter::LatencyMin | Parameter::LatencyMax => (0, 200, 5),
-        Parameter::Loss => (0, 100, 5),
-    }
 }
 
 fn position(event: &Event) -> Option<u64> {
@@ -36,6 +27,8 @@ pub(super) fn Sliders(&SlidersProps { settings }: &SlidersProps) -> Html {
     // The slider that is being dragged, and its position.
     let drag = use_state(|| None::<(Parameter, u64)>);
     let shown = drag.map_or(settings, |(parameter, value)| parameter.slide(settings, value));
+    let scales = use_mut_ref(Scales::default);
+    scales.borrow_mut().include(&settings);
     let set = |changed| ClusterAction::Execute(Command::Set(changed));
     let slider = |parameter: Parameter| {
         let (current, value) = (parameter.value(&settings), parameter.value(&shown));
@@ -57,11 +50,11 @@ pub(super) fn Sliders(&SlidersProps { settings }: &SlidersProps) -> Html {
         };
         // Moving the thumb during a drag would keep the browser from reporting its end.
         let thumb = drag.filter(|(dragged, _)| *dragged == parameter).map_or(value, |drag| drag.1);
-        let (start, end, step) = scale(parameter);
+        let Scale { start, end, step } = scales.borrow().of(parameter);
         html! {
             <label class="slider">
                 <span>{ shared.text(parameter.key()) }</span>
-                <input type="range" min={start.to_string()} max={end.max(current).to_string()}
+                <input type="range" min={start.to_string()} max={end.to_string()}
                     step={step.to_string()} value={thumb.to_string()} aria-valuetext={value.to_string()}
                     {oninput} {onchange} onblur={move |_| onblur.set(None)} />
                 <b aria-hidden="true">{ value }</b>

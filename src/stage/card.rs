@@ -46,7 +46,7 @@ impl CardContent<'_> {
                     { ring(self.timer.is_some()) }
                     <b>{ self.name.to_owned() }</b>
                     if self.timer.is_some_and(|label| label != TimerLabel::Quiet) {
-                        <span class="timer-ms" aria-hidden="true"></span>
+                        <span class="timer-ms" role="timer" aria-label={texts.get(key!("timer-label"))}></span>
                     }
                 </span>
                 <b class={classes!("card-role", is_long.then_some("long"))}>{ self.status }</b>

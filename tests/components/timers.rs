@@ -5,6 +5,7 @@ use std::rc::Rc;
 use app_state::{Action, AppState, ClusterAction, LessonAction, Panel, SeatAction, UiAction};
 use cluster::{Command, Settings};
 use raft_workshop::panels::parameter::Parameter;
+use raft_workshop::panels::scales::{Scale, Scales};
 use raft_workshop::stage::paint::Painter;
 use raft_workshop::stage::view::{StageOptions, stage};
 use test_support::cases::seeds;
@@ -17,7 +18,7 @@ use super::states::{apply, fresh, held};
 /// Returns the number of timers that show their time left, and of those that are marked as next.
 fn labels(state: &AppState, options: StageOptions) -> [usize; 2] {
     let rendered = render::fragment(state, stage(state, options, &Painter::default()));
-    [".timer-ms", ".timer-next"].map(|selector| rendered.all(selector).len())
+    ["[role=timer]:not([aria-hidden])", ".timer-next"].map(|selector| rendered.all(selector).len())
 }
 
 fn in_lesson(text: &str) -> AppState {
@@ -55,14 +56,23 @@ fn a_lesson_shows_the_time_left_only_where_it_points_at_a_timer() {
 }
 
 #[test]
-fn any_sequence_of_drags_gives_valid_settings() {
+fn any_sequence_of_drags_gives_valid_settings_and_can_be_reversed() {
     for seed in seeds(1_u64..=50) {
         let (mut settings, mut random) = (Settings::default(), seed);
+        let (mut scales, mut earlier) = (Scales::default(), Vec::new());
         for _ in 0..20 {
             random = random.wrapping_mul(6_364_136_223_846_793_005).wrapping_add(1);
             let (parameter, position) = (Parameter::ALL[(random >> 33) as usize % 6], random >> 54);
             settings = parameter.slide(settings, position);
             assert_eq!(settings.validate(), Ok(()), "{parameter:?} at {position}");
+            scales.include(&settings);
+            earlier.extend(Parameter::ALL.map(|slider| (slider, slider.value(&settings))));
+            for &(slider, value) in &earlier {
+                let Scale { start, end, step } = scales.of(slider);
+                let is_on_scale =
+                    (start..=end).contains(&value) && (value - start).is_multiple_of(step);
+                assert!(is_on_scale, "{slider:?} cannot return to {value}");
+            }
         }
     }
 }
@@ -85,5 +95,6 @@ fn the_sliders_show_the_settings_and_can_be_reset_once_they_differ() {
     let rendered = page(&apply(state, [ClusterAction::Execute(Command::Set(slow))]));
     assert_eq!(rendered.all_texts(".slider b"), ["150", "300", "2000", "10", "15", "0"]);
     assert!(rendered.has(".slider input[value='2000'][max='2000']"));
+    assert_eq!(rendered.all(".slider input[max='2000']").len(), 3, "the timers share a scale");
     assert!(rendered.button(en!("settings-reset")).attr("disabled").is_none());
 }

@@ -134,6 +134,7 @@ card-votes =
     }
 card-tally = Votes: { $count } of { $all }, needs { $needed }
 card-you = you
+timer-label = Time until the election timeout
 timer-ms = { $ms } ms
 timer-next = times out next
 
@@ -156,7 +157,10 @@ group-count =
        *[only] { $count } of { $all }
     }
 ring-label = Quorums
-ring-members = { $all } voters, majority { $needed }
+ring-members = { $all } { $all ->
+        [one] voter
+       *[other] voters
+    }, majority { $needed }
 ring-old =
     { $enough ->
         [yes] ✓ C-old: { $have } of { $all }

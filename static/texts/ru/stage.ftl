@@ -133,6 +133,7 @@ card-votes =
     }
 card-tally = Голосов: { $count } из { $all }, нужно { $needed }
 card-you = вы
+timer-label = Время до таймаута выборов
 timer-ms = { $ms } мс
 timer-next = истечёт первым
 

@@ -124,6 +124,7 @@ card-voted-nobody = 未投票
 card-votes = { $count } 票
 card-tally = 得票 { $count }/{ $all }，需要 { $needed } 票
 card-you = 你
+timer-label = 距选举超时的时间
 timer-ms = { $ms } ms
 timer-next = 最先超时
 
