@@ -46,7 +46,10 @@ game-absent = Away: { $names }
 game-progress = { $server } leads term { $term }, commitIndex { $index }
 game-leader-cut-off = { $server }, the leader of term { $term }, is cut off
 game-no-leader = No leader in term { $term }
-game-groups-done = { $done } of { $groups } groups reached the goal
+game-groups-done = { $done } of { $groups } { $groups ->
+        [one] group
+       *[other] groups
+    } reached the goal
 game-final-logs = Final state of group { $number }
 
 ## The state of a group or a player

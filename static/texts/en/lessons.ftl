@@ -79,7 +79,10 @@ handout-snapshot = snapshot
 ## Lesson page
 
 lesson-place = { $page } / { $count }
-lesson-steps = { $done } of { $count } steps done
+lesson-steps = { $done } of { $count } { $count ->
+        [one] step
+       *[other] steps
+    } done
 lesson-back = Previous step
 lesson-step = Next step
 lesson-turn = Next page

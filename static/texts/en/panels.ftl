@@ -319,11 +319,26 @@ search-reached = The goal is reached after { $events } { $events ->
 search-from-start = The goal already holds in the initial state.
 search-not-within = The goal is not reachable within the bounds (terms: { $terms }, requests: { $requests }, crashes: { $crashes }). States explored: { $states }. Depth: { $depth }.
 search-most-messages = The search keeps at most { $most } messages in flight.
-search-not-yet = The search reached its limit after { $states } states. No schedule with fewer than { $depth } actions reaches the goal.
+search-not-yet = The search reached its limit after { $states } { $states ->
+        [one] state
+       *[other] states
+    }. No schedule with fewer than { $depth } { $depth ->
+        [one] action
+       *[other] actions
+    } reaches the goal.
 search-nothing = No safety violation was found within the bounds. States explored: { $states }. Depth: { $depth }.
 search-liveness = No safety violation was found. Randomized timeouts provide liveness, not safety: without them, the vote can split forever and no leader is elected. States explored: { $states }. Depth: { $depth }.
-search-too-many-states = The search stopped at its limit of { $limit } states. No schedule with fewer than { $depth } actions violates a safety property.
-search-too-much-memory = The search stopped at its memory limit of { $limit } MB, after { $states } states. No schedule with fewer than { $depth } actions violates a safety property.
+search-too-many-states = The search stopped at its limit of { $limit } states. No schedule with fewer than { $depth } { $depth ->
+        [one] action
+       *[other] actions
+    } violates a safety property.
+search-too-much-memory = The search stopped at its memory limit of { $limit } MB, after { $states } { $states ->
+        [one] state
+       *[other] states
+    }. No schedule with fewer than { $depth } { $depth ->
+        [one] action
+       *[other] actions
+    } violates a safety property.
 search-failed = The search could not start. Reload the page and try again, or run “raft-workshop search” on the command line.
 rule-show-breaks = Show what breaks without “{ $rule }”
 rule-without = Without “{ $rule }”
@@ -394,7 +409,10 @@ lookahead-harm = Yes: { $property } can be violated { $events } { $events ->
     [one] event
    *[other] events
   } later.
-lookahead-bounds = A step is a message delivery, an election, a leader’s exchange with one server, or a client request. The search covers up to { $terms } new terms, { $requests } { $requests ->
+lookahead-bounds = A step is a message delivery, an election, a leader’s exchange with one server, or a client request. The search covers up to { $terms } { $terms ->
+        [one] new term
+       *[other] new terms
+    }, { $requests } { $requests ->
     [one] request
    *[other] requests
   } and { $most } states.

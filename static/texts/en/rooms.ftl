@@ -168,10 +168,16 @@ room-results-empty = Nobody has answered a question yet.
 room-export = Export CSV
 room-export-failed = The browser blocked the download.
 room-ranking = Ranking by share of correct answers
-room-ranking-minimum = Players with fewer than { $count } answers are ranked last.
+room-ranking-minimum = Players with fewer than { $count } { $count ->
+        [one] answer
+       *[other] answers
+    } are ranked last.
 room-missed-answer = Correct answer: { $answer }
 room-missed = Most often missed
-room-missed-count = { $wrong } of { $answered } answers wrong
+room-missed-count = { $wrong } of { $answered } { $answered ->
+        [one] answer
+       *[other] answers
+    } wrong
 room-missed-times =
     { $count ->
         [one] { $count } mistake
