@@ -1,6 +1,7 @@
 //! Tests a lesson page: its task, its question, and the hints that appear when the user does
 //! something that the lesson's script does not expect.
 
+mod countdowns;
 mod course;
 mod tasks;
 
