@@ -10,6 +10,7 @@ mod components {
     mod card;
     mod changes;
     mod controls;
+    mod detours;
     mod diagram;
     mod exam;
     mod header;

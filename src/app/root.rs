@@ -222,9 +222,7 @@ fn top_section(
     onlanguage: Callback<Locale>,
     fetch: Callback<MouseEvent>,
 ) -> Html {
-    // A lesson has its own way of introducing the rules.
-    let rules = (!state.lessons().is_open()).then(|| RULES.with(Clone::clone));
-    let header = HeaderProps::of(state, onlanguage, rules);
+    let header = HeaderProps::of(state, onlanguage, Some(RULES.with(Clone::clone)));
     html! {
         <>
             if is_projected {

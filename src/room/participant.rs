@@ -75,6 +75,7 @@ pub fn ParticipantView(props: &ParticipantViewProps) -> Html {
             </header>
             <aside class="side">
                 <p class="room-said" role="status">{ notice(&shared, &room) }</p>
+                { disabled_rules(&shared, cluster) }
                 if let Some(RoomRole::Seat(seat)) = role {
                     <p class="room-turn" role="status">{ turn(&shared, &room, seat, is_prompted) }</p>
                 }
@@ -105,6 +106,24 @@ pub fn ParticipantView(props: &ParticipantViewProps) -> Html {
 /// Renders the screen that replaces the page until the participant's view is ready.
 pub fn joining_screen(shared: &Shared) -> Html {
     html! { <div class="phone"><p class="phone-center">{ shared.text(key!("room-joining")) }</p></div> }
+}
+
+/// Renders the names of the disabled rules. Without them, a violation would look like a flaw in Raft.
+fn disabled_rules(shared: &Shared, cluster: &Cluster) -> Html {
+    let disabled = cluster.settings().raft.broken;
+    if disabled.is_empty() {
+        return html! {};
+    }
+    let names: Vec<String> =
+        disabled.iter().map(|rule| explain::rule_name(&shared.texts, rule)).collect();
+    let args = [("rules", names.join("; ").into()), ("count", names.len().into())];
+    html! {
+        <div class="banner">
+            <div class="banner-rules" role="status">
+                <p>{ shared.texts.with(key!("walkthrough-without"), &args) }</p>
+            </div>
+        </div>
+    }
 }
 
 /// Returns the text that tells a participant whose turn it is in their group during a lesson.

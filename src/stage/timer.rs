@@ -33,6 +33,7 @@ pub(crate) fn ring(is_running: bool) -> Html {
 pub(super) fn detail(state: &AppState, has_players: bool) -> TimerDetail {
     let reading = state.lessons().open_reading().filter(|_| !state.has_diverged());
     let is_scripted = state.timeline().program().is_some_and(|script| script.next_line().is_some());
+    let is_mirrored = state.room().presenter_time().is_some();
     match reading {
         // A player cannot know the timeouts of the others.
         _ if has_players => TimerDetail::Private,
@@ -40,6 +41,10 @@ pub(super) fn detail(state: &AppState, has_players: bool) -> TimerDetail {
         _ if !state.is_readable() => TimerDetail::Rings,
         Some(reading) => lesson_detail(reading),
         None if !state.seats().taken().is_empty() => TimerDetail::Rings,
+        // A walkthrough fires the timers in any order. A room does not publish whether the
+        // presenter follows one, only that the messages are held.
+        None if state.timeline().follows_walkthrough() => TimerDetail::Rings,
+        None if is_mirrored && state.timeline().is_holding() => TimerDetail::Rings,
         // A script can make any server time out.
         None if is_scripted => TimerDetail::Countdowns(ServerSet::default()),
         None => TimerDetail::Countdowns(state.cluster().servers()),

@@ -23,7 +23,7 @@ use super::states::{apply, fresh, with_leader};
 const MAX_STEPS: usize = 22;
 
 /// Returns the script that **Show what breaks** opens.
-fn script_without(rule: BreakableRule) -> String {
+pub(super) fn script_without(rule: BreakableRule) -> String {
     script_without_all(BrokenRules::default().with(rule))
 }
 
@@ -40,7 +40,7 @@ fn script_without_all(rules: BrokenRules) -> String {
 }
 
 /// Returns the state before the first press and after each one.
-fn frames(start: AppState) -> Vec<AppState> {
+pub(super) fn frames(start: AppState) -> Vec<AppState> {
     let next = |state: &AppState| {
         state.timeline().program()?.next_line()?;
         assert_eq!(state.timeline().check_step(), Ok(()), "the Step button is enabled");
