@@ -1,7 +1,7 @@
 //! Tests a presenter's detour from a workshop to the walkthrough of a rule.
 
 use app_state::sync::{Conductor, RunMirror};
-use app_state::{Action, AppState, LessonAction, RunAction, UiAction};
+use app_state::{Action, AppState, ClockAction, LessonAction, RunAction, UiAction};
 use cluster::Command;
 use raft::{BreakableRule, BrokenRules};
 use raft_workshop::stage::paint::Painter;
@@ -45,7 +45,7 @@ fn no_screen_shows_a_countdown_that_a_walkthrough_ignores() {
         fragment(state, stage(state, StageOptions::default(), &Painter::default()))
             .has("[role=timer]")
     };
-    assert!(has_countdown(&mirrored(&fresh(3))));
+    assert!(has_countdown(&mirrored(&apply(fresh(3), [ClockAction::PlayPause]))));
     for rule in BreakableRule::ALL {
         for pair in frames(show_what_breaks(fresh(3), rule)).windows(2) {
             let [before, after] = pair else { unreachable!("a window has two frames") };

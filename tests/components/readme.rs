@@ -4,9 +4,11 @@
 use app_state::{Action, AppState, ClusterAction, FrameClock, Panel, Preset, UiAction};
 use cluster::{Command, Settings};
 use raft::{Index, ServerId};
+use raft_workshop::stage::paint::Painter;
+use raft_workshop::stage::view::{StageOptions, stage};
 use test_support::cases::seeds;
 
-use super::render::page;
+use super::render::fragment;
 use super::states::apply;
 
 /// The real time between two frames, in milliseconds.
@@ -29,7 +31,7 @@ fn click(state: AppState, action: impl Into<Action>) -> AppState {
 
 /// Returns the buttons below the cards that can be clicked.
 fn offers(state: &AppState) -> Vec<String> {
-    let rendered = page(state);
+    let rendered = fragment(state, stage(state, StageOptions::default(), &Painter::default()));
     let buttons = rendered.all(".card-shortcuts button:not([disabled])");
     buttons.iter().filter_map(|button| button.attr("data-action")).map(str::to_owned).collect()
 }

@@ -6,6 +6,8 @@ use app_state::{AppState, Forward, LessonAction};
 use cluster::Command;
 use lesson::Lesson;
 use raft::{Micros, ServerId};
+use raft_workshop::stage::paint::Painter;
+use raft_workshop::stage::view::{StageOptions, stage};
 
 use super::super::render;
 use super::super::states::{apply, fresh};
@@ -36,12 +38,12 @@ fn deadline(state: &AppState, id: ServerId) -> Option<Micros> {
 /// that no command touches expires when its countdown says.
 fn contradicts_countdowns(state: &AppState, command: &Command) -> bool {
     let (Command::Timeout(server) | Command::SetTimer(server, _)) = *command else { return false };
-    let page = render::page(state);
-    let is_shown = |id: &ServerId| page.has(&format!("[data-server={id}] [role=timer]"));
+    let drawn = render::fragment(state, stage(state, StageOptions::default(), &Painter::default()));
+    let is_shown = |id: &ServerId| drawn.has(&format!("[data-server={id}] [role=timer]"));
     let shown = state.cluster().servers().iter().filter(is_shown);
     let Some(earliest) = shown.filter_map(|id| deadline(state, id)).min() else { return false };
     let is_due = *command == Command::Timeout(server) && deadline(state, server) == Some(earliest);
-    !is_due && !page.plain_text(".lesson-text").contains("we force")
+    !is_due && !render::page(state).plain_text(".lesson-text").contains("we force")
 }
 
 /// Returns the numbers of the pages whose steps contradict their countdowns.
@@ -76,7 +78,7 @@ fn a_countdown_agrees_with_the_timeout_that_follows_unless_the_page_says_that_it
     for lesson in lessons() {
         assert_eq!(misleading_pages(&lesson), [0_usize; 0], "{}", lesson.slug);
     }
-    assert_eq!(earlier_lessons().each_ref().map(misleading_pages), [vec![1, 3], vec![5]]);
+    assert_eq!(earlier_lessons().each_ref().map(misleading_pages), [[1], [5]]);
 }
 
 #[test]

@@ -268,7 +268,7 @@ fn a_copy_opens_within_the_review_of_missed_questions() {
     let missed = reading(1).after(ClockAction::Animate(false)).after(LessonAction::Choose(1));
     let steps = std::iter::successors(Some(missed), |it| Some(it.clone().after(ClockAction::Step)));
     let end = steps.take(9).find(|it| page(it) == Some(3)).expect("the lesson ends");
-    let review = end.clone().after(ClockAction::Step);
+    let review = end.clone().after(LessonAction::Forward);
     assert_eq!(page(&review), Some(1));
     for (name, copy) in round_trips(&review) {
         assert_eq!(summary(&copy), summary(&review), "{name}");
