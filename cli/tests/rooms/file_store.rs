@@ -325,6 +325,32 @@ fn a_stored_game_with_a_held_timer_continues_and_reaches_its_goal() {
     assert_eq!(terms_and_logs(&group(&play)), ["5: a@1 b@2 c@2 !@5"; 3]);
 }
 
+/// The store has five revealed votes, a stage whose timing was changed with the sliders, and game 1,
+/// which was stopped after one of its two groups had reached the goal.
+#[test]
+fn a_stored_locked_room_keeps_its_scores_and_its_stopped_game() {
+    let host = host_with_store(include_bytes!("fixtures/format-2-locked.rooms"));
+    let (room, journal) = room_and_journal(&host, "MXN492", "4abf6610572cb811ee80f2f5fcd1743c");
+    let scores: Vec<_> = room.participants.values().map(|one| (&*one.name, one.right)).collect();
+    assert_eq!(scores, [("<b>x</b>", 2), ("=1+1", 2)]);
+    assert_eq!((room.number, &room.poll, room.locked, room.over), (411, &None, true, false));
+    assert_eq!((journal.posts().len(), journal.scored().len()), (33, 5));
+    let (run, shown) = (&room.tables[0].run, &room.tables[0].shown);
+    assert_eq!((run.acts.len(), shown.place, &*shown.checksum), (10, 40, "735d45e82309826a"));
+
+    let mut play = RolePlay::default();
+    play.catch_up(&journal);
+    let totals: Vec<_> = results::ranking(&room, &play)
+        .iter()
+        .map(|row| (row.player.0, row.rank, row.tally.right, row.tally.answered))
+        .collect();
+    assert_eq!(totals, [(2, 1, 6, 17), (1, 2, 2, 8)]);
+    let groups = &play.rounds()[0].groups;
+    let outcomes: Vec<_> = groups.iter().map(|group| group.outcome()).collect();
+    assert_eq!(outcomes, [Some(Outcome::Reached), None]);
+    assert_eq!(terms_and_logs(&groups[0]), ["1: R@1 A@1 F@1 T@1"; 3]);
+}
+
 #[test]
 fn a_store_in_a_newer_format_is_rejected_and_left_alone() {
     let dir = TempDir::new("format-3");
