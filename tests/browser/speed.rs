@@ -44,8 +44,9 @@ fn auto_speed_fast_forwards_from_a_crash_to_the_first_timeout() {
         page.wait_for_leader();
         page.press(&["Space", "0"]);
         page.click("Crash leader");
-        let (elapsed_ms, had_indicator): (u32, bool) =
-            page.script(include_str!("scripts/until_timeout.js"), &[]);
+        let script =
+            concat!(include_str!("scripts/until_timeout.js"), "return [elapsed, hadSign];");
+        let (elapsed_ms, had_indicator): (u32, bool) = page.script(script, &[]);
         assert!(had_indicator, "seed {seed}: the fast-forward indicator never appeared");
         assert!(elapsed_ms <= 4_000, "seed {seed}: the first timeout took {elapsed_ms} ms");
         assert_eq!(page.count(".clock-sign"), 0, "seed {seed}: the election is fast-forwarded");

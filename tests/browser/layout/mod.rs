@@ -23,7 +23,7 @@ fn check(page: &Page, script: &str, when: &str) {
 }
 
 pub const CUT_OFF: &str = include_str!("../scripts/cut_off.js");
-pub const OVERLAPS: &str = include_str!("../scripts/overlaps.js");
+pub const OVERLAPS: &str = concat!(include_str!("../scripts/overlaps.js"), "return problems;");
 pub const TARGETS: &str =
     concat!(include_str!("../scripts/target.js"), include_str!("../scripts/targets.js"));
 const COVERED: &str = include_str!("../scripts/covered.js");

@@ -1,4 +1,4 @@
-// Returns the parts of the page, and the fixed parts of the stage, that overlap each other.
+// Collects in `problems` the parts of the page, and the fixed parts of the stage, that overlap each other.
 const root = document.querySelector(".trace") ?? document;
 const problems = [];
 const shown = (selector) => [...root.querySelectorAll(selector)].filter((it) => it.checkVisibility());
@@ -6,15 +6,17 @@ const serverOf = (it) => it.closest(".card")?.dataset.server ?? it.closest(".car
 const name = (it) => `${serverOf(it) ?? ""} .${it.classList[0] ?? it.parentElement.classList[0]}`.trim();
 const checkApart = (elements) => {
   const boxes = elements.map((it) => it.getBoundingClientRect());
-  boxes.forEach((one, nth) => boxes.slice(0, nth).forEach((other, earlier) => {
-    const width = Math.min(one.right, other.right) - Math.max(one.left, other.left);
-    const height = Math.min(one.bottom, other.bottom) - Math.max(one.top, other.top);
-    const [a, b] = [elements[nth], elements[earlier]];
-    const isSameServer = serverOf(a) && serverOf(a) === serverOf(b);
-    if (width > 1.5 && height > 1.5 && !isSameServer) {
-      problems.push(`${name(a)} overlaps ${name(b)} by ${Math.round(width)} × ${Math.round(height)} px`);
+  for (const [nth, one] of boxes.entries()) {
+    for (const [earlier, other] of boxes.slice(0, nth).entries()) {
+      const width = Math.min(one.right, other.right) - Math.max(one.left, other.left);
+      const height = Math.min(one.bottom, other.bottom) - Math.max(one.top, other.top);
+      const [a, b] = [elements[nth], elements[earlier]];
+      const isSameServer = serverOf(a) && serverOf(a) === serverOf(b);
+      if (width > 1.5 && height > 1.5 && !isSameServer) {
+        problems.push(`${name(a)} overlaps ${name(b)} by ${Math.round(width)} × ${Math.round(height)} px`);
+      }
     }
-  }));
+  }
 };
 checkApart(shown(".header, .above, .stage, .logs, .narration-strip, .side, .timeline, .actions, .trace .message, .trace-logs, .trace-side"));
 const fixed = shown(
@@ -27,4 +29,3 @@ for (const element of fixed) {
   const excess = Math.max(stage.left - left, right - stage.right, stage.top - top, bottom - stage.bottom);
   if (excess > 1) problems.push(`${name(element)} leaves the stage by ${Math.round(excess)} px`);
 }
-return problems;

@@ -1,4 +1,5 @@
 // Returns the size of a control's touch target, which includes its label and an `::after` that enlarges it.
+// biome-ignore lint/correctness/noUnusedVariables: The tests prepend this file to the scripts that call it.
 const targetOf = (control) => {
   const { width, height } = (control.labels?.[0] ?? control).getBoundingClientRect();
   const after = getComputedStyle(control, "::after");

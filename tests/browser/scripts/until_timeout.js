@@ -1,7 +1,8 @@
-// Resumes a paused run until a server starts an election. Returns the page time that passed, in milliseconds, and
-// whether the fast-forward sign was visible meanwhile.
+// Resumes a paused run until a server starts an election. Sets `elapsed` to the page time that passed, in milliseconds,
+// and `hadSign` to whether the fast-forward sign was visible meanwhile.
 const FRAME_MS = 20;
 document.querySelector("[data-action=play]").click();
+// biome-ignore lint/correctness/noUnusedVariables: The test appends a statement that returns both.
 let [elapsed, hadSign] = [0, false];
 while (!document.querySelector("[data-role=candidate]") && elapsed < 30_000) {
   skip(FRAME_MS);
@@ -9,4 +10,3 @@ while (!document.querySelector("[data-role=candidate]") && elapsed < 30_000) {
   await new Promise((go) => setTimeout(go));
   hadSign ||= !!document.querySelector(".clock-sign.fast-forward")?.checkVisibility();
 }
-return [elapsed, hadSign];

@@ -59,6 +59,14 @@ const STEPS: &[TestStep] = &[
         run: fmt,
     },
     TestStep {
+        name: "biome",
+        about: "lint the scripts and stylesheets",
+        depends_on: None,
+        needs: &[&[Need::Tool(&tools::BIOME)]],
+        optional: &[],
+        run: biome,
+    },
+    TestStep {
         name: "clippy",
         about: "lint the native targets",
         depends_on: None,
@@ -480,6 +488,12 @@ fn fmt(session: &mut Session) -> Result<()> {
         .context("the code is not formatted; run `cargo fmt --all`")
 }
 
+/// Lints the files that `biome.jsonc` selects.
+fn biome(session: &mut Session) -> Result<()> {
+    let mut command = session.toolbox.command("biome");
+    shell::run(command.current_dir(project::root()).args(["lint", "--error-on-warnings"]))
+}
+
 fn clippy(session: &mut Session) -> Result<()> {
     lint(session, &["--workspace", "--all-targets"])?;
     // `--all-targets` omits the browser tests and page benchmarks, which Cargo only builds when
@@ -695,7 +709,11 @@ mod tests {
         };
         assert_eq!(
             groups(&[]),
-            ["fmt clippy clippy-wasm docs", "native wasm", "dist package browser firefox webkit"]
+            [
+                "fmt biome clippy clippy-wasm docs",
+                "native wasm",
+                "dist package browser firefox webkit"
+            ]
         );
         assert_eq!(groups(&["browser"]), ["dist browser", "", ""]);
     }
@@ -703,7 +721,7 @@ mod tests {
     #[test]
     fn an_unknown_step_is_reported_with_the_valid_ones() {
         let error = selected(&["lint"]).expect_err("the step is unknown").to_string();
-        assert!(error.contains("`lint`") && error.contains("fmt, clippy"), "{error}");
+        assert!(error.contains("`lint`") && error.contains("fmt, biome, clippy"), "{error}");
     }
 
     #[test]

@@ -176,6 +176,15 @@ pub static WASM_OPT: Tool = Tool {
     install_time: "a few seconds",
 };
 
+pub static BIOME: Tool = Tool {
+    name: "@biomejs/biome",
+    version: Version::Pinned("2.6.12"),
+    source: ToolSource::Npm,
+    programs: &["biome"],
+    purpose: "lints the scripts and stylesheets",
+    install_time: "a few seconds",
+};
+
 pub static AXE: Tool = Tool {
     name: "axe-core",
     version: Version::Pinned("4.14.1"),
@@ -358,7 +367,9 @@ impl Tool {
 
     /// Returns the installation directory for the given version.
     pub fn install_dir(&self, version: &str) -> Result<PathBuf> {
-        Ok(tool_dir()?.join(format!("{}-{version}", self.name)))
+        // The name of a scoped npm package contains a slash.
+        let name = self.name.trim_start_matches('@').replace('/', "-");
+        Ok(tool_dir()?.join(format!("{name}-{version}")))
     }
 
     /// Returns the directory that contains the tool's binaries.
