@@ -1,6 +1,7 @@
 name: Fuzz
 
 on:
+  # GitHub disables this after 60 days without activity in a public repository.
   schedule:
     - cron: "17 3 * * 1"
   workflow_dispatch:
@@ -34,8 +35,13 @@ jobs:
   # The other workflows pin Rust, but users build with the latest release.
   stable:
     runs-on: ubuntu-latest
-    timeout-minutes: 60
+    timeout-minutes: 90
+    container:
+      image: rust:bookworm
+      options: --init --shm-size 2g
     steps:
       - uses: actions/checkout@v5
       - run: rustup update stable && rustup default stable
-      - run: cargo xtask dist
+      # A badly split module can fail only at run time, so open the page and a lesson. The download
+      # budget is tuned for the pinned Rust, and without `CI` it only warns.
+      - run: CI=false cargo xtask test browser -- first_minute::
