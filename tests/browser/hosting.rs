@@ -1,6 +1,6 @@
 //! Tests the documented nginx and Caddy configurations against the real servers. The configurations
-//! in `docs/hosting.md` serve the built page. Those in `docs/room.md` are reverse proxies for the
-//! room host, `raft-workshop serve`.
+//! in `docs/hosting.md` either serve the built page or are reverse proxies for the room host,
+//! `raft-workshop serve`.
 
 use std::io::{BufRead, BufReader, Write};
 use std::net::TcpListener;
@@ -13,8 +13,8 @@ use crate::driver::required_env;
 use crate::host::RoomHost;
 use crate::web_server::{Replacement, WebServer};
 
-/// A function that starts a server with the configuration on a doc page.
-type Start = fn(&str, Replacement) -> WebServer;
+/// A function that starts a server with a documented configuration.
+type Start = fn(Replacement) -> WebServer;
 
 #[test]
 fn nginx_serves_the_page() {
@@ -42,7 +42,7 @@ fn caddy_proxies_rooms() {
 /// serve`.
 fn check_static_files(start: Start) {
     let dist = required_env("RAFT_WORKSHOP_DIST");
-    let server = start("hosting.md", ("/srv/raft-workshop", &format!("{dist:?}")));
+    let server = start(("/srv/raft-workshop", &format!("{dist:?}")));
     let site = Site::read(Path::new(&dist)).expect("the page is built");
     let is_copy =
         |name: &&str| static_site::CODINGS.iter().any(|(_, suffix)| name.ends_with(suffix));
@@ -90,7 +90,7 @@ fn differences(server: &WebServer, site: &Site, names: &[&str], accepted: &str) 
 /// Checks that the proxy forwards the `Host` header, which the room host compares with `Origin`.
 fn check_websocket_proxy(start: Start) {
     let host = RoomHost::start();
-    let server = start("room.md", ("127.0.0.1:8080", &host.address));
+    let server = start(("127.0.0.1:8080", &host.address));
     assert!(server.get(&[""], "Accept: */*")[0].header("Content-Type").starts_with("text/html"));
     assert_eq!(server.websocket_status(&server.origin()), "101 Switching Protocols");
     assert_eq!(server.websocket_status("https://example.com"), "403 Forbidden");
@@ -99,7 +99,7 @@ fn check_websocket_proxy(start: Start) {
 /// Checks that a client cannot forge the last address in `X-Forwarded-For`. The room host uses that
 /// address to rate-limit guesses of room codes.
 fn check_forwarded_address(start: Start) {
-    let server = start("room.md", ("127.0.0.1:8080", &start_echo_server()));
+    let server = start(("127.0.0.1:8080", &start_echo_server()));
     let echo = server.get(&[""], "X-Forwarded-For: 192.0.2.7").remove(0).body;
     let request = String::from_utf8_lossy(&echo);
     let addresses = request.lines().find_map(|line| line.strip_prefix("X-Forwarded-For: "));

@@ -39,13 +39,12 @@ pub struct WebServer {
 }
 
 impl WebServer {
-    /// Starts nginx with the configuration on the given doc page.
-    pub fn nginx(page: &str, replacement: Replacement) -> Self {
+    /// Starts nginx with the documented configuration that contains the string to replace.
+    pub fn nginx(replacement: Replacement) -> Self {
         let (dir, port) = (TempDir::new("nginx"), Port::reserve());
         let listen = format!("listen 127.0.0.1:{}", port.number);
         let keys = ("/etc/letsencrypt/live/raft.example.org/", "");
-        let mut config =
-            documented_config(page, "nginx", &[replacement, ("listen 443", &listen), keys]);
+        let mut config = documented_config("nginx", &[replacement, ("listen 443", &listen), keys]);
         let module = nginx_file(BROTLI_MODULE);
         let mut load = String::new();
         match &module {
@@ -61,13 +60,12 @@ impl WebServer {
         Self { _process: process, dir, port, has_brotli: module.is_some() }
     }
 
-    /// Starts Caddy with the configuration on the given doc page.
-    pub fn caddy(page: &str, replacement: Replacement) -> Self {
+    /// Starts Caddy with the documented configuration that contains the string to replace.
+    pub fn caddy(replacement: Replacement) -> Self {
         let (dir, port) = (TempDir::new("caddy"), Port::reserve());
         let local = "bind 127.0.0.1\ntls fullchain.pem privkey.pem";
         let site = format!("raft.example.org:{} {{\n{local}", port.number);
-        let config =
-            documented_config(page, "caddy", &[replacement, ("raft.example.org {", &site)]);
+        let config = documented_config("caddy", &[replacement, ("raft.example.org {", &site)]);
         write(&dir, "Caddyfile", &format!("{CADDY_GLOBALS}{config}"));
         let process = start(&dir, "caddy run", "serving initial configuration");
         Self { _process: process, dir, port, has_brotli: true }
@@ -136,16 +134,15 @@ impl Response {
     }
 }
 
-/// Returns the only code block in `language` on a doc page, with the replacements applied.
-fn documented_config(page: &str, language: &str, replacements: &[Replacement]) -> String {
-    let mut found = blocks().into_iter().filter(|it| it.page() == page && it.language == language);
+/// Returns the only code block in `language` that all the replacements apply to, with them applied.
+fn documented_config(language: &str, replacements: &[Replacement]) -> String {
+    let mut found = blocks().into_iter().filter(|block| {
+        block.language == language && replacements.iter().all(|(old, _)| block.text.contains(old))
+    });
     let (Some(block), None) = (found.next(), found.next()) else {
-        panic!("expected exactly one {language} block in {page}")
+        panic!("expected exactly one {language} block for {replacements:?}")
     };
-    replacements.iter().fold(block.text, |text, (old, new)| {
-        assert!(text.contains(old), "{}: no {old}", block.location);
-        text.replace(old, new)
-    })
+    replacements.iter().fold(block.text, |text, (old, new)| text.replace(old, new))
 }
 
 /// Finds a file that belongs to the same installation as the `nginx` binary in `PATH`.

@@ -48,7 +48,7 @@ pub fn run(arguments: lexopt::Parser) -> Result<()> {
     for library in libraries {
         command.args(["--package", library]);
     }
-    shell::run(&mut command).context("the API check failed; see docs/compatibility.md")
+    shell::run(&mut command).context("the API check failed; see docs/contributing.md")
 }
 
 fn libraries(mut arguments: lexopt::Parser) -> Result<Vec<&'static str>> {

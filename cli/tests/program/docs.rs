@@ -97,15 +97,9 @@ fn is_runnable(line: &str) -> bool {
 }
 
 fn expected_code(page: &str, line: &str) -> i32 {
-    // These examples are meant to report a problem: the lab has a bug, and so have the two example
-    // logs.
-    let expects_findings = match page {
-        "lab.md" => line.starts_with("raft-workshop check "),
-        "trace-format.md" => {
-            ["--compare", "--patterns", "--words"].iter().any(|flag| line.contains(flag))
-        }
-        _ => false,
-    };
+    // The two example logs have a bug, which these commands are meant to report.
+    let expects_findings = page == "trace-format.md"
+        && ["--compare", "--patterns", "--words"].iter().any(|flag| line.contains(flag));
     (expects_findings || line.ends_with("# exits with 1")).into()
 }
 

@@ -13,7 +13,7 @@ pub struct CodeBlock {
 }
 
 impl CodeBlock {
-    /// Returns the file name of the block's page, such as `lab.md`.
+    /// Returns the file name of the block's page, such as `room.md`.
     pub fn page(&self) -> &str {
         self.location.split(':').next().unwrap_or_default()
     }

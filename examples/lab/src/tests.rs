@@ -85,6 +85,6 @@ fn the_correct_implementation_has_no_violations_and_is_faster() {
 
 #[test]
 fn the_docs_name_every_bug() {
-    let docs = include_str!("../../../docs/lab.md");
+    let docs = include_str!("../../../docs/trace-format.md");
     assert!(BUGS.iter().all(|bug| docs.contains(&format!("`{bug}`"))));
 }

@@ -41,7 +41,7 @@ fn the_checksum_follows_its_specification() {
 }
 
 /// If this test fails, either the checksum's encoding has changed, which is not allowed, or the
-/// simulator's behavior has, which requires a new rules version. See `docs/compatibility.md`.
+/// simulator's behavior has, which requires a new rules version. See `docs/contributing.md`.
 #[test]
 fn the_checksum_is_pinned() {
     let script = "cluster 3\nset no-op on\nset snapshot-at 3\nset client-retry 300ms\nuntil leader\n\

@@ -1,7 +1,7 @@
 //! Checks that a prepared talk replays as it did in earlier releases.
 //!
 //! A failure means that saved runs would change. See "Changing the rules" in
-//! `docs/compatibility.md`. Set `PINNED_TRANSCRIPTS` to a directory to write every transcript
+//! `docs/contributing.md`. Set `PINNED_TRANSCRIPTS` to a directory to write every transcript
 //! there, so that two versions of the simulator can be compared.
 
 mod sabotage;
