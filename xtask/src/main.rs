@@ -88,7 +88,7 @@ const COMMANDS: &[XtaskCommand] = &[
     XtaskCommand {
         name: "split",
         arguments: "",
-        about: "Split and shrink the WebAssembly modules (a Trunk build hook)",
+        about: "Compile the styles, then split and shrink the modules (a Trunk build hook)",
         run: hooks::split::run,
     },
     XtaskCommand {
