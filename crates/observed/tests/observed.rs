@@ -22,4 +22,5 @@ mod observed {
     mod states;
     mod tester;
     mod timers;
+    mod unknown_values;
 }

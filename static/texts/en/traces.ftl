@@ -48,6 +48,7 @@ trace-event-restart = Server { $server } starts
 trace-event-sent = Server { $server } sends { $message } to { $other }
 trace-event-received = Server { $server } receives { $message } from { $other }
 trace-event-leader = Server { $server } becomes leader of term { $term }
+trace-event-leader-no-term = Server { $server } becomes leader
 trace-event-append = Server { $server } appends up to entry { $last }
 trace-event-commit = Server { $server } commits up to entry { $commit }
 trace-event-state = Server { $server } reports its state
@@ -88,8 +89,14 @@ trace-later = There is no violation up to line { $line }.
 trace-show = Show the line
 trace-which = That is the line. Which rule does it violate?
 trace-next-exercise = Next trace
-trace-reading = { $lines } lines so far…
-trace-lines = { $lines } lines
+trace-reading = { $lines } { $lines ->
+        [one] line
+       *[other] lines
+    } so far…
+trace-lines = { $lines } { $lines ->
+        [one] line
+       *[other] lines
+    }
 trace-allowed = No violations found
 trace-found = Violations
 trace-more = and { $count } more
@@ -132,7 +139,7 @@ trace-editor-read = Check the log
 trace-editor-first = Add a valid pattern first
 trace-editor-none = No line reports a Raft event
 trace-editor-log = Log
-trace-editor-count = { $count } of the first { $lines } lines match.
+trace-editor-count = Matching lines: { $count } of the first { $lines }.
 trace-editor-long = These patterns are too long for a link. Save them as a file instead.
 trace-applies-another = server { $server } applies { $request } at index { $entry }, where { $other } was already applied
 trace-applies-twice = server { $server } applies { $request } at index { $entry }, but it was already applied at index { $other }
@@ -227,7 +234,13 @@ trace-guess-labs = this looks like an MIT 6.5840 debug log (time, topic, server)
 trace-guess-columns = this looks like tab-separated columns; it needs a pattern that names them, with \t for each tab
 trace-guess-text = this looks like a plain-text log in an unknown format; it needs patterns that identify its events
 trace-error = Cannot read line { $line }: { $reason }
-trace-commits-minority = server { $server } commits entry { $entry }, which only { $count } of { $all } logs contain
+trace-commits-minority = server { $server } commits entry { $entry }, which only { $count } of { $all } { $all ->
+        [one] log
+       *[other] logs
+    } { $count ->
+        [one] contains
+       *[other] contain
+    }
 trace-truncates = server { $server } truncates its log from entry { $entry } on, although the AppendEntries from { $from } does not conflict with it
 trace-sender-not-leader = server { $server } sends { $rpc } in term { $term }, but { $other } leads that term
 trace-sender-follower = server { $server } sends { $rpc } in term { $term }, in which it is a follower
@@ -313,6 +326,7 @@ trace-rule-install-snapshot = A follower installs only a complete, newer snapsho
 trace-rule-restore = A state machine skips entries only by restoring a newer snapshot.
 trace-rule-vote-in-term = A vote belongs to one term, and a candidate votes for itself.
 trace-stall-pre-vote = server { $server } starts { $count } rounds of pre-vote in term { $term } and finds no leader; check that it can reach a majority of the members, and that the others still list it as a member
+trace-stall-pre-vote-no-term = server { $server } starts { $count } rounds of pre-vote and finds no leader; check that it can reach a majority of the members, and that the others still list it as a member
 trace-lost-entries = the { $panic } panic means that this member lost entries that it had acknowledged: the leader says to commit entry { $commit }, but the log ends at entry { $last }. Its data directory was probably wiped or rolled back. Remove the member from the cluster, then add it again with an empty data directory
 trace-votes-missing = the log does not show a majority of votes for { $server } in term { $term }; lines may be missing, so check its unfiltered log
 trace-two-clusters = { $server } and { $other } both lead term { $term } but have no voter in common; if they should be one cluster, check how it was bootstrapped

@@ -185,7 +185,7 @@ pub(super) const VOTE_REQUEST: Needs = needs(
     |step| {
         step.before.previous_line.log.as_ref()?.last()?;
         let (term, _) = step.before.vote_requests.get(step.after.voted_for.as_ref()?.as_ref()?)?;
-        Some(Some(*term) == step.term())
+        Some(term.is_some() && *term == step.term())
     },
 );
 pub(super) const LEADER_COMMIT_AND_LOG: Needs = needs("leader, term, commit, log", |step| {

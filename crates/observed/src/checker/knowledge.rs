@@ -50,7 +50,7 @@ pub(crate) struct KnownServer {
     /// `u64::MAX` if the follower sent an acknowledgment that has no index.
     pub(crate) match_indexes: BTreeMap<String, u64>,
     /// The term and last log entry in each candidate's latest `RequestVote`.
-    pub(crate) vote_requests: BTreeMap<String, (u64, ObservedEntryId)>,
+    pub(crate) vote_requests: BTreeMap<String, (Option<u64>, ObservedEntryId)>,
     /// The time when the election timer was last reset, and the timeout that was chosen then.
     pub(crate) timer: Option<(f64, f64)>,
     /// The number of `AppendEntries` received in the current term.
@@ -432,8 +432,7 @@ impl KnownServer {
         let is_current = message.term.is_none() || message.term == term.or(self.last_known.term);
         match &message.rpc {
             ObservedRpc::RequestVote { last: Some(last) } => {
-                let request = (message.term.unwrap_or_default(), *last);
-                self.vote_requests.insert(message.from.clone(), request);
+                self.vote_requests.insert(message.from.clone(), (message.term, *last));
             }
             ObservedRpc::RequestVoteReply { granted: true } if is_current => {
                 self.votes.insert(message.from.clone());

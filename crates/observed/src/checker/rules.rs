@@ -697,7 +697,7 @@ fn up_to_date_vote(step: &ObservedStep) -> Option<TraceReason> {
         || previous.voted_for.as_ref().is_some_and(|before| before.as_ref() != Some(candidate));
     let (term, theirs) = step.before.vote_requests.get(candidate)?;
     let own = previous.log.as_ref()?.last()?;
-    let is_stale = is_new && Some(*term) == step.term() && *theirs < own;
+    let is_stale = is_new && term.is_some() && *term == step.term() && *theirs < own;
     is_stale.then(|| {
         let vote = TraceReason::new(key!("trace-vote-behind")).with("other", candidate.as_str());
         let reason = vote.with("theirs", theirs.term).with("place", theirs.index);

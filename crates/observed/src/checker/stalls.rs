@@ -40,7 +40,8 @@ pub(super) struct Stalls {
     terms_with_leader: BTreeSet<u64>,
     /// For each term, the servers that received a `RequestVote` for that term.
     vote_request_receivers: BTreeMap<u64, BTreeSet<String>>,
-    /// The terms that each server has been in.
+    /// The terms that each server is known to have been in. A server that reports none has an empty
+    /// set, so that it still counts toward the size of the cluster.
     terms: BTreeMap<String, BTreeSet<u64>>,
     /// For each server, the rounds of pre-vote that it has started since it last had a leader.
     pre_votes: BTreeMap<String, PreVotes>,
@@ -50,7 +51,8 @@ pub(super) struct Stalls {
 #[derive(Clone, Debug)]
 struct PreVotes {
     since: Position,
-    term: u64,
+    /// The term, if the first round reports it.
+    term: Option<u64>,
     rounds: usize,
     /// Whether the rounds come from an application log. An operator wants to know even about one
     /// isolated server, but a test isolates servers on purpose.
@@ -114,6 +116,9 @@ impl Stalls {
     }
 
     fn track_terms(&mut self, step: &ObservedStep) {
+        if !self.terms.contains_key(step.server) {
+            self.terms.insert(step.server.to_owned(), BTreeSet::new());
+        }
         if let Some(term) = step.term() {
             if !step.is_same_term() {
                 self.terms.entry(step.server.to_owned()).or_default().insert(term);
@@ -140,11 +145,13 @@ impl Stalls {
         }
     }
 
-    /// Counts the elections that a server starts without leaving its term.
+    /// Counts the elections that are logged as pre-votes, or whose term is known and unchanged.
     fn track_pre_votes(&mut self, step: &ObservedStep) {
         let line = &step.cluster.line;
-        let is_round = line.starts_pre_vote || *step.event == ObservedEvent::TimedOut;
-        let term = step.term().or(step.before.last_known.term).unwrap_or_default();
+        let term = step.term();
+        let is_election = *step.event == ObservedEvent::TimedOut && !line.starts_pre_vote;
+        let is_round = line.starts_pre_vote || (is_election && term.is_some());
+        let may_have_new_term = if term.is_some() { !step.is_same_term() } else { is_election };
         // etcd also becomes a follower when it loses a pre-vote, but it logs who the leader is.
         let is_back = line.system.is_some_and(|it| it != System::Etcd)
             && step.after.role == Some(ObservedRole::Follower);
@@ -153,7 +160,7 @@ impl Stalls {
                 || step.is_leader()
                 || line.known_leader.is_some()
                 || step.leader_request().is_some());
-        if self.pre_votes.get(step.server).is_some_and(|it| has_leader || it.term != term) {
+        if has_leader || may_have_new_term {
             let ended = self.pre_votes.remove(step.server).filter(|it| it.is_in_production);
             self.add(ended.and_then(|it| it.stall(step.server, MIN_ROUNDS_MID_TRACE)));
         }
@@ -280,8 +287,11 @@ impl Stalls {
 impl PreVotes {
     fn stall(&self, server: &str, rounds: usize) -> Option<RunWarning> {
         (self.rounds >= rounds).then(|| {
-            let reason = TraceReason::new(key!("trace-stall-pre-vote")).with("server", server);
-            (NO_LEADER, self.since, reason.with("count", self.rounds).with("term", self.term))
+            let reason = match self.term {
+                Some(term) => TraceReason::new(key!("trace-stall-pre-vote")).with("term", term),
+                None => TraceReason::new(key!("trace-stall-pre-vote-no-term")),
+            };
+            (NO_LEADER, self.since, reason.with("server", server).with("count", self.rounds))
         })
     }
 }

@@ -55,20 +55,19 @@ impl ObservedMoment {
             ObservedEvent::Other => {
                 let change = self.change();
                 let after = self.state(&self.server);
-                let number = |of: fn(&ObservedState) -> Option<u64>| {
-                    Arg::from(after.and_then(of).unwrap_or_default())
-                };
-                match change.written {
-                    _ if self.became_leader() => {
-                        format(key!("trace-event-leader"), &[("term", number(|it| it.term))])
+                if self.became_leader() {
+                    match after.and_then(|state| state.term) {
+                        Some(term) => format(key!("trace-event-leader"), &[("term", term.into())]),
+                        None => format(key!("trace-event-leader-no-term"), &[]),
                     }
-                    Some(appended) => {
-                        format(key!("trace-event-append"), &[("last", (*appended.end()).into())])
-                    }
-                    None if change.commit => {
-                        format(key!("trace-event-commit"), &[("commit", number(|it| it.commit))])
-                    }
-                    None => format(key!("trace-event-state"), &[]),
+                } else if let Some(appended) = change.written {
+                    format(key!("trace-event-append"), &[("last", (*appended.end()).into())])
+                } else if change.commit
+                    && let Some(commit) = after.and_then(|state| state.commit)
+                {
+                    format(key!("trace-event-commit"), &[("commit", commit.into())])
+                } else {
+                    format(key!("trace-event-state"), &[])
                 }
             }
         }
@@ -114,7 +113,7 @@ impl ObservedMoment {
         };
         let (before, change) = (&self.before, self.change());
         let from_to = |key: Key, before: Option<u64>, after: Option<u64>| {
-            let number = |it: Option<u64>| Arg::from(it.unwrap_or_default());
+            let number = |value| number_arg(value, texts);
             texts.with(key, &[("before", number(before)), ("after", number(after))])
         };
         let entries = |key: Key, entries: &RangeInclusive<u64>| {
@@ -153,7 +152,7 @@ impl ObservedMoment {
         };
         let change = StateChange::between(theirs, ours);
         let number = |key: Key, name: &'static str, value: Option<u64>| {
-            texts.with(key, &[(name, value.unwrap_or_default().into())])
+            texts.with(key, &[(name, number_arg(value, texts))])
         };
         let detail = |moment: &Self| moment.message().map(|message| message.detail(texts));
         let first = [&change.torn, &change.written].into_iter().flatten().map(|it| *it.start());
@@ -211,7 +210,7 @@ impl TraceRun {
     #[must_use]
     pub fn describe_final_states(&self, texts: &Texts) -> Vec<String> {
         let unknown = || Arg::from(texts.get(key!("trace-not-logged")));
-        let number = |value: Option<u64>| value.map_or_else(unknown, Arg::from);
+        let number = |value| number_arg(value, texts);
         let describe = |(name, state): &(String, FinalState)| {
             let args = [
                 ("server", name.as_str().into()),
@@ -225,6 +224,11 @@ impl TraceRun {
         };
         self.final_states.iter().map(describe).collect()
     }
+}
+
+/// Returns a number for a text, or the words "not logged" if it is unknown.
+fn number_arg(value: Option<u64>, texts: &Texts) -> Arg {
+    value.map_or_else(|| texts.get(key!("trace-not-logged")).into(), Arg::from)
 }
 
 /// Returns the catalog key of the text that explains why a server rejected a request. Returns

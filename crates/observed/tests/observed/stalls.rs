@@ -91,3 +91,16 @@ fn a_replicated_entry_that_is_never_committed_is_a_stall() {
     assert_eq!(stalls(&stuck), ["never-committed"]);
     assert_eq!(stalls(&(stuck + &reply(true, 2))), [""; 0]);
 }
+
+#[test]
+fn an_election_is_a_pre_vote_only_if_the_trace_shows_it() {
+    let rounds = |event, fields| line(1, event, fields).repeat(12);
+    let (with_term, without_term) = (r#""term":3"#, r#""commit":0"#);
+    assert_eq!(stalls(&rounds("candidate", without_term)), [""; 0]);
+    let start = line(1, "restart", with_term);
+    assert_eq!(stalls(&(start + &rounds("candidate", without_term))), [""; 0]);
+    assert_eq!(stalls(&rounds("pre-candidate", with_term)), ["no-leader"]);
+    assert_eq!(stalls(&rounds("pre-candidate", without_term)), ["no-leader"]);
+    let majority = [2, 3].map(|server| line(server, "restart", without_term)).concat();
+    assert_eq!(stalls(&(majority + &rounds("pre-candidate", without_term))), [""; 0]);
+}
