@@ -25,7 +25,9 @@ fn shows_answer(page: &Page) -> bool {
 
 /// Returns whether the window shows this many steps of the lesson page as done.
 fn has_done_steps(page: &Page, done: usize) -> bool {
-    pattern!("lesson-steps", done = done).is_in(&page.body())
+    let body = page.body();
+    pattern!("lesson-steps", done = done).is_in(&body)
+        || pattern!("lesson-steps", done = done, count = 1).is_in(&body)
 }
 
 /// Opens a lesson in the main window, and returns the page and its window handle.

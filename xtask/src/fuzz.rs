@@ -28,7 +28,7 @@ pub fn run(arguments: lexopt::Parser) -> Result<()> {
         try_seed(first_seed + seeds_tried)?;
         seeds_tried += 1;
     }
-    say!("No failures in {seeds_tried} seeds, starting at {first_seed}.");
+    say!("No failures. Seeds tried: {seeds_tried}, starting at {first_seed}.");
     Ok(())
 }
 

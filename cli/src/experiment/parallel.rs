@@ -40,9 +40,9 @@ pub(super) fn run_trials(setup: &Setup) -> Result<Results, Error> {
 fn collect(setup: &Setup, trials: mpsc::Receiver<Result<Trial, Error>>) -> Result<Results, Error> {
     let is_terminal = io::stderr().is_terminal();
     let (mut updated, mut width) = (Instant::now(), 0);
-    let show_progress = |(done, trial)| {
+    let show_progress = |(done, trial): (usize, _)| {
         if is_terminal && updated.elapsed() >= PROGRESS_INTERVAL {
-            let line = format!("{}: {done} of {} trials", setup.timeout, setup.trials);
+            let line = format!("{}: trial {} of {}", setup.timeout, done + 1, setup.trials);
             let _ = write!(io::stderr(), "\r{line}");
             (updated, width) = (Instant::now(), line.len());
         }

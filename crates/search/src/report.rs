@@ -119,8 +119,8 @@ impl fmt::Display for SearchProgress {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         write!(
             f,
-            "{} states ({} generated), depth {}, {} MB",
-            self.states,
+            "{} ({} generated), depth {}, {} MB",
+            counted(self.states, "states"),
             self.generated,
             self.depth,
             self.bytes.div_ceil(1 << 20)
@@ -197,7 +197,7 @@ fn step_unit(model: &Model) -> &'static str {
 impl fmt::Display for Limit {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
-            Self::States(states) => write!(f, "the limit of {states} states"),
+            Self::States(states) => write!(f, "the limit of {}", counted(*states, "states")),
             Self::Bytes(bytes) => write!(f, "the memory limit of {} MB", bytes >> 20),
         }
     }

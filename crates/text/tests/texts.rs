@@ -6,6 +6,7 @@ mod texts {
     mod fluent;
     mod keys;
     mod parsing;
+    mod plurals;
     mod table;
     mod translations;
 }

@@ -1,6 +1,7 @@
 //! Tests of the model checker's limits and of how they are reported.
 
 use expect_test::expect;
+use raft::BrokenRules;
 use search::{Bounds, Limit, Model, ModelError, Outcome, Search, SearchGoal};
 
 use super::{correct_model, outcome_of, summary};
@@ -14,6 +15,24 @@ fn a_search_reports_its_state_limit() {
     assert_eq!(limit, Limit::States(500));
     assert!((501..600).contains(&progress.states), "{progress}");
     expect!["Gave up at the limit of 500 states. No schedule of this model with up to 4 actions violates a safety property, but a longer one may. Searched [statistics]."].assert_eq(&summary(&outcome_of(model), &model, &SearchGoal::default()));
+}
+
+#[test]
+fn a_count_of_one_is_singular_in_every_report() {
+    let mut reports = String::new();
+    for goal in ["leader", "S1 term 2"] {
+        let goal = SearchGoal::parse(goal, 3).expect("the goal is valid");
+        for max_states in 1..20 {
+            let model = Model { max_states, ..Model::for_goal(&goal, BrokenRules::default(), 3) };
+            let mut search = Search::until(goal.clone(), model).expect("the model is valid");
+            reports += &search.advance(u64::MAX).expect("the search ends").describe(&model, &goal);
+        }
+    }
+    assert!(reports.contains("Searched 1 state ") && reports.contains("limit of 1 state."));
+    for rest in reports.split(" 1 ").skip(1) {
+        let noun: String = rest.chars().take_while(char::is_ascii_alphabetic).collect();
+        assert!(!noun.ends_with('s'), "1 {noun}");
+    }
 }
 
 #[test]

@@ -88,7 +88,7 @@ pub async fn open_at_startup(jetstream: &Context) -> Result<Stream> {
             has_warned = true;
             let seconds = STARTUP_TIMEOUT.saturating_sub(start.elapsed()).as_secs_f64().round();
             print_diagnostic(format_args!(
-                "warning: {TOO_FEW_SERVERS}; waiting up to {seconds} seconds for more servers"
+                "warning: {TOO_FEW_SERVERS}; waiting up to {seconds} s for more servers"
             ));
         }
         time::sleep(STARTUP_RETRY_DELAY).await;
