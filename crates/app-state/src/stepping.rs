@@ -138,7 +138,7 @@ impl AppState {
         let is_free = selected.is_none()
             && !self.is_playing()
             && !self.playback.is_busy()
-            && (!self.is_following_lesson() || self.forward() == Some(Forward::End));
+            && !self.step_advances_lesson();
         match is_free.then(|| self.leap_ahead()).flatten() {
             Some(leap) => leap.message,
             None => self.next_delivery(selected),
@@ -200,7 +200,7 @@ impl AppState {
         if self.is_playing() || self.playback.prompt().is_some() {
             return None;
         }
-        if self.is_following_lesson() && self.forward() != Some(Forward::End) {
+        if self.step_advances_lesson() {
             let reading = self.lessons.reading().filter(|_| self.forward() == Some(Forward::Step));
             // If the lesson page has a goal for the user to reach, highlighting the message to
             // deliver next would give away the solution.
