@@ -35,10 +35,6 @@ pub struct Frame {
     pub time: f64,
     /// The messages that an animated step delivers, and its progress from 0 to 1.
     pub delivery: Option<(Vec<EnvelopeId>, f64)>,
-    /// The real time since the previous frame, in milliseconds.
-    pub elapsed_ms: f64,
-    /// The virtual time that this much real time covers at the current speed.
-    pub span_us: f64,
     /// The actions that are due.
     pub actions: Vec<ClockAction>,
 }
@@ -76,7 +72,7 @@ impl FrameClock {
         let elapsed_ms = self.last.map_or(0.0, |last| (at_ms - last).clamp(0.0, MAX_GAP_MS));
         self.last = state.is_moving().then_some(at_ms);
         let now = state.cluster().now() as f64;
-        let mut frame = Frame { clock: now, time: now, elapsed_ms, ..Frame::default() };
+        let mut frame = Frame { clock: now, time: now, ..Frame::default() };
         let paced_ms = elapsed_ms * state.playback.speed().auto_rate();
         let is_reading = state.playback.is_auto() && state.spotlight.unread().is_some();
         match state.playback.animation() {
@@ -99,8 +95,7 @@ impl FrameClock {
         // case, continue from the cluster's time, so that the clock on screen does not get ahead of
         // the simulation.
         let start = if due <= clock { now } else { clock };
-        frame.span_us = state.frame_span_us(&mut self.reading, start, paced_ms);
-        let time = start + frame.span_us;
+        let time = start + state.frame_span_us(&mut self.reading, start, paced_ms);
         // In a shared room, a participant's clock must not run ahead of the presenter's.
         let time =
             state.room.presenter_time().map_or(time, |until| time.min(until as f64).max(now));
