@@ -57,7 +57,9 @@ pub(super) fn reveal_row(id: EnvelopeId) -> Option<()> {
     let row = all(&format!("[data-message-row~='{}']", id.0)).pop()?;
     let list = row.parent_element()?;
     let [inner, outer] = [&row, &list].map(Element::get_bounding_client_rect);
-    let distance = (inner.bottom() - outer.bottom()).max(0.0).min(inner.top() - outer.top());
+    // The shadow at the bottom of the list must not fall on the row.
+    let bottom = inner.bottom() + inner.height() / 3.0;
+    let distance = (bottom - outer.bottom()).max(0.0).min(inner.top() - outer.top());
     list.set_scroll_top(list.scroll_top() + distance.round() as i32);
     Some(())
 }

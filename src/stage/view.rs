@@ -9,8 +9,7 @@ use app_state::{AppState, Pace, Reading, UiAction};
 use cluster::history::Moment;
 use cluster::{Cluster, Envelope, EnvelopeId, Event, EventKind, NetworkEvent, Node};
 use layout::{
-    Contest, Flight, Layout, Membership, Quorum, Scene, ServerView, TimerDetail, TimerLabel,
-    Traffic, Weight,
+    Contest, Flight, Layout, Membership, Quorum, Scene, ServerView, TimerDetail, Traffic, Weight,
 };
 use raft::{Micros, RoleKind, ServerId, ServerSet};
 use text::{Texts, key};
@@ -160,7 +159,7 @@ pub fn Stage(props: &StageProps) -> Html {
     let tagged = servers.iter().filter(|(_, tags)| !tags.is_empty()).map(|(it, _)| it.id).collect();
     let timers = use_timers(cluster, props.timer_detail);
     let layout = use_memo(
-        (space, servers.len(), layout::sides(cluster), tagged, props.with_footers(&timers)),
+        (space, servers.len(), layout::sides(cluster), tagged, props.with_buttons),
         |&(space, servers, ref sides, tagged, with_buttons)| Layout {
             tagged,
             with_buttons,
@@ -283,16 +282,6 @@ impl StageProps {
             is_playing: self.is_playing,
             is_scrubbing_fast: self.is_scrubbing && !self.is_readable,
         }
-    }
-
-    /// Returns the servers with something below their cards that a resting message must not cover.
-    fn with_footers(&self, timers: &Timers) -> ServerSet {
-        let has_footer = |server: &ServerId| {
-            let is_next =
-                timers[server.slot()].is_some_and(|timer| timer.label == TimerLabel::Next);
-            self.with_buttons.contains(*server) || (is_next && !self.is_playing)
-        };
-        self.cluster.servers().iter().filter(has_footer).collect()
     }
 
     /// Returns the contents of a server's card, and the tags above it.

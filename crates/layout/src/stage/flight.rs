@@ -17,7 +17,7 @@ const MAX_INSET: f64 = 0.35;
 
 /// The fraction of a message that has entered its receiver when it arrives. The clock may wait there
 /// for the narration, so most of the message must still be visible.
-const ENTERED: f64 = 0.25;
+const ENTERED: f64 = 0.15;
 
 /// The way in which a message is drawn, from smallest to largest.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]

@@ -46,6 +46,14 @@ impl Floor<'_> {
         self.is_free(area) && tag.is_none_or(|size| self.tag_area(area, size).is_some())
     }
 
+    /// Returns whether the lane of another card runs through the middle of an area, and the message's
+    /// own lane does not.
+    fn seems_on_other_lane(&self, area: &Rect) -> bool {
+        let middle = area.expanded(-area.width / 2.0, -area.height / 2.0);
+        !self.flight.lane.crosses(&middle)
+            && self.others.iter().any(|other| other.may_be_card && other.lane.crosses(&middle))
+    }
+
     /// Returns how much an area would be in the way of the other messages.
     fn cost(&self, area: &Rect) -> f64 {
         let padded = self.padded(area);
@@ -74,13 +82,17 @@ impl Floor<'_> {
         {
             return Some(area);
         }
+        let may_yield = form == Form::Card && !self.flight.is_highlighted;
         let (x, y) = lane.sidestep(size, self.em);
         let (mut best, mut lowest) = (None, f64::MAX);
         for side in [0.0, 0.5, -0.5, 1.0, -1.0] {
             for fraction in (2..INTERVALS - 2).map(|nth| f64::from(nth) / f64::from(INTERVALS)) {
                 let area = Rect::around(lane.at(fraction).offset(x * side, y * side), size);
                 let own_cost = (fraction - wanted).abs() + SIDESTEP_COST * side * side;
-                if own_cost < lowest && self.fits(&area, tag) {
+                if own_cost < lowest
+                    && self.fits(&area, tag)
+                    && !(may_yield && self.seems_on_other_lane(&area))
+                {
                     let cost = own_cost + self.cost(&area);
                     if cost < lowest {
                         (best, lowest) = (Some(area), cost);

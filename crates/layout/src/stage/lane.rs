@@ -174,7 +174,11 @@ impl Layout {
             Loss::ByChance | Loss::Dropped => return Lane { end: path.at(0.5), ..path },
         };
         let inset = path.reversed().exit_fraction(&obstacle.expanded(width, 2.0 * self.em));
-        Lane { end: path.at(1.0 - inset.min(0.5)), ..path }
+        // A sender that is next to the partition must not cover the label.
+        let lane = self.lane(envelope.from, envelope.to);
+        let clear = lane.exit_fraction(&self.outline(envelope.from).expanded(width, self.em));
+        let fraction = lane.fraction_of(path.at(1.0 - inset)).max(clear.min(0.5));
+        Lane { end: lane.at(fraction), ..path }
     }
 
     /// Returns the area that a message must rest in: the side of the partition on which its path

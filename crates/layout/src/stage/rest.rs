@@ -17,7 +17,7 @@ const MAX_PLACED: usize = 100;
 const RESTING_RANGE: (f64, f64) = (0.42, 0.7);
 
 /// The maximum distance of a receding dot from the middle of its lane, in em.
-const RECEDING_REACH_EM: f64 = 2.6;
+const RECEDING_REACH_EM: f64 = 4.0;
 /// That distance for any other dot.
 const DOT_REACH_EM: f64 = 10.0;
 /// That distance for a highlighted card.
