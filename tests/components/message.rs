@@ -72,7 +72,7 @@ fn a_denied_vote_shows_its_reason() {
     let rendered = render(&sim, Form::Card);
     rendered.assert_snapshot("message-vote-denied");
     assert_eq!(rendered.plain_text(".negative small"), en!("message-why-voted", other = s(2)));
-    assert_eq!(render(&sim, Form::Dot).plain_text(".reply.negative"), "✕");
+    assert_eq!(render(&sim, Form::Dot).plain_text(".reply.negative"), en!("dot-negative"));
 }
 
 #[test]

@@ -62,7 +62,7 @@ fn a_racing_clock_renders_news_at_once_and_heartbeats_ten_times_a_second() {
         assert_eq!(shown.leaders().count(), actual.leaders().count());
         assert!(store.clone().reduce(ClockAction::PlayPause.into()) != store);
     }
-    assert!((30..70).contains(&renders), "{renders} renders in three seconds");
+    assert!((20..50).contains(&renders), "{renders} renders in three seconds");
 }
 
 /// Unlike the value of a request, an answer goes into the app state with every key press.

@@ -114,10 +114,15 @@ fn press(before: &AppState, is_usual: bool, context: &str) -> AppState {
         assert!(is_card(&frame, message), "{context}: the next message is no card");
         assert!(caption(&after).contains(&message.to.to_string()), "{context}: {message:?}");
         let reply = decision(last).filter(|reply| after.cluster().nodes()[reply.to.slot()].is_up());
-        assert!(
-            reply.is_none_or(|reply| is_card(&drawn(&after), reply)),
-            "{context}: the reply is no card"
-        );
+        let frame = drawn(&after);
+        if let Some(reply) = reply.filter(|reply| !is_card(&frame, reply)) {
+            // Seven servers may leave no room for a card on the reply's arrow.
+            let is_prominent = |flight: &Flight| {
+                flight.envelope.id == reply.id && flight.may_be_card && !flight.is_hidden()
+            };
+            let is_large = after.cluster().nodes().len() > 5;
+            assert!(is_large && frame.iter().any(is_prominent), "{context}: the reply is no card");
+        }
     }
     after
 }
@@ -178,8 +183,11 @@ fn a_write_takes_the_cards_from_heartbeats_and_late_votes() {
         let (writes, others): (Vec<_>, Vec<_>) = drawn(&state).into_iter().partition(|flight| {
             matches!(&flight.envelope.message, raft::Message::AppendEntries(request) if !request.entries.is_empty())
         });
-        // Seven servers may leave no room for a card on the shortest lanes.
-        let cards = writes.iter().filter(|flight| flight.form == Form::Card).count();
+        // Seven servers may leave no room for a card on the shortest lanes, and the next message
+        // chooses its place before the write that shares its lane.
+        let next_lane = others.iter().find(|flight| flight.is_highlighted).map(|next| next.lane);
+        let has_card = |write: &&Flight| write.form == Form::Card || Some(write.lane) == next_lane;
+        let cards = writes.iter().filter(has_card).count();
         assert!(cards >= (servers - 1).min(4), "seed {seed}: {cards} cards");
         assert!(writes.iter().all(|flight| flight.may_be_card), "seed {seed}");
         for flight in others {

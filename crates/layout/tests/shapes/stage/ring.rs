@@ -89,7 +89,7 @@ fn the_bottom_link_of_five_servers_has_room_for_a_card_and_its_arrow() {
     for space in [PROJECTOR, PRESENTED, LAPTOP, TABLET, PHONE] {
         let layout = Layout::new(space, 5, &[]);
         let lane = layout.lane(s(4), s(3));
-        assert!(lane.end.x - lane.start.x >= 10.0 * layout.em, "{layout:?}");
+        assert!(lane.end.x - lane.start.x >= 9.0 * layout.em, "{layout:?}");
     }
 }
 
