@@ -93,7 +93,7 @@ impl MessageListProps {
         let name = |key| texts.with(key, &[("label", label.as_str().into())]).into();
         html! {
             <li key={row.ids[row.ids.len() - 1].0} class={classes!(is_next.then_some("next"), is_selected.then_some("chosen"), is_routine.then_some("routine"))}
-                data-message-row={ids.join(" ")}>
+                data-message-row={id.0.to_string()} data-message-ids={ids.join(" ")}>
                 <button type="button" class="flight-select" title={label.clone()}
                     aria-pressed={is_selected.to_string()}
                     onclick={shared.callback(UiAction::SelectMessage(Some(id)))}>{ Self::content(texts, row) }</button>

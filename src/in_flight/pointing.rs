@@ -23,7 +23,7 @@ fn point_at(ids: &str) {
     }
     for id in ids.split_whitespace() {
         for element in
-            all(&format!("[data-note='{id}'], [data-arrow~='{id}'], [data-message-row~='{id}']"))
+            all(&format!("[data-note='{id}'], [data-arrow~='{id}'], [data-message-ids~='{id}']"))
         {
             let _ = element.set_attribute(POINTED, "");
         }
@@ -31,8 +31,8 @@ fn point_at(ids: &str) {
 }
 
 fn follow_pointer() {
-    let hovered = all("[data-note]:hover, [data-message-row]:hover").pop();
-    let ids = |it: Element| it.get_attribute("data-note").or(it.get_attribute("data-message-row"));
+    let hovered = all("[data-note]:hover, [data-message-ids]:hover").pop();
+    let ids = |it: Element| it.get_attribute("data-note").or(it.get_attribute("data-message-ids"));
     point_at(&hovered.and_then(ids).unwrap_or_default());
 }
 
@@ -54,7 +54,7 @@ pub(super) fn use_pointing() {
 /// Scrolls the list just far enough to show a message's row. Unlike `scrollIntoView`, this never
 /// scrolls a page that embeds this one.
 pub(super) fn reveal_row(id: EnvelopeId) -> Option<()> {
-    let row = all(&format!("[data-message-row~='{}']", id.0)).pop()?;
+    let row = all(&format!("[data-message-ids~='{}']", id.0)).pop()?;
     let list = row.parent_element()?;
     let [inner, outer] = [&row, &list].map(Element::get_bounding_client_rect);
     // The shadow at the bottom of the list must not fall on the row.

@@ -21,7 +21,7 @@ fn select_every_message(page: &Page) {
     for id in page.state().message_ids() {
         page.point_at(&format!("[data-note='{id}']"));
         page.until("the row is highlighted", |page| {
-            page.count(&format!("[data-message-row~='{id}'][data-pointed]")) == 1
+            page.count(&format!("[data-message-ids~='{id}'][data-pointed]")) == 1
         });
         page.click_slowly();
         page.state();

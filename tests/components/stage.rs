@@ -153,7 +153,7 @@ fn identical_messages_share_a_row_that_says_why_they_cannot_arrive() {
     let state = apply(election(), copies.into_iter().chain(faults).map(ClusterAction::Execute));
     let rendered = page(&apply(state, [UiAction::SelectMessage(Some(EnvelopeId(3)))]));
     assert_eq!(rendered.all("[data-message-row]").len(), 4);
-    assert_eq!(rendered.attr(".flight-rows .routine", "data-message-row"), Some("1 5 6"));
+    assert_eq!(rendered.attr(".flight-rows .routine", "data-message-ids"), Some("1 5 6"));
     assert_eq!(rendered.all_texts(".routine .flight-select > b"), ["S1→S2", "×3"]);
     let reasons = [en!("flight-down", server = s(2)), en!("flight-paused", server = s(3))];
     assert_eq!(rendered.all_texts(".flight-rows em"), reasons);
@@ -165,7 +165,7 @@ fn every_message_has_one_row_and_the_next_one_is_marked() {
         let rendered = page(&state);
         let listed = |selector| -> Vec<u64> {
             let rows = rendered.all(selector);
-            let lists = rows.iter().filter_map(|row| row.attr("data-message-row"));
+            let lists = rows.iter().filter_map(|row| row.attr("data-message-ids"));
             lists.flat_map(str::split_whitespace).filter_map(|id| id.parse().ok()).collect()
         };
         let mut all = listed(".flight-rows li");
