@@ -242,7 +242,12 @@ fn every_turning_point_is_narrated_for_its_reading_time() {
             let (start, end) = (player.app.0.position(), player.app.cluster().now() + 600_000);
             // For each step, how long it was narrated, alone or as part of a shared sentence.
             let (mut shown_us, mut shared_with) = (BTreeMap::new(), BTreeMap::new());
-            while player.app.cluster().now() < end || is_turning_point(player.app.0.report()) {
+            let is_unread = |player: &Player, shown_us: &BTreeMap<u64, Micros>| {
+                player.app.0.report().is_some_and(|report| {
+                    shown_us[&report.moment.place] < Micros::from(READING_MS) * 1_000
+                })
+            };
+            while player.app.cluster().now() < end || is_unread(&player, &shown_us) {
                 let from = player.app.0.position();
                 player.frame();
                 let Some(report) = player.app.0.report() else { continue };

@@ -57,7 +57,7 @@ fn a_pending_addition_lost_with_its_leader_is_explained_with_a_remedy() {
     assert_narration(
         &script("deliver S1->S3\ndeliver S3->S1!"),
         expect![[r#"
-            §5.1 Leader S1 steps down: S3 replied with term 2, and any higher term makes a server a follower.
+            §5.1 Leader S1 steps down: S3 replied with term 2, and a higher term makes a server a follower.
             §6 S1 abandons adding S3: it is no longer the leader. Repeat the request to the next leader.
             §6 S3 will also depose the next leader if its term keeps rising: wipe its disk before adding it.
         "#]],
@@ -83,7 +83,7 @@ fn a_single_server_change() {
          deliver S4->S1!
          deliver S1->S2!",
         expect![[r#"
-            [§5.3 S1 learns that S4 stores its log up to index 1: it sends the next entries.]
+            [§5.3 S1 learns that S4 stores its log up to index 1: the later entries are unacknowledged, so it sends them.]
             diss. §4.1 S1 changes the members to S1, S2, S3 and S4: only one server differs, so old and new majorities always overlap.
             §5.3 S2 appends “C-new” at index 2: the logs match up to index 1, and a leader sends whatever follows.
             §5.3 S2 commits index 1: a follower learns of a commit from the leader’s next message, and only then applies it.
@@ -136,7 +136,7 @@ fn a_removed_server_does_not_disrupt_the_cluster() {
          timeout S3
          deliver S3->S2!",
         expect![[r#"
-            §6 S2 ignores S3’s RequestVote for term 2: it recently heard from leader S1 (leader stickiness).
+            §6 S2 ignores S3’s RequestVote for term 2: it recently heard from leader S1. Leader stickiness is an exception for vote requests.
         "#]],
     );
 }
@@ -154,9 +154,9 @@ fn a_snapshot_is_taken_and_sent() {
              settle",
         ),
         expect![[r#"
-            §7 S1 takes a snapshot up to index 1 (term 1): each server compacts its own log, and only what it has applied.
+            §7 S1 takes a snapshot up to index 1 (term 1): it saves the applied state and discards those entries from its own log.
             [§5.2 S1 sends heartbeats: they announce that the log is committed up to index 1.]
-            §7 S1 sends S3 its snapshot up to index 1 (term 1): it has compacted the entries that it would send next.
+            §7 S1 sends S3 its snapshot up to index 1 (term 1): it has discarded the entries that it would send next.
         "#]],
     );
 }

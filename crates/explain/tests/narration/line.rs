@@ -55,7 +55,7 @@ fn milestones_from_election_to_crash_and_restart() {
             elected **S1 is elected leader of term 1:** with S2’s vote it has 2 of 3, a majority.
             - **S1 appends “a” at index 1:** a leader answers the client only once a majority stores the entry.
             - **S2 appends “a” at index 1:** a leader sends each follower whatever its log lacks.
-            committed **S1 commits “a” at index 1:** with S2, a majority stores it.
+            committed **S1 commits “a” at index 1:** with S2’s reply, it knows that a majority stores it.
             leader-down **Leader S1 is down:** it sends no more heartbeats to reset the followers’ election timers.
             intervention **S1 restarts as a follower:** every server does, even a leader. Its disk has term 1, its vote for S1 and its log up to index 1. It must relearn commitIndex from a leader.
         "#]],
@@ -70,7 +70,7 @@ fn a_step_down_does_not_hide_what_a_disabled_rule_allowed() {
     assert_narrations(
         steps(&script),
         expect![[r#"
-            deposed **Leader S1 steps down:** S3 has term 2, and any higher term makes a server a follower. S1 votes for S3 in term 2. Raft forbids this, because S3’s log is less up to date.
+            deposed **Leader S1 steps down:** S3 has term 2, and a higher term makes a server a follower. S1 votes for S3 in term 2. Raft forbids this, because S3’s log is less up to date.
         "#]],
     );
 }
@@ -86,7 +86,7 @@ fn an_entry_from_a_minority_leader_is_overwritten() {
         expect![[r#"
             partition **The network is partitioned:** only S2 and S3 form a majority, so only they can win a new election or commit a new command.
             healed **The network is healed:** no link is blocked anymore.
-            overwritten **Leader S1 steps down:** S2 is the leader of term 2, and everyone follows the newest term’s leader. S1 overwrites “a” with “b” at index 1: “a” was not committed.
+            overwritten **Leader S1 steps down:** S2 is the leader of term 2, and everyone follows the newest term’s leader. S1 overwrites “a” with “b” at index 1: the leader’s log wins, and “a” was not committed.
         "#]],
     );
 }
@@ -110,7 +110,7 @@ fn a_split_vote_is_announced_when_the_last_vote_is_counted() {
             - **S4 votes for S1:** a server’s one vote in term 1 goes to the first candidate with an up-to-date log.
             - **S5 votes for S2:** a server’s one vote in term 1 goes to the first candidate with an up-to-date log.
             - **S1 receives S4’s vote:** it has 2 and needs 3.
-            split-vote **Split vote 2–2–1:** even with S5’s vote for S2, no candidate can reach 3 of 5 votes. Random timeouts break the tie.
+            split-vote **Split vote 2–2–1:** even with S5’s vote for S2, no candidate can reach 3 of 5 votes. Random timeouts decide who tries next.
             - **S2 denies S1 its vote:** it already voted for itself in term 1, as every candidate does.
         "#]],
     );
