@@ -50,7 +50,7 @@ impl Checklist<'_> {
         let values = if self.narrator.is_forced_timeout(self.reaction) {
             self.text(key!("step-value-forced"), &[])
         } else {
-            let waited = self.narrator.waited_us(self.reaction).unwrap_or_default() / 1_000;
+            let waited = self.narrator.waited_us(self.reaction).unwrap_or_default().div_ceil(1_000);
             self.text(key!("step-value-waited"), &[("ms", waited.into())])
         };
         self.add(Condition::TimerExpired, Verdict::Passed, values);

@@ -171,7 +171,7 @@ impl EvidenceBuilder<'_> {
         // A forced timeout fires before the timer has expired.
         let expired = timer.filter(|timer| timer.ends_at <= self.reaction.at);
         let condition = expired.and_then(|timer| {
-            let waited_us = (timer.ends_at - timer.started_at) / 1_000 * 1_000;
+            let waited_us = (timer.ends_at - timer.started_at).next_multiple_of(1_000);
             self.format(key!("figure-timeout"), &[("ms", ms(self.narrator.texts, waited_us))])
         });
         Evidence { deciding, condition }

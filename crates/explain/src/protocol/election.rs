@@ -61,13 +61,13 @@ pub(crate) fn won_alone(
     [won].into_iter().chain(super::commit::leader_commit(narrator, reaction, None)).collect()
 }
 
-/// Returns how long the server waited before it timed out, rounded down to whole milliseconds for
-/// readability. Returns `None` if a command cut the wait short.
+/// Returns how long the server waited before it timed out, rounded up to whole milliseconds like
+/// the countdown on its card. Returns `None` if a command cut the wait short.
 fn waited_ms(narrator: &Narrator<'_>, reaction: &Reaction<'_>) -> Option<Arg> {
     let waited = narrator
         .waited_us(reaction)
         .filter(|&waited_us| waited_us >= 1_000 && !narrator.is_forced_timeout(reaction));
-    waited.map(|waited_us| ms(narrator.texts, waited_us / 1_000 * 1_000))
+    waited.map(|waited_us| ms(narrator.texts, waited_us.next_multiple_of(1_000)))
 }
 
 /// Explains the start of a pre-vote, in which a server asks whether it could win an election.
