@@ -58,14 +58,11 @@ pub(super) fn turning_point_line(
             return Some(Explanation::new(text));
         }
         TurningPoint::Committed(id, _) => return by(*id, &[Rule::AdvanceCommitIndex]),
-        TurningPoint::CommittedEverywhere(_, applied) => (
-            key!("narration-committed-everywhere"),
-            vec![
-                ("count", cluster.nodes().len().into()),
-                ("values", values(applied)),
-                ("server", message_of(&report.moment)?.to.into()),
-            ],
-        ),
+        TurningPoint::CommittedEverywhere(_, applied) => {
+            let last = ("server", message_of(&report.moment)?.to.into());
+            let count = ("count", cluster.nodes().len().into());
+            (key!("narration-committed-everywhere"), vec![count, ("values", values(applied)), last])
+        }
         TurningPoint::CommitHeldBack(id, _, None) => return by(*id, &[Rule::CurrentTermOnly]),
         TurningPoint::CommitHeldBack(id, _, Some(survivor)) => {
             return Some(Explanation::new(survivor_text(texts, *id, *survivor)));

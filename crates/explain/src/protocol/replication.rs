@@ -115,15 +115,14 @@ pub(crate) fn append_entries(
     }
     lines.extend(commit::follower_commit(narrator, reaction, envelope.from));
     let args = [("server", reaction.server.into()), ("leader", envelope.from.into())];
-    if lines.iter().all(|line| !line.is_notable) && is_last_from_leader(narrator, envelope) {
-        let text = narrator.texts.with(key!("event-hears-last"), &args);
-        return vec![Explanation::for_rule(Rule::Heartbeat, text)];
-    }
     if lines.is_empty() {
         lines.push(Explanation::for_rule(
             Rule::Heartbeat,
             narrator.for_receivers(key!("event-hears"), &args),
         ));
+    }
+    if lines.iter().all(|line| !line.is_notable) && is_last_from_leader(narrator, envelope) {
+        lines[0].text = narrator.texts.with(key!("event-hears-last"), &args);
     }
     lines
 }
