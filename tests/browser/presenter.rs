@@ -222,7 +222,11 @@ fn the_projector_view_is_full_screen_with_a_larger_stage_and_fewer_buttons() {
     page.click(t!("button-present"));
     page.until("the page is full screen", is_full_screen);
     let projected = stage();
-    assert!((0..2).all(|it| projected[it] > normal[it] * 1.05), "{normal:?} → {projected:?}");
+    // The side column keeps its width, for the sake of the log cells.
+    assert!(
+        projected[0] >= normal[0] && projected[1] > normal[1] * 1.05,
+        "{normal:?} → {projected:?}"
+    );
     assert_eq!(page.texts(".actions :is(button, input)").len(), 10);
     page.press(&["0"]);
     assert_eq!(page.texts(".actions :is(button, input)").len(), 9, "Auto needs no button");
