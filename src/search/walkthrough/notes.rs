@@ -33,6 +33,7 @@ pub(super) fn rule_note(
     if frame.step == 0 {
         return Some(list(outline.rules, " ", |rule| explain::rule_sentences(texts, rule).1));
     }
+    // A refused command causes no event, so only this note can report it, and not the narration.
     let refusal = |command: &Command| {
         let why = explain::rejection(texts, &cluster.check(command).err()?);
         let step = undo_label(texts, &UndoLabel::Command(command.clone().into()));
