@@ -55,6 +55,8 @@ pub struct SplitVote {
     pub count: Count,
     /// The voters who could break the tie, if the simulator did not hold their requests.
     pub held: ServerSet,
+    /// The voters who are stopped or cut off, and whose votes no rival has.
+    pub unreachable: ServerSet,
 }
 
 impl SplitVote {
@@ -95,7 +97,10 @@ impl SplitVote {
             && cluster.safety().is_none_or(|safety| safety.leader_of(term).is_none())
             && in_term().all(has_lost);
         let count = Count::new(cluster, candidate.configuration(), received_votes(candidate));
-        is_split.then_some(Self { term, candidates: rivals, count, held })
+        let present = in_term().filter(|rival| rivals.contains(rival.id()));
+        let counted = present.map(received_votes).fold(group, ServerSet::union);
+        let unreachable = candidate.configuration().voters().difference(counted);
+        is_split.then_some(Self { term, candidates: rivals, count, held, unreachable })
     }
 }
 

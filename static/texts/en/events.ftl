@@ -293,14 +293,14 @@ event-replica =
         [several] store
        *[single] stores
     } its log up to index { $match }: { $more ->
-        [yes] the later entries are unacknowledged, so it sends them
+        [yes] this reply answers a request that did not carry the later entries
         [committed] that was committed already, without waiting for this reply
        *[no] a leader needs acknowledgments from a majority of voters
     }.
 event-answer =
     { $subjects ->
-        [several] { $server } receives the acknowledgments of { $follower }: matchIndex does not change.
-       *[single] { $server } receives { $follower }’s acknowledgment: matchIndex does not change.
+        [several] { $server } receives the acknowledgments of { $follower }: no new entry is confirmed.
+       *[single] { $server } receives { $follower }’s acknowledgment: no new entry is confirmed.
     }
 event-backs-up = { $server } retries from index { $next }: { $follower } did not have the preceding entry, and a leader backs up until the two logs match.
 event-backs-up-far =

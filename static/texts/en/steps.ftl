@@ -24,9 +24,10 @@ narration-split-vote =
         [vote] even with { $voter }’s vote for { $server }, no
         [denial] after { $voter }’s denial to { $server }, no
        *[none] no
-    } candidate can reach { $count ->
-        [0] { narration-needed }
-       *[other] { narration-needed } while the simulator holds the requests to { $servers }
+    } candidate can reach { $cause ->
+        [rivals] { narration-needed }
+        [unreachable] { narration-needed } with { $servers } unreachable
+       *[held] { narration-needed } while the simulator holds the requests to { $servers }
     }. { $timeouts ->
         [fixed] With equal timeouts, the tie is likely to repeat.
         [narrow] Every timeout is { $timeout }, so the servers tend to time out together.

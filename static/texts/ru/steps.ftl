@@ -22,9 +22,10 @@ narration-split-vote =
         [vote] даже с голосом { $voter } за { $server } никто
         [denial] после отказа { $voter } кандидату { $server } никто
        *[none] никто
-    } не наберёт { $count ->
-        [0] { narration-needed }
-       *[other] { narration-needed }, пока симулятор задерживает запросы к { $servers }
+    } не наберёт { $cause ->
+        [rivals] { narration-needed }
+        [unreachable] { narration-needed }, пока нет связи с { $servers }
+       *[held] { narration-needed }, пока симулятор задерживает запросы к { $servers }
     }. { $timeouts ->
         [fixed] При равных таймаутах ничья, скорее всего, повторится.
         [narrow] Таймаут у всех { $timeout }, и таймеры обычно истекают разом.

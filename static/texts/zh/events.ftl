@@ -218,11 +218,11 @@ event-rejects-gap =
 event-rejects-conflict = { $server } 拒绝 { $from } 的 AppendEntries：前一个条目必须一致，但索引 { $index } 属于任期 { $ours }，而 prevLogTerm 是 { $theirs }。
 event-replica =
     { $server } 得知 { $follower } 已复制到索引 { $match }：{ $more ->
-        [yes] 后面的条目尚未确认，所以它发送这些条目
+        [yes] 这条回复所对应的请求不含后面的条目
         [committed] 这部分早已提交，并没有等待这条回复
        *[no] 领导者需要多数投票成员的确认
     }。
-event-answer = { $server } 收到 { $follower } 的确认：matchIndex 不变。
+event-answer = { $server } 收到 { $follower } 的确认：其中没有确认新的条目。
 event-backs-up = { $server } 从索引 { $next } 重试：{ $follower } 没有前一个条目，领导者会逐步回退，直到两份日志一致。
 event-backs-up-far =
     { $server } 从索引 { $next } 重试：{ $hint ->

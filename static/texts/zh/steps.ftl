@@ -19,9 +19,10 @@ narration-split-vote =
         [vote] 即使算上 { $voter } 投给 { $server } 的票，也没有
         [denial] { $voter } 拒绝 { $server } 之后，没有
        *[none] 没有
-    }候选人能获得{ $count ->
-        [0] { narration-needed }
-       *[other] { narration-needed }，因为模拟器暂扣了发给 { $servers } 的请求
+    }候选人能获得{ $cause ->
+        [rivals] { narration-needed }
+        [unreachable] { narration-needed }，因为联系不上 { $servers }
+       *[held] { narration-needed }，因为模拟器暂扣了发给 { $servers } 的请求
     }。{ $timeouts ->
         [fixed] 超时时间相同时，平局很可能重演。
         [narrow] 每台服务器的选举超时都是 { $timeout }，所以它们往往同时超时。

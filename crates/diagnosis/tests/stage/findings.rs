@@ -95,19 +95,19 @@ fn healing_names_the_deposed_leader_and_the_lost_entry() {
         The network is partitioned: only S3, S4 and S5 form a majority, so only they can win a new election or commit a new command.
         S1 appends “a” at index 1. Leader S1 cannot reach a majority: it still accepts commands, but cannot commit them.
         Leader S1 cannot reach a majority: it still accepts commands, but cannot commit them. Heal the network.
-        S4 times out and starts an election for term 2: it heard from no leader during its timeout of 204 ms.
+        S4 times out and starts an election for term 2: it heard from no leader during its timeout of 205 ms.
         S4 and S5 time out and start elections for term 2: they heard from no leader during their timeouts.
-        Split vote 2–1: even with S3’s vote for S4, no candidate can reach 3 of 5 votes. Random timeouts decide who tries next.
-        Split vote 2–1: no candidate can reach 3 of 5 votes. Random timeouts decide who tries next.
-        S4 times out and starts a new election for term 3: it neither won nor heard from a winner within 209 ms.
+        Split vote 2–1: even with S3’s vote for S4, no candidate can reach 3 of 5 votes with S1 and S2 unreachable. Random timeouts decide who tries next.
+        Split vote 2–1: no candidate can reach 3 of 5 votes with S1 and S2 unreachable. Random timeouts decide who tries next.
+        S4 times out and starts a new election for term 3: it neither won nor heard from a winner within 210 ms.
         S3 and S4 time out and start elections for term 3: they heard from no leader during their timeouts.
-        Split vote 2–1: even with S5’s vote for S4, no candidate can reach 3 of 5 votes. Random timeouts decide who tries next.
-        Split vote 2–1: no candidate can reach 3 of 5 votes. Random timeouts decide who tries next.
-        S3 times out and starts a new election for term 4: it neither won nor heard from a winner within 206 ms.
+        Split vote 2–1: even with S5’s vote for S4, no candidate can reach 3 of 5 votes with S1 and S2 unreachable. Random timeouts decide who tries next.
+        Split vote 2–1: no candidate can reach 3 of 5 votes with S1 and S2 unreachable. Random timeouts decide who tries next.
+        S3 times out and starts a new election for term 4: it neither won nor heard from a winner within 207 ms.
         S3 and S4 time out and start elections for term 4: they heard from no leader during their timeouts.
-        Split vote 2–1: even with S5’s vote for S3, no candidate can reach 3 of 5 votes. Random timeouts decide who tries next.
-        Split vote 2–1: no candidate can reach 3 of 5 votes. Random timeouts decide who tries next.
-        S5 times out and starts an election for term 5: it heard from no leader during its timeout of 169 ms.
+        Split vote 2–1: even with S5’s vote for S3, no candidate can reach 3 of 5 votes with S1 and S2 unreachable. Random timeouts decide who tries next.
+        Split vote 2–1: no candidate can reach 3 of 5 votes with S1 and S2 unreachable. Random timeouts decide who tries next.
+        S5 times out and starts an election for term 5: it heard from no leader during its timeout of 170 ms.
         S5 is elected leader of term 5: with S3’s vote it has 3 of 5, a majority. S1 still acts as the leader of term 1.
         S5 is the leader of term 5. A request waits in vain at the old leader S1, which has no majority. Heal the network.
         S5 appends “b” at index 1: a leader answers the client only once a majority stores the entry.
@@ -304,7 +304,7 @@ fn a_retried_command_is_applied_once_and_a_removed_leader_says_why_it_leaves() {
         Leader S1 is down: it sends no more heartbeats to reset the followers’ election timers.
         There is no leader. The first server whose election timer expires will start an election.
         The client retries “a” at S2: the request timed out. It keeps its ID, C1.1.
-        S3 times out and starts an election for term 2: it heard from no leader during its timeout of 206 ms.
+        S3 times out and starts an election for term 2: it heard from no leader during its timeout of 207 ms.
         S3 and S4 time out and start elections for term 2: they heard from no leader during their timeouts.
         S3 is elected leader of term 2: with S5’s vote it has 3 of 5, a majority. The write “a” survived: only a server that stores it can win.
         “a” survived and cannot be lost. Leader S3 commits it only together with an entry of its own term.

@@ -5,7 +5,7 @@ use diagnosis::{
     Count, Isolation, Obstacle, Outlook, ShortTimeout, SlowHeartbeat, SplitVote, Stall, Votes,
     narrow_timeout,
 };
-use raft::{BreakableRule, Message, RoleKind};
+use raft::{BreakableRule, Message, RoleKind, ServerSet};
 use text::{Arg, Texts, key};
 
 use super::stall::stall_text;
@@ -111,6 +111,11 @@ pub(super) fn split_vote_text(
         reply = if answer.granted { "vote" } else { "denial" };
         (candidate, voter) = (to.to_string(), from.to_string());
     }
+    let (cause, missing) = match (split.held.is_empty(), split.unreachable.is_empty()) {
+        (false, _) => ("held", split.held),
+        (true, false) => ("unreachable", split.unreachable),
+        (true, true) => ("rivals", ServerSet::default()),
+    };
     let narrow = narrow_timeout(cluster);
     let timeouts = match narrow {
         _ if cluster.settings().raft.broken.contains(BreakableRule::RandomTimeouts) => "fixed",
@@ -122,8 +127,8 @@ pub(super) fn split_vote_text(
         ("reply", reply.into()),
         ("server", candidate.into()),
         ("voter", voter.into()),
-        ("count", split.held.len().into()),
-        ("servers", servers(texts, split.held).into()),
+        ("cause", cause.into()),
+        ("servers", servers(texts, missing).into()),
         ("timeouts", timeouts.into()),
         ("timeout", range(texts, narrow.unwrap_or_default())),
     ];

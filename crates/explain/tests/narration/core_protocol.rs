@@ -34,7 +34,7 @@ fn an_election() {
             §5.2, §5.4.1 S1 votes for S3: a server’s one vote in term 1 goes to the first candidate with an up-to-date log.
             S1’s vote to S3 is dropped: neither server is notified.
             [§5.2 S1 recognizes S3 as the leader of term 1: followers learn who won from the winner’s own messages.]
-            [§5.3 S3 receives S1’s acknowledgment: matchIndex does not change.]
+            [§5.3 S3 receives S1’s acknowledgment: no new entry is confirmed.]
             [§5.2 S3 sends heartbeats: they assert its leadership of term 1.]
             [§5.2 S2 receives a heartbeat from S3: it resets its election timer.]
         "#]],
@@ -258,7 +258,7 @@ fn a_request_is_replicated_committed_and_answered() {
             [§5.3 S3 keeps its log as it is: it already stores this entry, and only a conflict deletes entries.]
             [§5.2 S1 sends AppendEntries for term 1: it includes entries for S3, because a leader resends whatever is unacknowledged.]
             §5.3 S2 commits “y z” at indexes 2–3: a follower learns of a commit from the leader’s next message, and only then applies it.
-            [§5.3 S1 receives S2’s acknowledgment: matchIndex does not change.]
+            [§5.3 S1 receives S2’s acknowledgment: no new entry is confirmed.]
         "#]],
     );
 }

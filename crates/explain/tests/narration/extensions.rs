@@ -37,7 +37,7 @@ fn a_server_is_added() {
         expect![[r#"
             §6 S1 is asked to change the membership: the new members are S1, S2, S3 and S4, with S4 starting empty.
             §6 S1 first replicates its log to S4: a new server votes only after catching up, so that it cannot delay commits.
-            [§5.3 S1 receives S4’s acknowledgment: matchIndex does not change.]
+            [§5.3 S1 receives S4’s acknowledgment: no new entry is confirmed.]
             §6 S1 appends C-old,new: every decision now needs a majority of S1, S2 and S3 and a majority of S1, S2, S3 and S4.
             §5.3 S2 appends “C-old,new” at index 1: a leader sends each follower whatever its log lacks.
             §6 S2 uses C-old,new as soon as it stores it: every decision needs a majority of S1, S2 and S3 and a majority of S1, S2, S3 and S4.
@@ -83,7 +83,7 @@ fn a_single_server_change() {
          deliver S4->S1!
          deliver S1->S2!",
         expect![[r#"
-            [§5.3 S1 learns that S4 stores its log up to index 1: the later entries are unacknowledged, so it sends them.]
+            [§5.3 S1 learns that S4 stores its log up to index 1: this reply answers a request that did not carry the later entries.]
             diss. §4.1 S1 changes the members to S1, S2, S3 and S4: only one server differs, so old and new majorities always overlap.
             §5.3 S2 appends “C-new” at index 2: the logs match up to index 1, and a leader sends whatever follows.
             §5.3 S2 commits index 1: a follower learns of a commit from the leader’s next message, and only then applies it.
