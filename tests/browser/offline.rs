@@ -80,11 +80,13 @@ fn a_reload_shows_a_new_version_on_a_host_that_caches_everything() {
     wait_for_text(&page, NEW_LABEL);
 }
 
+/// The browser checks for an update by itself soon after a page loads. `update()` joins a check that
+/// is in progress, which may have fetched the previous version, so one call is not always enough.
 fn check_for_update(page: &Page) {
-    page.script::<()>(
-        "await (await navigator.serviceWorker.getRegistration()).update(); return null;",
-        &[],
-    );
+    let script = "const registration = await navigator.serviceWorker.getRegistration();
+        if (!registration.installing && !registration.waiting) await registration.update();
+        return !!registration.waiting;";
+    page.until("the new version is installed", |page| page.script(script, &[]));
     wait_for_text(page, update_text("en", "here"));
 }
 

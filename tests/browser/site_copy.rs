@@ -60,18 +60,24 @@ impl SiteCopy {
 
     /// Deploys a new version, in which one file has changed. `file` is its name without the hash.
     /// As in a real deployment, the previous version of the file is gone.
+    ///
+    /// The service worker changes last and in one step, because the browser may fetch it at any time.
     pub fn deploy_update(&self, file: &str, change: impl FnOnce(String) -> String) {
-        let digests = || -> Vec<String> {
-            let files = self.files().into_iter().filter(|name| name != "service-worker.js");
-            files.map(|name| format!("{:x}", Sha256::digest(self.read(&name)))).collect()
+        let cached_files = || -> Vec<String> {
+            self.files().into_iter().filter(|name| name != "service-worker.js").collect()
         };
-        let (files, old) = (self.files(), digests());
+        let names_and_digests = || -> Vec<String> {
+            let digest = |name: &str| format!("{:x}", Sha256::digest(self.read(name)));
+            cached_files().iter().flat_map(|name| [format!("\"{name}\""), digest(name)]).collect()
+        };
+        let (files, before) = (cached_files(), names_and_digests());
         let name = files.iter().find(|name| without_hash(name) == file).expect("the file exists");
         self.rewrite(name, change);
         fingerprint::rename_files(&self.dir, &files).expect("the files can be renamed");
         self.rewrite("service-worker.js", |worker| {
             let worker = worker.replace("const VERSION = \"", "const VERSION = \"f");
-            old.iter().zip(digests()).fold(worker, |worker, (old, new)| worker.replace(old, &new))
+            let changes = before.iter().zip(names_and_digests());
+            changes.fold(worker, |worker, (old, new)| worker.replace(old, &new))
         });
     }
 
