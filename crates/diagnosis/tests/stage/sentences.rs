@@ -38,6 +38,7 @@ const RARE_CASES: &[&str] = &[
     "demote S3;settle;heartbeat S1;settle;forge S1->S3 TimeoutNow term 1;deliver all",
     "request \"a\";pause S1;run 2s",
     "cut S2->S1;cut S3->S1;run 100ms",
+    "cluster 3;set check-quorum on;hold;timeout S1;settle;break majority;crash S2;crash S3;run 1s",
     "request \"a\";drop all;forge S1->S2 AppendEntries term 1 entries b@1;deliver all",
     "timeout S2;settle;request \"a\";drop all;crash S2;restart S2;forge S1->S2 AppendEntries term 2 entries b@1;deliver all",
     "cluster 3;boot! S1 term 5 log a@1 x@5;boot! S2 term 5 log a@1 y@4;boot! S3 term 5 log z@3",

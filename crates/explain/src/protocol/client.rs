@@ -8,6 +8,7 @@ use raft::{
 use text::{Key, key};
 
 use super::{commit, replication};
+use crate::context::disabled_rules::RuleViolation;
 use crate::context::narrator::Narrator;
 use crate::context::reaction::{Cause, Reaction};
 use crate::explanation::Explanation;
@@ -186,65 +187,57 @@ pub(crate) fn reads(
             vec![violation],
         ));
     }
-    let mut unconfirmed = narrator.unconfirmed_read(reaction);
+    let unconfirmed = narrator.unconfirmed_read(reaction);
     let was_waiting = !is_new_read && !is_about_follower_read(reaction);
     if reaction.effects.read_accepted.is_some() && was_waiting && unconfirmed.is_none() {
         let args = [("server", reaction.server.into())];
         let text = narrator.texts.with(key!("event-reads-at-last"), &args);
         lines.push(Explanation::for_rule(Rule::ReadIndex, text));
     }
-    let answered = &reaction.effects.reads_answered;
-    let unconfirmed_leader =
-        narrator.leadership_violation(reaction).filter(|_| reaction.effects.read_ready);
-    // If the client has given up, there is no answer to attach the violation to, so report it in a
-    // sentence of its own.
-    let unanswered = unconfirmed.take_if(|_| answered.is_empty());
-    if let Some(violation) = unconfirmed_leader.or(unanswered) {
-        let args = [("server", reaction.server.into())];
-        lines.push(narrator.explain_violations(
-            Rule::ReadIndex,
-            key!("behavior-believes"),
-            &args,
-            vec![violation],
-        ));
+    let mut violations = Vec::from_iter(unconfirmed);
+    if reaction.effects.read_ready {
+        violations.extend(narrator.leadership_violation(reaction));
     }
-    if let Some(text) = answered.last() {
-        let contents = if text.is_empty() { "nothing" } else { "something" };
-        let args = [
-            ("server", reaction.server.into()),
-            ("holds", contents.into()),
-            ("text", truncate_read_result(text).into()),
-            ("count", answered.len().into()),
-        ];
-        lines.push(match unconfirmed {
-            Some(violation) => narrator.explain_violations(
-                Rule::ReadIndex,
-                key!("behavior-answers-read"),
-                &args,
-                vec![violation],
-            ),
-            None if let Some(until) = reaction.effects.lease_ends_at => {
-                let [server, contents, text, _] = args;
-                let until = ("until", (until / 1_000).into());
-                let text = narrator
-                    .texts
-                    .with(key!("event-read-by-lease"), &[server, contents, text, until]);
-                Explanation::for_rule(Rule::ReadIndex, text).notable()
-            }
-            None if is_answered_by_follower(reaction) => {
-                let text = narrator.texts.with(key!("event-read-answered-here"), &args);
-                Explanation::for_rule(Rule::ReadIndex, text).notable()
-            }
-            None => {
-                let text = narrator.texts.with(key!("event-read-answered"), &args);
-                Explanation::for_rule(Rule::ReadIndex, text).notable()
-            }
-        });
+    if let Some(result) = reaction.effects.reads_answered.last() {
+        lines.push(read_answered(narrator, reaction, result, violations));
+    } else if !violations.is_empty() {
+        // The client has given up, so there is no answer to attach the violation to.
+        let (behavior, args) = (key!("behavior-believes"), [("server", reaction.server.into())]);
+        lines.push(narrator.explain_violations(Rule::ReadIndex, behavior, &args, violations));
     }
     if reaction.effects.reads_unanswered.contains(&reaction.server) && !is_new_read {
         lines.push(read_unanswered(narrator, reaction.server));
     }
     lines
+}
+
+/// Explains why a server may return the `result` of a read, or which rules forbid that.
+fn read_answered(
+    narrator: &Narrator<'_>,
+    reaction: &Reaction<'_>,
+    result: &str,
+    violations: Vec<RuleViolation>,
+) -> Explanation {
+    let contents = if result.is_empty() { "nothing" } else { "something" };
+    let mut args = vec![
+        ("server", reaction.server.into()),
+        ("holds", contents.into()),
+        ("text", truncate_read_result(result).into()),
+        ("count", reaction.effects.reads_answered.len().into()),
+    ];
+    if !violations.is_empty() {
+        let behavior = key!("behavior-answers-read");
+        return narrator.explain_violations(Rule::ReadIndex, behavior, &args, violations);
+    }
+    let key = match reaction.effects.lease_ends_at {
+        Some(until) => {
+            args.push(("until", (until / 1_000).into()));
+            key!("event-read-by-lease")
+        }
+        None if is_answered_by_follower(reaction) => key!("event-read-answered-here"),
+        None => key!("event-read-answered"),
+    };
+    Explanation::for_rule(Rule::ReadIndex, narrator.texts.with(key, &args)).notable()
 }
 
 /// Explains that a client's read went unanswered.

@@ -364,3 +364,19 @@ fn every_step_that_depends_on_a_disabled_rule_is_explained_as_a_violation() {
         assert!(violations > 0 || has_fresh_seeds(), "{rule:?} never mattered");
     }
 }
+
+#[test]
+fn a_read_without_a_majority_does_not_claim_one() {
+    for servers in 3..=9 {
+        let replies: Vec<String> =
+            (2..=servers / 2).map(|id| format!("deliver S1->S{id}\ndeliver S{id}->S1!")).collect();
+        let script = format!(
+            "cluster {servers}\nhold\ntimeout S1\nsettle\nrequest S1 \"a\"\nsettle
+             break majority\nread S1!\n{}",
+            replies.join("\n")
+        );
+        let lines: Vec<String> = explanations(&script).into_iter().map(|line| line.text).collect();
+        let answer = lines.iter().find(|line| line.contains("returns “a”")).expect("S1 answers");
+        assert!(answer.contains("Raft forbids this, because no majority"), "{lines:#?}");
+    }
+}
