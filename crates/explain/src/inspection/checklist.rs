@@ -139,13 +139,17 @@ impl<'a> Checklist<'a> {
         counts.collect::<Vec<_>>().join("; ")
     }
 
-    /// Adds the check that a candidate's `votes` are a majority.
+    /// Adds the check that a candidate's `votes` are a majority. A majority does not always win at
+    /// once: the candidate may have been removed, or may be waiting for a lease to end.
     pub(super) fn add_election(&mut self, votes: ServerSet, has_won: bool) {
         let values = self.tally(votes);
         let is_majority = self.server.configuration().has_quorum(votes, BrokenRules::default());
-        match has_won {
+        match has_won || is_majority {
             true => self.add_enforced(Condition::Elected, !is_majority, values),
             false => self.add(Condition::Elected, Verdict::Unmet, values),
+        }
+        if !has_won && self.effects.stepped_down == Some(Rule::LeaveCluster) {
+            self.add(Condition::IsVoter, Verdict::Unmet, String::new());
         }
     }
 

@@ -231,3 +231,20 @@ fn ignoring_a_newer_term_in_a_reply_is_not_attributed_to_the_paper() {
         "#]],
     );
 }
+
+#[test]
+fn a_removed_candidate_has_its_majority_but_is_not_a_voter() {
+    assert_inspections(
+        "cluster 3\nset leader-stickiness off\nhold\ntimeout S1\nsettle\nremove S1\nsettle
+         timeout S1\ndeliver S1->S2\ndeliver S1->S3\ndeliver S2->S1\ndeliver S3->S1!",
+        expect![[r#"
+            S3 → S1 RequestVote reply [term 2] [voteGranted true] §6
+              Passed: Term is not stale | 2 = 2
+              Passed: Election is still open | candidate
+              Passed: Vote is granted | voteGranted = true
+              Passed: Majority of votes | 2 of 2, needs 2
+            > Unmet: Is not a voting member |
+            = Steps down to follower
+        "#]],
+    );
+}

@@ -86,12 +86,22 @@ fn check_delivery(moment: &Moment, envelope: &Envelope, checks: &[Check]) {
     let context = || format!("{checks:#?} {:#?}", moment.events);
     if envelope.message.kind() == MessageKind::RequestVoteReply {
         let has_won = has(|_, it| matches!(it, Effect::BecameLeader { .. }));
-        assert_eq!(is_met(Condition::Elected), has_won, "{}", context());
+        let is_elected =
+            has_won || (is_met(Condition::Granted) && completes_majority(moment, envelope));
+        assert_eq!(is_met(Condition::Elected), is_elected, "{}", context());
     }
     if envelope.message.kind() == MessageKind::AppendEntriesReply {
         let has_committed = has(|rule, _| rule == Rule::AdvanceCommitIndex);
         assert_eq!(is_met(Condition::OwnTerm), has_committed, "{}", context());
     }
+}
+
+/// Returns whether a vote and the earlier votes of its receiver are a majority.
+fn completes_majority(moment: &Moment, vote: &Envelope) -> bool {
+    let server = moment.before.node(vote.to).and_then(cluster::Node::server).expect("it is up");
+    server.role().as_campaigning().is_some_and(|candidate| {
+        server.configuration().has_quorum(candidate.votes.with(vote.from), Default::default())
+    })
 }
 
 fn check_inspection(moment: &Moment, inspection: &Inspection, coverage: &mut Coverage) {
