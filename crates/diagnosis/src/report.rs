@@ -13,7 +13,7 @@ use crate::milestone::Milestone;
 use crate::outcome::{Outcome, OutcomeKind, is_uneventful};
 use crate::outlook::{Isolation, Obstacle, Outlook};
 use crate::quorum::reaches_majority;
-use crate::reach::commit_index;
+use crate::reach::{answers_read_soon, commit_index};
 use crate::timing::{ShortTimeout, SlowHeartbeat};
 use crate::turning_point::{TurningPoint, server_events};
 
@@ -365,8 +365,11 @@ fn consequence(moment: &Moment, after: &Cluster) -> Option<Outlook> {
         |server: &&Server| server.role().as_leader().is_some_and(|role| role.transfer.is_none());
     let outlook = match asked.and_then(Node::up).filter(accepts) {
         Some(leader) => match Outlook::under(after, leader) {
-            // The confirmations for a new read cannot be in flight yet.
-            Outlook::CutOff(id, _, obstacle) if after.clients().pending().eq([(id, None)]) => {
+            // The sentence is about the newest request, whatever else is pending.
+            Outlook::CutOff(id, _, obstacle)
+                if after.clients().pending().last() == Some((id, None))
+                    && !answers_read_soon(after, id) =>
+            {
                 Outlook::CutOff(id, Isolation::Reading, obstacle)
             }
             outlook => outlook,

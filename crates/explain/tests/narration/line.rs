@@ -147,3 +147,19 @@ fn the_summary_describes_the_current_cluster_state() {
         "#]],
     );
 }
+
+#[test]
+fn a_cut_off_leader_is_explained_by_its_newest_request() {
+    for order in 0..8 {
+        let are_reads = [1, 2, 4].map(|bit| order & bit != 0);
+        let requests =
+            are_reads.map(|is_read| if is_read { "read S1!" } else { "request S1 \"b\"!" });
+        let script = format!("request S1 \"a\"\nsettle\nsplit S1\n{}", requests.join("\n"));
+        let is_about_read = |line: &Narration| {
+            format!("{} {}", line.headline, line.reason).contains("cannot answer the read")
+        };
+        let are_about_reads: Vec<bool> =
+            steps(&where_s1_leads(&script)).iter().map(is_about_read).collect();
+        assert_eq!(are_about_reads, are_reads, "{script}");
+    }
+}
