@@ -72,7 +72,7 @@ pub fn expects_timeout(cluster: &Cluster) -> bool {
 fn lacks_leader(cluster: &Cluster, server: &Server) -> bool {
     let reaches_server = |leader: &Server| {
         leader.current_term() >= server.current_term()
-            && leader.peers().contains(server.id())
+            && leader.receivers().contains(server.id())
             && !cluster.network().is_cut(leader.id(), server.id())
     };
     election_timer(server).is_some() && !cluster.leaders().any(reaches_server)
