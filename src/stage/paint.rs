@@ -9,7 +9,7 @@ use std::rc::Rc;
 use app_state::Frame;
 use cluster::{Cluster, EnvelopeId};
 use layout::timeline::{TimelineUnit, TimelineWindow};
-use layout::{Flight, Layout, Scene, TimerDetail, TimerView, Traffic};
+use layout::{Delivery, Flight, Layout, Scene, TimerDetail, TimerView, Traffic};
 use raft::{Micros, ServerSet};
 use text::Texts;
 use wasm_bindgen::JsCast;
@@ -145,7 +145,7 @@ impl Painter {
     /// Paints one frame, and requests another if `keeps_moving` is true.
     pub(super) fn paint(&self, frame: Frame, keeps_moving: bool) {
         let mut canvas = self.0.borrow_mut();
-        canvas.frame = Frame { time: frame.time, delivery: frame.delivery, ..Frame::default() };
+        canvas.frame = Frame { clock: 0.0, actions: Vec::new(), ..frame };
         canvas.paint();
         canvas.frames.iter().filter(|_| keeps_moving).for_each(Frames::request);
     }
@@ -202,8 +202,9 @@ impl Canvas {
         let Some(input) = &self.input else {
             return;
         };
+        let delivery = Delivery { progress, may_lose: frame.may_lose };
         let pose = |flight: &Flight| {
-            flight.pose(now, delivered.contains(&flight.envelope.id).then_some(progress))
+            flight.pose(now, delivered.contains(&flight.envelope.id).then_some(delivery))
         };
         let flights = input.traffic.flights().iter();
         if input.is_readable {

@@ -1,6 +1,6 @@
 //! Converts real time into virtual time, one animation frame at a time.
 
-use cluster::{EnvelopeId, Next};
+use cluster::{Command, EnvelopeId, Next};
 use raft::Micros;
 
 use crate::action::ClockAction;
@@ -35,6 +35,8 @@ pub struct Frame {
     pub time: f64,
     /// The messages that an animated step delivers, and its progress from 0 to 1.
     pub delivery: Option<(Vec<EnvelopeId>, f64)>,
+    /// Whether random loss applies to those messages. A manual delivery is exempt from it.
+    pub may_lose: bool,
     /// The actions that are due.
     pub actions: Vec<ClockAction>,
 }
@@ -155,6 +157,10 @@ impl FrameClock {
             time: now + span * progress,
             delivery: message
                 .map(|message| ([vec![message], state.animated_batch()].concat(), progress)),
+            may_lose: matches!(
+                animation.step,
+                PendingStep::Command(Command::Step) | PendingStep::Leap { .. }
+            ),
             actions: Vec::from_iter(
                 (progress >= 1.0).then_some(ClockAction::FinishStep(animation.number)),
             ),

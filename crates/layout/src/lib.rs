@@ -23,7 +23,7 @@ pub use stage::contest::{Contest, outdated_leaders};
 pub use stage::face::{
     HEARTBEAT, LabeledMessage, MAX_CARD_ENTRIES, cell_text, short_value, stack_symbol, text_width,
 };
-pub use stage::flight::{Flight, Form, Pose};
+pub use stage::flight::{Delivery, Flight, Form, Pose};
 pub use stage::lane::{CutLink, Lane, cut_links};
 pub use stage::quorum::{Quorum, QuorumKind, quorums};
 pub use stage::ring::{Group, Layout, sides};

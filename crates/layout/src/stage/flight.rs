@@ -39,6 +39,15 @@ pub struct Pose {
     pub layer: u8,
 }
 
+/// The animation of a step that delivers a message.
+#[derive(Clone, Copy, PartialEq, Debug, Default)]
+pub struct Delivery {
+    /// Its progress, from 0 to 1.
+    pub progress: f64,
+    /// Whether random loss applies, so that a message with that fate stops halfway.
+    pub may_lose: bool,
+}
+
 /// A message on the stage.
 #[derive(Clone, PartialEq, Debug)]
 pub struct Flight {
@@ -78,11 +87,13 @@ pub struct Flight {
 }
 
 impl Flight {
-    /// Returns the message's place at this time, unless it is hidden. While a step delivers it,
-    /// `delivery` is the progress of that animation, from 0 to 1.
+    /// Returns the message's place at this time, unless it is hidden.
     #[must_use]
-    pub fn pose(&self, now: Micros, delivery: Option<f64>) -> Option<Pose> {
-        let center = self.center(now).toward(self.lane.end, delivery.unwrap_or(0.0));
+    pub fn pose(&self, now: Micros, delivery: Option<Delivery>) -> Option<Pose> {
+        let Delivery { progress, may_lose } = delivery.unwrap_or_default();
+        let is_lost = may_lose && self.envelope.fate == Fate::LostByChance;
+        let end = if is_lost { self.lane.at(0.5) } else { self.lane.end };
+        let center = self.center(now).toward(end, progress);
         // The routine messages that a step passes over stay in the background.
         let is_delivered = delivery.is_some() && !self.recedes();
         let layer = 16 * u8::from(is_delivered)

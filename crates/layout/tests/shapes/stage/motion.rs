@@ -1,7 +1,7 @@
 //! Tests that a message can be followed from its sender to its receiver.
 
-use cluster::{Command, Fate};
-use layout::{Flight, Point, Pose, Rect};
+use cluster::{Command, Fate, Loss};
+use layout::{Delivery, Flight, Point, Pose, Rect};
 use raft::Micros;
 use test_support::harness::TestCluster;
 use test_support::s;
@@ -9,7 +9,8 @@ use test_support::s;
 use super::fixtures::{LAPTOP, distance};
 use super::viewer::{Stage, for_random_steps};
 
-fn pose(flight: &Flight, now: Micros, delivery: Option<f64>) -> Pose {
+fn pose(flight: &Flight, now: Micros, progress: Option<f64>) -> Pose {
+    let delivery = progress.map(|progress| Delivery { progress, may_lose: false });
     flight.pose(now, delivery).expect("the message is visible")
 }
 
@@ -75,6 +76,25 @@ fn the_message_that_a_step_delivers_is_on_top_all_the_way() {
         for (other, _) in drawn.iter().filter(|(other, _)| !is_next(other)) {
             // The step may pass over the routine messages, which then move too.
             assert!(pose(other, stage.now, other.recedes().then_some(0.5)).layer < poses[1].layer);
+        }
+    });
+}
+
+#[test]
+fn a_step_moves_a_randomly_lost_message_to_the_mark_of_its_loss() {
+    for_random_steps(true, |_, stage, cluster| {
+        for (flight, _) in stage.drawn(stage.now) {
+            let path = match flight.envelope.fate {
+                Fate::LostByChance => {
+                    stage.layout.lost_path(&flight.envelope, cluster, Loss::ByChance, 0.0)
+                }
+                Fate::Arrives | Fate::LostAtWall => flight.lane,
+            };
+            let last = flight.pose(stage.now, Some(Delivery { progress: 1.0, may_lose: true }));
+            assert!(
+                last.is_some_and(|pose| distance(pose.area.center, path.end) < 1e-6),
+                "{flight:?}"
+            );
         }
     });
 }
