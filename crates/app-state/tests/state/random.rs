@@ -289,7 +289,8 @@ proptest! {
             let began_at_stop = !before.playback().skips_routine() || before.timeline().is_at_stop();
             if took_one_step && began_at_stop && !ends_batch {
                 let mut back = state.clone().after(TravelAction::Back);
-                if has_pending_step(&state) {
+                // Canceling a press also reverses the routine steps that it has passed.
+                if has_pending_step(&state) && back.position() == state.position() {
                     back = back.after(TravelAction::Back);
                 }
                 prop_assert_eq!(back.cluster(), before.cluster());

@@ -116,12 +116,21 @@ fn press(before: &AppState, is_usual: bool, context: &str) -> AppState {
         let reply = decision(last).filter(|reply| after.cluster().nodes()[reply.to.slot()].is_up());
         let frame = drawn(&after);
         if let Some(reply) = reply.filter(|reply| !is_card(&frame, reply)) {
-            // Seven servers may leave no room for a card on the reply's arrow.
+            // Seven servers may leave no room for a card on the reply's arrow, and so may the card of
+            // the next message, which chooses its place first.
             let is_prominent = |flight: &Flight| {
                 flight.envelope.id == reply.id && flight.may_be_card && !flight.is_hidden()
             };
             let is_large = after.cluster().nodes().len() > 5;
-            assert!(is_large && frame.iter().any(is_prominent), "{context}: the reply is no card");
+            let shares_arrow = frame.iter().any(|next| {
+                next.is_highlighted
+                    && next.envelope.id != reply.id
+                    && (next.envelope.from, next.envelope.to) == (reply.from, reply.to)
+            });
+            assert!(
+                (is_large || shares_arrow) && frame.iter().any(is_prominent),
+                "{context}: the reply is no card"
+            );
         }
     }
     after

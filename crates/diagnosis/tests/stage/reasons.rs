@@ -15,7 +15,7 @@ use super::presenter::{FIRST_EXPERT, Presenter};
 const SEQUENCES: u64 = 150;
 
 /// Sequences that reach rare states, such as a pre-candidate that learns of its leader through a read.
-const RARE_SEEDS: &[u64] = &[1_020_313, 1_253_216, 1_091_531];
+const RARE_SEEDS: &[u64] = &[1_020_313, 1_253_216, 1_091_531, 1_155_139];
 
 /// Presses random controls with the extensions on, and then steps or delivers everything a few times.
 /// Calls `check` with the steps that each such press does not pass over, and the line that it leaves on screen.
@@ -171,9 +171,12 @@ fn a_refusal_that_is_the_only_news_is_narrated_with_its_reason() {
             return true;
         }
         seen.extend(all.iter().copied());
-        // A refusal that decides a split vote is not the only news.
+        // A refusal that decides a split vote is not the only news. Nor is stepping down to vote
+        // for a log with a later term, and a press gives only one rule.
         let phrases = all.iter().flat_map(|it| it.split('|'));
-        phrases.chain(["no candidate can reach"]).any(|phrase| line.contains(phrase))
+        phrases
+            .chain(["no candidate can reach", "the later last term wins"])
+            .any(|phrase| line.contains(phrase))
     });
     assert!(has_fresh_seeds() || seen.len() >= 15, "the sequences reached only {seen:#?}");
 }
