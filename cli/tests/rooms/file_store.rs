@@ -103,6 +103,15 @@ fn host_with_store(store: &[u8]) -> Host {
     Host::in_dir(dir, &[])
 }
 
+/// Returns each player's id, rank, right answers and total answers, best player first.
+fn totals(room: &Room, play: &RolePlay) -> Vec<(u32, usize, usize, usize)> {
+    let ranking = results::ranking(room, play);
+    ranking
+        .iter()
+        .map(|row| (row.player.0, row.rank, row.tally.right, row.tally.answered))
+        .collect()
+}
+
 /// Enters a stored room with its presenter's token, and returns what the host sends.
 fn room_and_journal(host: &Host, code: &str, presenter: &str) -> (Room, Journal) {
     let presenter = RoomToken::try_from(presenter.to_owned()).expect("the token is valid");
@@ -214,9 +223,7 @@ fn a_stored_game_that_was_ended_midway_resumes_and_reaches_its_goal() {
     let (room, journal) = room_and_journal(&host, KEPT_VOTES_CODE, KEPT_VOTES_PRESENTER);
     let mut play = RolePlay::default();
     play.catch_up(&journal);
-    let ranking = results::ranking(&room, &play);
-    let totals = ranking.iter().map(|it| (it.player.0, it.rank, it.tally.right, it.tally.answered));
-    assert_eq!(totals.collect::<Vec<_>>(), [(2, 1, 3, 4), (1, 2, 2, 3), (3, 2, 2, 3)]);
+    assert_eq!(totals(&room, &play), [(2, 1, 3, 4), (1, 2, 2, 3), (3, 2, 2, 3)]);
     assert_eq!(play.resumable().map(|round| round.game.number()), Some(4));
 
     play.apply(None, Move::Resume);
@@ -258,12 +265,10 @@ fn a_stored_game_with_latecomers_and_an_expired_timer_resumes_and_reaches_its_go
     let (room, journal) = room_with_latecomers();
     let mut play = RolePlay::default();
     play.catch_up(&journal);
-    let ranking = results::ranking(&room, &play);
-    let totals: Vec<_> = ranking
-        .iter()
-        .map(|row| (row.player.0, row.rank, row.tally.right, row.tally.answered))
-        .collect();
-    assert_eq!(totals, [(1, 1, 2, 2), (3, 1, 2, 2), (5, 1, 1, 1), (2, 4, 0, 2), (4, 4, 0, 1)]);
+    assert_eq!(
+        totals(&room, &play),
+        [(1, 1, 2, 2), (3, 1, 2, 2), (5, 1, 1, 1), (2, 4, 0, 2), (4, 4, 0, 1)]
+    );
     assert_eq!(play.resumable().map(|round| round.game.number()), Some(4));
 
     play.apply(None, Move::Resume);
@@ -309,11 +314,7 @@ fn a_stored_game_with_a_held_timer_continues_and_reaches_its_goal() {
 
     let mut play = RolePlay::default();
     play.catch_up(&journal);
-    let totals: Vec<_> = results::ranking(&room, &play)
-        .iter()
-        .map(|row| (row.player.0, row.rank, row.tally.right, row.tally.answered))
-        .collect();
-    assert_eq!(totals, [(1, 1, 3, 3), (3, 2, 3, 4), (2, 3, 1, 3), (4, 4, 0, 3)]);
+    assert_eq!(totals(&room, &play), [(1, 1, 3, 3), (3, 2, 3, 4), (2, 3, 1, 3), (4, 4, 0, 3)]);
     let group = |play: &RolePlay| play.current().expect("the game is on").groups[0].clone();
     let stored = group(&play);
     assert_eq!(terms_and_logs(&stored), ["1: a@1 x@1 y@1", "4: a@1 b@2 c@2", "4: a@1"]);
@@ -340,11 +341,7 @@ fn a_stored_locked_room_keeps_its_scores_and_its_stopped_game() {
 
     let mut play = RolePlay::default();
     play.catch_up(&journal);
-    let totals: Vec<_> = results::ranking(&room, &play)
-        .iter()
-        .map(|row| (row.player.0, row.rank, row.tally.right, row.tally.answered))
-        .collect();
-    assert_eq!(totals, [(2, 1, 6, 17), (1, 2, 2, 8)]);
+    assert_eq!(totals(&room, &play), [(2, 1, 6, 17), (1, 2, 2, 8)]);
     let groups = &play.rounds()[0].groups;
     let outcomes: Vec<_> = groups.iter().map(|group| group.outcome()).collect();
     assert_eq!(outcomes, [Some(Outcome::Reached), None]);
