@@ -215,10 +215,9 @@ fn in_browser(toolbox: &Toolbox, name: &str) -> Result<()> {
     let server = StaticServer::start(project::dist_dir())?;
     let driver = Driver::start()?;
     let mut command = shell::cargo();
-    command.args(["bench", "--package", project::PAGE_PACKAGE]);
-    // The benchmark binary only drives the browser, so it need not be optimized. The `dev` profile
-    // lets it reuse what the tests have already compiled.
-    command.args(["--profile", "dev", "--bench", name]);
+    // The benchmark binary only drives the browser, so it need not be optimized. With the features
+    // and the profile of the tests, it reuses what they have already compiled.
+    command.args(["bench", "--workspace", "--profile", "test", "--bench", name]);
     toolbox.add_to_path(&mut command);
     chromedriver::set_environment(&mut command, &server, &driver);
     shell::run(&mut command)
