@@ -44,4 +44,4 @@ jobs:
       - run: rustup update stable && rustup default stable
       # A badly split module can fail only at run time, so open the page and a lesson. The download
       # budget is tuned for the pinned Rust, and without `CI` it only warns.
-      - run: CI=false cargo xtask test browser -- first_minute::
+      - run: "CI=false cargo xtask test browser -- first_minute::"
