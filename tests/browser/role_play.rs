@@ -110,6 +110,8 @@ fn the_presenter_controls_a_game_and_is_warned_before_leaving_it_unfinished() {
         state.servers.iter().all(|server| server.commit == 4)
     });
 
+    // The badge moves whenever the status beside it changes, which could make the click miss.
+    presenter.until("the game is over", |page| page.body().contains(t!("game-reached")));
     presenter.click(t!("room-badge", code = code));
     wait_for_goals(&presenter, 1);
     presenter.click(t!("game-replay"));
