@@ -74,6 +74,9 @@ fn saved_runs_keep_their_elections_commits_and_replies() {
         "rules-6-0.1.4/1-sliders",
         "rules-6-0.1.4/2-script",
         "rules-6-0.1.4/3-rule-story",
+        "rules-6-0.1.5/1-old-leader",
+        "rules-6-0.1.5/2-script",
+        "rules-6-0.1.5/3-idle-steps",
     ] {
         let (events, stderr) = play(&fixture(&format!("{name}.json")));
         let lines = fs::read_to_string(fixture(&format!("{name}.story")));

@@ -6,7 +6,7 @@ use std::path::Path;
 
 use expect_test::expect;
 use redb::{Database, Key, ReadableDatabase, ReadableTable, TableDefinition, Value};
-use role_play::{Group, Move, Outcome, Question, RolePlay, results};
+use role_play::{Fault, Group, Move, Outcome, Question, RolePlay, results};
 use room::{
     FromHost, HostError, JOURNAL_QUERY, Journal, Poll, Room, RoomAction, RoomQuestion, RoomToken,
     ToHost,
@@ -346,6 +346,28 @@ fn a_stored_locked_room_keeps_its_scores_and_its_stopped_game() {
     let outcomes: Vec<_> = groups.iter().map(|group| group.outcome()).collect();
     assert_eq!(outcomes, [Some(Outcome::Reached), None]);
     assert_eq!(terms_and_logs(&groups[0]), ["1: R@1 A@1 F@1 T@1"; 3]);
+}
+
+/// The store has three revealed votes, and game 5 under the rules `v6`, in which S2 and S3 are down.
+#[test]
+fn a_stored_blocked_game_reaches_its_goal_after_the_repair() {
+    let host = host_with_store(include_bytes!("fixtures/format-2-blocked.rooms"));
+    let (room, journal) = room_and_journal(&host, "79T8F7", "ebdd2bd29b8c4b02d66284fb38b0928a");
+    let scores: Vec<_> = room.participants.values().map(|one| (&*one.name, one.right)).collect();
+    assert_eq!(scores, [("Player 1", 1), ("Игрок 2", 2)]);
+    assert_eq!((room.number, &room.poll, room.locked), (254, &None, false));
+    assert_eq!((journal.posts().len(), journal.scored().len()), (48, 3));
+    let (run, shown) = (&room.tables[0].run, &room.tables[0].shown);
+    assert_eq!((run.acts.len(), shown.place, &*shown.checksum), (5, 1, "e111e111b2bd8923"));
+
+    let mut play = RolePlay::default();
+    play.catch_up(&journal);
+    assert_eq!(totals(&room, &play), [(2, 1, 9, 21), (1, 2, 4, 11)]);
+    let outcome = |play: &RolePlay| play.rounds()[0].groups[0].outcome();
+    assert_eq!(outcome(&play), None);
+    play.apply(None, Move::Fault { group: 0, fault: Fault::Restart(2) });
+    finish_game(&mut play);
+    assert_eq!(outcome(&play), Some(Outcome::Reached));
 }
 
 #[test]

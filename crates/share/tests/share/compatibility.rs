@@ -116,6 +116,7 @@ fn rules_6_files_and_links_keep_their_outcomes() {
     assert_outcomes_kept("rules-6", ["1-clicker", "2-script", "3-tour"]);
     assert_outcomes_kept("rules-6-0.1.3", ["1-clicker", "2-script", "3-walkthrough"]);
     assert_outcomes_kept("rules-6-0.1.4", ["1-sliders", "2-script", "3-rule-story"]);
+    assert_outcomes_kept("rules-6-0.1.5", ["1-old-leader", "2-script", "3-idle-steps"]);
 }
 
 #[test]
@@ -156,7 +157,7 @@ fn rules_3_files_and_links_keep_their_outcomes() {
 
 #[test]
 fn rules_3_to_6_storage_keeps_its_outcome() {
-    for dir in ["rules-3", "rules-4", "rules-5", "rules-6", "rules-6-0.1.4"] {
+    for dir in ["rules-3", "rules-4", "rules-5", "rules-6", "rules-6-0.1.4", "rules-6-0.1.5"] {
         let storage = parse(&fixture(&format!("{dir}/storage.json")));
         let opened = store::open(text(&storage["localStorage"]["raft-workshop-session"]));
         let opened = opened.expect("the session opens");
