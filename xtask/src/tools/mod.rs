@@ -1,7 +1,7 @@
 //! The external tools that the commands need.
 //!
 //! Every tool is declared below with its version. [`Toolbox::with`](toolbox::Toolbox::with) uses a
-//! tool from `PATH` if the version matches exactly. Otherwise it installs the tool into the *tool
+//! tool from `PATH` if its version is acceptable. Otherwise it installs the tool into the *tool
 //! directory*, which by default is in the user's cache directory. All checkouts share the tool
 //! directory, so each tool is only installed once.
 
@@ -85,6 +85,8 @@ enum Version {
     Pinned(&'static str),
     /// The version that the named package has in Cargo.lock.
     Locked(&'static str),
+    /// Any version that Trunk.toml accepts. This one is installed if none is found.
+    AcceptedByTrunk(&'static str),
 }
 
 /// The registry that a tool is installed from.
@@ -134,7 +136,7 @@ pub static CLIPPY: Component = Component { name: "clippy", subcommand: "clippy" 
 
 pub static TRUNK: Tool = Tool {
     name: "trunk",
-    version: Version::Pinned("0.21.14"),
+    version: Version::AcceptedByTrunk("0.21.14"),
     source: ToolSource::Crate { features: "", is_on_conda_forge: true, optimized: &[] },
     programs: &["trunk"],
     purpose: "builds and serves the page",
@@ -357,10 +359,10 @@ impl Tool {
         matches!(self.source, ToolSource::Npm) && !self.is_available()
     }
 
-    /// Returns the required version.
+    /// Returns the version to install.
     pub fn version(&self) -> Result<String> {
         match self.version {
-            Version::Pinned(version) => Ok(version.to_owned()),
+            Version::Pinned(version) | Version::AcceptedByTrunk(version) => Ok(version.to_owned()),
             Version::Locked(package) => version::locked(package),
         }
     }
@@ -401,7 +403,7 @@ impl Tool {
         })
     }
 
-    /// Returns whether all of the tool's binaries are in `PATH` and have this version.
+    /// Returns whether all of the tool's binaries are in `PATH` and can stand in for this version.
     pub fn is_on_path(&self, version: &str) -> bool {
         !self.programs.is_empty()
             && self
@@ -415,7 +417,16 @@ impl Tool {
             .and_then(|program| shell::output(Command::new(program).arg("--version")))
             .as_deref()
             .and_then(version::reported)
-            .is_some_and(|reported| version::matches(reported, version))
+            .is_some_and(|reported| self.accepts(reported, version))
+    }
+
+    fn accepts(&self, reported: &str, wanted: &str) -> bool {
+        let range = match self.version {
+            Version::AcceptedByTrunk(_) => version::in_trunk_toml("trunk-version").ok(),
+            Version::Pinned(_) | Version::Locked(_) => None,
+        };
+        version::matches(reported, wanted)
+            || range.is_some_and(|range| version::is_in_range(reported, &range))
     }
 }
 
@@ -444,6 +455,19 @@ mod tests {
         let required = |tool| version::in_trunk_toml(tool).expect("the tool is in Trunk.toml");
         let locked = version::locked("wasm-bindgen").expect("the package is in Cargo.lock");
         assert_eq!(required("wasm_bindgen"), locked, "update Trunk.toml to match Cargo.lock");
+    }
+
+    #[test]
+    fn any_trunk_that_trunk_toml_accepts_is_used() -> Result<()> {
+        let installed = TRUNK.version()?;
+        assert!(version::is_in_range(&installed, &version::in_trunk_toml("trunk-version")?));
+        for accepted in ["0.21.15", "0.22.0", "0.22.1"] {
+            assert!(TRUNK.accepts(accepted, &installed), "{accepted}");
+        }
+        for rejected in ["0.21.9", "0.21.13", "0.22.0-beta.1", "0.23.0", "1.0.0", "22"] {
+            assert!(!TRUNK.accepts(rejected, &installed), "{rejected}");
+        }
+        Ok(())
     }
 
     #[test]

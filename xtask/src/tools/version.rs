@@ -3,6 +3,7 @@
 use std::fs;
 
 use anyhow::{Context, Result};
+use semver::{Version, VersionReq};
 
 use crate::project;
 
@@ -19,6 +20,12 @@ pub fn matches(reported: &str, wanted: &str) -> bool {
     rest.is_some_and(|rest| {
         rest.is_empty() || (rest.starts_with('.') && rest.replace(".0", "").is_empty())
     })
+}
+
+/// Returns whether a version satisfies a requirement such as `>=0.21.14, <0.23`.
+pub fn is_in_range(reported: &str, range: &str) -> bool {
+    let Ok(version) = Version::parse(reported) else { return false };
+    VersionReq::parse(range).is_ok_and(|range| range.matches(&version))
 }
 
 /// Returns a package's version in the project's Cargo.lock.
@@ -38,7 +45,6 @@ fn find_locked(lock: &str, package: &str) -> Option<String> {
 }
 
 /// Returns the version that Trunk.toml requires for the given tool.
-#[cfg(test)]
 pub fn in_trunk_toml(tool: &str) -> Result<String> {
     let settings = read("Trunk.toml")?;
     let version = settings.lines().find_map(|line| value_of(line, tool));
