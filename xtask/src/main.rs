@@ -154,6 +154,7 @@ fn usage() -> String {
     text += &format!("\nTest steps, in order: {}", test::step_names().join(", "));
     text += &format!("\nBenchmarks: {}", bench::names().join(", "));
     text += "\n`play --help` and `search --help` list all options of those commands.";
+    text += "\nFor the whole command-line tool, run `cargo run -p raft-workshop-cli -- --help`.";
     text
 }
 
