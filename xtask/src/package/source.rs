@@ -6,10 +6,11 @@ use std::{fs, path::Path};
 use anyhow::{Context, Result};
 
 /// The files in the workspace root that belong in the archive start or end with one of these.
-const ROOT_FILES: [&str; 6] = ["LICENSE-", ".md", ".toml", ".lock", ".html", ".rs"];
+const ROOT_FILES: [&str; 8] =
+    ["LICENSE-", ".gitignore", ".html", ".jsonc", ".lock", ".md", ".rs", ".toml"];
 
 /// The hidden entries that belong in the archive.
-const HIDDEN: [&str; 2] = [".cargo", ".stamp"];
+const HIDDEN: [&str; 5] = [".cargo", ".ci", ".github", ".gitignore", ".stamp"];
 
 /// Copies the workspace at `root` into the new directory `to`, with `dist/` but without other build
 /// output.

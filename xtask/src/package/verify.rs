@@ -45,6 +45,9 @@ fn check_source(dir: &Path, release: &Release) -> Result<()> {
     let root = dir.join(&release.source_name);
     let source = Source::choose(&root, "release", "".as_ref());
     ensure!(source == Source::Dist, "the source archive's page does not match its sources");
+    for file in [".ci/run", ".gitignore", "biome.jsonc", "clippy.toml", "rustfmt.toml"] {
+        ensure!(root.join(file).is_file(), "the source archive lacks {file}, which the tests need");
+    }
     let mut metadata = shell::cargo();
     metadata.current_dir(root).args(["metadata", "--no-deps", "--format-version=1"]);
     ensure!(shell::succeeds(&mut metadata), "Cargo cannot read the source archive's workspace");
