@@ -15,7 +15,7 @@ concurrency:
 jobs:
   test:
     runs-on: ubuntu-latest
-    timeout-minutes: 90
+    timeout-minutes: 120
     # As root on Debian, xtask installs everything that the tests need.
     container:
       image: rust:1.95-bookworm
