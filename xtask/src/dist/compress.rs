@@ -18,7 +18,7 @@ const COMPRESSED_EXTENSIONS: [&str; 4] = ["woff2", "png", "br", "gz"];
 /// Fails if a file cannot be read or written.
 pub fn add_compressed_copies(dir: &Path, files: &[String]) -> Result<()> {
     let mut brotli = shell::cargo();
-    brotli.args(["run", "--package", "compress", "--quiet", "--"]);
+    brotli.args(["run", "--package", "compress", "--profile", "tools", "--quiet", "--"]);
     for name in files {
         let path = dir.join(name);
         if path.extension().is_some_and(|extension| {

@@ -17,7 +17,7 @@ pub fn run(what: &str, mut arguments: lexopt::Parser) -> Result<()> {
         return Err(argument.unexpected().into());
     }
     let mut command = shell::cargo();
-    command.args(["run", "--quiet", "--package", "pack", "--profile", "pack", "--", what]);
+    command.args(["run", "--quiet", "--package", "pack", "--profile", "tools", "--", what]);
     shell::run(command.arg(project::page_dir()))
 }
 

@@ -72,7 +72,7 @@ impl Source {
 /// holds the lock on the usual one.
 pub fn build_command(root: &Path, scratch: &Path, page: &Path) -> Command {
     let mut command = Command::new(env::var_os("CARGO").unwrap_or_else(|| "cargo".into()));
-    command.current_dir(root).args(["run", "--locked", "--package", "xtask", "--"]);
+    command.current_dir(root).args(["run", "--locked", "--package=xtask", "--profile=tools", "--"]);
     command.args(["dist", "--out"]).arg(page);
     command.envs(env::var_os("NUM_JOBS").map(|jobs| ("CARGO_BUILD_JOBS", jobs)));
     if forbids_network(&parent_command_line()) {
