@@ -139,15 +139,11 @@ fn first_visit(browser: &Browser) -> Vec<String> {
     files.retain(|file| !file.contains(OFFLINE_SCRIPT));
     let mut total = 0;
     for file in &files {
-        let mut response = ureq::get(file).call().expect("the file is still served");
-        let bytes = response.body_mut().read_to_vec().expect("the body is readable");
-        let mut compressed = Vec::new();
-        let params =
-            brotli::enc::BrotliEncoderParams { quality: 11, lgwin: 24, ..Default::default() };
-        brotli::BrotliCompress(&mut bytes.as_slice(), &mut compressed, &params)
-            .expect("writing to memory succeeds");
+        let request = ureq::get(file).header("Accept-Encoding", "br");
+        let mut response = request.call().expect("the file is still served");
+        let compressed = response.body_mut().read_to_vec().expect("the body is readable");
         let name = file.rsplit('/').next().unwrap_or(file);
-        println!("{name}, brotli bytes: {} (of {})", compressed.len(), bytes.len());
+        println!("{name}, brotli bytes: {}", compressed.len());
         total += compressed.len();
     }
     println!("first visit, including deferred files, brotli bytes: {total}");
