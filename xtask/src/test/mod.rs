@@ -495,8 +495,9 @@ fn biome(session: &mut Session) -> Result<()> {
 }
 
 fn clippy(session: &mut Session) -> Result<()> {
-    lint(session, &["--workspace", "--all-targets"])?;
-    // `--all-targets` omits the browser tests and page benchmarks, which Cargo only builds when
+    // `--all-targets` would check each library a second time even if it has no unit tests.
+    lint(session, &["--workspace", "--lib", "--bins", "--tests", "--examples"])?;
+    // `--tests` omits the browser tests and page benchmarks, which Cargo only builds when
     // `--test` or `--bench` selects them.
     lint(session, &["--workspace", "--test", "*", "--bench", "*"])
 }
