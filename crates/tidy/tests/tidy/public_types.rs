@@ -34,9 +34,17 @@ fn is_public(visibility: &Visibility, attributes: &[syn::Attribute]) -> bool {
     matches!(visibility, Visibility::Public(_)) && !is_hidden
 }
 
+fn receiver_type(receiver: &syn::Receiver) -> String {
+    match &receiver.kind {
+        syn::ReceiverKind::Value => "Self".to_owned(),
+        syn::ReceiverKind::Typed(_, written) => text(written),
+        _ => text(receiver).replace("self", "Self"),
+    }
+}
+
 fn function_type(signature: &Signature) -> String {
     let input = |input: &FnArg| match input {
-        FnArg::Receiver(receiver) => text(&receiver.ty),
+        FnArg::Receiver(receiver) => receiver_type(receiver),
         FnArg::Typed(parameter) => text(&parameter.ty),
     };
     let inputs: Vec<String> = signature.inputs.iter().map(input).collect();
