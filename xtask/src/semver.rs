@@ -9,7 +9,7 @@ use crate::{
 };
 
 /// The commit of the last release.
-const LAST_RELEASE: &str = "da2ce4c9";
+const LAST_RELEASE: &str = "946f663b";
 
 /// The crates whose public API is stable.
 const LIBRARIES: [&str; 13] = [
