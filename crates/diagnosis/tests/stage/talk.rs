@@ -2,18 +2,25 @@
 //! snapshots: they are what an audience sees.
 
 use std::fmt::Write;
+use std::rc::Rc;
 
 use app_state::{AppState, ClockAction, ClusterAction, FrameClock, Preset, READING_MS};
 use cluster::{Cluster, Command, Envelope, Settings};
 use diagnosis::message_of;
 use expect_test::expect_file;
-use layout::Form;
-use raft::{Message, Micros};
+use layout::{Flight, Form, LabeledMessage, Layout, Scene, Space, Traffic};
+use raft::{Message, Micros, ServerSet};
 use test_support::cases::seeds;
+use text::Texts;
 
 use super::presses::{caption, cards, drawn};
 
 const FRAME_MS: u32 = 20;
+
+/// The stage on a 1920×1080 screen.
+const PROJECTOR: Space = Space { width: 1286.0, height: 814.0, rem: 20.0, is_touch: false };
+
+thread_local!(static TEXTS: Texts = Texts::english());
 
 /// The virtual time for which a playing talk lingers on each result.
 const LINGER_US: Micros = 130_000;
@@ -64,12 +71,11 @@ fn kind(envelope: &Envelope) -> &'static str {
 }
 
 /// Returns the latest step, the cards, the marked timer and the caption.
-fn describe(state: &AppState) -> String {
+fn describe(state: &AppState, flights: &[Flight]) -> String {
     let delivered = state.timeline().latest().and_then(|moment| message_of(moment));
     let step = delivered.map_or("-".to_owned(), |message| {
         format!("{} {}→{}", kind(message), message.from, message.to)
     });
-    let flights = drawn(state);
     let cards = flights.iter().filter(|flight| flight.form == Form::Card);
     let mut kinds: Vec<&str> = cards.map(|flight| kind(&flight.envelope)).collect();
     kinds.sort_unstable();
@@ -102,8 +108,8 @@ impl Page {
         }
     }
 
-    /// Runs one frame, in which the clock does not pass `limit`.
-    fn frame(&mut self, limit: Micros) {
+    /// Runs one frame, in which the clock does not pass `limit`. Returns whether an action was due.
+    fn frame(&mut self, limit: Micros) -> bool {
         self.real_ms += FRAME_MS;
         let mut frame = self.frames.frame(&self.state, self.clock, self.real_ms.into());
         self.clock = frame.clock.min(limit as f64);
@@ -111,7 +117,9 @@ impl Page {
             frame.actions.retain(|action| !matches!(action, ClockAction::Tick(_)));
             frame.actions.push(ClockAction::Tick(limit));
         }
+        let has_actions = !frame.actions.is_empty();
         self.state = frame.actions.into_iter().fold(self.state.clone(), AppState::after);
+        has_actions
     }
 
     fn press(&mut self) {
@@ -128,7 +136,8 @@ fn by_clicker(servers: usize, seed: u64) -> String {
     page.state = page.state.after(ClockAction::PlayPause);
     for part in PARTS {
         page.begin(part);
-        let _ = writeln!(text, "\n## {}\n 0 | {}", part.0, describe(&page.state));
+        let _ =
+            writeln!(text, "\n## {}\n 0 | {}", part.0, describe(&page.state, &drawn(&page.state)));
         let leader = page.state.cluster().leaders().find_map(|leader| leader.role().as_leader());
         let end = match leader {
             Some(leader) if part.0 == IDLE => leader.heartbeat_at,
@@ -138,22 +147,50 @@ fn by_clicker(servers: usize, seed: u64) -> String {
         while page.state.cluster().now() < end || !is_settled(page.state.cluster()) {
             page.press();
             presses += 1;
-            let _ = writeln!(text, "{presses:2} | {}", describe(&page.state));
+            let _ = writeln!(text, "{presses:2} | {}", describe(&page.state, &drawn(&page.state)));
         }
     }
     text
+}
+
+/// Carries the flying messages over into a later state, as the playing stage does.
+fn flown(traffic: &Traffic, state: &AppState) -> Traffic {
+    let cluster = state.cluster();
+    let layout = &Layout::new(PROJECTOR, cluster.nodes().len(), &layout::sides(cluster));
+    let measure = &|message: &Envelope| {
+        TEXTS.with(|texts| LabeledMessage::new(texts, &Rc::new(message.clone())).sizes(layout))
+    };
+    traffic.updated(&Scene {
+        cluster,
+        undisclosed: ServerSet::default(),
+        layout,
+        is_readable: true,
+        highlighted: [None; 2],
+        subjects: &state.narrated_messages(),
+        measure,
+    })
 }
 
 /// A caption of a playing talk.
 struct Shown {
     /// The page when the caption appeared.
     state: AppState,
+    /// The messages at that time.
+    traffic: Traffic,
     ms: u32,
 }
 
-/// Plays the talk, and returns the captions of each part.
-fn play(servers: usize, seed: u64) -> Vec<(&'static str, Vec<Shown>)> {
-    let mut page = Page::open(servers, seed);
+/// A part of a playing talk.
+struct Played {
+    title: &'static str,
+    captions: Vec<Shown>,
+    /// The real time from the click to the last change of a server's card.
+    conclusion_ms: u32,
+}
+
+/// Plays the talk.
+fn play(servers: usize, seed: u64) -> Vec<Played> {
+    let (mut page, mut traffic) = (Page::open(servers, seed), Traffic::default());
     let play_part = |part: Part| {
         page.begin(part);
         let mut settled = Cluster::clone(page.state.cluster());
@@ -162,26 +199,39 @@ fn play(servers: usize, seed: u64) -> Vec<(&'static str, Vec<Shown>)> {
         }
         let end = settled.now() + LINGER_US;
         let (mut captions, mut current) = (Vec::new(), String::new());
+        let (mut conclusion_ms, mut has_changed) = (0, true);
         while page.state.cluster().now() < end {
-            let line = caption(&page.state);
-            if line != current {
-                captions.push(Shown { state: page.state.clone(), ms: 0 });
-                current = line;
+            if has_changed {
+                traffic = flown(&traffic, &page.state);
+                let line = caption(&page.state);
+                if line != current {
+                    captions.push(Shown {
+                        state: page.state.clone(),
+                        traffic: traffic.clone(),
+                        ms: 0,
+                    });
+                    current = line;
+                }
             }
             captions.last_mut().expect("a caption is shown").ms += FRAME_MS;
-            page.frame(end);
+            if page.state.cluster().now() < settled.now() {
+                conclusion_ms += FRAME_MS;
+            }
+            has_changed = page.frame(end);
         }
-        (part.0, captions)
+        Played { title: part.0, captions, conclusion_ms }
     };
     PARTS.into_iter().map(play_part).collect()
 }
 
 fn playing(servers: usize, seed: u64) -> String {
     let mut text = format!("# {servers} servers, seed {seed}: time | message | cards | caption\n");
-    for (title, captions) in play(servers, seed) {
-        let _ = writeln!(text, "\n## {title}");
-        for Shown { state, ms } in captions {
-            let _ = writeln!(text, "{:4.1} s | {}", f64::from(ms) / 1_000.0, describe(&state));
+    let seconds = |ms: u32| f64::from(ms) / 1_000.0;
+    for Played { title, captions, conclusion_ms } in play(servers, seed) {
+        let _ = writeln!(text, "\n## {title}, concluded after {:.1} s", seconds(conclusion_ms));
+        for Shown { state, traffic, ms } in captions {
+            let _ =
+                writeln!(text, "{:4.1} s | {}", seconds(ms), describe(&state, traffic.flights()));
         }
     }
     text
@@ -200,11 +250,11 @@ fn the_usual_talk_matches_its_snapshots() {
 fn every_caption_of_a_playing_talk_stays_long_enough_to_be_read() {
     let step = |shown: &Shown| shown.state.report().map(|report| report.moment.place);
     for (seed, servers) in seeds(1..=7).zip(3..=9) {
-        for (title, captions) in play(servers, seed) {
+        for Played { title, captions, .. } in play(servers, seed) {
             // A caption may gain another server, and the presenter ends the last one of each part.
             for pair in captions.windows(2) {
                 let is_extended = step(&pair[0]).is_some() && step(&pair[0]) == step(&pair[1]);
-                let Shown { state, ms } = &pair[0];
+                let Shown { state, ms, .. } = &pair[0];
                 assert!(
                     is_extended || *ms >= READING_MS,
                     "{servers} servers, seed {seed}, {title}, {ms} ms: {}",
