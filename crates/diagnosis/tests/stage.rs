@@ -7,6 +7,7 @@
 mod stage {
     mod causes;
     mod claims;
+    mod course;
     mod durability;
     mod experiments;
     mod failover;
