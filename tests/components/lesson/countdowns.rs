@@ -66,6 +66,7 @@ fn misleading_pages(lesson: &Rc<Lesson>) -> Vec<usize> {
 /// Returns `candidate` and `game-3` with the scripts that they had in release 0.1.4.
 fn earlier_lessons() -> [Rc<Lesson>; 2] {
     let candidate = include_str!("../../../static/lessons/en/candidate.md")
+        .replace("seed 2", "seed 1")
         .replace("expect S2 timer >= 150ms", "timer S2 40ms")
         .replace("expect S3 timer >= 100ms", "timer S3 60ms");
     let game = include_str!("../../../static/lessons/en/game-3.md").replace("seed 15", "seed 1");
