@@ -89,8 +89,9 @@ impl Side {
     #[must_use]
     pub fn new(cluster: &Cluster, servers: ServerSet) -> Self {
         let up = servers_where(cluster, Node::is_up).intersection(servers);
-        let counts =
-            contenders(cluster).filter(|it| up.contains(it.id())).map(|it| support(cluster, it));
+        let counts = contenders(cluster)
+            .filter(|server| up.contains(server.id()))
+            .map(|server| support_without(cluster, server, voters_ahead_of(cluster, server)));
         let count = counts
             .max_by_key(|count| count.surplus())
             .unwrap_or_else(|| Count::new(cluster, cluster.configuration(), ServerSet::default()));
@@ -111,6 +112,31 @@ pub fn reaches_majority(cluster: &Cluster, server: &Server) -> bool {
 /// Messages that are already in flight can still change the server's log and configuration, or
 /// elect it. If that would give it a majority, we count that majority.
 pub(crate) fn support(cluster: &Cluster, server: &Server) -> Count {
+    support_without(cluster, server, ServerSet::default())
+}
+
+/// Returns the servers whose logs end in a later term than any that `server` can get entries from.
+/// They neither follow it nor vote for it, even if it still considers itself the leader.
+fn voters_ahead_of(cluster: &Cluster, server: &Server) -> ServerSet {
+    if cluster.settings().raft.broken.contains(BreakableRule::UpToDateCheck) {
+        return ServerSet::default();
+    }
+    let mut newest = server.current_term();
+    for envelope in entries_in_flight(cluster) {
+        if envelope.to == server.id() {
+            newest = newest.max(envelope.message.term());
+        }
+    }
+    for leader in cluster.leaders() {
+        if !cluster.network().is_cut(leader.id(), server.id()) {
+            newest = newest.max(leader.current_term());
+        }
+    }
+    servers_where(cluster, |voter| voter.persistent().log.last().term > newest)
+}
+
+/// Counts a server's [`support`], leaving out the `excluded` voters.
+fn support_without(cluster: &Cluster, server: &Server, excluded: ServerSet) -> Count {
     let incoming = || entries_in_flight(cluster).filter(|it| it.to == server.id());
     // Even a leader that cannot commit brings the servers that it reaches up to date.
     let updates = |leader: &Server| {
@@ -126,7 +152,7 @@ pub(crate) fn support(cluster: &Cluster, server: &Server) -> Count {
     let willing = servers_where(cluster, |it| {
         ignores_logs || is_up_to_date(last, it.persistent().log.last())
     });
-    let voters = reached(cluster, server.id()).intersection(willing);
+    let voters = reached(cluster, server.id()).intersection(willing).difference(excluded);
     let sent = incoming().filter_map(|it| configuration_sent(cluster, it));
     let configurations = [server.configuration()]
         .into_iter()
