@@ -12,7 +12,7 @@ use yew::prelude::*;
 
 use super::pointing::{reveal_row, use_pointing};
 use super::rows::{Row, rows};
-use crate::stage::entry::{entry, short_value};
+use crate::stage::entry::payload_entry;
 use crate::stage::message::{card_content, outcome_class};
 use crate::ui::button::Button;
 use crate::ui::icon::Icon;
@@ -110,7 +110,7 @@ impl MessageListProps {
             Message::AppendEntries(request) => &request.entries,
             _ => &[],
         };
-        let cell = |it: &Entry| entry(&short_value(&it.payload), Some(it.term), classes!());
+        let cell = |entry: &Entry| payload_entry(&entry.payload, entry.term, classes!());
         html! {
             <>
                 <b>{ format!("{}→{}", envelope.from, envelope.to) }</b>

@@ -4,6 +4,7 @@ use cluster::Cluster;
 use raft::{Entry, Index};
 
 use super::row::Detail;
+use crate::stage::entry::ends_in_digit;
 
 /// The minimum number of entry columns if there is room, even if the logs are shorter. The spare
 /// column for the next entry is not counted.
@@ -23,6 +24,9 @@ const DIGIT_EM: f64 = 0.53;
 
 /// The font size of a term, and of a value with several characters, in em.
 const SMALL_EM: f64 = 0.8;
+
+/// The width that a badge around a term or a configuration adds to an entry, in em.
+const BADGE_EM: f64 = 0.35;
 
 /// Where a table is shown.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -98,7 +102,9 @@ fn content_width(entry: &Entry) -> f64 {
         _ => 1.0,
     };
     let size = if text.chars().count() > 1 { SMALL_EM } else { 1.0 };
-    text.chars().map(letter).sum::<f64>() * size + digits(entry.term) * DIGIT_EM * SMALL_EM
+    let has_badge = ends_in_digit(&text) || entry.payload.members().is_some();
+    let badge = if has_badge { BADGE_EM } else { 0.0 };
+    text.chars().map(letter).sum::<f64>() * size + badge + digits(entry.term) * DIGIT_EM * SMALL_EM
 }
 
 fn digits(number: u64) -> f64 {

@@ -120,7 +120,7 @@ pub fn Logs(props: &LogsProps) -> Html {
     let table = table::table(&shared.texts, &logs.columns, committed, &detail.headers(), rows);
     let next_entry = logs.entry_before(selected);
     let table = html! { <Scroller {window} scroll_to={scroll_to.clone()} {next_entry}>{ table }</Scroller> };
-    let legend = legend::legend(&shared.texts, &logs, committed, is_large);
+    let legend = legend::legend(&shared.texts, &logs, committed);
     let label = shared.text(key!("logs-title"));
     if is_large {
         return html! {

@@ -3,6 +3,7 @@
 use std::rc::Rc;
 
 use app_state::UiAction;
+use cluster::NodeState;
 use layout::{CellStatus, LogEntry, LogRow, ServerView};
 use raft::{EntryId, Index, Payload, RoleKind, Term};
 use text::{Key, Texts, key};
@@ -10,7 +11,7 @@ use yew::prelude::*;
 
 use super::table::{cell, clickable_cell, gap};
 use crate::stage::card::{label, status};
-use crate::stage::entry::{entry, short_value};
+use crate::stage::entry::{payload_entry, short_value};
 use crate::ui::names::term_class;
 use crate::ui::shared::{Shared, use_shared};
 
@@ -79,9 +80,10 @@ pub(super) fn ServerLog(props: &ServerLogProps) -> Html {
     let texts = &*shared.texts;
     let LogRow { server, applied, machine, progress, has_committed, cells } = &*props.row;
     let number = |it: Option<Index>| it.map_or_else(|| "–".to_owned(), |it| it.to_string());
+    let has_crashed = server.state == NodeState::Crashed;
     let values = [
         number(server.commit),
-        ending(machine),
+        if has_crashed { status(texts, server) } else { ending(machine) },
         number(*applied),
         number(progress.map(|it| it.0)),
         number(progress.map(|it| it.1)),
@@ -134,12 +136,11 @@ fn card_substitute(texts: &Texts, server: &ServerView) -> Html {
 
 fn render_cell(shared: &Shared, props: &ServerLogProps, index: Index, status: CellStatus) -> Html {
     let (texts, server) = (&*shared.texts, &props.row.server);
-    let removed =
-        |term, payload: &Payload| entry(&short_value(payload), Some(term), classes!("removed"));
     match status {
         CellStatus::Empty => cell(index, None, gap()),
         CellStatus::Truncated(term, payload) => {
-            cell(index, Some(describe(texts, term, &payload, "removed")), removed(term, &payload))
+            let content = payload_entry(&payload, term, classes!("removed"));
+            cell(index, Some(describe(texts, term, &payload, "removed")), content)
         }
         CellStatus::Snapshot(_) => {
             let is_first = props.row.cells.first().is_some_and(|(first, _)| *first == index);
@@ -153,7 +154,6 @@ fn render_cell(shared: &Shared, props: &ServerLogProps, index: Index, status: Ce
             is_skipped,
             is_new,
             is_doomed,
-            replaced,
         }) => {
             let is_unwritten = server.unwritten.log_from.is_some_and(|first| index >= first);
             let state = match () {
@@ -175,12 +175,7 @@ fn render_cell(shared: &Shared, props: &ServerLogProps, index: Index, status: Ce
                 is_new.then_some("new"),
                 is_violated.then_some("violated")
             );
-            let content = html! {
-                <>
-                    { entry(&short_value(&payload), Some(term), class) }
-                    { replaced.map(|(term, payload)| removed(term, &payload)) }
-                </>
-            };
+            let content = payload_entry(&payload, term, class);
             clickable_cell(index, Some(describe(texts, term, &payload, state)), content, onclick)
         }
     }

@@ -1,4 +1,5 @@
-//! The legend, which explains every symbol in the drawing of the cluster and in the log table.
+//! The legend, which explains every symbol in the drawing of the cluster and in the log table, and
+//! the main marks on the timeline.
 
 use layout::{HEARTBEAT, Votes, stack_symbol};
 use text::{Key, key};
@@ -25,6 +26,8 @@ pub(super) fn legend(shared: &Shared) -> Html {
             { section(key!("legend-servers"), servers) }
             { section(key!("legend-messages"), messages(shared)) }
             { section(key!("logs-title"), entries()) }
+            { section(key!("timeline-title"), timeline()) }
+            <p>{ shared.text(key!("legend-sections")) }</p>
         </section>
     }
 }
@@ -67,14 +70,28 @@ fn entries() -> Vec<(Html, Key)> {
     let cell = |value, class: &'static str| entry(value, Some(1), classes!(class));
     vec![
         (cell("a", ""), key!("legend-uncommitted")),
+        (html! { <b class="sample-committed">{ "2✓" }</b> }, key!("legend-band")),
         (cell("a", "committed"), key!("legend-committed")),
+        (cell("a", "new"), key!("legend-appended")),
+        (html! { <b class="sample-advanced">{ "2" }</b> }, key!("legend-advanced")),
         (cell("a", "unwritten"), key!("legend-unwritten")),
         (cell("a", "doomed"), key!("legend-doomed")),
         (cell("a", "skipped"), key!("legend-skipped")),
         (cell("a", "removed"), key!("legend-removed")),
         (html! { <b class="conflict">{ "2≠" }</b> }, key!("legend-conflict")),
         (cell("∅", ""), key!("legend-no-op")),
-        (cell("C", ""), key!("legend-configuration")),
+        (cell("C", "configuration"), key!("legend-configuration")),
         (html! { <span class="entry compacted"></span> }, key!("legend-snapshot")),
+    ]
+}
+
+fn timeline() -> Vec<(Html, Key)> {
+    let band = |class: &'static str| html! { <span class={classes!("legend-term", class)}></span> };
+    vec![
+        (band("timeline-election"), key!("legend-election")),
+        (band("timeline-led"), key!("legend-led")),
+        (band("timeline-vacant"), key!("legend-vacant")),
+        (Icon::Crash.draw(), key!("legend-crash")),
+        (Icon::Split.draw(), key!("legend-split")),
     ]
 }

@@ -10,7 +10,6 @@ use yew::prelude::*;
 
 use super::links::{LinkGrid, LinksProps};
 use crate::stage::card::side_class;
-use crate::stage::network::side_label;
 use crate::status::notice::notice_text;
 use crate::ui::button::Button;
 use crate::ui::names::side_name;
@@ -104,7 +103,7 @@ fn sides(shared: &Shared, props: &SplitProps) -> Html {
     let outcome = |(servers, side): &(ServerSet, Side)| {
         html! {
             <li class={classes!(side.count.is_majority().then_some("majority"))}>
-                { format!("{servers} · ") }<b>{ side_label(&shared.texts, side, false) }</b>
+                { format!("{servers} · ") }<b>{ layout::side_label(&shared.texts, side, false) }</b>
             </li>
         }
     };

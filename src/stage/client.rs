@@ -92,6 +92,7 @@ fn describe(texts: &Texts, event: &ClientActivity) -> String {
         ClientRpc::Read => (key!("client-reads"), String::new()),
         ClientRpc::Redirect(leader) => (key!("client-sent-on"), leader.to_string()),
         ClientRpc::NoLeader => (key!("client-no-leader"), String::new()),
+        ClientRpc::Transferring => (key!("client-transferring"), String::new()),
         ClientRpc::Committed(value) => (key!("client-answered"), value.clone()),
         ClientRpc::ReadResult(text) if text.is_empty() => {
             (key!("client-read-nothing"), String::new())

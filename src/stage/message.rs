@@ -13,7 +13,7 @@ use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlElement};
 use yew::prelude::*;
 
-use super::entry::{entry, short_value};
+use super::entry::payload_entry;
 use crate::ui::names::term_class;
 use crate::ui::shared::use_shared;
 
@@ -102,7 +102,7 @@ pub fn MessageView(props: &MessageViewProps) -> Html {
     let Envelope { id, from, to, ref message, .. } = *props.message.envelope;
     let LabeledMessage { title, symbol, label, .. } = &*props.message;
     let MessageLabel { short, is_positive, label, .. } = label;
-    let cell = |it: &Entry| entry(&short_value(&it.payload), Some(it.term), classes!());
+    let cell = |entry: &Entry| payload_entry(&entry.payload, entry.term, classes!());
     let is_stack = props.count > 1;
     let (class, content) = match props.form {
         Form::Card => {

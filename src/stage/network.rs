@@ -4,10 +4,9 @@
 use std::rc::Rc;
 
 use cluster::Cluster;
-use diagnosis::{Count, Side, VoterSet};
-use layout::{CutLink, Group, Lane, Layout, Point};
+use diagnosis::Side;
+use layout::{CutLink, Group, Lane, Layout, Point, side_label};
 use raft::ServerId;
-use text::{Texts, key};
 use yew::prelude::*;
 
 use crate::ui::shared::use_shared;
@@ -66,18 +65,6 @@ pub fn Network(props: &NetworkProps) -> Html {
             </svg>
         </>
     }
-}
-
-/// Returns the label that says whether a side has a majority. The short form has only the numbers.
-pub(crate) fn side_label(texts: &Texts, side: &Side, is_short: bool) -> String {
-    let (Count { set, have, all, .. }, has_quorum) = (side.count, side.count.is_majority());
-    let counted = match set {
-        _ if is_short => VoterSet::Only.name(),
-        VoterSet::Only if side.has_stopped_servers && !has_quorum => "up",
-        _ => set.name(),
-    };
-    let key = if has_quorum { key!("group-majority") } else { key!("group-minority") };
-    texts.with(key, &[("count", have.into()), ("all", all.into()), ("set", counted.into())])
 }
 
 /// Renders a faint line between each pair of servers that are not separated by a partition.

@@ -73,7 +73,7 @@ fn a_non_member_is_labelled() {
 #[test]
 fn a_configuration_entry_is_readable_in_the_log() {
     let rendered = page(&joint());
-    assert_eq!(rendered.plain_text("td[title] b"), "C±");
+    assert_eq!(rendered.plain_text("td[title] .configuration b"), "C±");
     let entry =
         en!("logs-entry", value = "S1 S2 S3 / S1 S2 S3 S4", term = 1_u64, known = "uncommitted");
     assert_eq!(rendered.attr("td[title]", "title"), Some(entry));

@@ -70,6 +70,7 @@ fn the_legend_has_a_sample_of_exactly_the_looks_in_the_table() {
         (".sample-stored", ".log-table .entry:not(.gap, .removed, .compacted)"),
         (".sample-committed", "th.cluster-committed"),
         (".sample-conflict", "th.conflict"),
+        (".sample-configuration", ".log-table .configuration:not(.removed)"),
         (".sample-known", ".log-table .committed, .log-table .skipped"),
     ];
     let crashes = (1..=5).map(|number| ClusterAction::Execute(Command::Crash(s(number))));
@@ -97,6 +98,18 @@ fn every_cell_describes_its_whole_entry() {
 }
 
 #[test]
+fn a_value_cannot_be_taken_for_part_of_its_term_or_for_a_configuration() {
+    let mut sim = TestCluster::in_hold_mode(1);
+    sim.elect_manually(1);
+    for text in ["x=1", "C", "7", "long1"] {
+        sim.apply(test_support::request(text));
+    }
+    let rendered = render(&sim, true);
+    assert_eq!(rendered.all_texts(".entry.numeric b"), ["x=1", "7"]);
+    assert!(!rendered.has(".entry.configuration"));
+}
+
+#[test]
 fn a_rollback_shows_the_overwritten_and_the_truncated_entry_for_one_step() {
     let mut state =
         apply(partitioned(), [Command::Heal, Command::Heartbeat(s(3))].map(ClusterAction::Execute));
@@ -107,7 +120,7 @@ fn a_rollback_shows_the_overwritten_and_the_truncated_entry_for_one_step() {
     assert_eq!(rendered.all_texts("[data-log-row=S1] .entry.removed b"), ["a", "b"]);
     rendered.one("[data-log-row=S1] [data-index='1'] .entry.new");
     assert_eq!(
-        title(&rendered, "S1", 2),
+        title(&rendered, "S1", 3),
         Some(en!("logs-entry", value = "b", term = 1_u64, known = "removed"))
     );
     assert!(
@@ -130,7 +143,7 @@ fn the_logs_view_shows_each_followers_progress_as_known_to_its_own_leader() {
     assert_eq!(rendered.all_texts("th.log-extra"), titles);
     assert_eq!(extra("S2"), ["0", "", "0", "2", "3"]);
     assert_eq!(extra("S3"), ["1", "…ue-16", "1", "–", "–"]);
-    assert_eq!(extra("S5"), ["–", "", "–", "1", "2"]);
+    assert_eq!(extra("S5"), ["–", en!("state-crashed"), "–", "1", "2"]);
 }
 
 #[test]

@@ -6,8 +6,8 @@ use std::ops::RangeInclusive;
 use std::rc::Rc;
 
 use cluster::history::Moment;
-use cluster::{Cluster, Node};
-use raft::{BreakableRule, EntryId, Index, Log, Micros, Payload, Server, Term, Value};
+use cluster::{Cluster, Node, Violation};
+use raft::{EntryId, Index, Log, Micros, Payload, Server, ServerId, Term, Value};
 
 use crate::stage::server::ServerView;
 
@@ -137,8 +137,8 @@ pub struct LogRow {
 pub enum CellStatus {
     /// The log ends before this index.
     Empty,
-    /// The log has just been truncated. The fields are the term and payload of the entry that used
-    /// to be here.
+    /// The log ends before this index, and the cell shows the term and payload of an entry that has
+    /// just been removed. If others took its place, they have pushed it to the right.
     Truncated(Term, Payload),
     /// The entry was compacted into the snapshot. The field holds its term if it is the snapshot's
     /// last entry. The terms of earlier entries are unknown.
@@ -160,10 +160,8 @@ pub struct LogEntry {
     pub is_skipped: bool,
     /// Whether it has just been appended.
     pub is_new: bool,
-    /// Whether this entry will be overwritten because a different entry is committed at its index.
+    /// Whether a different entry is committed at its index, and this one is not.
     pub is_doomed: bool,
-    /// The term and payload of the entry that this one has just overwritten, if any.
-    pub replaced: Option<(Term, Payload)>,
 }
 
 impl Logs {
@@ -190,8 +188,10 @@ impl Logs {
         let row = |node: &Node| {
             let server = ServerView::new(cluster, node);
             let earlier = before.node(node.id()).unwrap_or(node);
+            let earlier_log = &earlier.persistent().log;
+            let shift = shift_of_removed(earlier_log, &server.log, window);
             let cell = |column: &Column| {
-                (column.index, cell(&all_logs, &server, &earlier.persistent().log, *column))
+                (column.index, cell(&all_logs, &server, earlier_log, shift, *column))
             };
             let commit_of = |node: &Node| node.server().map(|it| it.volatile().commit_index);
             Rc::new(LogRow {
@@ -270,30 +270,45 @@ impl Logs {
     }
 }
 
+/// Returns the number of columns by which the entries that were removed from `earlier` move right, so
+/// that they follow the end of `log`. If the window has no room for all of them, none moves, and the
+/// overwritten ones are not shown.
+fn shift_of_removed(earlier: &Log, log: &Log, window: LogWindow) -> Index {
+    let is_overwritten = |&index: &Index| {
+        earlier.get(index).zip(log.get(index)).is_some_and(|(old, new)| old != new)
+    };
+    let Some(first) = window.indexes().find(is_overwritten) else { return 0 };
+    let shift = log.last_index() + 1 - first;
+    if window.indexes().contains(&(earlier.last_index() + shift)) { shift } else { 0 }
+}
+
 /// Returns the cell for one index of a server's log. Recent changes are found by comparing the log
-/// with its `earlier` version.
-fn cell(all_logs: &AllLogs<'_>, server: &ServerView, earlier: &Log, column: Column) -> CellStatus {
+/// with its `earlier` version, whose removed entries appear `shift` columns further right.
+fn cell(
+    all_logs: &AllLogs<'_>,
+    server: &ServerView,
+    earlier: &Log,
+    shift: Index,
+    column: Column,
+) -> CellStatus {
     let Column { index, conflict } = column;
     let start = server.log.start();
     if index <= start.index {
         return CellStatus::Snapshot((index == start.index).then_some(start.term));
     }
-    let old = earlier.get(index).map(|entry| (entry.term, entry.payload));
     let Some(entry) = server.log.get(index) else {
-        return old
-            .map_or(CellStatus::Empty, |(term, payload)| CellStatus::Truncated(term, payload));
+        let removed = earlier.get(index - shift);
+        return removed
+            .map_or(CellStatus::Empty, |old| CellStatus::Truncated(old.term, old.payload));
     };
     let is_committed = server.commit.is_some_and(|commit| index <= commit);
-    let is_new = old != Some((entry.term, entry.payload));
-    let committed_term = conflict.then(|| all_logs.committed_term(index)).flatten();
     CellStatus::Entry(LogEntry {
         term: entry.term,
         payload: entry.payload,
         is_committed,
-        is_skipped: is_committed && all_logs.is_duplicate(index, entry.payload),
-        is_new,
-        is_doomed: committed_term.is_some_and(|term| term != entry.term),
-        replaced: old.filter(|_| is_new),
+        is_skipped: is_committed && all_logs.has_skipped(server.id, index, entry.payload),
+        is_new: earlier.get(index) != Some(entry),
+        is_doomed: conflict && all_logs.is_doomed(index, entry.term),
     })
 }
 
@@ -308,12 +323,17 @@ impl AllLogs<'_> {
         self.cluster.nodes().iter().map(|node| &node.persistent().log)
     }
 
-    /// Returns whether the command at this index was applied at an earlier one, and so is skipped (§8).
-    fn is_duplicate(&self, index: Index, payload: Payload) -> bool {
+    /// Returns whether a server that has committed this index skipped its command as a duplicate (§8).
+    fn has_skipped(&self, id: ServerId, index: Index, payload: Payload) -> bool {
         let (Payload::Command(session, _), Some(safety)) = (payload, self.cluster.safety()) else {
             return false;
         };
-        !self.cluster.settings().raft.broken.contains(BreakableRule::SessionDedup)
+        // The step that applies a duplicate ends the run, so all earlier ones were skipped.
+        let was_applied = matches!(
+            self.cluster.violation(),
+            Some(&Violation::AppliedTwice { server, second, .. }) if server == id && second <= index
+        );
+        !was_applied
             && safety.command_indexes().any(|(applied, at)| applied == session && at < index)
     }
 
@@ -324,12 +344,17 @@ impl AllLogs<'_> {
         terms.any(|term| Some(term) != first)
     }
 
-    /// Returns the term of the entry at this index if any server knows it to be committed.
-    fn committed_term(&self, index: Index) -> Option<Term> {
-        let servers = self.cluster.nodes().iter().filter_map(Node::server);
-        let has_committed_index = |server: &&Server| server.volatile().commit_index >= index;
-        servers
-            .filter(has_committed_index)
-            .find_map(|server| server.persistent().log.term_at(index))
+    /// Returns whether some server has committed this index, but none with an entry from `term`. With
+    /// a rule disabled, two different entries can both be committed.
+    fn is_doomed(&self, index: Index, term: Term) -> bool {
+        let mut has_committed_rival = false;
+        for server in self.cluster.nodes().iter().filter_map(Node::server) {
+            match server.persistent().log.term_at(index) {
+                _ if server.volatile().commit_index < index => {}
+                Some(committed) if committed == term => return false,
+                other => has_committed_rival |= other.is_some(),
+            }
+        }
+        has_committed_rival && diagnosis::committed_term(self.cluster, index) != Some(term)
     }
 }

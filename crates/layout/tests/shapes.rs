@@ -3,6 +3,8 @@
 
 mod shapes {
     mod diagram;
+    mod labels;
+    mod layouts;
     mod logs;
     mod palette;
     mod picture;

@@ -7,10 +7,12 @@
 logs-title = Logs
 logs-hint = filled = known to be committed
 logs-committed = committed
-logs-stored = stored
-logs-known = server knows it
-logs-known-committed = known to be committed
+logs-sample = value a, term 1
+logs-known = server knows it is committed
 logs-terms-differ = terms differ
+logs-joint = C-old,new
+logs-configuration = configuration
+logs-no-op = no-op
 logs-index = index
 logs-commit = commit
 logs-machine = state

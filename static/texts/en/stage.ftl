@@ -148,6 +148,7 @@ message-copy = duplicate
 ## The sides of a partition, and the quorums of a membership change
 
 group-majority = Majority: { group-count }
+group-enough = Enough: { group-count }
 group-minority = No majority: { group-count }
 group-count =
     { $set ->
@@ -160,7 +161,7 @@ ring-label = Quorums
 ring-members = { $all } { $all ->
         [one] voter
        *[other] voters
-    }, majority { $needed }
+    }, { $needed } needed
 ring-old =
     { $enough ->
         [yes] ✓ C-old: { $have } of { $all }
@@ -187,6 +188,7 @@ client-asks-again = retry “{ $value }” → { $server }
 client-reads = read → { $server }
 client-sent-on = { $server } redirects to { $leader }
 client-no-leader = ✕ { $server } knows no leader
+client-transferring = ✕ { $server } is transferring leadership
 client-answered = ✓ { $server } confirms “{ $value }”
 client-read-answered = ✓ { $server } returns “{ $value }”
 client-read-nothing = ✓ { $server } returns an empty state
@@ -244,13 +246,22 @@ legend-lost = A lost message, or a cut link.
 legend-next = Step delivers the message marked “next”. Click another one, or use these keys, to select it instead.
 legend-uncommitted = The command a, from term 1. This server does not know it to be committed.
 legend-committed = This server knows that the entry is committed.
-legend-doomed = A different entry is committed at this index, so this one will be overwritten.
+legend-doomed = A different entry is committed at this index. Unless a rule is disabled, this one will be overwritten.
 legend-skipped = A retried command: committed, but not applied again
-legend-removed = Just truncated or overwritten.
+legend-removed = Just truncated or overwritten. It is shown after the end of the log.
 legend-conflict = The logs have different terms at this index.
 legend-no-op = A new leader’s no-op entry.
 legend-configuration = A configuration entry. C± is the joint configuration C-old,new.
 legend-snapshot = Compacted into a snapshot.
+legend-band = The green band: the cluster has committed these indexes, whether or not a server knows that yet.
+legend-appended = Just appended.
+legend-advanced = This server’s commitIndex has just advanced.
+legend-election = An election is in progress.
+legend-led = The term has a leader.
+legend-vacant = The term has lost its leader.
+legend-crash = A server crashed. Point at any mark to see its event, or click it to go there.
+legend-split = The network was partitioned.
+legend-sections = A reference such as §5.2 is a section of the Raft paper. With “diss.”, it is a section of Diego Ongaro’s dissertation.
 
 ## Lists and numbers
 

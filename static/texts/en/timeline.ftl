@@ -57,6 +57,7 @@ diagram-said =
         [reads] read
         [sent-on] redirect to { $value }
         [no-leader] leader unknown
+        [transferring] transfer in progress
         [answered] ✓ “{ $value }” applied
         [read-answered] ✓ “{ $value }”
         [read-stale] ✗ stale read

@@ -3,10 +3,12 @@
 logs-title = Журналы
 logs-hint = заливка = известно о фиксации
 logs-committed = зафиксировано
-logs-stored = записано
-logs-known = сервер знает
-logs-known-committed = известно о фиксации
+logs-sample = значение a, терм 1
+logs-known = сервер знает о фиксации
 logs-terms-differ = разные термы
+logs-joint = C-old,new
+logs-configuration = состав
+logs-no-op = no-op
 logs-index = №
 logs-commit = коммит
 logs-machine = данные

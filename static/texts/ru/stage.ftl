@@ -147,6 +147,7 @@ message-copy = дубль
 ## The sides of a partition, and the quorums of a membership change
 
 group-majority = Большинство: { group-count }
+group-enough = Достаточно: { group-count }
 group-minority = Нет кворума: { group-count }
 group-count =
     { $set ->
@@ -183,6 +184,7 @@ client-asks-again = повтор «{ $value }» → { $server }
 client-reads = чтение → { $server }
 client-sent-on = { $server } направляет к { $leader }
 client-no-leader = ✕ { $server } не знает лидера
+client-transferring = ✕ { $server } передаёт лидерство
 client-answered = ✓ { $server } подтверждает «{ $value }»
 client-read-answered = ✓ { $server } вернул «{ $value }»
 client-read-nothing = ✓ { $server }: состояние пусто
@@ -237,13 +239,22 @@ legend-lost = Потерянное сообщение или оборванна�
 legend-next = «Шаг» доставит сообщение с пометкой «далее». Другое можно выбрать щелчком или этими клавишами.
 legend-uncommitted = Команда a из терма 1. Сервер не знает, зафиксирована ли она.
 legend-committed = Сервер знает, что запись зафиксирована.
-legend-doomed = По этому индексу зафиксирована другая запись, и эта будет перезаписана.
+legend-doomed = По этому индексу зафиксирована другая запись. Если все правила включены, эта будет перезаписана.
 legend-skipped = Повтор команды: зафиксирован, но второй раз не применяется
-legend-removed = Только что удалена или перезаписана.
+legend-removed = Только что удалена или перезаписана. Показана за концом журнала.
 legend-conflict = По этому индексу в журналах разные термы.
 legend-no-op = Пустая запись (no-op) нового лидера.
 legend-configuration = Запись конфигурации. C± — совместная конфигурация C-old,new.
 legend-snapshot = Вошла в снапшот.
+legend-band = Зелёная полоса: эти индексы зафиксированы в кластере, даже если сервер ещё не знает об этом.
+legend-appended = Только что добавлена.
+legend-advanced = commitIndex этого сервера только что вырос.
+legend-election = Идут выборы.
+legend-led = В терме есть лидер.
+legend-vacant = Терм остался без лидера.
+legend-crash = Сервер упал. Наведите указатель на любую метку, чтобы увидеть событие, или нажмите, чтобы перейти к нему.
+legend-split = Сеть разделилась.
+legend-sections = Ссылка вида §5.2 указывает на раздел статьи о Raft, а с пометкой «diss.» — на раздел диссертации Диего Онгаро.
 
 ## Lists and numbers
 

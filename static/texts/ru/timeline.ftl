@@ -49,6 +49,7 @@ diagram-said =
         [reads] чтение
         [sent-on] перенаправление на { $value }
         [no-leader] лидер неизвестен
+        [transferring] идёт передача лидерства
         [answered] ✓ «{ $value }» применено
         [read-answered] ✓ «{ $value }»
         [read-stale] ✗ устаревшие данные

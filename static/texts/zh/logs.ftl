@@ -3,10 +3,12 @@
 logs-title = 日志
 logs-hint = 实心 = 已知已提交
 logs-committed = 已提交
-logs-stored = 已存储
-logs-known = 服务器已得知
-logs-known-committed = 已知已提交
+logs-sample = 值 a，任期 1
+logs-known = 该服务器知道它已提交
 logs-terms-differ = 任期不同
+logs-joint = C-old,new
+logs-configuration = 配置
+logs-no-op = 空操作
 logs-index = 索引
 logs-commit = 已提交
 logs-machine = 状态机

@@ -138,6 +138,7 @@ message-copy = 副本
 ## The sides of a partition, and the quorums of a membership change
 
 group-majority = 多数派：{ group-count }
+group-enough = 已足够：{ group-count }
 group-minority = 不足多数：{ group-count }
 group-count =
     { $set ->
@@ -147,7 +148,7 @@ group-count =
        *[only] { $count }/{ $all }
     }
 ring-label = 法定人数
-ring-members = { $all } 个投票成员，过半需 { $needed } 个
+ring-members = { $all } 个投票成员，需要 { $needed } 个
 ring-old =
     { $enough ->
         [yes] ✓ C-old：{ $have }/{ $all }
@@ -174,6 +175,7 @@ client-asks-again = 重试“{ $value }”→ { $server }
 client-reads = 读取 → { $server }
 client-sent-on = { $server } 重定向到 { $leader }
 client-no-leader = ✕ { $server } 不知谁是领导者
+client-transferring = ✕ { $server } 正在转移领导权
 client-answered = ✓ { $server } 确认“{ $value }”
 client-read-answered = ✓ { $server } 返回“{ $value }”
 client-read-nothing = ✓ { $server } 返回空状态
@@ -228,13 +230,22 @@ legend-lost = 丢失的消息或断开的链路。
 legend-next = “单步”会投递标有“下一条”的消息。点击其他消息或按这两个键可以改选。
 legend-uncommitted = 任期 1 的命令 a。该服务器尚不知道它是否已提交。
 legend-committed = 该服务器知道此条目已提交。
-legend-doomed = 该索引处已提交了另一个条目，此条目将被覆盖。
+legend-doomed = 该索引处已提交了另一个条目。只要没有关闭规则，此条目就会被覆盖。
 legend-skipped = 重试的命令：已提交，但不会再次应用
-legend-removed = 刚被截断或覆盖。
+legend-removed = 刚被截断或覆盖，显示在日志末尾之后。
 legend-conflict = 各日志在该索引处的任期不同。
 legend-no-op = 新领导者的空操作条目。
 legend-configuration = 配置条目。C± 表示联合配置 C-old,new。
 legend-snapshot = 已压缩进快照。
+legend-band = 绿色区域：集群已提交这些索引，无论服务器是否已经得知。
+legend-appended = 刚刚追加。
+legend-advanced = 该服务器的 commitIndex 刚刚前进。
+legend-election = 正在选举。
+legend-led = 该任期有领导者。
+legend-vacant = 该任期已失去领导者。
+legend-crash = 服务器崩溃。指向任一标记可查看事件，点击可跳转。
+legend-split = 发生网络分区。
+legend-sections = §5.2 等编号指 Raft 论文的章节；带“diss.”的指 Diego Ongaro 博士论文的章节。
 
 ## Lists and numbers
 

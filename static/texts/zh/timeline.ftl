@@ -49,6 +49,7 @@ diagram-said =
         [reads] 读取
         [sent-on] 重定向到 { $value }
         [no-leader] 领导者未知
+        [transferring] 正在转移领导权
         [answered] ✓ “{ $value }”已应用
         [read-answered] ✓ “{ $value }”
         [read-stale] ✗ 过期数据

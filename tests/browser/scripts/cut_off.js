@@ -3,7 +3,7 @@
 const ESSENTIAL = `:is(.narration, .step-title h2, .step-check.deciding, .step-result, .stage, ${arguments[0] ?? ""})`;
 // A text must stay inside these, unless it belongs to a tag or a button on their edge.
 const FRAMES = ".card, .message, .message-tag, .entry, .group, th, td, .button, .choice, .flight, .why, .lesson";
-const ON_EDGE = ".card-tags, .timer-next, .compact .timer-ms, .entry + .removed, .entry.compacted";
+const ON_EDGE = ".card-tags, .timer-next, .compact .timer-ms, .entry.compacted";
 // Names from a trace have any length, and the timeline and the diagram are windows onto a longer drawing.
 const EXEMPT = ".card-timer.long b, .card-timer.long ~ .card-vote, .timeline-strip, .diagram-scroll, select, textarea, [inert]";
 // The user opens these on top of the page.
@@ -40,7 +40,7 @@ const coverOf = (parent, x, y) => {
   if (above.some((it) => it.closest(OVERLAYS)?.contains(parent) === false)) return undefined;
   // Text that scrolls may pass under a sticky heading or row of buttons.
   const isSticky = (it) => !parent.closest(ESSENTIAL) && boxesAround(it).some(([, style]) => style.position === "sticky");
-  return above.find((it) => paints(it, y) && !parent.contains(it) && !it.closest(`${MOVING}, .entry.removed`) && !isSticky(it));
+  return above.find((it) => paints(it, y) && !parent.contains(it) && !it.closest(MOVING) && !isSticky(it));
 };
 const problemOf = (line, parent, boxes) => {
   // A client's label quotes a value of any length.

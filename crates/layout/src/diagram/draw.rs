@@ -254,14 +254,20 @@ impl Drawing<'_> {
     fn draw_clients(&self, row: &Row, shapes: &mut Vec<Shape>, labels: &mut Vec<Shape>) {
         let Geometry { font, row: height, pitch, .. } = *self.geometry;
         let y = self.grid().y(row.position()) + height * 0.3;
-        for (server, message) in
-            row.moment.events.iter().filter_map(|event| client_message(&event.kind))
+        for (server, message) in row
+            .moment
+            .events
+            .iter()
+            .filter_map(|event| client_message(&event.kind, &row.moment.before))
         {
             let lane = self.geometry.lane(server) + self.geometry.band();
             let clients = self.geometry.clients() - font * 0.15;
             let (from, to) = if message.is_reply() { (lane, clients) } else { (clients, lane) };
             let (start, end) = (Point { x: from, y }, Point { x: to, y });
-            let failed = matches!(message, ClientRpc::Unanswered | ClientRpc::NoLeader);
+            let failed = matches!(
+                message,
+                ClientRpc::Unanswered | ClientRpc::NoLeader | ClientRpc::Transferring
+            );
             let color = match message.is_reply() {
                 _ if failed => Color::Error,
                 true => Color::Success,
@@ -287,7 +293,10 @@ impl Drawing<'_> {
             | ClientRpc::StaleRead(value) => value.clone(),
             ClientRpc::Redirect(leader) => leader.to_string(),
             ClientRpc::Lost(value) => value.clone(),
-            ClientRpc::Read | ClientRpc::NoLeader | ClientRpc::Unanswered => String::new(),
+            ClientRpc::Read
+            | ClientRpc::NoLeader
+            | ClientRpc::Transferring
+            | ClientRpc::Unanswered => String::new(),
         };
         let text = |key: Key| {
             self.texts

@@ -5,7 +5,7 @@ use std::collections::VecDeque;
 use std::rc::Rc;
 
 use cluster::history::Moment;
-use cluster::{ClientEvent, Cluster, EventKind, ReadEvent};
+use cluster::{ClientEvent, Cluster, EventKind, Node, ReadEvent};
 use diagnosis::committed_term;
 use raft::{ClientSession, Micros, ServerId};
 
@@ -25,6 +25,8 @@ pub enum ClientRpc {
     Redirect(ServerId),
     /// A rejection from a server that does not know who the leader is.
     NoLeader,
+    /// A rejection from a leader that is transferring its leadership (dissertation §3.10).
+    Transferring,
     /// The confirmation that this value was committed and applied.
     Committed(String),
     /// The result of a read: the state machine's contents.
@@ -69,6 +71,7 @@ impl ClientRpc {
             Self::Read => "reads",
             Self::Redirect(_) => "sent-on",
             Self::NoLeader => "no-leader",
+            Self::Transferring => "transferring",
             Self::Committed(_) => "answered",
             Self::ReadResult(_) => "read-answered",
             Self::StaleRead(_) => "read-stale",
@@ -77,7 +80,8 @@ impl ClientRpc {
     }
 }
 
-/// Returns the latest request or reply in `past`, the steps that led to `cluster`.
+/// Returns the latest request or reply in `past`, the steps that led to `cluster`. A rejection
+/// describes its server, so it lasts only as long as its reason.
 #[must_use]
 pub fn latest_client_activity(
     past: &VecDeque<Rc<Moment>>,
@@ -85,8 +89,14 @@ pub fn latest_client_activity(
 ) -> Option<ClientActivity> {
     let (moment, nth, (server, message)) = past.iter().rev().find_map(|moment| {
         let mut events = moment.events.iter().enumerate().rev();
-        events.find_map(|(nth, event)| Some((moment, nth, client_message(&event.kind)?)))
+        events.find_map(|(nth, event)| {
+            Some((moment, nth, client_message(&event.kind, &moment.before)?))
+        })
     })?;
+    let is_rejection = matches!(message, ClientRpc::NoLeader | ClientRpc::Transferring);
+    if is_rejection && rejection(cluster, server).as_ref() != Some(&message) {
+        return None;
+    }
     let event = &moment.events[nth];
     let lost = lost_write(&event.kind, &moment.before, cluster);
     // The warning about a lost write would distract from the next election.
@@ -103,6 +113,15 @@ pub fn latest_client_activity(
     })
 }
 
+/// Returns the rejection that a write would get from a server, if it can neither accept nor redirect it.
+fn rejection(cluster: &Cluster, id: ServerId) -> Option<ClientRpc> {
+    let server = cluster.node(id).and_then(Node::server)?;
+    match server.role().as_leader() {
+        Some(leader) => leader.transfer.map(|_| ClientRpc::Transferring),
+        None => server.known_leader().is_none().then_some(ClientRpc::NoLeader),
+    }
+}
+
 /// Returns the outcome of an unanswered write, once `now` shows that it can never be committed.
 /// `before` is the cluster just before the event.
 fn lost_write(event: &EventKind, before: &Cluster, now: &Cluster) -> Option<ClientRpc> {
@@ -113,8 +132,8 @@ fn lost_write(event: &EventKind, before: &Cluster, now: &Cluster) -> Option<Clie
 }
 
 /// Extracts the client request or reply from an event, along with the server involved. Returns
-/// `None` if the event is neither a request nor a reply.
-pub(crate) fn client_message(kind: &EventKind) -> Option<(ServerId, ClientRpc)> {
+/// `None` if the event is neither a request nor a reply. `before` is the cluster just before the event.
+pub(crate) fn client_message(kind: &EventKind, before: &Cluster) -> Option<(ServerId, ClientRpc)> {
     Some(match kind {
         EventKind::Client(ClientEvent::Asked(server, value)) => {
             (*server, ClientRpc::Request(value.to_string()))
@@ -125,7 +144,9 @@ pub(crate) fn client_message(kind: &EventKind) -> Option<(ServerId, ClientRpc)> 
         EventKind::Client(ClientEvent::SentOn(server, leader, _)) => {
             (*server, ClientRpc::Redirect(*leader))
         }
-        EventKind::Client(ClientEvent::NoLeaderKnown(server, _)) => (*server, ClientRpc::NoLeader),
+        EventKind::Client(ClientEvent::NoLeaderKnown(server, _)) => {
+            (*server, rejection(before, *server).unwrap_or(ClientRpc::NoLeader))
+        }
         EventKind::Client(ClientEvent::Answered(server, value)) => {
             (*server, ClientRpc::Committed(value.to_string()))
         }

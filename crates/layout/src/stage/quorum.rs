@@ -6,7 +6,9 @@
 //! in use. Otherwise there is one, which is displayed only if some server is not a voter.
 
 use cluster::{Cluster, Node};
+use diagnosis::{Count, Side, VoterSet};
 use raft::{Configuration, Index, Role, Server, ServerId, ServerSet, Tally};
+use text::{Texts, key};
 
 /// The configuration that a quorum belongs to.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -75,11 +77,34 @@ pub fn quorums(cluster: &Cluster) -> Vec<Quorum> {
         }
     }
     let has_outsiders = !current.voters().is_empty() && cluster.servers() != current.voters();
-    if has_outsiders && quorums.iter().all(|quorum| quorum.tally.is_none()) {
+    // Each side of a partition has its own count, which may be under another configuration.
+    let is_disputed = !sets.is_empty() && !cluster.network().sides().is_empty();
+    if has_outsiders && !is_disputed && quorums.iter().all(|quorum| quorum.tally.is_none()) {
         let tally = current.tallies(supporters(cluster), disabled).first().copied();
         quorums.push(Quorum { tally, ..quorum(&(QuorumKind::Members, current.old())) });
     }
     quorums
+}
+
+/// Returns the label that says whether a side of a partition has a majority. The short form has only
+/// the numbers.
+#[must_use]
+pub fn side_label(texts: &Texts, side: &Side, is_short: bool) -> String {
+    let Count { set, have, needed, all } = side.count;
+    let counted = match set {
+        _ if is_short => VoterSet::Only.name(),
+        VoterSet::Only if side.has_stopped_servers && have < needed => "up",
+        _ => set.name(),
+    };
+    let key = if have < needed {
+        key!("group-minority")
+    } else if have * 2 > all {
+        key!("group-majority")
+    } else {
+        // The rule that requires a majority is disabled.
+        key!("group-enough")
+    };
+    texts.with(key, &[("count", have.into()), ("all", all.into()), ("set", counted.into())])
 }
 
 /// Returns the running servers whose configurations matter: the leaders, the current voters, and the

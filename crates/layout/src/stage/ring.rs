@@ -60,6 +60,11 @@ const LABEL_EM: f64 = 1.7;
 /// The distance between two groups, in em.
 const GROUP_GAP_EM: f64 = 1.4;
 
+/// The part of the space below a group that its frame encloses, in em.
+const FRAME_BOTTOM_EM: f64 = 1.15;
+/// The extra space below a group's label for the tags of full-size cards, in em.
+const LABEL_GAP_EM: f64 = 0.3;
+
 /// The maximum number of groups side by side.
 const GROUPS_PER_ROW: usize = 3;
 
@@ -133,7 +138,22 @@ impl Layout {
                 .position(|it| it.groups.iter().all(|group| it.link_room(group.servers) >= room))
         };
         let chosen = first_with(AMPLE_ROOM).or_else(|| first_with(1.0));
-        options.swap_remove(chosen.unwrap_or(0))
+        options.swap_remove(chosen.unwrap_or(0)).padded()
+    }
+
+    /// Extends each group's frame into the space below it, so that the frame has room for the buttons
+    /// and tags of its cards.
+    fn padded(mut self) -> Self {
+        for Group { area, .. } in &mut self.groups {
+            let size = (area.width, area.height + FRAME_BOTTOM_EM * self.em);
+            *area = Rect::from_top_left(area.top_left(), size);
+        }
+        if !self.is_compact {
+            for card in &mut self.cards {
+                card.center.y += LABEL_GAP_EM * self.em;
+            }
+        }
+        self
     }
 
     /// Returns the arrangement with the largest cards, with every ring upright.

@@ -107,6 +107,7 @@ pub(super) fn supporters(server: &Server) -> ServerSet {
 
 /// Returns a server's membership according to its own configuration or the leader's, whichever is
 /// newer. We consult the leader because a server may not know yet that it was added or removed.
+/// Until its removal is committed, a server that has not heard of it remains a voter.
 fn membership(cluster: &Cluster, id: ServerId) -> Membership {
     let leader = cluster.leaders().next();
     let includes = |node: &&Node| node.configuration().contains(id);
@@ -126,7 +127,14 @@ fn membership(cluster: &Cluster, id: ServerId) -> Membership {
         catch_up.is_some_and(|catch_up| catch_up.learners.contains(id))
     };
     let source = leader_node.or(server_node);
-    if source.as_ref().is_some_and(includes) {
+    let is_committed_voter = |leader: &Server| {
+        let commit = leader.volatile().commit_index;
+        let (committed, _) = leader.persistent().configuration_at(leader.first_members(), commit);
+        committed.contains(id)
+    };
+    let remains_voter =
+        server_node.as_ref().is_some_and(includes) && leader.is_some_and(is_committed_voter);
+    if remains_voter || source.as_ref().is_some_and(includes) {
         Membership::Member
     } else if source.is_some_and(|node| node.configuration().learners().contains(id)) {
         Membership::Learner

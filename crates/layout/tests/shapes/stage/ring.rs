@@ -181,3 +181,17 @@ fn link_handles_cover_nothing_and_a_small_cluster_has_one_on_every_link() {
         assert_disjoint(&areas, &layout);
     }
 }
+
+#[test]
+fn a_frame_encloses_the_tags_and_buttons_of_its_cards() {
+    for layout in [PROJECTOR, PRESENTED, LAPTOP, TABLET].into_iter().flat_map(layouts) {
+        let all = raft::ServerSet::first(layout.cards.len());
+        let layout = Layout { tagged: all, with_buttons: all, ..layout };
+        // Buttons do not shrink below the smallest font, although cards do.
+        for group in layout.groups.iter().filter(|_| layout.em >= layout.min_font()) {
+            for server in group.servers.iter() {
+                assert!(contains(&group.area, &layout.outline(server)), "{server}: {layout:?}");
+            }
+        }
+    }
+}
