@@ -151,7 +151,7 @@ group-enough = Достаточно: { group-count }
 group-minority = Нет кворума: { group-count }
 group-count =
     { $set ->
-        [up] в строю { $count } из { $all }
+        [up] в строю { $count }/{ $all }
         [old] { $count } из { $all } в C-old
         [new] { $count } из { $all } в C-new
        *[only] { $count } из { $all }

@@ -63,7 +63,7 @@ const GROUP_GAP_EM: f64 = 1.4;
 /// The part of the space below a group that its frame encloses, in em.
 const FRAME_BOTTOM_EM: f64 = 1.15;
 /// The extra space below a group's label for the tags of full-size cards, in em.
-const LABEL_GAP_EM: f64 = 0.3;
+const LABEL_GAP_EM: f64 = 0.4;
 
 /// The maximum number of groups side by side.
 const GROUPS_PER_ROW: usize = 3;
