@@ -4,6 +4,7 @@ mod observed {
     mod cases;
     mod clocks;
     mod compare;
+    mod coverage;
     mod descriptions;
     mod formats;
     mod input;

@@ -332,12 +332,16 @@ trace-votes-missing = the log does not show a majority of votes for { $server } 
 trace-two-clusters = { $server } and { $other } both lead term { $term } but have no voter in common; if they should be one cluster, check how it was bootstrapped
 trace-cluster-restored = the term starts over on { $servers }, as it does after a restore from a backup. If you restored the cluster, this is expected: check the logs from before and after the restore separately. Otherwise, data was lost
 trace-member-wiped = the term starts over on { $servers } only, so a data directory was wiped or restored. Remove such a member from the cluster, then add it again as a new one
-trace-elections = Servers: { $servers }. Elections: { $count }, of which { $won } show a winner.
+trace-elections = Servers: { $servers }. Elections: { $count }, of which { $won } { $won ->
+        [one] shows
+       *[other] show
+    } a winner.
 trace-leader-since = Term { $term }: { $leader } leads from { $time }.
 trace-leader-of = Term { $term }: { $leader } leads.
-trace-log-of = This { $system } log shows elections but not replication. Check the logs of all servers together for the best result.
-trace-log-too-short = This { $system } log shows too few term changes to check. Use a longer log, and add the logs of the other servers.
-trace-log-without-terms = This { $system } log does not give the terms of its elections, and every check needs them.
+trace-log-of = Read in the { $system } format, this log shows elections but not replication. Check the logs of all servers together for the best result.
+trace-log-too-short = Read in the { $system } format, this log shows too few term changes to check. Use a longer log, and add the logs of the other servers.
+trace-log-without-terms = Read in the { $system } format, this log does not give the terms of its elections, and every check needs them.
+trace-log-other-system = If your servers do not use { $system }, write patterns to read the skipped lines too.
 trace-file-reversed = A file lists its newest line first, so it was read in reverse.
 trace-file-sorted = The lines of a file were out of order, so they were sorted by time.
 trace-duplicates-skipped = The logs overlap, so repeated events were skipped.

@@ -1,11 +1,20 @@
 //! The data that each rule needs from a trace line (a "step"). If no step in the trace has that
-//! data, the rule is reported as unchecked rather than as passed. If only some of the steps
-//! that the rule is about have it, the rule is reported as partly checked.
+//! data, the rule is reported as unchecked rather than as passed. It is reported as partly checked if
+//! a step that it is about lacks the data, or if a line omits one of its inputs. Such a line may hide
+//! that the rule applies at all: without `commit`, no step shows that a leader commits.
 
 use super::knowledge::{ObservedStep, newly_committed};
+use super::omitted::{
+    COMMIT, FieldSet, LOG, LOG_FROM, MESSAGE, NEW_TIMEOUT, ROLE, RPC_LOG, RPC_TERM, TERM, TIME,
+    VOTE,
+};
 use super::{applying, replication, requests, snapshots};
-use crate::model::observation::{ObservedEvent, ObservedRpc};
+use crate::format::SnapshotStep;
+use crate::model::observation::{ObservedEvent, ObservedRole, ObservedRpc};
 use crate::model::options::TraceOptions;
+
+/// Some fields that a rule reads, and a predicate that selects the lines in which it reads them.
+type Input = (FieldSet, fn(&ObservedStep) -> bool);
 
 /// The events and fields that a rule needs, and a predicate that tests whether a step has them.
 #[derive(Debug)]
@@ -15,16 +24,81 @@ pub(super) struct Needs {
     /// Whether the rule is about this step, so that it goes unchecked if it lacks the data. This is
     /// always false for a rule that later steps can still check.
     pub(super) is_subject: fn(&ObservedStep) -> bool,
+    pub(super) inputs: &'static [Input],
 }
 
 impl Needs {
     const fn at(self, is_subject: fn(&ObservedStep) -> bool) -> Self {
         Self { is_subject, ..self }
     }
+
+    const fn reading(self, inputs: &'static [Input]) -> Self {
+        Self { inputs, ..self }
+    }
 }
 
 const fn needs(fields: &'static str, are_met: fn(&ObservedStep) -> Option<bool>) -> Needs {
-    Needs { fields, are_met, is_subject: |_| false }
+    Needs { fields, are_met, is_subject: |_| false, inputs: &[] }
+}
+
+fn always(_: &ObservedStep) -> bool {
+    true
+}
+
+fn receives(step: &ObservedStep) -> bool {
+    step.received().is_some()
+}
+
+fn rpc<'a>(step: &'a ObservedStep) -> Option<&'a ObservedRpc> {
+    step.event.message().map(|message| &message.rpc)
+}
+
+fn has_vote_request(step: &ObservedStep) -> bool {
+    matches!(rpc(step), Some(ObservedRpc::RequestVote { .. }))
+}
+
+fn has_vote(step: &ObservedStep) -> bool {
+    matches!(rpc(step), Some(ObservedRpc::RequestVoteReply { granted: true }))
+}
+
+fn has_ack(step: &ObservedStep) -> bool {
+    matches!(rpc(step), Some(ObservedRpc::AppendEntriesReply { success: true, .. }))
+}
+
+fn has_leader_request(step: &ObservedStep) -> bool {
+    step.leader_request().is_some()
+}
+
+/// Returns whether a candidate stays one after a leader's request.
+fn ignores_leader(step: &ObservedStep) -> bool {
+    hears_leader(step) && step.after.role == Some(ObservedRole::Candidate)
+}
+
+fn takes_snapshot(step: &ObservedStep) -> bool {
+    step.cluster.line.snapshot == Some(SnapshotStep::Compaction)
+}
+
+fn campaigns(step: &ObservedStep) -> bool {
+    *step.event == ObservedEvent::TimedOut
+}
+
+/// Returns whether Figure 2 starts a new election timeout at this step.
+fn starts_timer(step: &ObservedStep) -> bool {
+    let Some(message) = step.received() else { return campaigns(step) || step.is_restart() };
+    let has_vote_for_sender =
+        matches!(&step.after.voted_for, Some(Some(vote)) if *vote == message.from);
+    let grants_vote = has_vote_request(step) && has_vote_for_sender;
+    message.term == step.term() && (hears_leader(step) || grants_vote)
+}
+
+/// Returns whether the server's last reported role is leader.
+fn may_lead(step: &ObservedStep) -> bool {
+    step.after.role.or(step.before.last_known.role) == Some(ObservedRole::Leader)
+}
+
+/// Returns whether this may be the first line that shows the server leading its term.
+fn may_become_leader(step: &ObservedStep) -> bool {
+    may_lead(step) && !step.was_leader()
 }
 
 fn receives_append(step: &ObservedStep) -> bool {
@@ -52,43 +126,61 @@ fn leader_advances_commit(step: &ObservedStep) -> Option<bool> {
     Some(step.is_still_leader() && step.after.commit? > step.before.commit_in_term?)
 }
 
+/// The inputs of the catch-all rules.
+const WHOLE_STEP: &[Input] = &[
+    (MESSAGE | TERM | ROLE | VOTE | LOG | COMMIT | RPC_TERM, always),
+    (RPC_LOG, has_vote_request),
+    (RPC_LOG, has_leader_request),
+];
+
 pub(super) const TWO_TERMS: Needs =
-    needs("term (2×)", |step| step.before.last_known.term.and(step.term()).map(|_| true));
+    needs("term (2×)", |step| step.before.last_known.term.and(step.term()).map(|_| true))
+        .reading(&[(TERM, always)]);
 pub(super) const MESSAGE_TERM: Needs = needs("receive, term, message.term", |step| {
     let message = step.received()?;
     message.term.and(step.term()).map(|_| !matches!(message.rpc, ObservedRpc::RequestVote { .. }))
-});
+})
+.reading(&[(MESSAGE, always), (TERM | RPC_TERM, receives)]);
 pub(super) const STEP_DOWN: Needs = needs("receive, term, role, votedFor, message.term", |step| {
     step.received()?.term.and(step.before.last_known.term).and(step.term()).and(step.after.role)?;
     Some(step.after.voted_for.is_some())
-});
+})
+.reading(&[(MESSAGE | TERM, always), (ROLE | VOTE | RPC_TERM, receives)]);
 pub(super) const TWO_VOTES: Needs = needs("term, votedFor (2×)", |step| {
     Some(
         step.is_same_term()
             && step.before.last_known.voted_for.is_some()
             && step.after.voted_for.is_some(),
     )
-});
+})
+.reading(&[(TERM | VOTE, always)]);
 pub(super) const VOTE_REPLIES: Needs =
-    needs("candidate, leader, receive RequestVoteReply", |step| {
+    needs("candidate, leader, term, receive RequestVoteReply", |step| {
         Some(
-            step.is_leader()
-                && !step.was_leader()
+            becomes_leader(step)
                 && step.before.saw_term_start
                 && step.cluster.reports_votes
                 && !(step.lacks_votes() && step.may_have_unlogged_votes()),
         )
     })
-    .at(becomes_leader);
+    .at(becomes_leader)
+    .reading(&[(MESSAGE, always), (TERM | ROLE, may_become_leader), (RPC_TERM, has_vote)]);
 pub(super) const LEADER: Needs =
-    needs("leader, term", |step| step.term().map(|_| step.leader().is_some()));
+    needs("leader, term", |step| step.term().map(|_| step.leader().is_some()))
+        .reading(&[(TERM | ROLE, may_become_leader)]);
 pub(super) const APPEND_SENDER: Needs =
     needs("leader, receive AppendEntries, message.term", |step| {
         Some(hears_leader(step) && step.cluster.leaders.contains_key(&step.received()?.term?))
-    });
+    })
+    .reading(&[(MESSAGE, always), (TERM, may_become_leader), (RPC_TERM, has_leader_request)]);
 pub(super) const APPEND_ROLE: Needs = needs("receive AppendEntries, term, role", |step| {
     step.term().and(step.after.role).map(|_| hears_leader(step))
-});
+})
+.reading(&[
+    (MESSAGE, always),
+    (TERM | ROLE | RPC_TERM, has_leader_request),
+    (LOG | COMMIT, ignores_leader),
+]);
 pub(super) const TIMER_RESET: Needs = needs("receive, term, role, newTimeout", |step| {
     step.received()?
         .term
@@ -96,40 +188,54 @@ pub(super) const TIMER_RESET: Needs = needs("receive, term, role, newTimeout", |
         .and(step.before.previous_line.role)
         .and(step.after.role)?;
     Some(step.after.new_timeout.is_some())
-});
+})
+.reading(&[
+    (MESSAGE | ROLE, always),
+    (TERM | RPC_TERM, receives),
+    (VOTE, has_vote_request),
+    (NEW_TIMEOUT, starts_timer),
+]);
 pub(super) const TIMER: Needs = needs("time, role, newTimeout", |step| {
     step.cluster.line.time.and(step.before.timer).map(|_| true)
-});
+})
+.reading(&[(TIME | ROLE, always), (NEW_TIMEOUT, starts_timer)]);
 pub(super) const APPEND_LOG: Needs = needs(
     "receive AppendEntries, term, log, message.prevLogIndex, message.prevLogTerm, message.entries",
     replication::is_decidable,
 )
-.at(receives_append);
+.at(receives_append)
+.reading(&[(MESSAGE, always), (COMMIT, receives_append)]);
 pub(super) const SNAPSHOT_LOG: Needs = needs(
     "receive InstallSnapshot, term, log, logFrom, message.lastIncludedIndex, message.lastIncludedTerm",
     snapshots::is_decidable,
-).at(receives_snapshot);
+).at(receives_snapshot).reading(&[(LOG | LOG_FROM, takes_snapshot)]);
 pub(super) const CANDIDATE_LOG: Needs = needs(
     "candidate, log, message.lastLogIndex, message.lastLogTerm",
     requests::can_compare_vote_request,
-);
+)
+.reading(&[(TERM | LOG, campaigns), (RPC_TERM | RPC_LOG, has_vote_request)]);
 pub(super) const LEADER_LOG: Needs =
     needs("leader, log, message.prevLogIndex, message.prevLogTerm", requests::can_compare_append)
-        .at(receives_append);
+        .at(receives_append)
+        .reading(&[(RPC_LOG, receives_append)]);
 pub(super) const LEADER_SNAPSHOT: Needs = needs(
     "leader, log, message.lastIncludedIndex, message.lastIncludedTerm",
     requests::can_compare_snapshot,
 )
 .at(receives_snapshot);
-pub(super) const MATCH_INDEX: Needs =
-    needs("receive AppendEntriesReply, log, message.matchIndex", |step| {
+pub(super) const MATCH_INDEX: Needs = needs(
+    "receive AppendEntriesReply, term, role, log, message.term, message.matchIndex",
+    |step| {
         let message = step.received()?;
         let ObservedRpc::AppendEntriesReply { match_index, success: true } = message.rpc else {
             return None;
         };
+        message.term.and(step.term())?;
         step.after.log.as_ref()?.term_at(match_index?)?;
         Some(step.is_leader() && step.others.get(&message.from)?.previous_line.log.is_some())
-    });
+    },
+)
+.reading(&[(MESSAGE | TERM | LOG, always), (ROLE | RPC_TERM | RPC_LOG, has_ack)]);
 pub(super) const FOLLOWER_COMMIT: Needs = needs(
     "receive AppendEntries, commit, message.prevLogIndex, message.entries, message.leaderCommit",
     |step| {
@@ -141,7 +247,8 @@ pub(super) const FOLLOWER_COMMIT: Needs = needs(
         ))
     },
 )
-.at(receives_append);
+.at(receives_append)
+.reading(&[(MESSAGE, always)]);
 pub(super) const REPLICAS: Needs =
     needs("leader, commit, receive AppendEntriesReply, message.matchIndex | log", |step| {
         let commit = step.after.commit.filter(|_| leader_advances_commit(step) == Some(true))?;
@@ -152,34 +259,42 @@ pub(super) const REPLICAS: Needs =
                 || step.others.keys().any(|name| step.peer_has_entry(name, commit).is_some()),
         )
     })
-    .at(leader_commits);
+    .at(leader_commits)
+    .reading(&[(MESSAGE, always), (TERM | COMMIT, may_lead), (RPC_TERM | RPC_LOG, has_ack)]);
 pub(super) const TWO_COMMITS: Needs = needs("commit (2×)", |step| {
     step.before.last_known.commit.and(step.after.commit).map(|_| true)
-});
+})
+.reading(&[(COMMIT, always)]);
 pub(super) const COMMIT_AND_LOG: Needs =
-    needs("commit, log", |step| step.after.commit.map(|_| step.after.log.is_some()));
+    needs("commit, log", |step| step.after.commit.map(|_| step.after.log.is_some()))
+        .reading(&[(COMMIT | LOG, always)]);
 pub(super) const APPLIED: Needs = needs("applied, commit", |step| {
     step.after.applied.or(step.before.just_applied).and(step.after.commit).map(|_| true)
-});
+})
+.reading(&[(COMMIT, always)]);
 pub(super) const APPLY: Needs =
     needs("apply, index", applying::is_decidable).at(|step| step.applied_index().is_some());
 pub(super) const LEADER_LOGS: Needs = needs("leader, term, log (2×)", |step| {
     Some(step.is_still_leader() && step.before.last_known.log.is_some() && step.after.log.is_some())
-});
+})
+.reading(&[(TERM | LOG, may_lead)]);
 pub(super) const SHARED_ENTRY: Needs = needs("term, log (2×)", |step| {
     let log = step.after.log.as_ref()?;
     let is_known = |(index, term): (u64, u64)| {
         log.term_at(index - 1).is_some() && step.cluster.previous_terms.contains_key(&(index, term))
     };
     Some(step.change.new_entries(log).any(is_known))
-});
+})
+.reading(&[(TERM | LOG, always)]);
 pub(super) const RESTART_LOG: Needs = needs("restart, log (2×)", |step| {
     Some(step.is_restart() && step.before.last_known.log.is_some() && step.after.log.is_some())
 })
-.at(|step| step.is_restart() && step.before.last_known.term > Some(0));
+.at(|step| step.is_restart() && step.before.last_known.term > Some(0))
+.reading(&[(LOG, always)]);
 pub(super) const NEXT_INDEX: Needs = needs("candidate, leader, log, nextIndex", |step| {
     Some(step.wins_election() && step.after.log.is_some() && !step.after.next_index.is_empty())
-});
+})
+.reading(&[(TERM | LOG, may_become_leader)]);
 pub(super) const VOTE_REQUEST: Needs = needs(
     "receive RequestVote, votedFor, log, message.lastLogIndex, message.lastLogTerm",
     |step| {
@@ -187,17 +302,20 @@ pub(super) const VOTE_REQUEST: Needs = needs(
         let (term, _) = step.before.vote_requests.get(step.after.voted_for.as_ref()?.as_ref()?)?;
         Some(term.is_some() && *term == step.term())
     },
-);
+)
+.reading(&[(MESSAGE | LOG, always), (TERM | VOTE | RPC_TERM | RPC_LOG, has_vote_request)]);
 pub(super) const LEADER_COMMIT_AND_LOG: Needs = needs("leader, term, commit, log", |step| {
     step.after.log.as_ref()?.term_at(step.after.commit?)?;
     leader_advances_commit(step)
 })
-.at(leader_commits);
+.at(leader_commits)
+.reading(&[(TERM | COMMIT, may_lead)]);
 pub(super) const LATER_LEADER: Needs = needs("commit, log, leader", |step| {
     let (log, term) =
         (step.after.log.as_ref().filter(|_| step.is_leader() && !step.was_leader())?, step.term()?);
     Some(step.cluster.committed.range(log.first..).any(|(_, entry)| entry.in_term < term))
-});
+})
+.reading(&[(TERM | COMMIT | LOG, always), (ROLE, may_become_leader)]);
 pub(super) const COMMITTED_TWICE: Needs =
     needs("term, commit, log (2×) | apply, request", |step| {
         let mut entries = newly_committed(step.before, step.after);
@@ -206,11 +324,13 @@ pub(super) const COMMITTED_TWICE: Needs =
         let is_retained =
             step.before.compared_up_to > 0 && step.before.last_known.log.is_some() && has_entries;
         Some(is_shared || is_retained || matches!(step.event, ObservedEvent::Applied(..)))
-    });
+    })
+    .reading(&[(TERM | COMMIT | LOG, always)]);
 pub(super) const MEMBERS: Needs = needs("complete, leader, log, members", |step| {
     let has_members = !step.before.last_known.members.is_empty() && !step.after.members.is_empty();
     Some(step.cluster.is_complete && step.was_leader() && has_members && step.after.log.is_some())
-});
+})
+.reading(&[(TERM | ROLE | COMMIT | LOG, may_lead)]);
 pub(super) const COMMAND: Needs =
     needs("apply, request, index", |step| Some(matches!(step.event, ObservedEvent::Applied(..))));
 pub(super) const READ: Needs = needs("read, answer, request, index", |step| {
@@ -220,12 +340,14 @@ pub(super) const READ: Needs = needs("read, answer, request, index", |step| {
 });
 pub(super) const COMPLETE: Needs = needs("complete, receive", |step| {
     Some(step.cluster.is_complete && step.received()?.rpc != ObservedRpc::Other)
-});
+})
+.reading(&[(MESSAGE | RPC_TERM, always)]);
 pub(super) const OPTIONS: Needs = needs("options", |step| {
     let has_data = !step.cluster.line.used_options.is_empty()
         || step.is_same_term() && step.after.role.is_some();
     Some(step.cluster.options != TraceOptions::default() && has_data)
-});
+})
+.reading(WHOLE_STEP);
 pub(super) const TWO_STATES: Needs = needs("term, role (2×)", |step| {
     step.before
         .previous_line
@@ -234,4 +356,5 @@ pub(super) const TWO_STATES: Needs = needs("term, role (2×)", |step| {
         .and(step.term())
         .and(step.after.role)
         .map(|_| true)
-});
+})
+.reading(WHOLE_STEP);

@@ -10,6 +10,7 @@ use text::{Texts, key};
 
 use super::knowledge::{ClusterKnowledge, KnownLine, KnownServer, LogChange, ObservedStep};
 use super::leaders::Rivals;
+use super::omitted;
 use super::operators::OperatorView;
 use super::report::Coverage;
 use super::rules::{
@@ -18,7 +19,7 @@ use super::rules::{
 };
 use super::stalls::Stalls;
 use super::states::MAX_STATES;
-use crate::format::{Applied, LineContent, MAX_NAMES};
+use crate::format::{Applied, LineContent, MAX_NAMES, Notice};
 use crate::model::location::Position;
 use crate::model::observation::{FinalState, Observation, ObservedEvent, ObservedState};
 use crate::model::options::TraceOptions;
@@ -218,6 +219,7 @@ impl TraceChecker {
             lists_entries: metadata.lists_entries,
             starts_pre_vote: metadata.starts_pre_vote,
             appends_command: metadata.appends_command,
+            has_unusable_message: metadata.notices.iter().any(Notice::is_unusable_message),
             is_leader_guessed: metadata.is_leader_guessed,
             known_leader: metadata.known_leader.clone(),
             system: metadata.system,
@@ -336,9 +338,11 @@ fn is_whole_rule(rule: &RaftRule) -> bool {
 /// Evaluates every rule on a step, and records in `coverage` whether the step has the data for it.
 fn evaluate_rules(step: &ObservedStep, coverage: &mut Coverage) -> Vec<(Position, TraceViolation)> {
     let mut found: Vec<(Position, TraceViolation)> = Vec::new();
+    let omitted = omitted::fields(step);
     let mut bit = 1;
     for rule in checks() {
         let reason = (rule.check)(step);
+        coverage.record_omitted(bit, rule.inputs_among(omitted, step));
         let could_miss = coverage.missed & bit == 0 && rule.is_about(step);
         if coverage.checked & bit == 0 || could_miss {
             if reason.is_some() || rule.has_data(step) {

@@ -140,6 +140,7 @@ pub(crate) struct KnownLine {
     pub(crate) lists_entries: bool,
     pub(crate) starts_pre_vote: bool,
     pub(crate) appends_command: bool,
+    pub(crate) has_unusable_message: bool,
     pub(crate) known_leader: Option<(u64, String)>,
     pub(crate) is_leader_guessed: bool,
     /// The system whose application log the line comes from.

@@ -13,6 +13,7 @@ pub(crate) mod engine;
 mod extensions;
 pub(crate) mod knowledge;
 mod leaders;
+mod omitted;
 mod operators;
 mod replication;
 pub(crate) mod report;

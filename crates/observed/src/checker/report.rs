@@ -6,6 +6,7 @@ use std::collections::BTreeSet;
 use serde::{Deserialize, Serialize};
 use text::{Texts, key};
 
+use super::omitted::{self, FieldSet};
 use super::rules::{RULES, RaftRule, checks};
 use crate::format::System;
 use crate::model::location::TraceLocation;
@@ -68,7 +69,7 @@ pub(super) const UNREADABLE_LINE: &str = "unreadable-line";
 /// The [`TraceWarning::kind`] for a line in which a test reports a failure.
 pub(super) const TEST_FAILURE: &str = "test-failure";
 
-/// The extent to which each rule and clause was checked. Both masks have one bit for each of
+/// The extent to which each rule and clause was checked. Every mask has one bit for each of
 /// [`checks`].
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default, Serialize, Deserialize)]
 pub(super) struct Coverage {
@@ -76,9 +77,40 @@ pub(super) struct Coverage {
     pub(super) checked: u64,
     /// The checks that were about a step that lacked the data.
     pub(super) missed: u64,
+    /// For each of [`omitted::NAMES`], the checks that needed the field in a line that omits it.
+    #[serde(default)]
+    omitted: [u64; omitted::NAMES.len()],
 }
 
 impl Coverage {
+    /// Records that the check with this bit needed `fields` in a line that omits them.
+    pub(super) fn record_omitted(&mut self, check: u64, mut fields: FieldSet) {
+        while fields != 0 {
+            let field = fields.trailing_zeros();
+            self.omitted[field as usize] |= check;
+            fields ^= 1 << field;
+        }
+    }
+
+    /// Adds the coverage of a run.
+    pub(super) fn include(&mut self, run: &Self) {
+        self.checked |= run.checked;
+        self.missed |= run.missed;
+        for (all, checks) in self.omitted.iter_mut().zip(run.omitted) {
+            *all |= checks;
+        }
+    }
+
+    /// Returns what the rule called `name` lacked at some step.
+    fn missing_for(self, name: &str) -> Option<&'static str> {
+        if let Some(rule) = Self::select(self.missed, name).next() {
+            return Some(rule.needs());
+        }
+        let field =
+            self.omitted.iter().position(|mask| Self::select(*mask, name).next().is_some())?;
+        Some(omitted::NAMES[field])
+    }
+
     /// Returns the rule called `name` and its clauses, if their bits are set in `mask`.
     fn select(mask: u64, name: &str) -> impl Iterator<Item = &'static RaftRule> {
         let selected =
@@ -178,8 +210,9 @@ impl TraceReport {
     /// and fields that those others lack, in the notation of [`RaftRule::needs`].
     #[must_use]
     pub fn missing_for(&self, name: &str) -> Option<&'static str> {
-        let missed = Coverage::select(self.coverage.missed, name).next();
-        missed.filter(|_| self.has_checked(name)).map(RaftRule::needs)
+        let has_lost_steps = self.warnings.iter().any(|warning| warning.kind == UNREADABLE_LINE);
+        let missing = self.coverage.missing_for(name).or(has_lost_steps.then_some("server, event"));
+        missing.filter(|_| self.has_checked(name))
     }
 
     /// Returns the number of tests that reported a failure.
@@ -207,11 +240,16 @@ impl TraceReport {
             };
             texts.with(key, &[("system", system.into())])
         });
+        // One line in a system's wording is enough to select its format.
+        let hint = self
+            .system()
+            .filter(|_| self.skipped > 0)
+            .map(|system| texts.with(key!("trace-log-other-system"), &[("system", system.into())]));
         let remarks = self.remarks.iter().map(|(run, remark)| {
             let name = run.and_then(|run| self.runs[run].name(texts));
             remark.sentence(texts) + &name.map(|name| format!(" [{name}]")).unwrap_or_default()
         });
-        system.into_iter().chain(remarks).collect()
+        system.into_iter().chain(hint).chain(remarks).collect()
     }
 
     /// Returns `true` if none of the rules could be checked.

@@ -13,6 +13,7 @@ use super::coverage::{self as needs, Needs};
 use super::extensions::option_is_on;
 use super::knowledge::{ObservedStep, newly_committed};
 use super::leaders::election_safety;
+use super::omitted::FieldSet;
 use super::replication::{append_entries, only_leader_appends};
 use super::{requests, snapshots, voting};
 use crate::format::SnapshotStep;
@@ -49,6 +50,13 @@ impl RaftRule {
 
     pub(super) fn has_data(&self, step: &ObservedStep) -> bool {
         (self.needs.are_met)(step) == Some(true)
+    }
+
+    /// Returns those of `fields` that the rule reads in this step's line.
+    pub(super) fn inputs_among(&self, fields: FieldSet, step: &ObservedStep) -> FieldSet {
+        let inputs = self.needs.inputs.iter();
+        let inputs = inputs.filter(|(read, applies)| read & fields != 0 && applies(step));
+        inputs.fold(0, |all, (read, _)| all | read) & fields
     }
 
     pub(super) fn is_about(&self, step: &ObservedStep) -> bool {

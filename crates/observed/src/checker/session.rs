@@ -115,8 +115,7 @@ impl Session {
         }
         self.run = *run;
         self.latest = Some((self.summary.lines, metadata.test.clone()));
-        self.report.coverage.checked |= checker.coverage.checked;
-        self.report.coverage.missed |= checker.coverage.missed;
+        self.report.coverage.include(&checker.coverage);
         self.summary.add_line(checker.summary(), found.len(), origin.number);
         let run = &mut runs[self.run];
         (run.events, run.violations) = (run.events + 1, run.violations + found.len());

@@ -23,7 +23,8 @@ pub fn guess_format(beginning: &str) -> TraceReason {
     };
     TraceReason::new(match lines.first() {
         None => key!("trace-guess-empty"),
-        _ if beginning.contains('\0') => key!("trace-guess-binary"),
+        Some(first) if is_binary_header(first) => key!("trace-guess-binary"),
+        _ if beginning.contains('\0') && most_lines_match(is_binary) => key!("trace-guess-binary"),
         Some(first) if matches!(*first, "[" | "{") || first.starts_with("[{") => {
             return describe_unknown_json(&[&lines.concat()]);
         }
@@ -32,6 +33,16 @@ pub fn guess_format(beginning: &str) -> TraceReason {
         _ if most_lines_match(|line| line.contains('\t')) => key!("trace-guess-columns"),
         _ => key!("trace-guess-text"),
     })
+}
+
+/// Matches the header of an archive, whose fields are separated by NUL bytes. A crash or a log
+/// rotation can leave NUL bytes in a text log too, but in one block.
+fn is_binary_header(line: &str) -> bool {
+    line.split('\0').filter(|field| !field.is_empty()).count() > 2
+}
+
+fn is_binary(line: &str) -> bool {
+    line.contains(['\0', char::REPLACEMENT_CHARACTER])
 }
 
 fn is_object(line: &str) -> bool {

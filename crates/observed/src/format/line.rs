@@ -174,6 +174,16 @@ pub(crate) enum Notice {
     Remark(TraceReason),
 }
 
+impl Notice {
+    /// Returns whether the notice is about a field without which a message cannot be used.
+    pub(crate) fn is_unusable_message(&self) -> bool {
+        matches!(
+            self,
+            Self::Unusable("message" | "from" | "to" | "type" | "voteGranted" | "success", _)
+        )
+    }
+}
+
 impl LineContent {
     /// Returns a placeholder for a line whose event is buffered until the end of the file.
     pub(super) fn buffered() -> Self {

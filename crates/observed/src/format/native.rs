@@ -30,6 +30,12 @@ const HEADER_FIELDS: [&str; 3] = ["version", "complete", "options"];
 /// its event name.
 const STATE_FIELDS: [&str; 5] = ["term", "role", "votedFor", "log", "commit"];
 
+/// The fields whose value is a server's name.
+const NAME_FIELDS: [&str; 4] = ["from", "to", "votedFor", "server"];
+
+/// The number of steps at the start of a file that show whether the file is named after a server.
+const SAMPLED_STEPS: usize = 200;
+
 /// The maximum number of JSON objects per line that the parser tries to read as a step.
 const MAX_ATTEMPTS: usize = 8;
 
@@ -75,12 +81,8 @@ pub(super) struct NativeFormat {
 
 impl TraceFormat for NativeFormat {
     fn begin_file(&mut self, name: &str, sample: &[String]) {
-        let objects = sample
-            .iter()
-            .filter_map(|line| Fields::parse(&line[object_starts(line).next()?..]).ok());
-        let peers = |(fields, _): (Fields, usize)| {
-            ["from", "to", "votedFor", "server"].into_iter().find_map(|it| vote(fields.json(it)?)?)
-        };
+        let objects = sample.iter().filter_map(|line| first_object(line));
+        let peers = |fields: Fields| NAME_FIELDS.into_iter().find_map(|it| vote(fields.json(it)?)?);
         // If the lines refer to servers by number, the server in `node2.log` must be named `2` so
         // that those references match.
         let is_numbered =
@@ -88,7 +90,8 @@ impl TraceFormat for NativeFormat {
         let number =
             name.rsplit(|it: char| !it.is_ascii_digit()).find_map(|it| it.parse::<u64>().ok());
         let number = number.filter(|_| is_numbered).map(|number| number.to_string());
-        self.default_server = Some(number.unwrap_or_else(|| name.to_owned()));
+        let server = number.unwrap_or_else(|| name.to_owned());
+        self.default_server = may_be_log_of(&server, sample).then_some(server);
     }
 
     fn read(&mut self, line: &str, _: &LineOrigin) -> Result<LineContent, TraceReason> {
@@ -123,6 +126,25 @@ impl TraceFormat for NativeFormat {
         let notices = problem.into_iter().map(Notice::Unreadable).collect();
         Ok(LineMetadata { notices, ..LineMetadata::default() }.into())
     }
+}
+
+fn first_object(line: &str) -> Option<Fields> {
+    let (fields, _) = Fields::parse(&line[object_starts(line).next()?..]).ok()?;
+    Some(fields)
+}
+
+/// Returns whether the lines that name no server may come from `server`. In a file with the steps of
+/// other servers, some step must show that it exists, and a null `server` could be any of them.
+fn may_be_log_of(server: &str, sample: &[String]) -> bool {
+    let lines = sample.iter().filter(|line| is_raft_step(line)).take(SAMPLED_STEPS);
+    let (mut has_others, mut is_mentioned, mut has_null) = (false, false, false);
+    for step in lines.filter_map(|line| first_object(line)) {
+        let named = |field| step.json(field).and_then(name);
+        has_others |= named("server").is_some_and(|other| other != server);
+        is_mentioned |= NAME_FIELDS.into_iter().filter_map(named).any(|peer| peer == server);
+        has_null |= matches!(step.get("server"), Some(Parsed::Json(Value::Null)));
+    }
+    !has_others || is_mentioned && !has_null
 }
 
 /// Returns whether a damaged line seems to be part of the trace.

@@ -194,3 +194,14 @@ fn the_number_of_servers_is_limited() {
     expect!["1001: the trace has more than the limit of 1000 servers"]
         .assert_eq(&error_message(&trace));
 }
+
+#[test]
+fn a_block_of_nul_bytes_does_not_make_a_log_an_archive() {
+    let log = "node 1 leads\n".repeat(3);
+    for offset in 0..=log.len() {
+        let damaged = format!("{}\0\0\0\0{}", &log[..offset], &log[offset..]);
+        assert_eq!(error_message(&damaged), error_message(&log), "{damaged:?}");
+    }
+    let archive = format!("node.log\0\0 644\0\0ustar\0\0{log}");
+    assert_eq!(error_message(&archive), error_message("\u{1f}\0\0"));
+}

@@ -263,3 +263,19 @@ fn shortened_names_stay_distinct() {
     assert_eq!(short(["4f1e2f2c16f3ffd6", "6706bff0d84774ec"]), ["4f1e2…", "6706b…"]);
     assert_eq!(short(["192.0.2.1:8201", "192.0.2.2:8201"]), ["…0.2.1…", "…0.2.2…"]);
 }
+
+#[test]
+fn the_name_of_a_file_with_several_servers_does_not_become_a_server() {
+    let election = r#"{"server":3,"event":"restart"}
+{"server":1,"event":"candidate","term":1}
+{"server":1,"event":"receive","from":2,"message":{"type":"RequestVoteReply","term":1,"voteGranted":true}}
+{"server":1,"event":"leader","term":1}"#;
+    let (null, absent) =
+        (r#"{"server":null,"event":"restart","term":2}"#, r#"{"event":"restart"}"#);
+    for (file, first) in [("run", null), ("run1", null), ("run", absent), ("run7", absent)] {
+        let trace = format!("{first}\n{election}");
+        let (outcome, findings) = check(TraceReader::default(), &[(file, trace.as_bytes())]);
+        assert_eq!(outcome.summary.breaches, 0, "{findings}");
+        assert!(findings.starts_with(&format!("{file}:1 unreadable-line")), "{findings}");
+    }
+}

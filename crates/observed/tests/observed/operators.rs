@@ -39,7 +39,7 @@ fn the_elections_are_summarized() {
         explain(election(["d", "e", "f"], 3).into_iter().chain(rest.map(String::from)));
     assert_eq!(findings, "");
     expect![[r#"
-        This etcd log shows elections but not replication. Check the logs of all servers together for the best result.
+        Read in the etcd format, this log shows elections but not replication. Check the logs of all servers together for the best result.
         Servers: d. Elections: 3, of which 2 show a winner.
         Term 3: d leads from 2031-07-04T12:00:04.
         Term 5: e leads from 2031-07-04T12:00:06."#]].assert_eq(&remarks);
@@ -131,8 +131,13 @@ fn early_etcd_mistakes_the_sender_of_a_newer_reply_for_the_leader() {
     assert_eq!(kinds(&after("MsgApp")), ["election-safety"]);
     let log = after("MsgAppResp");
     assert_eq!(kinds(&log), [""; 0]);
-    let leaders =
-        |parts: &[Vec<String>]| explain(parts.concat()).1.lines().skip(2).collect::<String>();
+    let leaders = |parts: &[Vec<String>]| {
+        explain(parts.concat())
+            .1
+            .lines()
+            .skip_while(|line| !line.starts_with("Term"))
+            .collect::<String>()
+    };
     expect!["Term 7: d leads from 2031-07-04T12:00:01."].assert_eq(&leaders(&log[..2]));
     expect!["Term 7: f leads from 2031-07-04T12:00:02."].assert_eq(&leaders(&log));
 }
@@ -224,12 +229,23 @@ fn a_log_that_is_too_short_is_still_named() {
     let nomad =
         "nomad.raft: entering follower state: follower=\"Node at 192.0.2.9:4647 [Follower]\"";
     expect![[r#"
-        This etcd log shows too few term changes to check. Use a longer log, and add the logs of the other servers.
-        This hashicorp/raft log shows too few term changes to check. Use a longer log, and add the logs of the other servers."#]].assert_eq(&[explain([etcd]).1, explain([nomad]).1].join("\n"));
+        Read in the etcd format, this log shows too few term changes to check. Use a longer log, and add the logs of the other servers.
+        If your servers do not use etcd, write patterns to read the skipped lines too.
+        Read in the hashicorp/raft format, this log shows too few term changes to check. Use a longer log, and add the logs of the other servers."#]].assert_eq(&[explain([etcd]).1, explain([nomad]).1].join("\n"));
 }
 
 #[test]
 fn a_log_copied_from_a_web_page_may_have_no_break_spaces() {
     let lines = election(["d", "e", "f"], 3);
     assert_eq!(explain(lines.iter().map(|it| it.replace(' ', "\u{a0}"))), explain(&lines));
+}
+
+#[test]
+fn a_log_that_only_resembles_etcds_gets_a_hint_about_patterns() {
+    let (_, remarks) = explain(["Node 2 votes for 1", "Node 1 became leader at term 1"]);
+    expect![[r#"
+        Read in the etcd format, this log shows elections but not replication. Check the logs of all servers together for the best result.
+        If your servers do not use etcd, write patterns to read the skipped lines too.
+        Servers: 1. Elections: 1, of which 1 shows a winner.
+        Term 1: 1 leads from 2031-07-04T12:00:01."#]].assert_eq(&remarks);
 }
