@@ -314,6 +314,31 @@ impl TraceDrawing<'_> {
         }
     }
 
+    /// Returns the texts that can label a state change, best first. Where the whole change does not
+    /// fit, its most important part stands for it.
+    fn symbol_texts(
+        &self,
+        moment: &ObservedMoment,
+        symbol: Option<LaneSymbol>,
+    ) -> Option<Vec<String>> {
+        use LaneSymbol::{BecameCandidate, Crashed, Elected, Restarted, SteppedDown};
+        let (texts, after) = (self.texts, moment.state(&moment.server)?);
+        let parts = match (symbol, after.role) {
+            (Some(Restarted), _) => {
+                let server = ("server", moment.server.as_str().into());
+                let restart = texts.with(key!("mark-restarted"), &[server]);
+                return Some([vec![restart], moment.changes(texts)].concat());
+            }
+            (Some(Crashed), _) => vec![texts.get(key!("state-crashed"))],
+            (Some(Elected(_) | BecameCandidate(_) | SteppedDown(_)), Some(role)) => {
+                let term = |term: Term| texts.with(key!("diagram-term"), &[("term", term.into())]);
+                [texts.get(role_key(role))].into_iter().chain(after.term.map(term)).collect()
+            }
+            _ => moment.changes(texts),
+        };
+        Some([vec![parts.join(" · ")], parts].concat())
+    }
+
     /// Returns the label for a state change. If the row has a message, the label goes on the side
     /// of the lane opposite the arrow.
     fn symbol_label(
@@ -322,23 +347,8 @@ impl TraceDrawing<'_> {
         change: &StateChange,
         slot: usize,
     ) -> Option<Shape> {
-        let after = moment.state(&moment.server)?;
-        let changes = moment.changes(self.texts);
         let symbol = symbol(moment, change);
-        let role = match (symbol, after.role) {
-            (Some(LaneSymbol::Restarted), _) => {
-                let server = ("server", moment.server.as_str().into());
-                self.texts.with(key!("mark-restarted"), &[server])
-            }
-            (Some(LaneSymbol::Crashed), _) => self.texts.get(key!("state-crashed")),
-            (Some(LaneSymbol::Elected(term) | LaneSymbol::BecameCandidate(term)), Some(role)) => {
-                let term = self.texts.with(key!("diagram-term"), &[("term", term.into())]);
-                format!("{} · {term}", self.texts.get(role_key(role)))
-            }
-            _ => String::new(),
-        };
-        let last = changes.last().cloned().unwrap_or_default();
-        let variants = if role.is_empty() { [changes.join(" · "), last] } else { [role, last] };
+        let variants = self.symbol_texts(moment, symbol)?;
         let endpoint_xs = moment.message().and_then(|message| self.endpoint_xs(message));
         let from_right = endpoint_xs.is_some_and(|(from, to)| (from > to) == is_received(moment));
         let side = if from_right { Side::Left } else { Side::Right };

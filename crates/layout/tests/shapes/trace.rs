@@ -151,3 +151,21 @@ fn vector_clock_events_have_labels_and_arrows() {
     assert_eq!((ends, has_head), ([(0, 0.0), (1, 1.0)], true));
     assert!(render(log, 0..2, trace_strip).contains("gets &lt;it&gt;"));
 }
+
+#[test]
+fn a_step_down_is_labeled_with_the_new_role_or_term_at_every_width() {
+    let trace = r#"{"server":1,"event":"leader","term":1,"votedFor":1}
+{"server":1,"event":"follower","term":2,"votedFor":null,"newTimeout":300}"#;
+    let mut labels = Vec::new();
+    for width in (200..2_000).step_by(10) {
+        let geometry = Geometry::for_trace(f64::from(width), 20.0, 3, 5);
+        for shape in render_with(&geometry, trace, 1..2, draw_trace) {
+            if let Shape::Label { text, color: Color::Text, .. } = shape {
+                labels.push(text);
+            }
+        }
+    }
+    labels.dedup();
+    assert!(labels.len() > 1, "{labels:?}");
+    assert!(labels.iter().all(|label| "follower · term 2".contains(label.as_str())), "{labels:?}");
+}
