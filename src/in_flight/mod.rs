@@ -2,17 +2,19 @@
 //! messages in flight, and the recorded command that comes next.
 
 mod actions;
+pub(crate) mod items;
 mod list;
 mod pointing;
 mod rows;
 
 use app_state::AppState;
+use presenter_protocol::message::MessageRow;
 use text::{Texts, key};
 use yew::prelude::*;
 
 use self::actions::MessageActions;
 use self::list::MessageList;
-pub(crate) use self::list::short_label;
+use self::rows::ListState;
 use crate::status::undo_label::undo_label;
 
 /// Renders nothing while the clock runs, unless a message is selected.
@@ -27,13 +29,17 @@ pub fn in_flight(state: &AppState, texts: &Texts) -> Html {
             if let Some(message) = selected {
                 <MessageActions cluster={cluster.clone()} {message} />
             }
-            <MessageList cluster={cluster.clone()} messages={state.in_flight()} {selected} seats={state.seats().taken()}
-                next={state.next_message()} skips_routine={state.playback().skips_routine()} />
+            <MessageList state={ListState::of(state)} skips_routine={state.playback().skips_routine()} />
             if let Some(text) = upcoming_text(state, texts) {
                 <p class="upcoming" role="status" data-upcoming="">{ text }</p>
             }
         </>
     }
+}
+
+/// Returns the rows of the list of messages.
+pub fn message_rows(state: &AppState, texts: &Texts) -> Vec<MessageRow> {
+    ListState::of(state).rows(texts)
 }
 
 /// Announces the recorded command that Step and Play will replay next.

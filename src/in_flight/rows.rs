@@ -1,43 +1,103 @@
-//! Groups the messages in flight into rows. Identical messages on one link share a row.
+//! Computes the rows of the message list, for the page and for the presenter's window. Identical
+//! messages on one link share a row.
 
 use std::rc::Rc;
 
+use app_state::AppState;
 use cluster::{Cluster, Envelope, EnvelopeId, Fate, Node, Origin};
-use text::{Key, key};
+use layout::Weight;
+use presenter_protocol::message::MessageRow;
+use raft::ServerSet;
+use text::{Key, Texts, key};
 
-/// One row of the list.
-pub(super) struct Row<'a> {
-    /// The message that the row's buttons act on: the marked one, or else the first.
-    pub(super) message: &'a Rc<Envelope>,
-    /// All of the row's messages.
-    pub(super) ids: Vec<EnvelopeId>,
-    /// The text that marks a duplicate, or says why the messages cannot arrive now.
-    pub(super) tag: Option<Key>,
+/// The maximum number of rows. Deliver all and Drop all cover the other messages too.
+const MAX_ROWS: usize = 80;
+
+/// The part of the page's state that determines the rows.
+#[derive(Clone, PartialEq)]
+pub(super) struct ListState {
+    pub(super) cluster: Rc<Cluster>,
+    /// The messages in the order of their delivery.
+    pub(super) messages: Vec<Rc<Envelope>>,
+    selected: Option<EnvelopeId>,
+    /// The message that Step delivers.
+    next: Option<EnvelopeId>,
+    /// The servers that the user plays, whose responses the list must not predict.
+    seats: ServerSet,
 }
 
-/// Returns the rows for `messages`, in the order of their first messages.
-pub(super) fn rows<'a>(
-    cluster: &Cluster,
-    messages: &'a [Rc<Envelope>],
-    marked: Option<EnvelopeId>,
-) -> Vec<Row<'a>> {
-    let mut rows: Vec<Row<'a>> = Vec::new();
-    for message in messages {
-        let tag = tag(cluster, message);
-        let is_identical = |row: &&mut Row<'a>| {
-            (row.message.from, row.message.to, row.tag) == (message.from, message.to, tag)
-                && row.message.message == message.message
-        };
-        let Some(row) = rows.iter_mut().find(is_identical) else {
-            rows.push(Row { message, ids: vec![message.id], tag });
-            continue;
-        };
-        row.ids.push(message.id);
-        if marked == Some(message.id) {
-            row.message = message;
+/// Identical messages on one link.
+struct Group<'a> {
+    /// The marked message, or else the first.
+    message: &'a Envelope,
+    ids: Vec<u64>,
+    tag: Option<Key>,
+}
+
+impl ListState {
+    pub(super) fn of(state: &AppState) -> Self {
+        Self {
+            cluster: state.cluster().clone(),
+            messages: state.in_flight(),
+            selected: state.ui().selected_message(),
+            next: state.next_message(),
+            seats: state.seats().taken(),
         }
     }
-    rows
+
+    fn is_marked(&self, message: &Envelope) -> bool {
+        self.selected.or(self.next) == Some(message.id)
+    }
+
+    /// Returns the rows in the order of their first messages.
+    pub(super) fn rows(&self, texts: &Texts) -> Vec<MessageRow> {
+        let weights = layout::weights(&self.cluster, self.seats);
+        let are_routine = |ids: &[u64]| {
+            let mut weighed = self.cluster.network().envelopes().iter().zip(&weights);
+            weighed
+                .all(|(message, weight)| *weight == Weight::Routine || !ids.contains(&message.id.0))
+        };
+        let mut rows = Vec::new();
+        for Group { message, ids, tag } in self.groups() {
+            if rows.len() >= MAX_ROWS && !self.is_marked(message) {
+                continue;
+            }
+            let label = explain::message_label(texts, message);
+            rows.push(MessageRow {
+                id: message.id.0,
+                route: format!("{}→{}", message.from, message.to),
+                title: label.title,
+                detail: label.short,
+                is_positive: label.is_positive,
+                tag: tag.map(|key| texts.with(key, &[("server", message.to.into())])),
+                is_next: self.next == Some(message.id),
+                is_selected: self.selected == Some(message.id),
+                is_routine: !self.is_marked(message) && are_routine(&ids),
+                ids,
+            });
+        }
+        rows
+    }
+
+    fn groups(&self) -> Vec<Group<'_>> {
+        let mut groups: Vec<Group<'_>> = Vec::new();
+        for message in &self.messages {
+            let tag = tag(&self.cluster, message);
+            let is_identical = |group: &&mut Group<'_>| {
+                (group.message.from, group.message.to, group.tag) == (message.from, message.to, tag)
+                    && group.message.message == message.message
+            };
+            let Some(group) = groups.iter_mut().find(is_identical) else {
+                groups.push(Group { message, ids: vec![message.id.0], tag });
+                continue;
+            };
+            group.ids.push(message.id.0);
+            if self.is_marked(message) {
+                group.message = message;
+            }
+        }
+        groups
+    }
 }
 
 fn tag(cluster: &Cluster, envelope: &Envelope) -> Option<Key> {

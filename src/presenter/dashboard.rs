@@ -16,6 +16,7 @@ use yew::prelude::*;
 
 use super::messages::messages;
 use super::thumbnail::Thumbnail;
+use crate::in_flight::items::use_marked_row_in_view;
 use crate::lesson::duration::{plan_summary, progress_text};
 use crate::lesson::markdown::blocks;
 use crate::ui::browser;
@@ -88,6 +89,7 @@ pub fn Dashboard(props: &DashboardProps) -> Html {
     let report = props.follower.report();
     let live = report.filter(|_| props.follower.is_connected());
     let is_replaced = report.is_some_and(|report| report.is_replaced);
+    use_marked_row_in_view(live.map_or(&[], |report| &report.rows), ());
     html! {
         <div class="presenter" onmousedown={browser::prevent_focus_on_click}>
             { header(props) }

@@ -7,7 +7,7 @@ use layout::ServerView;
 use presenter_protocol::message::{LessonPosition, PresenterCommand, ServerReport, StageReport};
 use text::{Texts, key};
 
-use crate::in_flight::{short_label, upcoming_text};
+use crate::in_flight::{message_rows, upcoming_text};
 use crate::lesson::forward_label;
 use crate::stage::card::{status, symbol};
 use crate::status::notice;
@@ -39,8 +39,6 @@ pub(super) fn report(state: &AppState, shared: &Shared) -> StageReport {
             reading.requested_action().filter(|_| !has_diverged && !reading.is_replaying())?;
         Some(explain::task::sentence(texts, instruction))
     };
-    // While the clock is running, messages arrive too quickly to be read.
-    let messages = if state.is_playing() { Vec::new() } else { state.in_flight() };
     let upcoming = || (!state.is_playing()).then(|| upcoming_text(state, texts))?;
     let closes_panel = matches!(
         state.route_remote(Effect::Dispatch(LessonAction::Forward.into())),
@@ -70,7 +68,7 @@ pub(super) fn report(state: &AppState, shared: &Shared) -> StageReport {
             .cluster()
             .violation()
             .map(|violation| explain::violation(texts, violation)),
-        messages: messages.iter().map(|it| (it.id.0, short_label(texts, it))).collect(),
+        skips_routine: state.playback().skips_routine(),
         selected: state.ui().selected_message().map(|id| id.0),
         is_auto: state.playback().is_auto(),
         ..common
@@ -106,6 +104,11 @@ pub(super) fn add_details(report: &mut StageReport, state: &AppState, texts: &Te
     report.servers = state.cluster().nodes().iter().map(server).collect();
     report.time = state.cluster().now();
     report.disabled = disabled(state, texts);
+    // While the clock is running, messages arrive too quickly to be read.
+    if !state.is_playing() {
+        report.rows = message_rows(state, texts);
+        report.message_count = state.in_flight().len();
+    }
 }
 
 /// Lists the commands that the presenter's window must disable, each with the reason.

@@ -3,7 +3,7 @@
 
 use std::rc::Rc;
 
-use app_state::{Panel, UiAction};
+use app_state::{Action, ClockAction, ClusterAction, Panel, UiAction};
 use expect_test::expect;
 use lesson::{Catalog, Lesson, read};
 use presenter_protocol::follow::StageFollower;
@@ -12,13 +12,15 @@ use presenter_protocol::message::{
 };
 use presenter_protocol::timer::LessonTimer;
 use raft_workshop::app::projector::ProjectorHeader;
+use raft_workshop::in_flight::{in_flight, message_rows};
 use raft_workshop::presenter::Dashboard;
 use raft_workshop::status::safety::SafetyProps;
+use test_support::cases::seeds;
 use text::Texts;
 use yew::prelude::*;
 
 use super::render::{Rendered, en, fragment, page};
-use super::states::{fresh, violated};
+use super::states::{apply, fresh, violated, with_leader};
 
 fn lesson(slug: &str, order: u32) -> Lesson {
     let text = format!(
@@ -187,4 +189,33 @@ fn nothing_describes_the_cluster_while_a_room_replaces_it() {
         dashboard(following(StageReport { room, is_replaced: true, ..StageReport::default() }));
     assert_eq!(rendered.plain_text(".presenter-room"), "Room KFRM4T");
     assert!(!rendered.has(".presenter-cluster, .presenter-column, .presenter-command"));
+}
+
+/// Returns the messages and the classes of each row in a list of messages.
+fn listed_rows(rendered: &Rendered) -> Vec<[String; 2]> {
+    let rows = rendered.all("[data-message-row]").into_iter();
+    let names = ["data-message-ids", "class"];
+    rows.map(|row| names.map(|name| row.attr(name).unwrap_or_default().to_owned())).collect()
+}
+
+#[test]
+fn the_window_lists_the_same_rows_as_the_page() {
+    let (texts, mut classes) = (Texts::english(), String::new());
+    for seed in seeds(0..3_u64) {
+        let mut state = apply(with_leader(5).0, [ClockAction::SetPlaying(false)]);
+        for press in 0..24 {
+            let action: Action = match press % (5 + seed % 7) {
+                0 => ClusterAction::Request(None).into(),
+                _ if press == 18 => ClusterAction::CrashLeader.into(),
+                _ => ClockAction::Step.into(),
+            };
+            state = state.after(action);
+            let report =
+                StageReport { rows: message_rows(&state, &texts), ..StageReport::default() };
+            let rows = listed_rows(&dashboard(following(report)));
+            assert_eq!(rows, listed_rows(&fragment(&state, in_flight(&state, &texts))));
+            classes.extend(rows.into_iter().map(|[_, class]| class));
+        }
+    }
+    assert!(classes.contains("next") && classes.contains("routine"), "{classes}");
 }

@@ -67,6 +67,8 @@ pub enum PresenterCommand {
     DropAll,
     /// Duplicates the message with this ID.
     Duplicate(u64),
+    /// Sets whether Step passes over routine messages.
+    SkipRoutine(bool),
     Heal,
     SplitVote,
     Request,
@@ -144,6 +146,7 @@ impl PresenterCommand {
             Self::Duplicate(id) => {
                 ClusterAction::Execute(Command::Duplicate(EnvelopeId(*id))).into()
             }
+            Self::SkipRoutine(skips) => ClockAction::SkipRoutine(*skips).into(),
             Self::Heal => Action::Cluster(ClusterAction::Execute(Command::Heal)),
             Self::SplitVote => Action::Cluster(ClusterAction::Execute(Command::SplitVote)),
             Self::Request => Action::Cluster(ClusterAction::Request(None)),
@@ -221,9 +224,15 @@ pub struct StageReport {
     pub violation: Option<String>,
     /// The servers.
     pub servers: Vec<ServerReport>,
-    /// The ID and label of each message in flight, in the order of their delivery. The list is
-    /// empty while the clock is running.
-    pub messages: Vec<(u64, String)>,
+    /// The list of the messages in flight. It is empty while the clock is running.
+    #[serde(default)]
+    pub rows: Vec<MessageRow>,
+    /// The number of messages in flight, including those that a long list leaves out.
+    #[serde(default)]
+    pub message_count: usize,
+    /// Whether Step passes over routine messages.
+    #[serde(default)]
+    pub skips_routine: bool,
     /// The status of the room that the stage presents, in one line.
     #[serde(default)]
     pub room: Option<String>,
@@ -241,6 +250,41 @@ impl StageReport {
     #[must_use]
     pub fn rejection(&self, command: &PresenterCommand) -> Option<&str> {
         self.disabled.iter().find(|(it, _)| it == command).map(|(_, reason)| reason.as_str())
+    }
+}
+
+/// A row in either window's list of the messages in flight.
+#[derive(Clone, PartialEq, Eq, Debug, Default, Serialize, Deserialize)]
+pub struct MessageRow {
+    /// The ID of the message that the row's buttons act on.
+    pub id: u64,
+    /// The IDs of the identical messages that share the row.
+    pub ids: Vec<u64>,
+    /// The sender and the receiver, such as `S1→S2`.
+    pub route: String,
+    /// The kind of message.
+    pub title: String,
+    /// A short description of what the message carries.
+    pub detail: String,
+    /// For a reply, whether the request succeeded.
+    pub is_positive: Option<bool>,
+    /// The text that marks a duplicate, or says why the message cannot arrive now.
+    pub tag: Option<String>,
+    /// Whether Step delivers the message next.
+    pub is_next: bool,
+    /// Whether the message is selected.
+    pub is_selected: bool,
+    /// Whether the row is drawn gray, as routine traffic.
+    pub is_routine: bool,
+}
+
+impl MessageRow {
+    /// Names the message by its link, its kind and what it carries.
+    #[must_use]
+    pub fn label(&self) -> String {
+        let Self { route, title, detail, .. } = self;
+        let separator = if detail.is_empty() { "" } else { " · " };
+        format!("{route} {title}{separator}{detail}")
     }
 }
 

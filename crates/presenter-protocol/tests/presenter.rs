@@ -3,7 +3,7 @@
 
 use presenter_protocol::follow::{Audience, RoomScreen, StageFollower};
 use presenter_protocol::message::{
-    LessonPosition, PresenterCommand, PresenterMessage, ServerReport, StageReport,
+    LessonPosition, MessageRow, PresenterCommand, PresenterMessage, ServerReport, StageReport,
 };
 use presenter_protocol::timer::{LessonTimer, Timers, format_duration};
 use share::View;
@@ -29,7 +29,12 @@ fn report() -> StageReport {
         hides_controls: true,
         view: View::Logs,
         violation: Some("Два лидера".into()),
-        messages: vec![(12, "S1→S2 AppendEntries".into())],
+        rows: vec![MessageRow {
+            id: 12,
+            ids: vec![12, 14],
+            is_next: true,
+            ..MessageRow::default()
+        }],
         servers: vec![ServerReport {
             server: "S1".into(),
             symbol: "★".into(),
@@ -63,6 +68,7 @@ fn messages_round_trip() {
         PresenterCommand::Faster,
         PresenterCommand::CrashLeader,
         PresenterCommand::Split,
+        PresenterCommand::SkipRoutine(false),
         PresenterCommand::Heal,
         PresenterCommand::SplitVote,
         PresenterCommand::Request,
