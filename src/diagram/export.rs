@@ -24,8 +24,8 @@ const WIDTH: f64 = 1500.0;
 pub struct ExportProps {
     /// The run to export.
     pub run: DiagramRun,
-    /// The visible rows.
-    pub view: Range<u64>,
+    /// The function that returns the visible rows. Scrolling changes them without a render.
+    pub view: Callback<(), Range<u64>>,
     /// The row cache.
     pub cache: SharedRowCache,
 }
@@ -36,7 +36,8 @@ pub fn Export(props: &ExportProps) -> Html {
     let shared = use_shared();
     let whole_run = use_state_eq(|| false);
     let len = props.run.0.len();
-    let range = if *whole_run { 0..len.min(MAX_PICTURE_ROWS) } else { props.view.clone() };
+    let all_rows = Callback::from(move |()| 0..len.min(MAX_PICTURE_ROWS));
+    let range = if *whole_run { all_rows } else { props.view.clone() };
     let choice = |value: bool, key: Key| {
         let setter = whole_run.setter();
         html! {
@@ -46,13 +47,17 @@ pub fn Export(props: &ExportProps) -> Html {
     };
     let render = {
         let (shared, props, range) = (shared.clone(), props.clone(), range.clone());
-        Callback::from(move |dark| render_svg(&shared, &props, range.clone(), dark))
+        Callback::from(move |dark| render_svg(&shared, &props, range.emit(()), dark))
     };
-    let reason = range.is_empty().then(|| shared.text(key!("diagram-empty")));
+    let name = Callback::from(move |()| {
+        let Range { start, end } = range.emit(());
+        format!("raft-{start}-{end}")
+    });
+    let reason = (len == 0).then(|| shared.text(key!("diagram-empty")));
     let args = [("most", MAX_PICTURE_ROWS.into()), ("all", len.into())];
     html! {
         <div class="diagram-save" role="group" aria-label={shared.text(key!("diagram-save"))}>
-            <ImageOptions {render} name={format!("raft-{}-{}", range.start, range.end)} {reason}>
+            <ImageOptions {render} {name} {reason}>
                 <div class="panel-row" role="group" aria-label={shared.text(key!("diagram-range"))}>
                     { choice(false, key!("diagram-in-view")) }
                     { choice(true, key!("diagram-whole")) }

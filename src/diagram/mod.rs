@@ -151,13 +151,17 @@ fn render_toolbar(
         let follows = follows.setter();
         Callback::from(move |follow| follows.set(follow))
     };
+    let view = {
+        let (window, len) = (window.clone(), runs.len());
+        Callback::from(move |()| window.visible_rows(len))
+    };
     let all =
         props.history.branches().into_iter().filter(|it| it.is_replayed()).cloned().map(DiagramRun);
     html! {
         <Toolbar runs={all.collect::<Vec<_>>()} current={runs.current.clone()} other={runs.other.clone()}
             difference={runs.difference} follows={**follows} position={props.position}
             can_swap={runs.can_swap} on_compare={runs.compare.clone()} {on_follow}
-            on_swap={runs.swap.clone()} {on_scroll_to} cache={cache.clone()} view={window.visible_rows(runs.len())}
+            on_swap={runs.swap.clone()} {on_scroll_to} cache={cache.clone()} {view}
             shown={runs.shown[0].clone()} />
     }
 }

@@ -41,8 +41,8 @@ pub struct ToolbarProps {
     pub on_swap: Callback<()>,
     /// The callback that scrolls to a row.
     pub on_scroll_to: Callback<u64>,
-    /// The visible rows.
-    pub view: Range<u64>,
+    /// The function that returns the visible rows.
+    pub view: Callback<(), Range<u64>>,
     /// The leftmost run.
     pub shown: DiagramRun,
     /// The row cache.

@@ -47,12 +47,13 @@ pub(super) fn PictureExport(props: &PictureExportProps) -> Html {
             picture::draw(subject, parts, if dark { &DARK } else { &LIGHT })
         })
     };
+    let steps = props.cluster.steps();
     html! {
         <>
             <Button name={shared.text(key!("diagram-save"))} pressed={*is_open} onclick={toggle} />
             if *is_open {
                 <div class="share-picture" role="group" aria-label={shared.text(key!("diagram-save"))}>
-                    <ImageOptions {render} name={format!("raft-cluster-{}", props.cluster.steps())}>
+                    <ImageOptions {render} name={move |()| format!("raft-cluster-{steps}")}>
                         <div class="segmented" role="group" aria-label={shared.text(key!("share-picture-part"))}>
                             { for PARTS.map(choice) }
                         </div>

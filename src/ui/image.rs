@@ -26,8 +26,8 @@ const MAX_CANVAS_AREA: f64 = 4096.0 * 4096.0;
 pub struct ImageOptionsProps {
     /// The function that returns the SVG. Its argument says whether to use the dark theme.
     pub render: Callback<bool, String>,
-    /// The name of the file, without the extension.
-    pub name: AttrValue,
+    /// The function that returns the name of the file, without the extension.
+    pub name: Callback<(), String>,
     /// The reason why there is nothing to save, if that is the case.
     #[prop_or_default]
     pub reason: Option<AttrValue>,
@@ -58,7 +58,7 @@ pub fn ImageOptions(props: &ImageOptionsProps) -> Html {
         let (dark, has_failed) = (*dark, has_failed.setter());
         Callback::from(move |_: MouseEvent| {
             has_failed.set(false);
-            let svg = render.emit(dark);
+            let (svg, name) = (render.emit(dark), name.emit(()));
             let on_error = {
                 let has_failed = has_failed.clone();
                 move || has_failed.set(true)

@@ -177,6 +177,17 @@ fn exports_svg_and_png() {
 }
 
 #[test]
+fn the_visible_events_of_a_newly_opened_diagram_include_the_newest() {
+    let page = open();
+    page.script::<()>(CAPTURE_DOWNLOADS, &[]);
+    page.click(t!("diagram-save"));
+    page.click(t!("diagram-save-svg"));
+    wait(&page, "saved[0]?.name");
+    let name: String = page.script("return saved[0].name", &[]);
+    assert!(name.ends_with(&format!("-{}.svg", events(&page))), "{name}");
+}
+
+#[test]
 fn compares_two_runs_side_by_side() {
     let page = open();
     // Go back a few events and branch off.
