@@ -13,6 +13,7 @@ mod components {
     mod detours;
     mod diagram;
     mod exam;
+    mod handout;
     mod header;
     mod inspector;
     mod lesson;

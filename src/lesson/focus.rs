@@ -8,7 +8,7 @@ use std::rc::Rc;
 use app_state::{AppState, Reading};
 use cluster::{Cluster, Envelope};
 use layout::Emphasis;
-use lesson::{CardPart, Landmark, Page, Target};
+use lesson::{CardPart, Landmark, Lesson, Page, Target};
 use raft::MessageKind;
 use yew::prelude::*;
 
@@ -16,7 +16,7 @@ use crate::stage::message::emphasis;
 
 /// A part of the picture that a story can introduce.
 #[derive(Clone, Copy, PartialEq, Eq)]
-enum Concept {
+pub(super) enum Concept {
     Role,
     Timer,
     Vote,
@@ -76,12 +76,12 @@ impl Concept {
 }
 
 /// Returns the concepts that only later pages of a story link to.
-fn upcoming_concepts(reading: &Reading) -> Vec<Concept> {
+pub(super) fn upcoming_concepts(lesson: &Lesson, page: usize) -> Vec<Concept> {
     let concepts = |pages: &[Page]| -> Vec<Concept> {
         let targets = pages.iter().flat_map(|page| [page.targets(), page.explanation_targets()]);
         targets.flatten().filter_map(|it| Concept::of(&it)).collect()
     };
-    let (seen, later) = reading.lesson().pages.split_at(reading.page() + 1);
+    let (seen, later) = lesson.pages.split_at(page + 1);
     let (seen, mut later) = (concepts(seen), concepts(later));
     later.retain(|concept| !seen.iter().any(|it| it.introduces(*concept)));
     later
@@ -108,7 +108,8 @@ pub(super) fn focus(state: &AppState, reading: &Reading) -> Html {
             )
         }
         Emphasis::Symbols => {
-            upcoming_concepts(reading).into_iter().map(|it| it.concealment(cluster)).collect()
+            let upcoming = upcoming_concepts(reading.lesson(), reading.page());
+            upcoming.into_iter().map(|concept| concept.concealment(cluster)).collect()
         }
     };
     // A scripted timeout takes no virtual time, so the ring has to run out before it.

@@ -10,6 +10,7 @@ use web_sys::HtmlElement;
 use yew::prelude::*;
 
 use super::duration::duration_summary;
+use super::focus::upcoming_concepts;
 use super::moment::moment_table;
 use super::planning::HANDOUT_PARAM;
 use super::track_text::{objectives, track_name, track_topic};
@@ -145,17 +146,19 @@ fn chapter(texts: &Texts, number: usize, lesson: &Lesson, with_answers: bool) ->
     let moments = if with_answers { lesson.key_moments() } else { worksheet::moments(lesson) };
     let page = |(index, page): (usize, &Page)| {
         let moment = moments.iter().find(|(at, _)| *at == index);
+        let hidden = if lesson.is_story { upcoming_concepts(lesson, index) } else { Vec::new() };
+        let printed = |block: &Block| question_or_text(lesson, index, block, with_answers);
         html! {
             <li>
                 <div class="handout-text">
-                    { for page.body.iter().map(|block| question_or_text(lesson, index, block, with_answers)) }
+                    { for page.body.iter().map(printed) }
                     if with_answers && !page.explanation().is_empty() {
                         <div class="explanation">
-                            { markdown::plain_blocks(page.explanation()) }
+                            { for page.explanation().iter().map(printed) }
                         </div>
                     }
                 </div>
-                if let Some((_, cluster)) = moment { { moment_table(texts, cluster) } }
+                if let Some((_, cluster)) = moment { { moment_table(texts, cluster, &hidden) } }
             </li>
         }
     };
@@ -192,13 +195,16 @@ fn question_or_text(lesson: &Lesson, page: usize, block: &Block, with_answers: b
     markdown::plain_blocks(&[printed])
 }
 
-/// Removes the hints about what to click, which a lesson writes in italics and parentheses.
+/// Removes the hints about what to click or watch, which a lesson writes in italics and parentheses.
 fn without_screen_hints(line: &[Inline]) -> Vec<Inline> {
-    let is_hint = |text: &str| text.starts_with(['(', '（']) && text.ends_with([')', '）']);
+    let is_hint = |parts: &[Inline]| {
+        matches!(parts.first(), Some(Inline::Text(text)) if text.starts_with(['(', '（']))
+            && matches!(parts.last(), Some(Inline::Text(text)) if text.ends_with([')', '）']))
+    };
     let mut printed = Vec::new();
     for part in line {
         match part {
-            Inline::Emphasis(inner) if matches!(&inner[..], [Inline::Text(it)] if is_hint(it)) => {
+            Inline::Emphasis(inner) if is_hint(inner) => {
                 if let Some(Inline::Text(before)) = printed.last_mut() {
                     before.truncate(before.trim_end().len());
                 }
