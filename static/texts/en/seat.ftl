@@ -8,7 +8,7 @@ seat-bar = Your servers
 seat-leave = Stop playing { $server }
 seat-score =
     { $asked ->
-        [0] { $server }: no questions yet
+        [0] { $server }: no answers yet
        *[other] { $server }: { $right } of { $asked } correct
     }
 seat-total = Total: { $right } of { $asked } correct

@@ -6,7 +6,7 @@ seat-bar = Ваши серверы
 seat-leave = Не играть за { $server }
 seat-score =
     { $asked ->
-        [0] { $server }: вопросов ещё не было
+        [0] { $server }: ответов ещё не было
        *[other] { $server }: верно { $right } из { $asked }
     }
 seat-total = Всего: верно { $right } из { $asked }
