@@ -39,7 +39,7 @@ use std::rc::Rc;
 use app_state::{AppState, Forward, LessonAction, Panel, Reading, UiAction};
 use gloo_timers::callback::Timeout;
 use lesson::{PlanProgress, Target};
-use script::ActionCounts;
+use script::{ActionCounts, Instruction};
 use text::{Key, Texts, key};
 use yew::prelude::*;
 
@@ -102,6 +102,8 @@ pub struct LessonProps {
     pub is_first_try: bool,
     /// The task to show.
     pub task: Option<TaskProps>,
+    /// The lesson's settings to list for a user who explores.
+    pub settings: Vec<Instruction>,
     /// Whether a panel is open.
     pub has_panel: bool,
     /// The results of an audience poll.
@@ -128,7 +130,8 @@ pub fn lesson_page(state: &AppState, poll: PollSlots) -> Html {
                     progress={state.plan_progress()} continues={state.continues_page()}
                     delay_ms={state.story_delay_ms()} {task} has_panel={state.ui().panel().is_some()}
                     first_tries={lessons.first_tries()} is_first_try={lessons.is_first_try()}
-                    commands_used={reading.commands_used(state.timeline())} {poll} />
+                    commands_used={reading.commands_used(state.timeline())} {poll}
+                    settings={state.listed_lesson_settings()} />
                 <Navigation ..NavigationProps::of(state, reading) />
                 { focus::focus(state, reading) }
             }
@@ -169,6 +172,7 @@ pub fn Lesson(props: &LessonProps) -> Html {
             <PageText reading={reading.clone()} has_audience={props.has_audience}
                 results={props.poll.answers.clone()} has_panel={props.has_panel} />
             { status_line(&shared.texts, props, detour_hint) }
+            if !props.settings.is_empty() { { settings_line(&shared.texts, &props.settings) } }
             if let Some(limits) = reading.limits().filter(|_| shows_goal(&reading)) {
                 <p class="lesson-limits" role="status">
                     { explain::task::limits(&shared.texts, limits, &props.commands_used) }
@@ -179,6 +183,14 @@ pub fn Lesson(props: &LessonProps) -> Html {
             <StoryTimer {delay_ms} step={task_key(&reading)} />
         </section>
     }
+}
+
+/// Renders the lesson's settings in the words of the script language.
+fn settings_line(texts: &Texts, settings: &[Instruction]) -> Html {
+    let without_verb = |line: &Instruction| line.to_string().trim_start_matches("set ").to_owned();
+    let list = settings.iter().map(without_verb).collect::<Vec<_>>().join(" · ");
+    let sentence = texts.with(key!("lesson-settings"), &[("settings", list.into())]);
+    html! { <p class="lesson-cleared">{ sentence }</p> }
 }
 
 /// Returns whether the user is asked to reach a goal. An open question comes first.

@@ -76,7 +76,7 @@ impl PanelContent {
             | OpenPanel::Props => return None,
             OpenPanel::Split => Self::Split(SplitProps::of(state).into()),
             OpenPanel::NewCluster => Self::NewCluster(NewClusterProps {
-                settings: *cluster.settings(),
+                settings: state.inherited_settings(),
                 stop_reason: state.timeline().stop_reason(),
             }),
             OpenPanel::Bookmarks => Self::Bookmarks(BookmarksProps {

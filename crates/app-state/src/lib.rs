@@ -20,6 +20,7 @@
 
 mod action;
 mod attachments;
+mod backstage;
 mod frame_clock;
 mod history;
 pub mod keys;

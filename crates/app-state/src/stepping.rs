@@ -3,7 +3,7 @@
 
 use std::rc::Rc;
 
-use cluster::{Cluster, Command, Envelope, EnvelopeId, Event, EventKind, Loss, NetworkEvent, Next};
+use cluster::{Cluster, Command, Envelope, EnvelopeId, EventKind, NetworkEvent, Next};
 use diagnosis::{Durability, Report, is_last_heartbeat, is_routine, is_routine_step, message_of};
 use raft::Index;
 
@@ -89,9 +89,17 @@ impl AppState {
     }
 
     /// Returns how far the cluster has committed, whether or not any server knows that. Returns `None`
-    /// if that could answer an open question, or show a player more than their server knows.
+    /// if that could show a player more than their server knows. An open question hides any commit
+    /// since the previous page.
     #[must_use]
     pub fn committed_index(&self) -> Option<Index> {
+        if let Some(reading) = self.lessons.open_reading()
+            && reading.has_open_question()
+            && self.seats.taken().is_empty()
+            && !self.has_diverged()
+        {
+            return reading.committed_on_previous_page();
+        }
         let may_show = self.explains_entries() && self.seats.taken().is_empty();
         let safety = self.cluster().safety().filter(|_| may_show)?;
         Some(safety.committed_len() as Index)
@@ -107,13 +115,14 @@ impl AppState {
     }
 
     /// Returns the number of latest steps whose changes are marked while the clock is stopped: those
-    /// of a batch, or else one.
+    /// of a batch, or else one, and those after them that a lesson does not narrate.
     #[must_use]
     pub fn marked_steps(&self) -> usize {
         let moments = self.spotlight.inspected().map_or(&[][..], |it| &it.moments);
+        let end = self.narrated_timeline().map_or(self.position(), |seen| seen.position());
         let is_latest =
-            moments.first().is_some_and(|it| it.place + moments.len() as u64 == self.position());
-        if is_latest { moments.len() } else { 1 }
+            moments.first().is_some_and(|first| first.place + moments.len() as u64 == end);
+        (self.position() - end) as usize + if is_latest { moments.len() } else { 1 }
     }
 
     /// Adds the real time of one frame to `timer`. Returns whether the caller should now dispatch
@@ -222,21 +231,17 @@ impl AppState {
         })
     }
 
-    /// Returns whether the latest step did nothing but set up a lesson page or drop leftover
-    /// messages. Such a step is not narrated, because that would distract from the lesson.
+    /// Returns whether the latest step did nothing but set up a lesson page. Such a step is not
+    /// narrated, because that would distract from the lesson.
     #[must_use]
     pub fn is_at_lesson_setup(&self) -> bool {
-        let is_drop = |event: &Event| {
-            matches!(event.kind, EventKind::Network(NetworkEvent::Lost(_, Loss::Dropped)))
-        };
-        let has_dropped = || self.timeline.latest().is_some_and(|it| it.events.iter().any(is_drop));
         let is_waiting = self.is_following_lesson()
             && self.ui.selected_entry().is_none()
             && !self.is_playing()
             && self.cluster().violation().is_none()
             && self.seats.verdict().is_none();
         let is_opening = |it: &Reading| it.steps().0 == 0 && !it.is_replaying();
-        is_waiting && (self.lessons.reading().is_some_and(is_opening) || has_dropped())
+        is_waiting && self.lessons.reading().is_some_and(is_opening)
     }
 
     /// Returns the selected message if it can be delivered now.

@@ -101,6 +101,7 @@ lesson-away = You are exploring on your own. The lesson will resume where you le
 lesson-unfit = That action is not part of this lesson. Undo it, or explore on your own.
 lesson-take-back = Undo that action
 lesson-cleared = The lesson dropped the messages that were still in flight.
+lesson-settings = Set by this lesson: { $settings }
 lesson-your-turn = Your turn:
 lesson-predict = Predict the result before you act.
 lesson-seen = You have seen the outcome, so this is not a first try.

@@ -89,6 +89,7 @@ lesson-away = 你正在自由探索。课程会从你离开的地方继续。
 lesson-unfit = 这个操作不在本课的步骤中。你可以撤销它，或者自由探索。
 lesson-take-back = 撤销该操作
 lesson-cleared = 课程已丢弃仍在传输中的消息。
+lesson-settings = 本课使用的设置：{ $settings }
 lesson-your-turn = 轮到你了：
 lesson-predict = 先预测结果，再动手。
 lesson-seen = 你已看过结果，本题不算首次作答。

@@ -144,7 +144,10 @@ impl Timeline {
         })
     }
 
-    fn commands_in(&self, positions: Range<u64>) -> impl DoubleEndedIterator<Item = &TimedCommand> {
+    pub(crate) fn commands_in(
+        &self,
+        positions: Range<u64>,
+    ) -> impl DoubleEndedIterator<Item = &TimedCommand> {
         let all = self.history.branch().commands();
         let until_end = &all[..all.partition_point(|it| it.after < positions.end)];
         let first = until_end.partition_point(|it| it.after < positions.start);

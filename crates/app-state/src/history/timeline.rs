@@ -312,6 +312,18 @@ impl Timeline {
         self.history.check_capacity(self.position, &cluster, &Command::Step).map_err(limit_notice)
     }
 
+    /// Returns a copy for the narration that lacks the cached moments at these positions. If they
+    /// are the latest ones, the copy is at the position before them.
+    pub(crate) fn without_moments(&self, positions: &[u64]) -> Self {
+        let mut copy = self.clone();
+        let past = Rc::make_mut(&mut copy.past);
+        for moment in past.iter().rev().take_while(|moment| positions.contains(&moment.place)) {
+            (copy.position, copy.cluster) = (moment.place, moment.before.clone());
+        }
+        past.retain(|moment| !positions.contains(&moment.place));
+        copy
+    }
+
     fn recent_moments(&self) -> Rc<VecDeque<Rc<Moment>>> {
         let first = self.position.saturating_sub(RECENT_MOMENTS as u64);
         Rc::new(self.history.branch().moments(first..self.position).into())

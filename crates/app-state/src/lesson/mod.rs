@@ -15,6 +15,7 @@ mod questions;
 mod reading;
 mod recognize;
 mod records;
+mod settings;
 mod steps;
 mod stored;
 mod subject;
@@ -222,8 +223,7 @@ impl Lessons {
         };
         let reading = self.story().filter(|reading| self.autoplays && !is_waiting(reading))?;
         let page = reading.current_page();
-        let last_step = page.lines.iter().map(|it| &it.command).rfind(|it| lesson::is_step(it));
-        let ends_with_task = matches!(last_step, Some(Instruction::You(_)));
+        let ends_with_task = matches!(reading.last_step(), Some(Instruction::You(_)));
         let pause = match reading.steps() {
             (0, _) => PAGE_LEAD_IN_MS + page.display_width() as u32 * MS_PER_CHAR,
             (done, count) if done == count && !ends_with_task => RESULT_MS,
@@ -287,11 +287,10 @@ impl Lessons {
     /// Returns the effect of the forward key on `reading`. Assumes that no prompt or animation is
     /// in progress and that the run is on the lesson's path.
     pub(crate) fn forward_from(&self, reading: &Reading) -> Forward {
-        let (done, count) = reading.steps();
         let slug = &reading.lesson().slug;
         if self.must_reveal_answer() {
             Forward::Reveal
-        } else if done < count {
+        } else if reading.next_line().is_some() {
             Forward::Step
         } else if !reading.is_over() {
             Forward::Turn

@@ -193,7 +193,8 @@ impl Reading {
     pub fn steps(&self) -> (usize, usize) {
         let page = self.current_page();
         let opening = if self.repeats_choices() { page.lines.len() } else { page.setup_len() };
-        (self.current.progress.steps(&page.lines, opening), count_steps(&page.lines[opening..]))
+        let count = count_steps(&page.lines, opening..page.lines.len());
+        (self.current.progress.steps(&page.lines, opening), count)
     }
 
     /// Returns the instruction that the user is asked to perform next. An open question comes
@@ -273,8 +274,11 @@ impl Reading {
     /// Returns whether the last step dropped all messages that were in flight.
     #[must_use]
     pub fn has_dropped_all_messages(&self) -> bool {
-        let had_messages = |it: &&Checkpoint| !it.runner.cluster().network().envelopes().is_empty();
-        let Some(before) = self.trail.last().filter(had_messages) else {
+        let may_have_messages = |before: &&Checkpoint| {
+            before.page == self.current.page
+                || !before.runner.cluster().network().envelopes().is_empty()
+        };
+        let Some(before) = self.trail.last().filter(may_have_messages) else {
             return false;
         };
         let end = self.current.progress.next();

@@ -4,13 +4,12 @@
 use std::rc::Rc;
 
 use cluster::{Cluster, Command, EnvelopeId};
-use lesson::is_step;
 use script::{AppliedChange, Instruction, MessageOp, Runner};
 
-use super::reading::{Checkpoint, Reading, Replay};
+use super::reading::{Checkpoint, Reading, Replay, strip_you_prefix};
 use crate::history::{Cursor, Timeline};
 use crate::script_line::{
-    CompletedLine, LineReplay, LineSource, PageProgress, count_steps, takes_time,
+    CompletedLine, LineReplay, LineSource, PageProgress, Staging, count_steps, is_step, takes_time,
 };
 use crate::seat::Verdict;
 
@@ -41,10 +40,29 @@ impl Reading {
         matches!(next, Some(Instruction::Until(_) | Instruction::Run(_)))
     }
 
+    /// Returns the latest step that has been taken on this page.
+    pub(crate) fn last_step(&self) -> Option<&Instruction> {
+        let lines = &self.current_page().lines;
+        let nth = (0..self.current.progress.next()).rfind(|nth| is_step(lines, *nth))?;
+        Some(&lines[nth].command)
+    }
+
+    /// Returns the position at which the page appeared.
+    pub(crate) fn opening_position(&self) -> Option<u64> {
+        let opening = self.checkpoints().find(|checkpoint| checkpoint.page == self.page())?;
+        Some(opening.cursor.position)
+    }
+
+    /// Returns the kind of command that is narrated although it is usually staging, because the
+    /// latest step consists of it.
+    pub(crate) fn narrated_staging(&self) -> Option<Staging> {
+        Staging::of_instruction(strip_you_prefix(self.last_step()?))
+    }
+
     /// Returns the number of steps that run when the page opens.
     pub(crate) fn opening_steps(&self) -> usize {
         let page = self.current_page();
-        count_steps(&page.lines[..page.setup_len()])
+        count_steps(&page.lines, 0..page.setup_len())
     }
 
     /// Computes the commands for the next `steps` steps and the setup lines that follow them.
@@ -68,7 +86,12 @@ impl Reading {
             (current.progress.clone(), current.seats, steps);
         let (mut first_step, mut result) = (None, Ok(()));
         while let Some(line) = lines.get(progress.next()) {
-            let is_step = is_step(&line.command);
+            // Staging waits until a verdict has been read, and saved progress may end before it too.
+            // It then takes a press, which must not go on to perform the user's next task.
+            let may_follow_verdict = !current.seats.is_empty() && lesson::is_step(&line.command);
+            let starts_press = steps > 0 && progress == current.progress;
+            let is_step = is_step(lines, progress.next())
+                || (!is_opening && (may_follow_verdict || starts_press));
             if is_step && remaining == 0 {
                 break;
             }

@@ -4,7 +4,7 @@ use std::rc::Rc;
 
 use cluster::{Cluster, Command, Envelope, EnvelopeId};
 use lesson::{Block, CardPart, Inline, Landmark, Target};
-use raft::{BreakableRule, ServerId};
+use raft::{BreakableRule, Index, ServerId};
 use script::Instruction;
 
 use super::reading::{Reading, strip_you_prefix};
@@ -51,16 +51,25 @@ impl Reading {
         commands.iter().filter_map(server).collect()
     }
 
-    /// Returns whether the text on screen names `matchIndex` or `nextIndex` as code.
+    /// Returns whether the page names `matchIndex` or `nextIndex` as code. Its explanation counts from
+    /// the start, so that the log table keeps its columns.
     #[must_use]
     pub fn is_about_follower_progress(&self) -> bool {
         let page = self.current_page();
-        let explanation = page.explanation().iter().filter(|_| self.is_explained());
-        page.body.iter().chain(explanation).any(|block| match block {
+        page.body.iter().chain(page.explanation()).any(|block| match block {
             Block::Paragraph(line) => names_progress(line),
             Block::Choices(choices) => choices.iter().any(|it| names_progress(&it.answer)),
             _ => false,
         })
+    }
+
+    /// Returns how far the cluster had committed when the previous page ended, unless this page has
+    /// a new cluster. The page's question may rely on that, because the reader has seen it.
+    pub(crate) fn committed_on_previous_page(&self) -> Option<Index> {
+        let previous = self.trail.iter().rfind(|earlier| earlier.page + 1 == self.page())?;
+        let is_same_run = previous.cursor.branch == self.cursor().branch;
+        let safety = previous.runner.cluster().safety().filter(|_| is_same_run)?;
+        Some(safety.committed_len() as Index)
     }
 
     /// Returns the next rule that the page disables or restores.

@@ -25,6 +25,8 @@ const MAX_QUEUED: usize = 50;
 pub struct RoomRole<A> {
     /// The virtual time and the position that the presenter has reached.
     presenter: Option<(Micros, u64)>,
+    /// Whether a lesson has produced the run up to that position.
+    is_presenter_in_lesson: bool,
     standby: Option<Rc<Standby<A>>>,
     pub(crate) keys: RoomKeys,
 }
@@ -49,7 +51,12 @@ impl<A> Eq for Standby<A> {}
 
 impl<A> Default for RoomRole<A> {
     fn default() -> Self {
-        Self { presenter: None, standby: None, keys: RoomKeys::default() }
+        Self {
+            presenter: None,
+            is_presenter_in_lesson: false,
+            standby: None,
+            keys: RoomKeys::default(),
+        }
     }
 }
 
@@ -93,6 +100,15 @@ impl<A: Clone> RoomRole<A> {
     /// already following the presenter.
     pub(crate) fn follow_until(&mut self, at: Micros, position: u64) -> bool {
         self.presenter.replace((at, position)).is_some()
+    }
+
+    /// Returns whether this tab shows a run that the presenter's lesson has produced.
+    pub(crate) fn mirrors_lesson(&self) -> bool {
+        self.presenter.is_some() && self.is_presenter_in_lesson
+    }
+
+    pub(crate) fn set_mirrors_lesson(&mut self, is_in_lesson: bool) {
+        self.is_presenter_in_lesson = is_in_lesson;
     }
 
     pub(crate) fn stop_following(&mut self) {

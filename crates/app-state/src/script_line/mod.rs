@@ -4,13 +4,15 @@
 //! answered.
 
 mod progress;
+mod staging;
 
 use std::rc::Rc;
 
 use raft::ServerSet;
 use script::{AppliedChange, Instruction, Runner};
 
-pub(crate) use self::progress::{PageProgress, count_steps};
+pub(crate) use self::progress::PageProgress;
+pub(crate) use self::staging::{Staging, count_steps, is_step};
 use crate::history::{Cursor, Program};
 
 /// The commands of a line, and how many of them have been executed.

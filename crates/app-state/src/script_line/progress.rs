@@ -2,8 +2,9 @@
 
 use std::rc::Rc;
 
-use lesson::is_step;
 use script::{Instruction, Statement};
+
+use super::staging::{count_steps, is_step};
 
 /// The progress through the lines of a page.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
@@ -62,7 +63,8 @@ impl PageProgress {
     /// `expect` lines between steps are skipped, and only those at the end of the page apply.
     pub(crate) fn is_pending(&self, nth: usize, lines: &[Statement]) -> bool {
         let is_expectation = matches!(lines[nth].command, Instruction::Expect(_));
-        let is_intermediate_check = || is_expectation && count_steps(&lines[nth..]) > 0;
+        let is_intermediate_check =
+            || is_expectation && lines[nth..].iter().any(|line| lesson::is_step(&line.command));
         let is_done = nth < self.line || self.ahead().contains(&nth);
         !is_done && (self.ahead.is_none() || !is_intermediate_check())
     }
@@ -71,12 +73,7 @@ impl PageProgress {
     /// page opens.
     pub(crate) fn steps(&self, lines: &[Statement], opening: usize) -> usize {
         let ahead = self.ahead().iter().filter(|&&nth| nth > self.line);
-        let is_step = |nth: &&usize| is_step(&lines[**nth].command);
-        count_steps(&lines[opening.min(self.line)..self.line]) + ahead.filter(is_step).count()
+        let is_step = |nth: &&usize| is_step(lines, **nth);
+        count_steps(lines, opening..self.line) + ahead.filter(is_step).count()
     }
-}
-
-/// Counts the lines that run as separate lesson steps, as opposed to setup lines and assertions.
-pub(crate) fn count_steps(lines: &[Statement]) -> usize {
-    lines.iter().filter(|line| is_step(&line.command)).count()
 }

@@ -46,6 +46,7 @@ pub(super) fn mirror_run(
         set_seats(state, ServerSet::default());
     }
     let was_following = state.room.follow_until(published.at_us, published.place);
+    state.room.set_mirrors_lesson(published.lesson.as_ref().is_some_and(|lesson| !lesson.is_left));
     let is_on_track = was_following && !is_new_run && state.position() <= common_prefix_len;
     if published.slowness > 0 {
         mirror_playing(state, published, is_on_track);
@@ -162,7 +163,8 @@ pub(super) fn mirror_lesson(
         Reading::from_remote(current.as_deref(), known.lesson(), checkpoints, published, branch);
     // A stored room may predate a change to the lesson's script. Its run then stays on screen, and
     // returning to the lesson starts the page over.
-    match remote.filter(|it| published.is_left || it.fits(&state.timeline)) {
+    let has_left_other_page = published.is_left && known.page() != published.page;
+    match remote.filter(|reading| has_left_other_page || reading.fits(&state.timeline)) {
         Some(reading) => state.lessons.set_reading(Some(Rc::new(reading))),
         None if current.is_none() => state.lessons.set_reading(Some(known)),
         None => {}

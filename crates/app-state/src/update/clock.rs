@@ -181,7 +181,7 @@ fn toggle_hold(state: &mut AppState) -> Outcome {
 fn next_fault(state: &AppState) -> Option<Micros> {
     let is_enabled = state.playback.fault_percent().is_some()
         && state.timeline.is_at_end()
-        && state.lessons.reading().is_none();
+        && !state.lessons.is_open();
     is_enabled.then(|| next_fault_at(state.cluster().now()))
 }
 

@@ -35,8 +35,10 @@ impl AppState {
         // The previous sentence stays until a press has reached its stop.
         let is_pressing = !self.is_playing() && self.playback.animation().is_some();
         if !(is_pressing && self.is_between_stops()) {
-            let is_in_lesson = self.is_following_lesson();
-            self.spotlight.follow(&self.timeline, is_running, is_in_lesson);
+            let is_in_lesson = self.narrates_lesson_step();
+            let narrated = self.narrated_timeline();
+            let timeline = narrated.as_ref().unwrap_or(&self.timeline);
+            self.spotlight.follow(timeline, is_running, is_in_lesson);
         }
         if is_running && self.playback.is_auto() {
             self.spotlight.follow_summary(self.timeline.cluster());

@@ -9,7 +9,7 @@ use std::rc::Rc;
 use lesson::Lesson;
 use raft::ServerSet;
 
-use super::base::{Outcome, cancel_animation, resume_if, return_to, without_animation};
+use super::base::{Outcome, cancel_animation, execute, resume_if, return_to, without_animation};
 use super::lesson_steps::{open_page, play_next, skip_to_page};
 use super::line::{self, prepare_for_user, set_seats};
 use super::seat;
@@ -71,13 +71,17 @@ pub(super) fn resume_after_reload(state: &mut AppState, lesson: Option<&Rc<Lesso
     Ok(())
 }
 
-/// Closes the lesson. Closing a story also starts the clock. If the user skips the story, we first
-/// go back to the run that was on screen before it began.
+/// Closes the lesson and takes back its settings. Closing a story also starts the clock. If the user
+/// skips the story, we first go back to the run that was on screen before it began.
 pub(super) fn leave(state: &mut AppState) {
     finish_animation(state);
     let (is_story, is_on_path) = (state.lessons.story().is_some(), !state.has_diverged());
+    let was_open = state.lessons.is_open();
     state.lessons.set_closed(true);
     set_seats(state, ServerSet::default());
+    if was_open && !state.timeline.is_read_only() {
+        restore_settings(state);
+    }
     if is_story {
         let skipped = state.lessons.reading().filter(|reading| is_on_path && !reading.is_over());
         if let Some(origin) = skipped.and_then(Reading::origin).cloned() {
@@ -85,6 +89,16 @@ pub(super) fn leave(state: &mut AppState) {
         }
         resume_if(state, true);
     }
+}
+
+/// Takes back the lesson's settings with one batch of recorded commands.
+fn restore_settings(state: &mut AppState) {
+    let Some(reading) = state.lessons.reading() else { return };
+    let (commands, start) = (reading.closing_commands(state.cluster()), state.position());
+    if let Err(notice) = commands.iter().try_for_each(|command| execute(state, command)) {
+        state.ui.notify(notice);
+    }
+    state.timeline.mark_batch(start);
 }
 
 /// Reopens the lesson and moves the run back to the lesson's last checkpoint.

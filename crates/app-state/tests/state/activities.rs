@@ -334,3 +334,19 @@ fn the_remaining_time_includes_the_games_that_the_room_will_play() {
         assert_eq!(with - without, games);
     }
 }
+
+#[test]
+fn a_phone_neither_narrates_the_staging_of_a_lesson_nor_keeps_its_settings() {
+    let page = "Text.\n\n```raft\nset heartbeat 1s\nhold\ntimeout S1\nsettle\nrequest \"a\"\ndrop all\n```\n";
+    let source = test_support::lessons::lesson_file(&[page]);
+    let staged = lesson::read("t", &source).expect("the lesson is valid");
+    let mut class = Class::new(Track::Core, 1);
+    class.apply(0, LessonAction::Open(staged.into(), usize::MAX));
+    let narrated =
+        |nth: usize| class.tabs[nth].state.report().expect("it has a caption").moment.place;
+    assert_eq!(narrated(1), narrated(0));
+    class.apply(0, LessonAction::Leave);
+    for tab in &class.tabs {
+        assert_eq!(*tab.state.cluster().settings(), cluster::Settings::default());
+    }
+}

@@ -89,7 +89,7 @@ fn timed_out() -> AppState {
 fn after_an_action_the_page_plays_up_to_the_next_task_and_then_explains() {
     assert!(!at_page(0).continues_page());
     let waiting = autoplay(timed_out());
-    assert_eq!((reading(&waiting).steps(), waiting.cluster().leader()), ((3, 5), Some(s(1))));
+    assert_eq!((reading(&waiting).steps(), waiting.cluster().leader()), ((3, 4), Some(s(1))));
     assert!(!reading(&waiting).is_explained());
     let end = autoplay(waiting.after(ClusterAction::Execute(Command::Crash(s(3)))));
     assert!(reading(&end).is_explained());
