@@ -1,6 +1,7 @@
 //! Tests of the app state and of every action that changes it, without a browser.
 
 mod state {
+    mod changed_lessons;
     mod class;
     mod page;
 
