@@ -3,11 +3,14 @@
 
 use std::rc::Rc;
 
-use app_state::AppState;
+use app_state::{AppState, UndoLabel};
+use cluster::{Command, Refusal};
 use diagnosis::{Durability, Milestone, Report, Summary};
 use explain::Narration;
+use text::key;
 use yew::prelude::*;
 
+use crate::status::undo_label::undo_label;
 use crate::ui::prose::prose;
 use crate::ui::shared::use_shared;
 
@@ -18,6 +21,9 @@ const LONG_LINE: usize = 125;
 pub fn narration(state: &AppState) -> Html {
     let subject = match state.report() {
         _ if let Some(entry) = state.durability() => Subject::Entry(entry),
+        _ if let Some(refused) = state.timeline().refused_command() => {
+            Subject::Refused(refused.into())
+        }
         Some(report) => Subject::Step(report),
         None => {
             let summary = match state.lessons().is_open() && !state.has_diverged() {
@@ -33,6 +39,7 @@ pub fn narration(state: &AppState) -> Html {
 /// The entry, the step or the cluster that the line describes.
 enum Subject {
     Entry(Durability),
+    Refused(Box<(Command, Refusal)>),
     Step(Rc<Report>),
     Cluster(Summary, Rc<cluster::Cluster>),
 }
@@ -42,6 +49,7 @@ impl PartialEq for Subject {
     fn eq(&self, other: &Self) -> bool {
         match (self, other) {
             (Self::Entry(a), Self::Entry(b)) => a == b,
+            (Self::Refused(a), Self::Refused(b)) => a == b,
             (Self::Step(a), Self::Step(b)) => a == b,
             (Self::Cluster(a, one), Self::Cluster(b, other)) => {
                 a == b && one.violation() == other.violation()
@@ -61,6 +69,13 @@ fn Line(LineProps { subject }: &LineProps) -> Html {
     let shared = use_shared();
     let (Narration { headline, reason, milestone }, kind) = match subject {
         Subject::Entry(entry) => (explain::narrate_entry(&shared.texts, entry), "entry"),
+        Subject::Refused(refused) => {
+            let (command, refusal) = &**refused;
+            let step = undo_label(&shared.texts, &UndoLabel::Command(command.clone().into()));
+            let headline = shared.texts.with(key!("walkthrough-refuses"), &[("step", step.into())]);
+            let reason = explain::rejection(&shared.texts, refusal);
+            (Narration { headline, reason, milestone: None }, "step")
+        }
         Subject::Step(report) => (explain::narrate_step(&shared.texts, report), "step"),
         Subject::Cluster(summary, cluster) => {
             (explain::narrate_summary(&shared.texts, cluster, summary), "state")

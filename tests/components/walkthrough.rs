@@ -152,6 +152,18 @@ fn every_rule_has_a_walkthrough_of_its_failure_and_of_the_rule_at_work() {
     }
 }
 
+#[test]
+fn a_refused_step_is_the_caption() {
+    let script = script_without(BreakableRule::CommitBeforeChange);
+    let mut frames = frames(apply(fresh(5), [Action::play_script(&script)]));
+    frames.retain(|frame| frame.timeline().refused_command().is_some());
+    let [frame] = &frames[..] else { panic!("{} steps are refused", frames.len()) };
+    let (_, refusal) = frame.timeline().refused_command().expect("the step is refused");
+    let reason = explain::rejection(&text::Texts::english(), &refusal);
+    assert!(render(frame).plain_text(".narration").contains(&reason));
+    assert!(!render(frame).plain_text(".walkthrough-note").contains(&reason));
+}
+
 fn voting_twice() -> Vec<AppState> {
     frames(apply(with_leader(5).0, [Action::play_script(&script_without(BreakableRule::VoteOnce))]))
 }

@@ -92,7 +92,7 @@ fn heading(shared: &Shared, outline: &Outline, frame: Frame) -> Html {
 /// Renders what a step means.
 fn note(shared: &Shared, outline: &Outline, frame: Frame, state: &AppState) -> Html {
     let (texts, cluster) = (&*shared.texts, state.cluster());
-    let about_rule = rule_note(texts, outline, frame, cluster);
+    let about_rule = rule_note(texts, outline, frame);
     let ending = (frame.step == outline.last_step(frame))
         .then(|| conclusion(texts, outline, frame, cluster));
     html! {

@@ -7,16 +7,8 @@ use script::Instruction;
 
 use super::schedule::{Played, Schedule, Step, commands, disabled_rules};
 
-/// The comment before the step at which a disabled rule would have acted. The names of the rules
-/// that would have acted may follow it.
-pub(super) const RULE_WOULD_ACT: &str = "# The missing rule would have acted here.";
-
 /// The comment before the second part, whose first paragraph runs up to the step that differs.
 pub(super) const RULE_ACTS: &str = "# The same schedule with the rule, up to the first difference.";
-
-/// Replaces [`RULE_ACTS`] if that step cannot happen at all, so that the paragraph ends before it.
-pub(super) const RULE_REFUSES: &str =
-    "# The same schedule with the rule, which refuses the next step.";
 
 /// Returns the walkthrough of a script from the model checker. If the script continues from an
 /// existing cluster instead of creating one, pass that cluster as `start`.
@@ -75,7 +67,7 @@ fn write(
     second_part: Option<(usize, &Schedule)>,
 ) -> String {
     let names: Vec<&str> = acting.iter().map(BreakableRule::name).collect();
-    let mark = format!("{RULE_WOULD_ACT} {}", names.join(" "));
+    let mark = format!("{} {}", Program::RULE_WOULD_ACT, names.join(" "));
     let mut paragraphs = vec![paragraph(Some(Program::WALKTHROUGH), &failing.setup)];
     for (nth, step) in failing.steps.iter().enumerate() {
         let is_marked = second_part.is_some_and(|(difference, _)| difference == nth);
@@ -90,8 +82,10 @@ fn write(
         };
         let setup = restored.setup.iter().filter(is_new).cloned();
         let opening: Step = setup.chain(opening.concat()).collect();
-        paragraphs
-            .push(paragraph(Some(if is_refused { RULE_REFUSES } else { RULE_ACTS }), &opening));
+        paragraphs.push(paragraph(
+            Some(if is_refused { Program::RULE_REFUSES } else { RULE_ACTS }),
+            &opening,
+        ));
         paragraphs.extend(rest.iter().map(|step| paragraph(None, step)));
     }
     paragraphs.join("\n")

@@ -2,15 +2,13 @@
 
 use std::rc::Rc;
 
-use app_state::{AppState, UndoLabel};
+use app_state::AppState;
 use cluster::history::Moment;
-use cluster::{Cluster, Command, EventKind, NetworkEvent, OperatorEvent, Property, Violation};
+use cluster::{Cluster, EventKind, NetworkEvent, OperatorEvent, Property, Violation};
 use raft::{BreakableRule, BrokenRules, EntryId};
 use text::{Texts, key};
 
 use super::outline::{Frame, Outline};
-use super::schedule::commands;
-use crate::status::undo_label::undo_label;
 
 /// Joins the text that `word` gives for each of the rules.
 pub(super) fn list(
@@ -22,30 +20,13 @@ pub(super) fn list(
 }
 
 /// Returns the note about the rule, if the frame is the start or the step at which the rule matters.
-pub(super) fn rule_note(
-    texts: &Texts,
-    outline: &Outline,
-    frame: Frame,
-    cluster: &Cluster,
-) -> Option<String> {
+pub(super) fn rule_note(texts: &Texts, outline: &Outline, frame: Frame) -> Option<String> {
     let statement = list(outline.acting, " ", |rule| explain::rule_sentences(texts, rule).0);
-    let with_statement = |key| texts.with(key, &[("statement", statement.as_str().into())]);
     if frame.step == 0 {
         return Some(list(outline.rules, " ", |rule| explain::rule_sentences(texts, rule).1));
     }
-    // A refused command causes no event, so only this note can report it, and not the narration.
-    let refusal = |command: &Command| {
-        let why = explain::rejection(texts, &cluster.check(command).err()?);
-        let step = undo_label(texts, &UndoLabel::Command(command.clone().into()));
-        Some(texts.with(key!("walkthrough-refuses"), &[("step", step.into()), ("why", why.into())]))
-    };
-    frame.is_difference.then(|| {
-        if !frame.has_rule {
-            return with_statement(key!("walkthrough-would-act"));
-        }
-        let refused = outline.refused.iter().flat_map(commands).find_map(refusal);
-        refused.unwrap_or_else(|| with_statement(key!("walkthrough-acts")))
-    })
+    let key = if frame.has_rule { key!("walkthrough-acts") } else { key!("walkthrough-would-act") };
+    frame.is_difference.then(|| texts.with(key, &[("statement", statement.into())]))
 }
 
 /// Returns what the last frame of a part shows: what was lost, or what the rule has saved.

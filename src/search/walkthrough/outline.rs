@@ -5,7 +5,7 @@ use cluster::Property;
 use raft::{BreakableRule, BrokenRules};
 use script::{Fact, Instruction, Statement};
 
-use super::compose::{RULE_ACTS, RULE_REFUSES, RULE_WOULD_ACT};
+use super::compose::RULE_ACTS;
 use super::schedule::{disabled_rules, is_setup};
 
 /// The structure of a walkthrough.
@@ -17,8 +17,6 @@ pub(super) struct Outline {
     pub(super) acting: BrokenRules,
     /// The property that the first part violates.
     pub(super) property: Option<Property>,
-    /// The line that the restored rules refuse, if they do.
-    pub(super) refused: Option<Instruction>,
     /// The pictures in order, beginning with the one before the first step.
     pub(super) frames: Vec<Frame>,
 }
@@ -63,22 +61,17 @@ impl Outline {
                 ..frame
             };
             match (comment, marked) {
-                (Some(comment), _) if comment.starts_with(RULE_WOULD_ACT) => {
+                (Some(comment), _) if comment.starts_with(Program::RULE_WOULD_ACT) => {
                     let is_named = |rule: &BreakableRule| {
-                        comment == RULE_WOULD_ACT
+                        comment == Program::RULE_WOULD_ACT
                             || comment.split(' ').any(|word| word == rule.name())
                     };
                     outline.acting = outline.rules.iter().filter(is_named).collect();
                     frame.is_difference = true;
-                    marked = Some((frame.step, paragraph));
+                    marked = Some(frame.step);
                 }
-                (Some(RULE_ACTS | RULE_REFUSES), Some((step, lines))) => {
+                (Some(RULE_ACTS | Program::RULE_REFUSES), Some(step)) => {
                     frame = Frame { step, has_rule: true, is_difference: true, ..frame };
-                    let action =
-                        lines.iter().rfind(|line| !matches!(line.command, Instruction::Expect(_)));
-                    outline.refused = action
-                        .filter(|_| comment == Some(RULE_REFUSES))
-                        .map(|line| line.command.clone());
                 }
                 _ => {}
             }

@@ -376,7 +376,6 @@ walkthrough-link = Link to the start:
 walkthrough-left = This moment is not a step of the replay.
 walkthrough-would-act = The rule would have acted here. { $statement }
 walkthrough-acts = The rule acts here. { $statement }
-walkthrough-refuses = The rule refuses the next step: { $step }. { $why }
 walkthrough-survives = So { $server }’s term, vote and log survive this crash.
 walkthrough-late = An old, delayed message from { $from } arrives.
 walkthrough-reached = The goal is reached.

@@ -204,3 +204,7 @@ search-omits-backup-by-terms = backing up by terms
 search-omits-pipelining = pipelining
 search-omits-timers = RPC retries and check quorum
 search-omits-liveness = liveness
+
+## [startup]
+
+walkthrough-refuses = The rule refuses the next step: { $step }.

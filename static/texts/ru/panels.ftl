@@ -329,7 +329,6 @@ walkthrough-link = Ссылка на начало:
 walkthrough-left = Этот момент не входит в сценарий.
 walkthrough-would-act = Здесь сработало бы правило. { $statement }
 walkthrough-acts = Здесь срабатывает правило. { $statement }
-walkthrough-refuses = Правило запрещает следующий шаг: «{ $step }». { $why }
 walkthrough-survives = Поэтому терм, голос и журнал { $server } переживут это падение.
 walkthrough-late = Приходит старое, задержавшееся сообщение от { $from }.
 walkthrough-reached = Цель достигнута.

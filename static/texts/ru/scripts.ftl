@@ -221,3 +221,5 @@ search-omits-backup-by-terms = откат nextIndex по термам
 search-omits-pipelining = конвейерная репликация
 search-omits-timers = повторы RPC и проверка кворума
 search-omits-liveness = живость
+
+walkthrough-refuses = Правило запрещает следующий шаг: «{ $step }».

@@ -320,7 +320,6 @@ walkthrough-link = 从头开始的链接：
 walkthrough-left = 当前时刻不是重放中的步骤。
 walkthrough-would-act = 规则本应在这里起作用。{ $statement }
 walkthrough-acts = 规则在这里起作用。{ $statement }
-walkthrough-refuses = 规则拒绝了下一步“{ $step }”。{ $why }
 walkthrough-survives = 因此 { $server } 的任期、投票和日志在这次崩溃后仍然保留。
 walkthrough-late = 来自 { $from } 的一条延迟的旧消息到达了。
 walkthrough-reached = 已达到目标。

@@ -190,3 +190,5 @@ search-omits-backup-by-terms = 按任期回退
 search-omits-pipelining = 流水线复制
 search-omits-timers = RPC 重试和法定人数检查
 search-omits-liveness = 活性
+
+walkthrough-refuses = 规则拒绝了下一步“{ $step }”。

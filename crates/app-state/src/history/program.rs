@@ -28,6 +28,14 @@ impl Program {
     /// The first line of a *walkthrough*, a script in which each paragraph is one step.
     pub const WALKTHROUGH: &str = "# Walkthrough: each paragraph is one step.";
 
+    /// The start of the comment above the step in which a walkthrough's disabled rule would have acted.
+    pub const RULE_WOULD_ACT: &str = "# The missing rule would have acted here.";
+
+    /// The comment above a walkthrough's second part if the restored rule refuses that step, so that
+    /// the paragraph ends before it.
+    pub const RULE_REFUSES: &str =
+        "# The same schedule with the rule, which refuses the next step.";
+
     /// Parses a script.
     ///
     /// # Errors
@@ -63,6 +71,20 @@ impl Program {
     fn next_paragraph(&self) -> &[Statement] {
         let rest = &self.lines[self.lines_run..];
         rest.chunk_by(|line, next| line.number + 1 == next.number).next().unwrap_or_default()
+    }
+
+    /// Returns the line of a walkthrough's first part that the restored rule refuses at this point.
+    pub(super) fn refused_line(&self) -> Option<&Instruction> {
+        let has_comment = |paragraph: &[Statement], comment: &str| {
+            let above = Self::source_line(&self.source, paragraph[0].number - 1);
+            above.is_some_and(|line| line.starts_with(comment))
+        };
+        let mut paragraphs =
+            self.lines[..self.lines_run].chunk_by(|line, next| line.number + 1 == next.number);
+        paragraphs.next_back().filter(|latest| has_comment(latest, Self::RULE_REFUSES))?;
+        let marked = paragraphs.find(|paragraph| has_comment(paragraph, Self::RULE_WOULD_ACT))?;
+        let mut instructions = marked.iter().map(|line| &line.command);
+        instructions.rfind(|instruction| !matches!(instruction, Instruction::Expect(_)))
     }
 
     /// Returns the text of the source line with this one-based number.

@@ -2,8 +2,8 @@
 //!
 //! A walkthrough may have a second part that starts a new cluster. Each part has its own branch.
 
-use cluster::Command;
 use cluster::history::BranchId;
+use cluster::{Command, Refusal};
 use script::Instruction;
 
 use super::played::PlayedLine;
@@ -45,6 +45,18 @@ impl Timeline {
     #[must_use]
     pub fn is_replay_over(&self) -> bool {
         self.is_read_only() && self.program().is_some_and(|program| program.next_line().is_none())
+    }
+
+    /// Returns the command that the restored rule refuses in the step on screen, and the reason. A
+    /// refused command causes no event, so there is no report on it.
+    #[must_use]
+    pub fn refused_command(&self) -> Option<(Command, Refusal)> {
+        let is_at_step = self.follows_walkthrough() && self.is_between_lines();
+        let line = self.program().filter(|_| is_at_step)?.refused_line()?;
+        let Instruction::Apply { commands, .. } = line else { return None };
+        commands
+            .iter()
+            .find_map(|command| Some((command.clone(), self.cluster.check(command).err()?)))
     }
 
     /// Returns whether the first step of a part of a walkthrough is on screen.
