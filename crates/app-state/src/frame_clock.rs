@@ -1,10 +1,9 @@
 //! Converts real time into virtual time, one animation frame at a time.
 
-use cluster::{Command, EnvelopeId, Next};
 use raft::Micros;
 
 use crate::action::ClockAction;
-use crate::playback::{PendingStep, StepAnimation};
+use crate::playback::{PendingStep, StepAnimation, StepDelivery};
 use crate::spotlight::ReadingTimer;
 use crate::state::AppState;
 
@@ -33,10 +32,10 @@ pub struct Frame {
     pub clock: f64,
     /// The virtual time to draw.
     pub time: f64,
-    /// The messages that an animated step delivers, and its progress from 0 to 1.
-    pub delivery: Option<(Vec<EnvelopeId>, f64)>,
-    /// Whether random loss applies to those messages. A manual delivery is exempt from it.
-    pub may_lose: bool,
+    /// The messages that an animated step delivers.
+    pub deliveries: Vec<StepDelivery>,
+    /// The progress of that step, from 0 to 1.
+    pub progress: f64,
     /// The actions that are due.
     pub actions: Vec<ClockAction>,
 }
@@ -139,15 +138,9 @@ impl FrameClock {
             };
             return Frame { time, actions: vec![action], ..frame };
         }
-        let message = animation.message.or_else(|| match state.cluster().next()? {
-            (at, Next::Envelope(message)) if at == animation.until && !animation.is_beat() => {
-                Some(message)
-            }
-            _ => None,
-        });
         let span = animation.until as f64 - now;
         let slowdown = f64::from(state.playback().slowdown());
-        let duration_ms = match message {
+        let duration_ms = match animation.message {
             _ if animation.is_beat() => BEAT_MS * slowdown,
             Some(_) => DELIVERY_MS,
             None => (span / 1000.0 * slowdown).clamp(STEP_MS.0, STEP_MS.1),
@@ -155,12 +148,8 @@ impl FrameClock {
         let progress = ((at - started_at) / duration_ms).min(1.0);
         Frame {
             time: now + span * progress,
-            delivery: message
-                .map(|message| ([vec![message], state.animated_batch()].concat(), progress)),
-            may_lose: matches!(
-                animation.step,
-                PendingStep::Command(Command::Step) | PendingStep::Leap { .. }
-            ),
+            deliveries: animation.deliveries.clone(),
+            progress,
             actions: Vec::from_iter(
                 (progress >= 1.0).then_some(ClockAction::FinishStep(animation.number)),
             ),

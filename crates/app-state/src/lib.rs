@@ -57,7 +57,7 @@ pub use self::lesson::{
     Completion, Forward, Lessons, Reading, Record, Records, parse_track_parameter,
 };
 pub use self::notice::{Notice, RunLimit, StorageError, Unattainable, UrlParameterError};
-pub use self::playback::{Pace, PendingStep, Playback, SPEEDS, Speed, StepAnimation};
+pub use self::playback::{Pace, PendingStep, Playback, SPEEDS, Speed, StepAnimation, StepDelivery};
 pub use self::room::{RoomKeys, RoomRole, RoomStep};
 pub use self::seat::{Prompt, Seats, Verdict};
 pub use self::spotlight::{READING_MS, ReadingTimer};

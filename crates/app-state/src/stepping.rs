@@ -3,12 +3,12 @@
 
 use std::rc::Rc;
 
-use cluster::{Cluster, Command, Envelope, EnvelopeId, EventKind, NetworkEvent, Next};
-use diagnosis::{Durability, Report, is_last_heartbeat, is_routine, is_routine_step, message_of};
+use cluster::{Cluster, Command, Envelope, EnvelopeId, Event, EventKind, Loss, NetworkEvent};
+use diagnosis::{Durability, Report, is_last_heartbeat, is_routine, is_routine_step};
 use raft::Index;
 
 use crate::lesson::{Forward, Reading};
-use crate::playback::{Pace, PendingStep};
+use crate::playback::{Pace, PendingStep, StepDelivery, message_of};
 use crate::spotlight::ReadingTimer;
 use crate::state::AppState;
 use crate::undo_label::UndoLabel;
@@ -65,7 +65,7 @@ impl AppState {
         };
         let (cluster, moment) = (self.cluster(), &report.moment);
         let answers_routine = is_routine_step(moment, &report.after)
-            && message_of(moment)
+            && diagnosis::message_of(moment)
                 .is_some_and(|request| !is_last_heartbeat(&moment.before, request));
         let sent = moment.events.iter().filter_map(|event| match &event.kind {
             EventKind::Network(NetworkEvent::Sent(message)) => {
@@ -180,28 +180,29 @@ impl AppState {
         Some((steps, UndoLabel::of_commands(&commands)?))
     }
 
-    /// Returns the messages that the current animation delivers, if it is that of a batch or a leap.
-    #[must_use]
-    pub fn animated_batch(&self) -> Vec<EnvelopeId> {
-        let delivered = |command| if let Command::Deliver(id) = command { Some(id) } else { None };
-        let Some(animation) = self.playback.animation().filter(|it| it.message.is_some()) else {
-            return Vec::new();
+    /// Returns the messages that move during a step that is about `message`.
+    pub(crate) fn deliveries_of(
+        &self,
+        step: &PendingStep,
+        message: EnvelopeId,
+    ) -> Vec<StepDelivery> {
+        let moments = match step {
+            PendingStep::Deliveries(messages) => {
+                return StepDelivery::manual(self.cluster(), messages);
+            }
+            PendingStep::Command(Command::Step) => 1,
+            PendingStep::Leap { end, .. } => end + 1 - self.position(),
+            PendingStep::Recorded | PendingStep::Beat => match self.timeline.next_commands() {
+                Some((0, batch)) => batch.len() as u64,
+                _ => u64::from(self.timeline.recorded_next().is_some()),
+            },
+            PendingStep::Command(_) | PendingStep::Line | PendingStep::Lesson => 0,
         };
-        match &animation.step {
-            PendingStep::Deliveries(messages) => messages.clone(),
-            PendingStep::Leap { end, .. } => {
-                let cluster = self.cluster();
-                let due = cluster.network().envelopes().iter().filter(|message| {
-                    message.ends_at() < animation.until && !cluster.is_blocked(message)
-                });
-                let recorded = self.timeline.deliveries_in(self.position()..*end);
-                due.map(|message| message.id).chain(recorded).collect()
-            }
-            PendingStep::Recorded | PendingStep::Beat => {
-                let batch = self.timeline.next_commands().filter(|(steps, _)| *steps == 0);
-                batch.into_iter().flat_map(|(_, commands)| commands).filter_map(delivered).collect()
-            }
-            _ => Vec::new(),
+        let upcoming = StepDelivery::upcoming(&self.timeline, moments);
+        if upcoming.is_empty() {
+            StepDelivery::manual(self.cluster(), &[message])
+        } else {
+            upcoming
         }
     }
 
@@ -215,19 +216,12 @@ impl AppState {
             // deliver next would give away the solution.
             return reading.filter(|it| it.goal().is_none())?.next_delivery(self.cluster());
         }
-        let first_due = |cluster: &Cluster| match cluster.next()? {
-            (_, Next::Envelope(message)) => Some(message),
-            _ => None,
-        };
         let program = self.timeline.program().filter(|it| it.next_line().is_some());
         selected.or_else(|| match (self.timeline.recorded_next(), program) {
-            (Some((_, Command::Deliver(message))), _) => Some(message),
-            (Some((before_step, Command::Step)), _) => first_due(&before_step),
-            (Some(_), _) => None,
+            (Some((before, command)), _) => message_of(&before, &command),
             (None, Some(program)) => program.next_delivery(self.cluster()),
-            (None, None) => {
-                first_due(self.cluster()).filter(|_| self.timeline.check_step().is_ok())
-            }
+            (None, None) => message_of(self.cluster(), &Command::Step)
+                .filter(|_| self.timeline.check_step().is_ok()),
         })
     }
 

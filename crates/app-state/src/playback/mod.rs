@@ -5,6 +5,7 @@
 //! speed varies the slowdown with the activity in the cluster. In *hold* mode, messages wait until
 //! the user delivers them.
 
+mod delivery;
 mod pace;
 mod speed;
 
@@ -14,6 +15,8 @@ use cluster::{Cluster, Command, EnvelopeId, Mode};
 use lesson::seat::Answer;
 use raft::Micros;
 
+pub use self::delivery::StepDelivery;
+pub(crate) use self::delivery::message_of;
 pub use self::pace::Pace;
 pub use self::speed::{SPEEDS, Speed};
 use crate::seat::Prompt;
@@ -59,8 +62,8 @@ enum Activity {
     },
 }
 
-/// The animation that precedes a step: either the clock advances to the time of the event, or a
-/// held message moves to its recipient.
+/// The animation that precedes a step: the clock advances to the time of the event, and the
+/// messages that the step delivers move to their receivers.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct StepAnimation {
     /// A number that identifies this animation.
@@ -69,8 +72,10 @@ pub struct StepAnimation {
     pub step: PendingStep,
     /// The virtual time at which the animation ends.
     pub until: Micros,
-    /// The held message that is being delivered.
+    /// The message that the step is about.
     pub message: Option<EnvelopeId>,
+    /// That message, and all that move with it.
+    pub deliveries: Vec<StepDelivery>,
 }
 
 impl StepAnimation {
@@ -268,9 +273,11 @@ impl Playback {
         step: PendingStep,
         until: Micros,
         message: Option<EnvelopeId>,
+        deliveries: Vec<StepDelivery>,
     ) {
         self.animation_count += 1;
-        let animation = StepAnimation { number: self.animation_count, step, until, message };
+        let animation =
+            StepAnimation { number: self.animation_count, step, until, message, deliveries };
         self.activity = Activity::Stepping { animation, resumes: self.resumes() };
     }
 

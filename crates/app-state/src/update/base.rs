@@ -6,14 +6,14 @@
 
 use std::rc::Rc;
 
-use cluster::{Cluster, Command, EnvelopeId, Mode, Next, Refusal, Settings};
+use cluster::{Command, EnvelopeId, Mode, Refusal, Settings};
 use lesson::seat::Turn;
 use raft::Micros;
 use script::AppliedChange;
 
 use crate::history::{Cursor, time_of};
 use crate::notice::Notice;
-use crate::playback::PendingStep;
+use crate::playback::{PendingStep, message_of};
 use crate::script_line::{LineReplay, since_last_reset};
 use crate::seat::Prompt;
 use crate::state::AppState;
@@ -123,13 +123,10 @@ pub(super) fn replay_step(state: &mut AppState) -> Outcome {
 pub(crate) fn step_recorded(state: &mut AppState) -> Outcome {
     let (before_step, command) =
         state.timeline.recorded_next().ok_or(Notice::Rejected(Refusal::NothingCanHappen))?;
-    let message = match command {
-        Command::Deliver(message) => Some(message),
-        _ if state.timeline.follows_walkthrough() => {
-            state.timeline.program().and_then(|program| program.next_delivery(&before_step))
-        }
-        _ => next_held_message(&before_step),
-    };
+    // A walkthrough's step may drop other messages before it delivers its own.
+    let walkthrough = state.timeline.program().filter(|_| state.timeline.follows_walkthrough());
+    let message =
+        message_of(&before_step, &command).or_else(|| walkthrough?.next_delivery(&before_step));
     let until = time_of(&before_step, &command).unwrap_or(before_step.now());
     if animate(state, &PendingStep::Recorded, until, message) { Ok(()) } else { replay_step(state) }
 }
@@ -145,18 +142,20 @@ pub(super) fn animate(
         state.playback.animates() && (message.is_some() || until > state.cluster().now());
     if should_animate {
         cancel_prompt(state);
-        state.playback.start_animation(step.clone(), until, message);
+        start_animation(state, step.clone(), until, message);
     }
     should_animate
 }
 
-/// Returns the message that the next step delivers, if the cluster is holding messages for manual
-/// delivery.
-pub(super) fn next_held_message(cluster: &Cluster) -> Option<EnvelopeId> {
-    match cluster.next() {
-        Some((_, Next::Envelope(message))) if cluster.mode() == Mode::Hold => Some(message),
-        _ => None,
-    }
+/// Starts an animation in which `message` flies, along with the others that the step delivers.
+pub(super) fn start_animation(
+    state: &mut AppState,
+    step: PendingStep,
+    until: Micros,
+    message: Option<EnvelopeId>,
+) {
+    let deliveries = message.map(|message| state.deliveries_of(&step, message)).unwrap_or_default();
+    state.playback.start_animation(step, until, message, deliveries);
 }
 
 /// Pauses and goes to `position`. Clears the cached moments first, because they may belong to

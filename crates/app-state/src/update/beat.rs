@@ -1,12 +1,12 @@
 //! Plays recorded commands that the running clock cannot pace, because they were issued while it
 //! was stopped. Each one gets a *beat*: an animation whose length depends on the speed.
 
-use cluster::{Cluster, Command, EnvelopeId, Mode};
+use cluster::{Command, EnvelopeId, Mode};
 use raft::Micros;
 
-use super::base::{Outcome, next_held_message, replay_step, resume_if};
+use super::base::{Outcome, replay_step, resume_if, start_animation};
 use crate::history::time_of;
-use crate::playback::PendingStep;
+use crate::playback::{PendingStep, message_of};
 use crate::state::AppState;
 
 /// Starts a beat if the next recorded moment needs one, and returns whether it did. A tab that
@@ -38,17 +38,9 @@ pub(super) fn end(state: &mut AppState) -> Outcome {
     Ok(())
 }
 
-pub(super) fn message_of(before: &Cluster, command: &Command) -> Option<EnvelopeId> {
-    match command {
-        Command::Deliver(message) => Some(*message),
-        Command::Step => next_held_message(before),
-        _ => None,
-    }
-}
-
 /// Starts a beat. With animations off, the beat still takes time, but nothing moves.
 pub(super) fn start_beat(state: &mut AppState, until: Micros, message: Option<EnvelopeId>) {
     let (now, animates) = (state.cluster().now(), state.playback.animates());
     let until = if animates { until.max(now) } else { now };
-    state.playback.start_animation(PendingStep::Beat, until, message.filter(|_| animates));
+    start_animation(state, PendingStep::Beat, until, message.filter(|_| animates));
 }

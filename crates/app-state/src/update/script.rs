@@ -11,10 +11,11 @@ use cluster::{Cluster, Command, Mode};
 use raft::Micros;
 
 use super::base::{MAX_EVENTS_PER_FRAME, Outcome, execute, finish_line};
-use super::beat::{message_of, start_beat};
+use super::beat::start_beat;
 use super::line;
 use crate::history::time_of;
 use crate::notice::Notice;
+use crate::playback::message_of;
 use crate::script_line::{LineReplay, LineSource, takes_time};
 use crate::state::AppState;
 

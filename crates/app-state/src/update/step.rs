@@ -5,12 +5,12 @@ use cluster::{Command, EnvelopeId, Next, Refusal};
 use raft::Micros;
 
 use super::base::{
-    Outcome, advance, animate, cancel_animation, execute, execute_undoable, next_held_message,
-    prompt_before, replay_step, step_recorded, without_animation,
+    Outcome, advance, animate, cancel_animation, execute, execute_undoable, prompt_before,
+    replay_step, step_recorded, without_animation,
 };
 use super::{beat, lesson_steps, line, messages, script};
 use crate::notice::Notice;
-use crate::playback::PendingStep;
+use crate::playback::{PendingStep, message_of};
 use crate::state::AppState;
 
 /// Animates a step, or executes it immediately if there is nothing to animate.
@@ -36,7 +36,7 @@ pub(super) fn start_next(state: &mut AppState) -> Outcome {
     }
     state.timeline.check(&Command::Step)?;
     let (until, _) = cluster.next().ok_or(Notice::Rejected(Refusal::NothingCanHappen))?;
-    let message = next_held_message(cluster);
+    let message = message_of(cluster, &Command::Step);
     start(state, &PendingStep::Command(Command::Step), until, message)
 }
 

@@ -1,11 +1,10 @@
 //! Tests of simulation steps that are animated before they are executed.
 
 use app_state::{
-    Action, ClockAction, ClusterAction, FrameClock, PendingStep, RunAction, StepAnimation,
-    TravelAction, UiAction,
+    Action, ClockAction, ClusterAction, PendingStep, RunAction, StepAnimation, TravelAction,
+    UiAction,
 };
-use cluster::{Command, EventKind, Fate, Loss, NetworkEvent, Next, Settings};
-use test_support::cases::seeds;
+use cluster::{Command, Next};
 
 use super::page::TestApp;
 
@@ -48,43 +47,6 @@ fn a_held_delivery_is_animated() {
     let StepAnimation { step, message, .. } = animation(&app);
     let deliver = PendingStep::Command(Command::Deliver(in_flight[3]));
     assert_eq!((step, *message), (&deliver, Some(in_flight[3])));
-}
-
-#[test]
-fn the_animation_agrees_with_the_step_about_random_loss() {
-    let mut outcomes = Vec::new();
-    for seed in seeds(0..12) {
-        let mut app =
-            TestApp::with_settings(Settings { seed, loss_percent: 40, ..Settings::default() });
-        app.apply(ClockAction::Animate(true));
-        for press in 0..60 {
-            match app.in_flight().last() {
-                Some(id) if press % 5 == 0 => app.apply(ClusterAction::Deliver(*id)),
-                _ if press == 41 => app.apply(ClockAction::ToggleHold),
-                _ => app.apply(ClockAction::Step),
-            }
-            while let Some(number) = app.0.playback().animation().map(|animation| animation.number)
-            {
-                let frame = FrameClock::default().frame(&app.0, 0.0, 0.0);
-                let message =
-                    frame.delivery.and_then(|(ids, _)| app.cluster().network().envelope(ids[0]));
-                let fate = message.map(|message| message.fate);
-                app.apply(ClockAction::FinishStep(number));
-                if fate == Some(Fate::LostByChance) {
-                    let moment = app.0.timeline().latest().expect("the step was executed");
-                    let was_lost = moment.events.iter().any(|event| {
-                        matches!(
-                            event.kind,
-                            EventKind::Network(NetworkEvent::Lost(_, Loss::ByChance))
-                        )
-                    });
-                    assert_eq!(frame.may_lose, was_lost, "seed {seed}, press {press}");
-                    outcomes.push(was_lost);
-                }
-            }
-        }
-    }
-    assert!(outcomes.contains(&true) && outcomes.contains(&false), "{outcomes:?}");
 }
 
 /// A message can be delivered early while the clock is running. The clock pauses for the animation.

@@ -130,15 +130,18 @@ fn a_batch_is_animated_as_a_whole_and_a_second_press_delivers_the_replies() {
     app.apply(ClockAction::Animate(true));
     app.apply(ClusterAction::Request(None));
     app.apply(ClusterAction::DeliverAll);
-    let requests = app.0.animated_batch();
+    let flying = |state: &app_state::AppState| {
+        state.playback().animation().expect("a batch is animated").deliveries.clone()
+    };
+    let requests = flying(&app.0);
     app.apply(ClusterAction::DeliverAll);
-    let replies = app.0.animated_batch();
+    let replies = flying(&app.0);
     assert_eq!((requests.len(), replies.len()), (4, 4));
-    assert!(replies.iter().all(|id| !requests.contains(id)));
+    assert!(replies.iter().all(|reply| !requests.contains(reply)));
     app.apply(TravelAction::Back);
     app.apply(TravelAction::Back);
     app.apply(ClockAction::Step);
-    assert_eq!(app.0.animated_batch(), requests);
+    assert_eq!(flying(&app.0), requests);
 }
 
 #[test]
