@@ -102,19 +102,23 @@ pub fn MessageView(props: &MessageViewProps) -> Html {
     let Envelope { id, from, to, ref message, .. } = *props.message.envelope;
     let LabeledMessage { title, symbol, label, .. } = &*props.message;
     let MessageLabel { short, is_positive, label, .. } = label;
-    let cell = |entry: &Entry| payload_entry(&entry.payload, entry.term, classes!());
+    let cell = |(nth, carried): (usize, &Entry)| {
+        let class = classes!(props.message.commits_entry(nth).then_some("committed"));
+        payload_entry(&carried.payload, carried.term, class)
+    };
     let is_stack = props.count > 1;
     let (class, content) = match props.form {
-        Form::Card => {
-            ("as-card", card_content(title, short, props.message.entries().iter().map(cell)))
-        }
+        Form::Card => (
+            "as-card",
+            card_content(title, short, props.message.entries().iter().enumerate().map(cell)),
+        ),
         Form::Dot if is_stack => {
             ("as-dot", props.message.stack_text(props.count, props.is_mixed).into())
         }
         Form::Dot => match props.message.dot_entry() {
             Some(entry) => (
                 "as-dot with-entry",
-                html! { <>{ cell(entry) }if !symbol.is_empty() { <b>{ symbol.clone() }</b> }</> },
+                html! { <>{ cell((0, entry)) }if !symbol.is_empty() { <b>{ symbol.clone() }</b> }</> },
             ),
             None => ("as-dot", symbol.clone().into()),
         },

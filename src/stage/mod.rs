@@ -15,6 +15,7 @@ pub mod network;
 pub mod overlay;
 pub mod paint;
 pub mod quorum;
+mod request;
 pub mod resting;
 pub mod specks;
 mod sprite;

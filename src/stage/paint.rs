@@ -6,7 +6,7 @@
 use std::cell::RefCell;
 use std::rc::Rc;
 
-use app_state::Frame;
+use app_state::{Frame, StepDelivery};
 use cluster::{Cluster, EnvelopeId};
 use layout::timeline::{TimelineUnit, TimelineWindow};
 use layout::{Delivery, Flight, Layout, Scene, TimerDetail, TimerView, Traffic};
@@ -197,22 +197,24 @@ impl Canvas {
             set_attribute(root, "data-time-us", &now.to_string());
         }
         self.move_cursor(now);
-        let (delivered, progress) = frame.delivery.unwrap_or_default();
-        self.hide_tags(&delivered);
+        self.hide_tags(&frame.deliveries);
         let Some(input) = &self.input else {
             return;
         };
-        let delivery = Delivery { progress, may_lose: frame.may_lose };
-        let pose = |flight: &Flight| {
-            flight.pose(now, delivered.contains(&flight.envelope.id).then_some(delivery))
+        let delivery = |flight: &Flight| {
+            let own = frame.deliveries.iter().find(|other| other.message == flight.envelope.id)?;
+            Some(Delivery { progress: frame.progress, is_lost: own.is_lost })
         };
         let flights = input.traffic.flights().iter();
         if input.is_readable {
-            flights.zip(&mut self.messages).for_each(|(flight, sprite)| sprite.paint(pose(flight)));
+            for (flight, sprite) in flights.zip(&mut self.messages) {
+                sprite.paint_flight(flight, now, delivery(flight));
+            }
         } else {
-            self.specks.paint(
-                flights.map(|flight| (specks::color(&input.texts, &flight.envelope), pose(flight))),
-            );
+            self.specks.paint(flights.filter_map(|flight| {
+                let pose = flight.pose(now, delivery(flight))?;
+                Some((specks::color(&input.texts, &flight.envelope), pose))
+            }));
         }
         let timer_now = if input.is_playing { now - now % input.timer_grid_us.max(1) } else { now };
         let timers_are_due =
@@ -226,13 +228,13 @@ impl Canvas {
     }
 
     /// Hides the tags and connectors that these messages leave behind, and shows all others.
-    fn hide_tags(&mut self, delivered: &[EnvelopeId]) {
+    fn hide_tags(&mut self, deliveries: &[StepDelivery]) {
         for tag in self.hidden_tags.drain(..) {
             // This fails only for an invalid attribute name.
             let _ = tag.remove_attribute("hidden");
         }
         let Some(root) = &self.root else { return };
-        for EnvelopeId(id) in delivered {
+        for StepDelivery { message: EnvelopeId(id), .. } in deliveries {
             let selector = format!("[data-tag-of='{id}'], [data-connector-of='{id}']");
             self.hidden_tags.append(&mut query_all(root, &selector));
         }

@@ -30,7 +30,7 @@ pub fn rest(traffic: &mut Traffic, scene: &Scene<'_>, texts: &Texts) -> Html {
     let tag = |flight: &Flight| {
         let class = classes!("message-tag", (next == Some(flight.envelope.id)).then_some("next"));
         Some(html! {
-            <span {class} style={style(&flight.tag?)} data-tag-of={flight.envelope.id.0.to_string()}>{ text(flight, flight.shows_route())? }</span>
+            <span key={flight.envelope.id.0} {class} style={style(&flight.tag?)} data-tag-of={flight.envelope.id.0.to_string()}>{ text(flight, flight.shows_route())? }</span>
         })
     };
     html! {
@@ -38,7 +38,7 @@ pub fn rest(traffic: &mut Traffic, scene: &Scene<'_>, texts: &Texts) -> Html {
             <svg class="stage-layer" aria-hidden="true">
                 { for flights.iter().filter_map(connector) }
             </svg>
-            { for flights.iter().filter_map(tag) }
+            { flights.iter().filter_map(tag).collect::<Html>() }
         </>
     }
 }

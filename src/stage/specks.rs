@@ -45,12 +45,12 @@ impl Specks {
     }
 
     /// Shows a square for each message, and parks the others.
-    pub(super) fn paint(&mut self, messages: impl Iterator<Item = (Color, Option<Pose>)>) {
+    pub(super) fn paint(&mut self, messages: impl Iterator<Item = (Color, Pose)>) {
         let mut remaining: Vec<_> = messages.collect();
         for (square, own_color) in &mut self.squares {
             match remaining.iter().position(|(color, _)| color == own_color) {
                 Some(nth) => square.paint(remaining.remove(nth).1),
-                None => square.move_to(Some(PARKED)),
+                None => square.move_to(PARKED),
             }
         }
         for (color, pose) in remaining {

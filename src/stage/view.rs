@@ -9,7 +9,8 @@ use app_state::{AppState, Pace, Reading, UiAction};
 use cluster::history::Moment;
 use cluster::{Cluster, Envelope, EnvelopeId, Event, EventKind, NetworkEvent, Node};
 use layout::{
-    Contest, Flight, Layout, Membership, Quorum, Scene, ServerView, TimerDetail, Traffic, Weight,
+    ClientTraffic, Contest, Flight, Layout, Membership, Quorum, Scene, ServerView, TimerDetail,
+    Traffic, Weight,
 };
 use raft::{Micros, RoleKind, ServerId, ServerSet};
 use text::{Texts, key};
@@ -25,7 +26,7 @@ use super::network::{self, Network, NetworkProps};
 use super::overlay::{Overlay, OverlayProps};
 use super::paint::{FrameInput, Painter, use_frame_input};
 use super::timer::{self, Timers, use_timers};
-use super::{quorum, resting};
+use super::{quorum, request, resting};
 use crate::ui::icon::Icon;
 use crate::ui::names::side_name;
 use crate::ui::shared::{Shared, use_shared};
@@ -177,11 +178,12 @@ pub fn Stage(props: &StageProps) -> Html {
     html! {
         <main class={classes!("stage", layout.is_compact.then_some("compact"), layout.has_strip.then_some("has-strip"),
                 (!props.is_readable).then_some("racing"), (!props.past.is_empty()).then_some("started"),
+                (!props.is_playing).then_some("resting"),
                 (space == UNMEASURED).then_some("unmeasured"), props.draft.as_ref().map(|_| "splitting"),
                 (contest.is_some() || (!props.is_playing && cache.labeled.len() > BUSY_THRESHOLD)).then_some("busy"))}
             style={format!("font-size: {:.2}px; --stage--min-font: {:.0}px", layout.em, layout.min_font())}
             ref={node} {onmousedown}>
-            { props.surroundings(&layout) }
+            { props.surroundings(&layout, &cache.clients) }
             if props.is_readable {
                 <svg class="stage-layer arrows" aria-hidden="true">
                     <g>{ contest.as_ref().map(|contest| votes(&layout, contest)) }</g>
@@ -191,9 +193,10 @@ pub fn Stage(props: &StageProps) -> Html {
             } else {
                 <div class="stage-layer specks"></div>
             }
-            <div class="message-tags">{ tags }</div>
             <div class="cards">{ for servers.into_iter().map(card) }</div>
             <div class="messages" tabindex="-1" inert={props.draft.is_some()}>{ for messages().enumerate().map(|it| props.message(it)) }</div>
+            // The tags come after the messages, so that a highlight's ring passes under them.
+            <div class="message-tags">{ tags }</div>
             <div class="stage-signs">
                 { quorum::counts(texts, &quorums) }
                 { props.clock_indicator(texts) }
@@ -224,15 +227,17 @@ struct MessageCache {
     traffic: Rc<Traffic>,
     /// The labels of each message, in the same order as the messages in `traffic`.
     labeled: Vec<Rc<LabeledMessage>>,
+    clients: ClientTraffic,
 }
 
 impl MessageCache {
     /// Arranges the messages, and returns their tags.
     fn update(&mut self, props: &StageProps, texts: &Texts, layout: &Layout) -> Html {
+        self.clients = self.clients.updated(&props.past, &props.cluster, props.is_readable);
         // Draw no messages while the user drags quickly along the timeline, because each message
         // would be visible for only one frame.
         if props.is_scrubbing && !props.is_readable {
-            *self = Self::default();
+            (self.traffic, self.labeled) = Default::default();
             return html! {};
         }
         let find = |all: &[Rc<LabeledMessage>], envelope: &Envelope| {
@@ -347,8 +352,10 @@ impl StageProps {
         let is_tab_stop = !self.is_playing
             && !self.plays_held_script
             && self.selected.or(self.next).map_or(nth == 0, |marked| marked == id);
+        // Another run reuses the ID, and its message must not glide over from this one's lane.
+        let key = format!("{}{}{}", id.0, flight.envelope.from, flight.envelope.to);
         html! {
-            <MessageView key={id.0} message={message.clone()} form={flight.form} {is_selected} {is_next}
+            <MessageView {key} message={message.clone()} form={flight.form} {is_selected} {is_next}
                 count={flight.count} is_mixed={flight.is_mixed} recedes={flight.recedes()}
                 is_idle={flight.weight == Weight::Idle} {is_tab_stop} />
         }
@@ -372,11 +379,12 @@ impl StageProps {
         events.filter(is_recent).filter_map(label).collect()
     }
 
-    fn surroundings(&self, layout: &Rc<Layout>) -> Html {
+    fn surroundings(&self, layout: &Rc<Layout>, traffic: &ClientTraffic) -> Html {
         html! {
             <>
                 <Network ..NetworkProps::of(&self.cluster, layout) />
-                <Client ..self.client(layout) />
+                <Client ..self.client(layout, traffic) />
+                { traffic.delayed.as_ref().filter(|_| self.animates).map(request::delay) }
                 if let Some(draft) = self.draft.clone() {
                     <LinkEditor layout={layout.clone()} {draft} cuts={layout::cut_links(&self.cluster)} />
                 }
@@ -384,10 +392,10 @@ impl StageProps {
         }
     }
 
-    fn client(&self, layout: &Rc<Layout>) -> ClientProps {
+    fn client(&self, layout: &Rc<Layout>, traffic: &ClientTraffic) -> ClientProps {
         let clients = self.cluster.clients();
         ClientProps {
-            latest: layout::latest_client_activity(&self.past, &self.cluster),
+            latest: traffic.latest.clone(),
             pending: clients.pending_with_holders().take(client::MAX_LISTED).collect(),
             pending_count: clients.waiting(),
             layout: layout.clone(),

@@ -54,6 +54,19 @@ fn a_request_shows_the_name_of_its_rpc() {
 }
 
 #[test]
+fn an_entry_looks_committed_only_on_a_message_that_commits_it() {
+    let mut sim = with_leader_s1();
+    sim.apply(request("x"));
+    assert!(!render(&sim, Form::Card).has(".committed"));
+    sim.deliver(1, 2);
+    sim.deliver(2, 1);
+    sim.apply(request("y"));
+    let rendered = render(&sim, Form::Card);
+    assert_eq!(rendered.all_texts(".entry b"), ["x", "y"]);
+    assert_eq!(rendered.all_texts(".committed b"), ["x"]);
+}
+
+#[test]
 fn a_granted_vote_is_a_positive_reply() {
     let mut sim = election();
     sim.deliver(1, 2);

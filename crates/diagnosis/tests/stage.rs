@@ -15,6 +15,7 @@ mod stage {
     mod findings;
     mod heartbeats;
     mod legibility;
+    mod motion;
     mod navigation;
     mod presenter;
     mod presses;

@@ -26,6 +26,7 @@ pub use stage::face::{
 pub use stage::flight::{Delivery, Flight, Form, Pose};
 pub use stage::lane::{CutLink, Lane, cut_links};
 pub use stage::quorum::{Quorum, QuorumKind, quorums, side_label};
+pub use stage::request::{ClientTraffic, RequestEffects};
 pub use stage::ring::{Group, Layout, sides};
 pub use stage::server::{Membership, ServerView, Unwritten};
 pub use stage::timers::{TimerDetail, TimerLabel, TimerView, time_left_text};

@@ -74,6 +74,7 @@ impl Traffic {
                 arrival_order(scene.cluster, &flight.envelope),
             )
         };
+        // Each use of the standard sort adds its own copy of that code to the first download.
         let mut order: Vec<usize> = Vec::new();
         for nth in 0..self.flights.len() {
             order.insert(order.partition_point(|other| key(*other) < key(nth)), nth);

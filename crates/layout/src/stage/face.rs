@@ -78,6 +78,17 @@ impl LabeledMessage {
         }
     }
 
+    /// Returns whether the message's `leaderCommit` covers the `nth` of its own entries, counting from 0.
+    #[must_use]
+    pub fn commits_entry(&self, nth: usize) -> bool {
+        match &self.envelope.message {
+            Message::AppendEntries(request) => {
+                request.commit.saturating_sub(request.prev.index) > nth as u64
+            }
+            _ => false,
+        }
+    }
+
     /// Returns the entry that the dot shows, if the message carries exactly one.
     #[must_use]
     pub fn dot_entry(&self) -> Option<&Entry> {

@@ -44,8 +44,8 @@ pub struct Pose {
 pub struct Delivery {
     /// Its progress, from 0 to 1.
     pub progress: f64,
-    /// Whether random loss applies, so that a message with that fate stops halfway.
-    pub may_lose: bool,
+    /// Whether random loss stops the message halfway.
+    pub is_lost: bool,
 }
 
 /// A message on the stage.
@@ -73,7 +73,13 @@ pub struct Flight {
     pub area: Option<Rect>,
     /// The area of its tag, if it rests and has a tag for which there is room.
     pub tag: Option<Rect>,
-    /// The area in which it rested in the previous scene.
+    /// Whether it is a card that does not rest plainly on its own lane.
+    pub(super) shows_route: bool,
+    /// Whether it is one of the few messages that a lesson's page is about.
+    pub(super) is_lesson_subject: bool,
+    /// Its place in the order of delivery. The messages that wait come last.
+    pub(super) arrival: (bool, (u64, u64)),
+    /// The area in which it was last seen, flying or resting.
     pub(super) previous_area: Option<Rect>,
     pub(super) is_resting: bool,
     /// The time and the place from which it continues, unless it is new on the stage.
@@ -90,8 +96,7 @@ impl Flight {
     /// Returns the message's place at this time, unless it is hidden.
     #[must_use]
     pub fn pose(&self, now: Micros, delivery: Option<Delivery>) -> Option<Pose> {
-        let Delivery { progress, may_lose } = delivery.unwrap_or_default();
-        let is_lost = may_lose && self.envelope.fate == Fate::LostByChance;
+        let Delivery { progress, is_lost } = delivery.unwrap_or_default();
         let end = if is_lost { self.lane.at(0.5) } else { self.lane.end };
         let center = self.center(now).toward(end, progress);
         // The routine messages that a step passes over stay in the background.
@@ -110,7 +115,9 @@ impl Flight {
         self.lane.fraction_of(self.center(now))
     }
 
-    pub(super) fn center(&self, now: Micros) -> Point {
+    /// Returns the center of the message at this time, unless a step is delivering it.
+    #[must_use]
+    pub fn center(&self, now: Micros) -> Point {
         if let Some(area) = self.area {
             return area.center;
         }

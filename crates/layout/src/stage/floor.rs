@@ -1,5 +1,7 @@
 //! Finds a free area on the stage for one resting message or its tag.
 
+use raft::Micros;
+
 use super::flight::{Flight, Form};
 use crate::geometry::{Rect, Size};
 
@@ -12,12 +14,22 @@ const INTERVALS: u32 = 32;
 /// The distance between the positions that we try away from a lane, in em.
 const GRID_EM: f64 = 0.4;
 
-/// The cost of touching the lane with only an edge. Moving along the whole lane costs 1.
+/// The fraction of a card's width and height that counts as its middle.
+const MIDDLE: f64 = 0.5;
+
+/// The part of its lane on which a new message prefers to rest, as fractions of the lane.
+const RESTING_RANGE: (f64, f64) = (0.42, 0.7);
+
+/// The cost of moving a visible message along its whole lane. For a new message, that costs 1.
+const MOVING_COST: f64 = 3.0;
+/// The cost of a dot that rests ahead of an earlier message, or behind a later one.
+const DISORDER_COST: f64 = 1.0;
+/// The cost of touching the lane with only an edge.
 const SIDESTEP_COST: f64 = 0.35;
 /// The cost of touching another message's lane, to which the message could then seem to belong. On
 /// a small or crowded stage, that is not always avoidable.
 const CROSSING_COST: f64 = 0.5;
-/// The cost of covering another message's arrowhead, or the area in which it has been resting.
+/// The cost of covering another message's arrowhead, or the area in which it was last seen.
 const COVERING_COST: f64 = 2.0;
 
 /// The stage as one message finds it.
@@ -28,6 +40,7 @@ pub(super) struct Floor<'a> {
     /// The areas that the message must not cover.
     pub(super) taken: &'a [Rect],
     pub(super) em: f64,
+    pub(super) now: Micros,
 }
 
 impl Floor<'_> {
@@ -41,17 +54,48 @@ impl Floor<'_> {
             && !self.taken.iter().any(|taken| taken.overlaps(&padded))
     }
 
-    /// Returns whether an area is free, and has room beside it for a tag of this size.
-    fn fits(&self, area: &Rect, tag: Option<Size>) -> bool {
-        self.is_free(area) && tag.is_none_or(|size| self.tag_area(area, size).is_some())
+    /// Returns whether an area is free, keeps the cards of the lane in order, and has room beside it
+    /// for a tag of this size.
+    fn fits(&self, form: Form, area: &Rect, tag: Option<Size>) -> bool {
+        self.is_free(area)
+            && (form != Form::Card || self.is_in_order(area, Form::Card))
+            && tag.is_none_or(|size| self.tag_area(area, size).is_some())
     }
 
-    /// Returns whether the lane of another card runs through the middle of an area, and the message's
-    /// own lane does not.
-    fn seems_on_other_lane(&self, area: &Rect) -> bool {
-        let middle = area.expanded(-area.width / 2.0, -area.height / 2.0);
-        !self.flight.lane.crosses(&middle)
-            && self.others.iter().any(|other| other.may_be_card && other.lane.crosses(&middle))
+    /// Returns whether an area is behind the lane's earlier messages and ahead of its later ones.
+    /// Those that recede or have a form below `smallest` do not count.
+    fn is_in_order(&self, area: &Rect, smallest: Form) -> bool {
+        let Flight { lane, arrival, .. } = *self.flight;
+        self.others.iter().all(|other| match other.area {
+            Some(placed) if other.lane == lane && other.form >= smallest && !other.recedes() => {
+                let lead = lane.fraction_of(area.center) - lane.fraction_of(placed.center);
+                if arrival < other.arrival { lead >= 0.0 } else { lead <= 0.0 }
+            }
+            _ => true,
+        })
+    }
+
+    /// Returns whether the message's lane passes through the middle of an area, or at least through
+    /// the area and nearer to its center than any other lane.
+    pub(super) fn is_plainly_on_lane(&self, area: &Rect) -> bool {
+        let route = |flight: &Flight| (flight.envelope.from, flight.envelope.to);
+        let offset = self.flight.lane.offset_in(area);
+        let is_more_central = |other: &&Flight| {
+            route(other) != route(self.flight)
+                && other.lane.crosses(area)
+                && other.lane.offset_in(area) < offset
+        };
+        self.flight.lane.crosses(area)
+            && (offset <= MIDDLE || !self.others.iter().any(is_more_central))
+    }
+
+    /// Returns whether an area covers the arrowhead of a card that is new on the stage.
+    fn covers_new_arrowhead(&self, area: &Rect) -> bool {
+        self.others.iter().any(|other| {
+            other.may_be_card
+                && other.previous_area.is_none()
+                && other.lane.head_area(self.em).overlaps(area)
+        })
     }
 
     /// Returns how much an area would be in the way of the other messages.
@@ -71,29 +115,36 @@ impl Floor<'_> {
         self.others.iter().map(cost_to).sum()
     }
 
-    /// Returns a free area on the message's lane: the one in which it has been resting, or else
-    /// preferably one near the fraction `wanted` of the lane.
-    pub(super) fn on_lane(&self, form: Form, tag: Option<Size>, wanted: f64) -> Option<Rect> {
+    /// Returns a free area that is plainly on the message's lane. If possible, that is where the
+    /// message was last seen.
+    pub(super) fn on_lane(&self, form: Form, tag: Option<Size>) -> Option<Rect> {
         let (lane, size) = (self.flight.lane, self.flight.size(form));
-        if let Some(area) = self.flight.previous_area
-            && (area.width, area.height) == size
+        let is_allowed = |area: &Rect| {
+            self.fits(form, area, tag) && (form != Form::Card || self.is_plainly_on_lane(area))
+        };
+        let previous = self.flight.previous_area.map(|area| Rect::around(area.center, size));
+        if let Some(area) = previous
             && lane.crosses(&area)
-            && self.fits(&area, tag)
+            && is_allowed(&area)
+            && (form == Form::Card || self.flight.recedes() || self.is_in_order(&area, Form::Dot))
+            && !self.covers_new_arrowhead(&area)
         {
             return Some(area);
         }
-        let may_yield = form == Form::Card && !self.flight.is_highlighted;
+        let (wanted, moving_cost) = match previous {
+            Some(area) => (lane.fraction_of(area.center), MOVING_COST),
+            None => (self.flight.progress(self.now).clamp(RESTING_RANGE.0, RESTING_RANGE.1), 1.0),
+        };
         let (x, y) = lane.sidestep(size, self.em);
         let (mut best, mut lowest) = (None, f64::MAX);
         for side in [0.0, 0.5, -0.5, 1.0, -1.0] {
             for fraction in (2..INTERVALS - 2).map(|nth| f64::from(nth) / f64::from(INTERVALS)) {
                 let area = Rect::around(lane.at(fraction).offset(x * side, y * side), size);
-                let own_cost = (fraction - wanted).abs() + SIDESTEP_COST * side * side;
-                if own_cost < lowest
-                    && self.fits(&area, tag)
-                    && !(may_yield && self.seems_on_other_lane(&area))
-                {
-                    let cost = own_cost + self.cost(&area);
+                let own_cost =
+                    moving_cost * (fraction - wanted).abs() + SIDESTEP_COST * side * side;
+                if own_cost < lowest && is_allowed(&area) {
+                    let disorder = f64::from(!self.is_in_order(&area, Form::Dot));
+                    let cost = own_cost + DISORDER_COST * disorder + self.cost(&area);
                     if cost < lowest {
                         (best, lowest) = (Some(area), cost);
                     }
@@ -114,7 +165,7 @@ impl Floor<'_> {
                 for (x, y) in [(along, ring), (along, -ring), (ring, along), (-ring, along)] {
                     let center = middle.offset(f64::from(x) * step, f64::from(y) * step);
                     let area = Rect::around(center, self.flight.size(form));
-                    if center.distance(middle) < limit && self.fits(&area, tag) {
+                    if center.distance(middle) < limit && self.fits(form, &area, tag) {
                         (best, limit) = (Some(area), center.distance(middle));
                     }
                 }

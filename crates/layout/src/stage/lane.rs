@@ -71,9 +71,15 @@ impl Lane {
     /// Returns whether the lane passes through an area.
     pub(super) fn crosses(&self, area: &Rect) -> bool {
         let (x, y) = (self.end.x - self.start.x, self.end.y - self.start.y);
+        Rect::around(self.at(0.5), (x.abs(), y.abs())).overlaps(area) && self.offset_in(area) < 1.0
+    }
+
+    /// Returns how far the lane's line is from the center of an area: 0 if it passes through the
+    /// center, and 1 if it only touches the outline.
+    pub(super) fn offset_in(&self, area: &Rect) -> f64 {
+        let (x, y) = (self.end.x - self.start.x, self.end.y - self.start.y);
         let across = (area.center.y - self.start.y) * x - (area.center.x - self.start.x) * y;
-        Rect::around(self.at(0.5), (x.abs(), y.abs())).overlaps(area)
-            && across.abs() * 2.0 < area.width * y.abs() + area.height * x.abs()
+        across.abs() * 2.0 / (area.width * y.abs() + area.height * x.abs())
     }
 
     /// Returns the point where the lane leaves `rect`, as a fraction of its length. The lane must

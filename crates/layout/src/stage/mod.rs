@@ -11,6 +11,7 @@ pub(crate) mod handles;
 pub(crate) mod lane;
 pub(crate) mod menu;
 pub(crate) mod quorum;
+pub(crate) mod request;
 pub(crate) mod rest;
 pub(crate) mod ring;
 pub(crate) mod server;

@@ -10,6 +10,7 @@
 use std::rc::Rc;
 
 use cluster::{Cluster, Envelope, EnvelopeId, Fate};
+use diagnosis::arrival_order;
 use raft::ServerSet;
 
 use super::flight::{Flight, Form};
@@ -117,7 +118,9 @@ impl Traffic {
                 }
                 Emphasis::Only(ids) if ids.len() > MAX_SUBJECTS => {}
                 Emphasis::Only(_) if flight.waits => flight.weight = Weight::Secondary,
-                Emphasis::Only(_) => flight.weight = Weight::Decisive,
+                Emphasis::Only(_) => {
+                    (flight.weight, flight.is_lesson_subject) = (Weight::Decisive, true)
+                }
                 Emphasis::Symbols => {
                     let (width, height) = flight.size(Form::Dot);
                     flight.sizes[Form::Dot as usize] =
@@ -151,6 +154,7 @@ fn new_flight(scene: &Scene<'_>, envelope: &Rc<Envelope>, weight: Weight) -> Fli
         Fate::LostAtWall => Rect::around(lane.end, (0.0, 0.0)),
         Fate::Arrives | Fate::LostByChance => layout.outline(envelope.to),
     };
+    let waits = scene.cluster.is_blocked(envelope);
     Flight {
         envelope: envelope.clone(),
         lane,
@@ -160,9 +164,12 @@ fn new_flight(scene: &Scene<'_>, envelope: &Rc<Envelope>, weight: Weight) -> Fli
         count: 1,
         is_mixed: false,
         may_be_card: false,
-        waits: scene.cluster.is_blocked(envelope),
+        waits,
         area: None,
         tag: None,
+        shows_route: false,
+        is_lesson_subject: false,
+        arrival: (waits, arrival_order(scene.cluster, envelope)),
         previous_area: None,
         is_resting: false,
         origin: None,
@@ -183,7 +190,10 @@ fn continue_from(previous: &Flight, flight: &mut Flight, scene: &Scene<'_>) {
         flight.form = previous.form;
     }
     if previous.lane == flight.lane {
-        (flight.origin, flight.previous_area) = (Some((now, previous.center(now))), previous.area);
+        let area = Rect::around(previous.center(now), previous.size(previous.form));
+        flight.origin = Some((now, area.center));
+        // A speck is too fast to be followed, so its place is not worth keeping.
+        flight.previous_area = (previous.form != Form::Speck).then_some(area);
     } else {
         flight.origin = Some((now, flight.lane.at(previous.progress(now))));
     }

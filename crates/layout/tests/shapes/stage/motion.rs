@@ -10,7 +10,7 @@ use super::fixtures::{LAPTOP, distance};
 use super::viewer::{Stage, for_random_steps};
 
 fn pose(flight: &Flight, now: Micros, progress: Option<f64>) -> Pose {
-    let delivery = progress.map(|progress| Delivery { progress, may_lose: false });
+    let delivery = progress.map(|progress| Delivery { progress, is_lost: false });
     flight.pose(now, delivery).expect("the message is visible")
 }
 
@@ -90,7 +90,8 @@ fn a_step_moves_a_randomly_lost_message_to_the_mark_of_its_loss() {
                 }
                 Fate::Arrives | Fate::LostAtWall => flight.lane,
             };
-            let last = flight.pose(stage.now, Some(Delivery { progress: 1.0, may_lose: true }));
+            let is_lost = flight.envelope.fate == Fate::LostByChance;
+            let last = flight.pose(stage.now, Some(Delivery { progress: 1.0, is_lost }));
             assert!(
                 last.is_some_and(|pose| distance(pose.area.center, path.end) < 1e-6),
                 "{flight:?}"

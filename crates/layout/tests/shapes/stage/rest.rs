@@ -1,9 +1,12 @@
 //! Tests where the messages rest while the clock is stopped.
 
+use std::rc::Rc;
+
 use cluster::{Command, Fate};
-use layout::{Flight, Form, Point, Rect};
+use diagnosis::arrival_order;
+use layout::{Emphasis, Flight, Form, Point, Rect, Traffic};
 use test_support::harness::TestCluster;
-use test_support::s;
+use test_support::{request, s};
 
 use super::fixtures::{LAPTOP, PHONE, PRESENTED, PROJECTOR, contains};
 use super::viewer::{Stage, for_random_steps};
@@ -31,6 +34,102 @@ fn assert_on_own_side(stage: &Stage, drawn: &[(&Flight, Rect)]) {
 
 fn covers(area: &Rect, center: Point) -> bool {
     contains(area, &Rect { center, width: 0.0, height: 0.0 })
+}
+
+/// Returns whether a message's arrow passes through an area that is scaled about its center.
+fn passes_through(flight: &Flight, area: &Rect, scale: f64) -> bool {
+    let scaled = Rect { width: area.width * scale, height: area.height * scale, ..*area };
+    (0..=400).any(|nth| covers(&scaled, flight.lane.at(f64::from(nth) / 400.0)))
+}
+
+fn route(flight: &Flight) -> (raft::ServerId, raft::ServerId) {
+    (flight.envelope.from, flight.envelope.to)
+}
+
+/// Returns whether another message on the same arrow may be a card.
+fn shares_arrow(stage: &Stage, flight: &Flight) -> bool {
+    let mut others = stage.flights().iter().filter(|other| other.envelope.id != flight.envelope.id);
+    others.any(|other| other.may_be_card && other.lane == flight.lane)
+}
+
+#[test]
+fn cards_rest_in_their_order_of_arrival_and_on_no_other_arrow() {
+    let mut queues = 0;
+    for_random_steps(true, |_, stage, cluster| {
+        let mut cards = stage.drawn(stage.now);
+        cards.retain(|(flight, _)| flight.form == Form::Card);
+        cards.sort_by_key(|(flight, _)| (flight.waits, arrival_order(cluster, &flight.envelope)));
+        for (nth, (card, area)) in cards.iter().enumerate() {
+            for (later, _) in cards[nth + 1..].iter().filter(|(later, _)| later.lane == card.lane) {
+                assert!(later.progress(stage.now) <= card.progress(stage.now), "{card:?}");
+                queues += 1;
+            }
+            if !card.shows_route() && !passes_through(card, area, 0.6) {
+                let mut others = stage.flights().iter().filter(|other| route(other) != route(card));
+                assert!(!others.any(|other| passes_through(other, area, 0.5)), "{card:?}");
+            }
+        }
+    });
+    assert!(queues > 100, "{queues}");
+}
+
+#[test]
+fn the_writes_that_a_lesson_asks_about_are_cards_in_the_order_of_sending() {
+    for space in [PROJECTOR, LAPTOP, PRESENTED] {
+        let (mut sim, mut stage) =
+            (TestCluster::in_hold_mode(3), Stage { card: None, ..Stage::new(space, true) });
+        sim.elect_manually(1);
+        for value in ["a", "b", "c"] {
+            sim.apply(request(value));
+            let writes = sim.envelopes().iter().filter(|write| write.to == s(3));
+            let mut traffic = Rc::new(stage.traffic);
+            Traffic::emphasize(
+                &mut traffic,
+                &Emphasis::Only(writes.map(|write| write.id).collect()),
+            );
+            stage.traffic = Rc::unwrap_or_clone(traffic);
+            stage.show(&sim.cluster);
+            let writes = stage.flights().iter().filter(|write| write.envelope.to == s(3));
+            assert!(writes.clone().all(|write| write.form == Form::Card), "{space:?}: {value}");
+            assert!(writes.rev().is_sorted_by_key(|write| write.progress(stage.now)));
+        }
+    }
+}
+
+#[test]
+fn a_pause_moves_only_the_cards_that_are_in_the_way() {
+    let mut stayed = 0;
+    for_random_steps(false, |_, flying, cluster| {
+        // A partition and a cut link have labels that a card must avoid too.
+        if cluster.steps() % 3 != 0 || !flying.cuts.is_empty() || !flying.layout.groups.is_empty() {
+            return;
+        }
+        let mut paused = Stage { is_resting: true, ..flying.clone() };
+        paused.show(cluster);
+        let layout = &paused.layout;
+        let is_crowded = layout.is_compact && !paused.forms().contains(&Form::Card);
+        for (old, new) in paused.pairs(flying).filter(|(old, _)| old.form == Form::Card) {
+            let area = old.pose(flying.now, None).expect("a card is visible").area;
+            if new.area == Some(area) {
+                stayed += 1;
+                continue;
+            }
+            let margin = 2.2 * layout.em;
+            let near = Rect { width: area.width + margin, height: area.height + margin, ..area };
+            let others = paused.flights().iter().filter(|other| *other != new);
+            let mut obstacles: Vec<Rect> =
+                others.flat_map(|other| [other.area, other.tag]).flatten().collect();
+            obstacles.extend(cluster.servers().iter().map(|server| layout.outline(server)));
+            let is_near_signs = area.top_left().y < 4.0 * layout.small_font(1.0);
+            let is_in_the_way = obstacles.iter().any(|obstacle| obstacle.overlaps(&near))
+                || paused.flights().iter().any(|other| covers(&near, other.lane.end))
+                || is_near_signs
+                || !layout.space.contains(&near)
+                || shares_arrow(&paused, new);
+            assert!(is_in_the_way || is_crowded, "{old:?} → {new:?}");
+        }
+    });
+    assert!(stayed > 100, "{stayed}");
 }
 
 #[test]
@@ -71,12 +170,15 @@ fn no_other_message_takes_the_next_card_off_its_arrow() {
                 .expect("it is in flight");
         }
         alone.show(&cluster);
-        assert!(!is_card_on_arrow(&alone.flights()[0]), "{:?}", stage.flights()[0]);
+        // A card that its arrow only touches has to name its route when another arrow comes near.
+        let next = &alone.flights()[0];
+        let is_centered = next.area.is_some_and(|area| passes_through(next, &area, 0.5));
+        assert!(!(is_card_on_arrow(next) && is_centered), "{:?}", stage.flights()[0]);
     });
 }
 
 #[test]
-fn a_card_moves_only_for_a_message_that_is_at_least_as_important() {
+fn a_card_moves_only_for_an_important_message_or_to_stay_clear_of_another_arrow() {
     let (mut stayed, mut moved) = (0, 0);
     for_random_steps(true, |earlier, stage, _| {
         if (&earlier.layout, &earlier.cuts) != (&stage.layout, &stage.cuts) {
@@ -101,7 +203,17 @@ fn a_card_moves_only_for_a_message_that_is_at_least_as_important() {
             if new.area == old.area {
                 stayed += 1;
             } else {
-                assert!(stage.flights().iter().any(needs_area), "{old:?} → {new:?}");
+                let crosses = |other: &Flight| {
+                    route(other) != route(new) && passes_through(other, &area, 1.05)
+                };
+                let is_ambiguous =
+                    !passes_through(new, &area, 0.5) && stage.flights().iter().any(crosses);
+                assert!(
+                    stage.flights().iter().any(needs_area)
+                        || is_ambiguous
+                        || shares_arrow(stage, new),
+                    "{old:?} → {new:?}"
+                );
                 moved += 1;
             }
         }
