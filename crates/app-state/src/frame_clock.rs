@@ -1,5 +1,6 @@
 //! Converts real time into virtual time, one animation frame at a time.
 
+use cluster::{ClientEvent, Event, EventKind, ReadEvent};
 use raft::Micros;
 
 use crate::action::ClockAction;
@@ -17,6 +18,10 @@ const STEP_MS: (f64, f64) = (150.0, 1200.0);
 
 /// The duration of the animation that delivers a message, in real milliseconds.
 const DELIVERY_MS: f64 = 550.0;
+
+/// The real time that a client's request takes to reach its server, in milliseconds. It must match
+/// `stage.css`.
+const REQUEST_MS: f64 = 500.0;
 
 /// The slowdown of a leap over routine steps, and its longest duration in real milliseconds.
 const LEAP: (f64, f64) = (12.0, 1500.0);
@@ -47,6 +52,8 @@ pub struct FrameClock {
     animation: Option<(u64, f64)>,
     /// The real time of the previous frame, or `None` if nothing was moving in that frame.
     last: Option<f64>,
+    /// The position after a client's request, and the real time at which the request was first drawn.
+    request: Option<(u64, f64)>,
     reading: ReadingTimer,
 }
 
@@ -65,6 +72,23 @@ impl AppState {
             && !self.timeline.is_holding()
             && !self.playback.animation().is_some_and(StepAnimation::is_beat)
     }
+
+    /// Returns whether no virtual time has passed since a client's request. A script's requests do not
+    /// count, because they may be a steady load.
+    fn is_just_after_request(&self) -> bool {
+        let is_request = |event: &Event| {
+            event.at == self.cluster().now()
+                && matches!(
+                    event.kind,
+                    EventKind::Client(
+                        ClientEvent::Asked(..) | ClientEvent::Read(_, _, ReadEvent::Asked)
+                    )
+                )
+        };
+        self.timeline.latest().is_some_and(|moment| {
+            moment.events.iter().any(is_request) && !self.timeline.is_scripted(moment.place)
+        })
+    }
 }
 
 impl FrameClock {
@@ -76,9 +100,11 @@ impl FrameClock {
         let mut frame = Frame { clock: now, time: now, ..Frame::default() };
         let paced_ms = elapsed_ms * state.playback.speed().auto_rate();
         let is_reading = state.playback.is_auto() && state.spotlight.unread().is_some();
+        let awaits_request = self.awaits_request(state, at_ms);
         match state.playback.animation() {
             Some(animation) if animation.is_beat() && state.is_playing() && is_reading => {}
             Some(animation) => return self.animate(state, animation, at_ms, frame),
+            None if state.is_playing() && awaits_request => {}
             None if state.is_playing() => self.play(state, clock.max(now), paced_ms, &mut frame),
             None => return frame,
         }
@@ -86,6 +112,18 @@ impl FrameClock {
             frame.actions.insert(0, ClockAction::FinishReading);
         }
         frame
+    }
+
+    /// Returns whether the Auto speed waits for a client's request to reach its server. The messages
+    /// that the request caused are hidden until then, and would otherwise appear in mid-flight.
+    fn awaits_request(&mut self, state: &AppState, at_ms: f64) -> bool {
+        self.request.take_if(|(position, _)| *position != state.position());
+        if !(state.playback.is_auto() && state.playback.animates() && state.is_just_after_request())
+        {
+            return false;
+        }
+        let (_, drawn_at) = *self.request.get_or_insert((state.position(), at_ms));
+        at_ms - drawn_at < REQUEST_MS
     }
 
     /// Advances the virtual clock to account for `paced_ms` of real time.

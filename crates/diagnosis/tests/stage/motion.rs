@@ -118,3 +118,21 @@ fn a_write_is_not_seen_before_its_request_arrives_and_does_not_disappear_afterwa
     });
     assert!(writes > 10, "{writes}");
 }
+
+#[test]
+fn a_playing_write_leaves_the_leader_when_its_request_has_arrived() {
+    let styles = include_str!("../../../../static/style/stage.css");
+    assert!(styles.contains("--client--trip: 0.5s;"));
+    for seed in seeds(1..=8) {
+        let settings = Settings { seed, ..Settings::default() };
+        let mut state = AppState::new(settings).expect("the settings are valid");
+        while state.cluster().leader().is_none() {
+            let later = state.cluster().now() + 90_000;
+            state = state.after(ClockAction::Tick(later));
+        }
+        let state = state.after(ClockAction::Animate(true)).after(ClusterAction::Request(None));
+        let (mut frames, sent_at) = (FrameClock::default(), state.cluster().now() as f64);
+        let moves = |at_ms: &u32| frames.frame(&state, sent_at, f64::from(*at_ms)).time > sent_at;
+        assert_eq!((0..1_000).step_by(20).find(moves), Some(500), "seed {seed}");
+    }
+}
