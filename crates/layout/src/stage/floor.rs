@@ -63,11 +63,11 @@ impl Floor<'_> {
     }
 
     /// Returns whether an area is behind the lane's earlier messages and ahead of its later ones.
-    /// Those that recede or have a form below `smallest` do not count.
+    /// Those with a form below `smallest` do not count.
     fn is_in_order(&self, area: &Rect, smallest: Form) -> bool {
         let Flight { lane, arrival, .. } = *self.flight;
         self.others.iter().all(|other| match other.area {
-            Some(placed) if other.lane == lane && other.form >= smallest && !other.recedes() => {
+            Some(placed) if other.lane == lane && other.form >= smallest => {
                 let lead = lane.fraction_of(area.center) - lane.fraction_of(placed.center);
                 if arrival < other.arrival { lead >= 0.0 } else { lead <= 0.0 }
             }
