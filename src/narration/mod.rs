@@ -7,33 +7,21 @@ use app_state::{AppState, UndoLabel};
 use cluster::{Command, Refusal};
 use diagnosis::{Durability, Milestone, Report, Summary};
 use explain::Narration;
-use text::key;
+use text::{Texts, key};
 use yew::prelude::*;
 
 use crate::status::undo_label::undo_label;
 use crate::ui::prose::prose;
 use crate::ui::shared::use_shared;
 
-/// The length, in characters, above which the narration uses a smaller font to fit on two lines.
-const LONG_LINE: usize = 125;
-
 /// Renders the narration line.
 pub fn narration(state: &AppState) -> Html {
-    let subject = match state.report() {
-        _ if let Some(entry) = state.durability() => Subject::Entry(entry),
-        _ if let Some(refused) = state.timeline().refused_command() => {
-            Subject::Refused(refused.into())
-        }
-        Some(report) => Subject::Step(report),
-        None => {
-            let summary = match state.lessons().is_open() && !state.has_diverged() {
-                true => Summary::in_lesson(state.cluster()),
-                false => Summary::of(state.cluster()),
-            };
-            Subject::Cluster(summary, state.cluster().clone())
-        }
-    };
-    html! { <Line {subject} /> }
+    html! { <Line subject={Subject::of(state)} /> }
+}
+
+/// Returns the real time that it takes to read the narration line, in milliseconds.
+pub(crate) fn reading_ms(texts: &Texts, state: &AppState) -> u32 {
+    Subject::of(state).narrate(texts).reading_ms()
 }
 
 /// The entry, the step or the cluster that the line describes.
@@ -42,6 +30,47 @@ enum Subject {
     Refused(Box<(Command, Refusal)>),
     Step(Rc<Report>),
     Cluster(Summary, Rc<cluster::Cluster>),
+}
+
+impl Subject {
+    fn of(state: &AppState) -> Self {
+        match state.report() {
+            _ if let Some(entry) = state.durability() => Self::Entry(entry),
+            _ if let Some(refused) = state.timeline().refused_command() => {
+                Self::Refused(refused.into())
+            }
+            Some(report) => Self::Step(report),
+            None => {
+                let summary = match state.lessons().is_open() && !state.has_diverged() {
+                    true => Summary::in_lesson(state.cluster()),
+                    false => Summary::of(state.cluster()),
+                };
+                Self::Cluster(summary, state.cluster().clone())
+            }
+        }
+    }
+
+    fn narrate(&self, texts: &Texts) -> Narration {
+        match self {
+            Self::Entry(entry) => explain::narrate_entry(texts, entry),
+            Self::Refused(refused) => {
+                let (command, refusal) = &**refused;
+                let step = undo_label(texts, &UndoLabel::Command(command.clone().into()));
+                let headline = texts.with(key!("walkthrough-refuses"), &[("step", step.into())]);
+                Narration { headline, reason: explain::rejection(texts, refusal), milestone: None }
+            }
+            Self::Step(report) => explain::narrate_step(texts, report),
+            Self::Cluster(summary, cluster) => explain::narrate_summary(texts, cluster, summary),
+        }
+    }
+
+    fn name(&self) -> &'static str {
+        match self {
+            Self::Entry(_) => "entry",
+            Self::Refused(_) | Self::Step(_) => "step",
+            Self::Cluster(..) => "state",
+        }
+    }
 }
 
 impl PartialEq for Subject {
@@ -67,28 +96,27 @@ struct LineProps {
 #[component]
 fn Line(LineProps { subject }: &LineProps) -> Html {
     let shared = use_shared();
-    let (Narration { headline, reason, milestone }, kind) = match subject {
-        Subject::Entry(entry) => (explain::narrate_entry(&shared.texts, entry), "entry"),
-        Subject::Refused(refused) => {
-            let (command, refusal) = &**refused;
-            let step = undo_label(&shared.texts, &UndoLabel::Command(command.clone().into()));
-            let headline = shared.texts.with(key!("walkthrough-refuses"), &[("step", step.into())]);
-            let reason = explain::rejection(&shared.texts, refusal);
-            (Narration { headline, reason, milestone: None }, "step")
-        }
-        Subject::Step(report) => (explain::narrate_step(&shared.texts, report), "step"),
-        Subject::Cluster(summary, cluster) => {
-            (explain::narrate_summary(&shared.texts, cluster, summary), "state")
-        }
-    };
-    let kind = milestone.map_or(kind, Milestone::name);
+    let Narration { headline, reason, milestone } = subject.narrate(&shared.texts);
+    let kind = milestone.map_or(subject.name(), Milestone::name);
     // Chinese punctuation includes its own spacing.
     let space = if reason.is_empty() || headline.ends_with(['：', '。']) { "" } else { " " };
-    let is_long = text::display_width(&headline) + text::display_width(&reason) > LONG_LINE;
+    let (headline, reason) = (with_bound_numbers(&headline), with_bound_numbers(&reason));
     html! {
-        <p class={classes!("narration", is_long.then_some("long"))} data-narration={kind}
-            aria-live="polite" aria-atomic="true">
-            { prose(html! { <><b>{ headline }</b>{ space }{ reason }</> }) }
+        <p class="narration" data-narration={kind} aria-live="polite" aria-atomic="true">
+            { prose(html! { <><b>{ headline }</b>{ space }<span>{ reason }</span></> }) }
         </p>
     }
+}
+
+/// Puts a no-break space before each number, so that "index 2" and "term 3" stay on one line.
+fn with_bound_numbers(text: &str) -> String {
+    let mut bound = String::new();
+    for character in text.chars() {
+        if character.is_ascii_digit() && bound.ends_with(' ') {
+            bound.pop();
+            bound.push('\u{a0}');
+        }
+        bound.push(character);
+    }
+    bound
 }

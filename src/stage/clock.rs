@@ -3,11 +3,12 @@
 use std::cell::Cell;
 use std::rc::Rc;
 
-use app_state::FrameClock;
+use app_state::{FrameClock, ReadingTimer};
 use yew::prelude::*;
 
 use super::frames::Frames;
 use super::paint::Painter;
+use crate::narration::reading_ms;
 use crate::ui::latest::use_latest;
 use crate::ui::shared::{Shared, Store};
 
@@ -21,6 +22,7 @@ pub fn use_painter(
 ) -> Painter {
     let painter = use_memo((), |()| Painter::default());
     let latest = use_latest(state);
+    let texts = use_latest(&shared.texts);
     {
         let painter = painter.clone();
         let stopped_at = (!state.is_moving()).then(|| state.cluster().now());
@@ -30,7 +32,8 @@ pub fn use_painter(
         let (painter, clock, shared) = (painter.clone(), clock.clone(), shared.clone());
         use_effect_with((), move |()| {
             let frame_painter = Painter::clone(&painter);
-            let mut frame_clock = FrameClock::default();
+            let reading = ReadingTimer::new(move |state| reading_ms(&texts.borrow(), state));
+            let mut frame_clock = FrameClock::new(reading);
             let frames = Frames::new(move |at| {
                 let state = latest.borrow().clone();
                 let mut frame = frame_clock.frame(&state, clock.get(), at);

@@ -51,17 +51,17 @@ fn the_newest_line_is_first_with_its_time_and_section() {
     assert!(plain_text(lines[0]).starts_with(&time), "{}", plain_text(lines[0]));
     let vote = en!("event-votes", server = s(2), candidate = s(4), term = 1_u64);
     assert_eq!(plain_text(lines[0]), format!("0.197 s · §5.2, §5.4.1{vote}"));
-    let timeout = en!("event-campaigns", server = s(4), term = 1_u64, ms = 188_u64);
+    let timeout = en!("event-campaigns", server = s(4), term = 1_u64);
     assert_eq!(plain_text(lines[lines.len() - 1]), format!("0.187 s · §5.2{timeout}"));
     assert_eq!(lines[0].attr("class"), Some("why-line now"));
     assert_eq!(rendered.all(".why-line.now").len(), 1);
 }
 
-/// The explanation uses the state before the event to say how long the server waited.
+/// The explanation uses the state before the event to say that the server waited for a leader.
 #[test]
 fn explanations_use_the_state_before_the_event() {
     let rendered = render(&apply(fresh(5), [ClockAction::Step]));
-    let timeout = en!("event-campaigns", server = s(4), term = 1_u64, ms = 188_u64);
+    let timeout = en!("event-campaigns", server = s(4), term = 1_u64);
     assert_eq!(rendered.plain_text("li span"), timeout);
 }
 

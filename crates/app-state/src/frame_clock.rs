@@ -92,6 +92,12 @@ impl AppState {
 }
 
 impl FrameClock {
+    /// Creates a clock that times the captions with `reading`.
+    #[must_use]
+    pub fn new(reading: ReadingTimer) -> Self {
+        Self { reading, ..Self::default() }
+    }
+
     /// Returns the frame for the real time `at_ms`. `clock` is the previous frame's [`Frame::clock`].
     pub fn frame(&mut self, state: &AppState, clock: f64, at_ms: f64) -> Frame {
         let elapsed_ms = self.last.map_or(0.0, |last| (at_ms - last).clamp(0.0, MAX_GAP_MS));

@@ -3,8 +3,9 @@
 //! While the clock is stopped, that depends only on the position. While it runs, steps follow each other
 //! faster than anyone can read, so a step keeps the *spotlight* until it has been read, a more
 //! important step follows, or it no longer matches the screen. At the Auto speed, the clock slows
-//! down until each caption has been read: see [`AppState::frame_span_us`](crate::AppState::frame_span_us).
+//! down until each caption has been read: see [`AppState::frame_span_us`].
 
+use std::fmt;
 use std::rc::Rc;
 
 use cluster::Cluster;
@@ -12,8 +13,10 @@ use diagnosis::{Explained, Outlook, Report, is_routine_step, is_uneventful, mess
 use raft::Micros;
 
 use crate::history::Timeline;
+use crate::state::AppState;
 
-/// The real time that it takes to read one sentence, in milliseconds.
+/// The shortest reading time of a caption, in real milliseconds. A report that has been read stays for
+/// this much longer, unless another notable step follows.
 pub const READING_MS: u32 = 2_500;
 
 /// The identity of a caption. One that gains another server or sentence stays the same caption.
@@ -30,10 +33,12 @@ pub(crate) enum Caption {
 pub(crate) struct Spotlight {
     /// The step, or `None` if the narration summarizes the cluster.
     report: Option<Rc<Report>>,
+    /// The report together with later steps that repeat it, such as a second server's timeout. It waits
+    /// until the report has been read, so that the words do not change while they are being read.
+    extended: Option<Rc<Report>>,
     /// The summary that takes the place of a report. It is followed only at the Auto speed.
     summary: Option<Outlook>,
-    /// Whether the caption has been shown for its reading time. A report then stays for as long again,
-    /// unless another notable step follows.
+    /// Whether the caption has been shown for its reading time.
     is_read: bool,
     /// Whether the step is the user's own action, other than delivering or dropping a message.
     is_action: bool,
@@ -78,8 +83,10 @@ impl Spotlight {
 
     /// Records that another period of reading time has passed. The fate of a write stays on screen
     /// while the summary would only describe heartbeats.
-    pub(crate) fn age(&mut self, cluster: &Cluster) {
-        if std::mem::replace(&mut self.is_read, true) {
+    pub(crate) fn age(&mut self, cluster: &Rc<Cluster>) {
+        if let Some(extended) = self.extended.take().filter(|report| report.lasts_from(cluster)) {
+            self.report = Some(extended);
+        } else if std::mem::replace(&mut self.is_read, true) {
             self.report
                 .take_if(|report| !(report.settles_write() && Outlook::of(cluster).is_healthy()));
         }
@@ -107,7 +114,7 @@ impl Spotlight {
         match first_new {
             Some(first) if first == past.len() => {}
             Some(_) if is_running && let Some(batch) = timeline.batch_report() => {
-                (self.report, self.is_read, self.is_action) = (Some(Rc::new(batch)), false, false);
+                self.show(batch, false);
             }
             Some(first) if is_running => {
                 for (nth, moment) in past.iter().enumerate().skip(first) {
@@ -127,39 +134,83 @@ impl Spotlight {
                 let latest = || Some(Report::new(past.back()?, timeline.cluster()));
                 self.step = timeline.batch_report().or_else(latest).map(Rc::new);
                 self.report = self.step.as_ref().map(|step| timeline.narrated(step, is_in_lesson));
-                self.summary = None;
+                (self.extended, self.summary) = (None, None);
                 (self.is_read, self.explained) = (true, Explained::default());
             }
         }
     }
 
+    /// Decides what becomes of the caption after a step of the running clock.
     fn offer(&mut self, new: Report, is_command: bool) {
-        let merged = match &self.report {
-            Some(report) if !(self.is_read || self.is_action || is_command) => report.merged(&new),
-            _ => None,
-        };
-        let is_vacant = self.report.take_if(|report| !report.holds(&new.after)).is_some();
-        let is_free = self.unread().is_none();
         if is_command {
             self.explained = Explained::default();
+        } else if self.extend(&new) {
+            return;
+        }
+        let is_vacant = self.report.take_if(|report| !report.holds(&new.after)).is_some();
+        if is_vacant {
+            self.extended = None;
+        }
+        if self.admits(&new, is_command, is_vacant) {
+            self.explained.add(&new);
+            let is_action = is_command && message_of(&new.moment).is_none();
+            self.show(new, is_action);
+        }
+    }
+
+    /// Returns whether a step gets a caption. The first rule that applies decides. `is_vacant` is set if
+    /// the step has made the previous caption untrue.
+    fn admits(&self, new: &Report, is_command: bool, is_vacant: bool) -> bool {
+        // Heartbeats and repeated refusals are no news.
+        if !new.is_notable() || self.explained.covers(new) {
+            return false;
+        }
+        // Commands, turning points and new refusals are always shown.
+        if is_command || new.needs_reading() {
+            return true;
+        }
+        // A minor step does not interrupt the reader.
+        if !is_vacant && self.unread().is_some() {
+            return false;
+        }
+        // While something is stuck, the summary says why. Futile elections would distract from that.
+        if new.is_distraction() {
+            return false;
         }
         // A delivery can be seen on the stage, so it needs no caption that would hold up the clock.
-        let is_passing = || message_of(&new.moment).is_some() && new.is_fleeting();
-        // While something is stuck, the summary says why. Futile elections would
-        // only distract from that.
-        let has_room = || (is_vacant || (is_free && !is_passing())) && !new.is_distraction();
-        let is_wanted = || new.needs_reading() || (new.is_notable() && (is_command || has_room()));
-        if merged.is_some() || (!self.explained.covers(&new) && is_wanted()) {
-            self.explained.add(&new);
-            self.is_action = is_command && message_of(&new.moment).is_none();
-            (self.report, self.is_read) = (Some(Rc::new(merged.unwrap_or(new))), false);
+        is_vacant || message_of(&new.moment).is_none() || !new.is_fleeting()
+    }
+
+    /// Adds a step to the unread report if the two belong together. Returns whether it did.
+    fn extend(&mut self, new: &Report) -> bool {
+        let Some(shown) = self.report.as_ref().filter(|_| !self.is_read && !self.is_action) else {
+            return false;
+        };
+        let Some(merged) = self.extended.as_ref().unwrap_or(shown).merged(new) else {
+            return false;
+        };
+        self.explained.add(new);
+        let is_simultaneous = shown.after.now() == new.after.now();
+        if is_simultaneous || merged.sentences() > shown.sentences() {
+            self.show(merged, false);
+        } else {
+            self.extended = Some(Rc::new(merged));
         }
+        true
+    }
+
+    fn show(&mut self, report: Report, is_action: bool) {
+        self.report = Some(Rc::new(report));
+        self.extended = None;
+        self.is_read = false;
+        self.is_action = is_action;
     }
 }
 
-/// A stopwatch for the real time that the caption has been on screen.
-#[derive(Default, Debug)]
+/// A stopwatch for the real time that the caption has been on screen. The default one gives every
+/// caption [`READING_MS`].
 pub struct ReadingTimer {
+    reading_ms: Box<dyn Fn(&AppState) -> u32>,
     /// The spotlight when the current period of reading time began.
     timed: Option<Spotlight>,
     remaining_ms: f64,
@@ -169,13 +220,40 @@ pub struct ReadingTimer {
     horizon: f64,
 }
 
+impl Default for ReadingTimer {
+    fn default() -> Self {
+        Self::new(|_| READING_MS)
+    }
+}
+
+impl fmt::Debug for ReadingTimer {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.debug_struct("ReadingTimer")
+            .field("remaining_ms", &self.remaining_ms)
+            .finish_non_exhaustive()
+    }
+}
+
 impl ReadingTimer {
+    /// Creates a stopwatch. `reading_ms` returns the time that a state's caption needs, which depends on
+    /// its wording in the page's language.
+    #[must_use]
+    pub fn new(reading_ms: impl Fn(&AppState) -> u32 + 'static) -> Self {
+        Self {
+            reading_ms: Box::new(reading_ms),
+            timed: None,
+            remaining_ms: 0.0,
+            deadline: None,
+            horizon: 0.0,
+        }
+    }
+
     /// Adds the real time of one frame, and returns whether a period of reading time has ended.
-    pub(crate) fn add(&mut self, spotlight: &Spotlight, elapsed_ms: f64) -> bool {
-        if spotlight.report.is_none() && spotlight.unread().is_none() {
+    pub(crate) fn add(&mut self, state: &AppState, elapsed_ms: f64) -> bool {
+        if state.spotlight.report.is_none() && state.spotlight.unread().is_none() {
             return false;
         }
-        self.follow(spotlight);
+        self.follow(state);
         self.remaining_ms -= elapsed_ms;
         let has_ended = self.remaining_ms <= 0.0;
         if has_ended {
@@ -189,13 +267,13 @@ impl ReadingTimer {
     /// end is out of reach at `speed`. `find_deadline` looks for it before a virtual time.
     pub(crate) fn speed_limit(
         &mut self,
-        spotlight: &Spotlight,
+        state: &AppState,
         now: f64,
         speed: f64,
         find_deadline: impl FnOnce(Micros) -> Option<Micros>,
     ) -> Option<f64> {
-        spotlight.unread()?;
-        self.follow(spotlight);
+        state.spotlight.unread()?;
+        self.follow(state);
         let reach = speed * self.remaining_ms;
         if self.deadline.is_none() && now + reach > self.horizon {
             self.horizon = now + 2.0 * reach;
@@ -206,16 +284,15 @@ impl ReadingTimer {
     }
 
     /// Restarts the stopwatch if a new period of reading time has begun.
-    fn follow(&mut self, spotlight: &Spotlight) {
+    fn follow(&mut self, state: &AppState) {
+        let spotlight = &state.spotlight;
         let period = |shown: &Spotlight| (shown.report.as_ref().map(Rc::as_ptr), shown.unread());
         if self.timed.as_ref().map(period) == Some(period(spotlight)) {
             return;
         }
-        let sentences = spotlight.report.as_ref().map_or(1, |report| report.sentences());
-        *self = Self {
-            timed: Some(spotlight.clone()),
-            remaining_ms: f64::from(READING_MS) * sentences as f64,
-            ..Self::default()
-        };
+        let needed_ms = if spotlight.is_read { 0 } else { (self.reading_ms)(state) };
+        self.timed = Some(spotlight.clone());
+        self.remaining_ms = needed_ms.max(READING_MS).into();
+        (self.deadline, self.horizon) = (None, 0.0);
     }
 }

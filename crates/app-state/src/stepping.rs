@@ -36,8 +36,8 @@ impl AppState {
         let pace = self.pace();
         let speed = 1_000.0 / f64::from(pace.slowdown);
         let find_deadline = |horizon| Some(self.readable_until(horizon)).filter(|at| *at < horizon);
-        let limit = (self.playback.is_auto())
-            .then(|| timer.speed_limit(&self.spotlight, now, speed, find_deadline));
+        let limit =
+            (self.playback.is_auto()).then(|| timer.speed_limit(self, now, speed, find_deadline));
         let span = limit.flatten().map_or(speed, |limit| limit.min(speed)) * elapsed_ms;
         // Do not fast-forward past the next event, which may be worth watching.
         let due = self.timeline.due().filter(|_| pace.is_fast_forward);
@@ -128,7 +128,7 @@ impl AppState {
     /// Adds the real time of one frame to `timer`. Returns whether the caller should now dispatch
     /// [`ClockAction::FinishReading`](crate::ClockAction::FinishReading).
     pub fn finishes_reading(&self, timer: &mut ReadingTimer, elapsed_ms: f64) -> bool {
-        timer.add(&self.spotlight, elapsed_ms)
+        timer.add(self, elapsed_ms)
     }
 
     /// Returns the message that the Step button would deliver, or `None` if the clock is running or

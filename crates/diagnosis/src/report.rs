@@ -20,7 +20,7 @@ use crate::turning_point::{TurningPoint, server_events};
 /// The number of turning points whose sentences fit in the narration line.
 const MAX_TURNING_POINTS: usize = 3;
 
-/// The most steps for which [`Report::is_fleeting`] looks ahead.
+/// The most steps for which [`Report::lasts_from`] looks ahead.
 const MAX_STEPS_AHEAD: usize = 40;
 
 /// What the narration, the inspector and the highlight show about one step, or about several steps
@@ -184,8 +184,14 @@ impl Report {
     /// Returns whether the report will be replaced within a round trip, which is too soon to read it.
     #[must_use]
     pub fn is_fleeting(&self) -> bool {
-        let end = self.after.now() + 2 * self.after.settings().latency_max_us;
-        let mut before = self.after.clone();
+        !self.lasts_from(&self.after)
+    }
+
+    /// Returns whether the report matches the cluster `now`, and will not be replaced for a round trip.
+    #[must_use]
+    pub fn lasts_from(&self, now: &Rc<Cluster>) -> bool {
+        let end = now.now() + 2 * now.settings().latency_max_us;
+        let mut before = now.clone();
         for place in (self.moment.place + 1..).take(MAX_STEPS_AHEAD) {
             let (mut after, mut events) = (Cluster::clone(&before), Vec::new());
             if after.apply(&Command::Step, &mut events).is_err() || after.now() > end {
@@ -194,11 +200,11 @@ impl Report {
             let moment = Rc::new(Moment { place, before, events: events.into() });
             let later = Self::new(&moment, &Rc::new(after));
             if later.needs_reading() || !self.holds(&later.after) {
-                return true;
+                return false;
             }
             before = later.after;
         }
-        false
+        self.holds(now)
     }
 
     /// Returns whether the report still matches the screen after later steps have led to `now`.
@@ -296,7 +302,7 @@ fn narrated(points: &[TurningPoint], outcomes: &[Outcome]) -> Vec<Outcome> {
     let main = best(&|kind| match points {
         [] => !kind.is_refusal() || refusal.is_none(),
         [TurningPoint::SteppedDown(..)] => kind == OutcomeKind::Voted,
-        [TurningPoint::CommittedEverywhere(..)] => {
+        [TurningPoint::CommittedEverywhere(..) | TurningPoint::Rejoined(..)] => {
             matches!(kind, OutcomeKind::Appended(..))
         }
         _ => false,

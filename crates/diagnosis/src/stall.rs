@@ -1,11 +1,11 @@
 //! Finds what is stuck although the leader reaches a majority.
 
 use cluster::{Cluster, Node};
-use raft::{BreakableRule, Index, Payload, Server, ServerId};
+use raft::{BreakableRule, Index, Payload, Server, ServerId, ServerSet};
 
 use crate::durability::Survivor;
 use crate::quorum::reaches_majority;
-use crate::reach::{answers_read_soon, arriving, may_still_reply, reached};
+use crate::reach::{answers_read_soon, arriving, may_still_reply, reached, servers_where};
 use crate::remedy::{Remedy, repairs};
 
 /// Something that does not finish under the current leader unless the user acts.
@@ -26,9 +26,9 @@ pub enum Stall {
     Joining(ServerId),
     /// This target of a leadership transfer is stopped or cut off.
     Transfer(ServerId),
-    /// This follower has an entry at this index, just past the end of the leader's log. Only a
+    /// These followers have an entry at this index, just past the end of the leader's log. Only a
     /// conflicting entry would remove it (§5.3).
-    Leftover(ServerId, Index),
+    Leftover(ServerSet, Index),
     /// This server was started for a membership change that never took effect.
     Abandoned(ServerId),
 }
@@ -51,6 +51,10 @@ impl Stall {
         let reconnect = |id| repairs(cluster, |it| reached(it, leader).contains(id));
         match self {
             Self::Read | Self::EarlierTerm(..) | Self::Leftover(..) => vec![Remedy::Request],
+            // Without a new entry to overwrite it, the old leader's entry would be left over.
+            Self::AtOldLeader(id) if extends_log(cluster, id, leader) => {
+                [vec![Remedy::Request], reconnect(id)].concat()
+            }
             Self::AtOldLeader(id)
             | Self::AtPaused(id)
             | Self::AtFollower(id)
@@ -127,19 +131,24 @@ fn stranded_request(cluster: &Cluster, leader: &Server) -> Option<Stall> {
     })
 }
 
+/// Returns whether a server stores the leader's whole log, and more entries after it.
+fn extends_log(cluster: &Cluster, server: ServerId, leader: ServerId) -> bool {
+    cluster.node(server).zip(cluster.node(leader)).is_some_and(|(server, leader)| {
+        let (log, last) = (&server.persistent().log, leader.persistent().log.last());
+        log.last_index() > last.index && log.term_at(last.index) == Some(last.term)
+    })
+}
+
 fn leftover(cluster: &Cluster, leader: &Server) -> Option<Stall> {
     let last = leader.persistent().log.last();
-    let is_longer = |node: &&Node| {
-        let log = &node.persistent().log;
-        log.last_index() > last.index && log.term_at(last.index) == Some(last.term)
-    };
+    let is_longer = |node: &Node| extends_log(cluster, node.id(), leader.id());
     // With a rule disabled, the entry may be committed, or a heartbeat may delete it.
     if !leader.config().broken.is_empty() {
         return None;
     }
     let followers = reached(cluster, leader.id()).intersection(leader.receivers());
-    let follower = followers.iter().filter_map(|id| cluster.node(id)).find(is_longer)?;
-    Some(Stall::Leftover(follower.id(), last.index + 1))
+    let holders = servers_where(cluster, is_longer).intersection(followers);
+    (!holders.is_empty()).then_some(Stall::Leftover(holders, last.index + 1))
 }
 
 /// Finds a running server that was started later than the cluster and has never been a member.

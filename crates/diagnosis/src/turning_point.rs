@@ -23,6 +23,9 @@ pub enum TurningPoint {
     Elected(ServerId, Term, Option<Survivor>),
     /// This leader stepped down, possibly on seeing this higher term.
     SteppedDown(ServerId, Option<Term>),
+    /// The first server, which was a leader until it crashed or gave up, now follows the second one in
+    /// this higher term.
+    Rejoined(ServerId, ServerId, Term),
     /// This candidate can no longer win this term, because a voter found its log outdated.
     Defeated(ServerId, Term),
     /// An election ended in a tie.
@@ -120,6 +123,9 @@ impl TurningPoint {
                 let newer = (term > before.persistent().current_term).then_some(term);
                 Self::SteppedDown(id, newer)
             }
+            Effect::FoundLeader { .. } if is_former_leader(after, before, term) => {
+                Self::Rejoined(id, server.known_leader()?, term)
+            }
             Effect::RefusalCounted { .. }
                 if is_denial_for_log(moment) && may_win(&moment.before, before.server()?) =>
             {
@@ -166,6 +172,7 @@ impl TurningPoint {
                 servers.iter().all(|id| role(id) == Some((*kind, *term)))
             }
             Self::Elected(id, term, _) => role(*id) == Some((RoleKind::Leader, *term)),
+            Self::Rejoined(id, _, term) => role(*id) == Some((RoleKind::Follower, *term)),
             Self::Defeated(id, term) => {
                 role(*id) == Some((RoleKind::Candidate, *term))
                     && now.node(*id).and_then(Node::server).is_some_and(|it| !may_win(now, it))
@@ -212,7 +219,7 @@ impl TurningPoint {
             Self::TimedOut(..) => Milestone::Timeout,
             Self::Defeated(..) => Milestone::Defeated,
             Self::Elected(..) => Milestone::Elected,
-            Self::SteppedDown(..) => Milestone::Deposed,
+            Self::SteppedDown(..) | Self::Rejoined(..) => Milestone::Deposed,
             Self::SplitVote(_) => Milestone::SplitVote,
             Self::Committed(..) | Self::CommittedEverywhere(..) => Milestone::Committed,
             Self::CaughtUp(..) | Self::MembersCommitted { .. } => Milestone::Reconfigured,
@@ -229,6 +236,14 @@ pub(crate) fn server_events(moment: &Moment) -> impl Iterator<Item = (ServerId, 
         EventKind::Server(ServerEvent::Acted(id, event)) => Some((*id, event)),
         _ => None,
     })
+}
+
+/// Returns whether a follower is still in a term before `term` that it once led.
+fn is_former_leader(cluster: &Cluster, node: &Node, term: Term) -> bool {
+    let own_term = node.persistent().current_term;
+    own_term < term
+        && node.server().is_some_and(|server| server.role().kind() == RoleKind::Follower)
+        && cluster.safety().and_then(|safety| safety.leader_of(own_term)) == Some(node.id())
 }
 
 /// Returns whether a leader knows that a majority stores its log up to `index`.
@@ -261,6 +276,10 @@ fn applied(moment: &Moment) -> Vec<Payload> {
 }
 
 fn committed_everywhere(moment: &Moment, after: &Cluster) -> Option<TurningPoint> {
+    // The answer to a read is the more important news.
+    if server_events(moment).any(|(_, event)| matches!(event.effect, Effect::ReadReady { .. })) {
+        return None;
+    }
     let payloads = applied(moment);
     let index = commit_index(after.nodes().first())?;
     let is_everywhere = after.nodes().iter().all(|node| commit_index(Some(node)) == Some(index));

@@ -15,6 +15,8 @@ pub struct Explanation {
     pub server: Option<ServerId>,
     /// The text that says what happened and why.
     pub text: String,
+    /// The text for the narration line, if it differs. It leaves out what the stage shows.
+    pub(crate) brief: Option<String>,
     /// Whether the event is significant enough to keep in the event list. Votes, role changes, log
     /// changes, commits and faults are notable. Heartbeats and their replies are not.
     pub is_notable: bool,
@@ -33,6 +35,7 @@ impl Explanation {
             rule: None,
             server: None,
             text,
+            brief: None,
             is_notable: false,
             is_surprising: false,
             violated_rules,
@@ -47,6 +50,11 @@ impl Explanation {
     pub(crate) fn headline_and_reason(&self) -> (String, String) {
         let (headline, reason) = self.text.split_at(headline_len(&self.text));
         (headline.to_owned(), reason.trim_start().to_owned())
+    }
+
+    /// Returns the explanation as the narration line words it.
+    pub(crate) fn shortened(self) -> Self {
+        Self { text: self.brief.unwrap_or(self.text), brief: None, ..self }
     }
 
     pub(crate) fn notable(self) -> Self {

@@ -100,6 +100,12 @@ pub(super) fn ms(texts: &Texts, span_us: Micros) -> Arg {
     decimal(texts, ms, format!("{us:03}").trim_end_matches('0')).into()
 }
 
+/// Formats an elapsed timeout to a tenth of a millisecond. A whole number would contradict either the
+/// clock, which rounds down, or the countdown, which rounds up.
+pub(super) fn elapsed_ms(texts: &Texts, span_us: Micros) -> Arg {
+    ms(texts, span_us - span_us % 100)
+}
+
 /// Formats a number with the language's decimal separator.
 #[must_use]
 pub fn decimal(texts: &Texts, whole: u64, decimals: &str) -> String {

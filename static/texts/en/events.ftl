@@ -73,16 +73,16 @@ figure-broken = { $condition } (rule disabled)
 
 ## [startup]
 
-event-campaigns = { $server } times out and starts an election for term { $term }: it heard from no leader during its timeout of { $ms } ms.
+event-campaigns = { $server } times out and starts an election for term { $term }: it heard from no leader.
 event-campaigns-untimed = { $server } times out and starts an election for term { $term }: it votes for itself and requests votes.
-event-campaigns-again = { $server } times out and starts a new election for term { $term }: it neither won nor heard from a winner within { $ms } ms.
+event-campaigns-again = { $server } times out and retries in term { $term }: it heard of no winner.
 event-campaigns-alone = { $server } is elected leader of term { $term }: its own vote is a majority.
 event-retry-votes = { $server } resends RequestVote: it has no reply from { $silent }.
 event-retry-pre-votes = { $server } resends PreVote: it has no reply from { $silent }.
 event-retry-nobody = { $server } resends nothing: no retry is due.
-event-asks-first = { $server } times out and starts a pre-vote for term { $term }: it heard from no leader during its timeout of { $ms } ms.
+event-asks-first = { $server } times out and starts a pre-vote for term { $term }: it heard from no leader.
 event-asks-first-untimed = { $server } times out and starts a pre-vote for term { $term }: it keeps its current term until it knows that it can win.
-event-asks-first-again = { $server } repeats its pre-vote for term { $term }: it did not get a majority within { $ms } ms.
+event-asks-first-again = { $server } repeats its pre-vote for term { $term }: it did not get a majority in time.
 event-pre-votes =
     { $subjects ->
         [several] { $server } grant { $candidate } a pre-vote for term { $term }: they have no active leader, and { $candidate }’s log is up to date.
@@ -197,10 +197,10 @@ event-steps-down =
         [leader] Leader { $server }
         [candidate] Candidate { $server }
        *[other] { $server }
-    } steps down: { $from } { $via ->
-        [reply] replied with
-       *[request] has
-    } term { $term }, and a higher term makes a server a follower.
+    } steps down: it must yield to { $via ->
+        [reply] the higher term { $term } in { $from }’s reply
+       *[request] { $from }’s higher term { $term }
+    }.
 event-follows =
     { $server } { $subjects ->
         [several] recognize
@@ -211,7 +211,10 @@ event-gives-way =
         [leader] Leader { $server }
         [candidate] Candidate { $server }
        *[other] { $server }
-    } steps down: { $leader } is the leader of term { $term }, and everyone follows the newest term’s leader.
+    } steps down: { $role ->
+        [leader] it must follow { $leader }, which leads the higher term { $term }
+       *[other] it must follow { $leader }, now the leader of term { $term }
+    }.
 
 ## Log replication
 
@@ -231,7 +234,10 @@ event-hears =
     }
 event-hears-last = { $server } receives a last message from { $leader }: it was already in flight. No later heartbeat from { $leader } resets its election timer.
 event-retry-entries = { $server } resends entries: { $silent } did not acknowledge them, so it tries again.
-event-takes = { $server } appends “{ $values }” at index { $index }: a leader answers the client only once a majority stores the entry.
+event-takes = { $server } appends “{ $values }” at index { $index }: the client waits until { $quorum ->
+        [joint] majorities of both C-old and C-new store
+       *[single] a majority stores
+    } it.
 event-takes-alone = { $server } appends the client’s command “{ $values }” at index { $index }.
 event-sends-on = { $server } redirects the request “{ $values }” to { $leader }, its last known leader: only a leader accepts commands.
 event-knows-no-leader = { $server } rejects the request “{ $values }”: it knows of no leader, so the client must retry.
@@ -295,6 +301,10 @@ event-replica =
     } its log up to index { $match }: { $more ->
         [yes] this reply answers a request that did not carry the later entries
         [committed] that was committed already, without waiting for this reply
+        [unwritten] it needs a majority, and its own copy is not on disk yet
+        [learner] only a voter’s copy counts toward a majority
+        [older] a majority alone does not commit an earlier term’s entry
+        [joint] a commit now needs majorities of both C-old and C-new
        *[no] a leader needs acknowledgments from a majority of voters
     }.
 event-answer =
@@ -323,10 +333,11 @@ event-applies =
        *[other] “{ $values }” at { event-indexes }
     }
 event-commits =
-    { $server } commits { event-applies }: with { $follower }’s reply, it knows that a majority stores { $count ->
+    { $server } commits { event-applies }: { $follower }’s reply confirms that a majority stores { $count ->
         [1] it
        *[other] them
     }.
+event-commits-misled = { $server } commits { event-applies }: after { $follower }’s reply, it wrongly believes that a majority stores the log that far.
 event-commits-joint = { $server } commits { event-applies }: with { $follower }, majorities of both C-old and C-new store the log that far.
 event-commits-older = { $server } commits { event-applies }: with { $follower }, a majority stores index { $last } from the current term { $term }, which also commits earlier entries.
 event-commits-alone = { $server } commits { event-applies }: its own copy completes a majority.
@@ -339,7 +350,10 @@ event-learns-commit =
     { $server } { $subjects ->
         [several] commit
        *[single] commits
-    } { event-applies }: a follower learns of a commit from the leader’s next message, and only then applies it.
+    } { event-applies }: { $entries ->
+        [configuration] the leader announced the commit. A configuration takes effect earlier, when it is stored
+       *[commands] a follower applies entries once the leader announces their commit
+    }.
 
 ## Reads (§8)
 
@@ -428,7 +442,7 @@ event-transfer = { $server } starts transferring leadership to { $target }: it s
 event-transfer-now = { $server } starts transferring leadership to { $target }: it stops accepting commands.
 event-hands-over = { $server } sends TimeoutNow to { $target }: their logs now match.
 event-transfer-ended = { $server } aborts the leadership transfer: { $target } did not take over in time.
-event-loses-quorum = Leader { $server } steps down: it has not heard from a majority for an election timeout.
+event-loses-quorum = Leader { $server } steps down: it has not heard from a majority, and the optional check quorum rule is on.
 event-keeps-quorum = { $server } remains the leader: a majority is still responding.
 
 ## Late, duplicated and lost messages
@@ -473,6 +487,7 @@ event-late-place =
     }.
 event-late-snapshot = { event-ignores-late }: it does not advance the transfer of the snapshot up to index { $last }.
 event-late-read = { event-ignores-late }: that read is no longer waiting for it.
+event-late-read-index = { $server } already has the read index: it ignores { $from }’s extra reply, and waits until that index is applied.
 event-stale-request = { $server } ignores { $from }’s reply: it answers no request of term { $term }, so it confirms nothing.
 event-leads-itself = { $server } ignores the message: it is the leader of term { $term } itself, so no correct server sent this.
 event-leads-too = { $server } ignores { $from }’s { message-word }: both are leaders of term { $term }.
@@ -531,6 +546,10 @@ event-resumed = { $server } resumes: it continues in the state that it had when 
 event-disk-writes-first = { $server } persists { $what } before sending: its messages must stay true after a crash.
 event-disk-writes = { $server } starts writing { $what } to disk.
 event-disk-wrote = { $server } has persisted { $what }: any messages that waited for the write are sent.
+event-disk-not-durable = { $server } { $phase ->
+        [end] has written
+       *[start] writes
+    } { $what }, but a crash would undo the write: the rule to persist it is disabled.
 event-disk-failed = { $server } stops: a disk write failed, and it must not acknowledge what it has not persisted.
 event-disk-lost = { $server } loses { $what }: the write had not reached the disk.
 event-deviates = { $server } is overridden: it will handle its next request as instructed, regardless of Raft’s rules.
@@ -541,6 +560,7 @@ event-wiped-running = { $server }’s disk is wiped: it restarts without its ter
 event-write-will-fail = { $server }’s next disk write will fail.
 event-disk-set = Disk writes on { $server } now take { $min }–{ $max } ms.
 event-disk-reset = { $server } uses the cluster’s disk latency again.
+event-disk-lies = Disk writes on { $servers } are now unreliable: they are reported as complete, but a crash can undo them.
 event-set = Settings changed: election timeout { $timeoutmin }–{ $timeoutmax } ms, heartbeat { $heartbeat } ms, latency { $latencymin }–{ $latencymax } ms, { $loss }% loss, { $doubled }% duplication.
 event-switched-on = Enabled: { $setting }.
 event-switched-off = Disabled: { $setting }.
@@ -645,7 +665,7 @@ explanation-on-paper = both must be persisted
 explanation-asked-nobody = it has not confirmed its leadership
 explanation-asked-no-leader = it has not asked the leader for the read index
 explanation-nothing-of-term = it has not committed an entry from its own term
-explanation-nothing-committed = it has not committed an entry from term { $term }
+explanation-nothing-committed = it had not yet committed an entry from term { $term }
 explanation-on-disk = the log must be persisted
 
 ## Captions in the sequence diagram: at most 60 characters, with ` · ` before the reason
@@ -754,11 +774,11 @@ caption-asks-index = asks { $leader } for the read index
 caption-index-requested = read index is { $index }
 caption-confirms = confirms leader { $leader }
 caption-confirmed = confirmed by { $follower }
-caption-late-read = ignores { $from } · the read is finished
+caption-late-read = ignores { $from } · reply no longer needed
 caption-stale-request = ignores { $from } · reply to an earlier term
 caption-crashed = crashes · volatile state lost
-caption-writes-first = persists { $what } first
-caption-wrote = persisted { $what }
+caption-writes-first = writes { $what } first
+caption-wrote = wrote { $what }
 caption-write-failed = stops · disk write failed
 caption-lost-unwritten = loses { $what } · not persisted
 caption-deviates = next reply is overridden

@@ -4,7 +4,17 @@
 
 ## [startup]
 
-narration-leader-down = Leader { $server } is down: it sends no more heartbeats to reset the followers’ election timers.
+narration-leader-down = Leader { $server } is down: its heartbeats no longer reset election timers.
+narration-restarted = { $server } restarts as a follower: only its term, vote and log were persisted.
+narration-rejoined = Former leader { $server } now follows { $leader }: it adopts the higher { $commit ->
+        [learned] term { $term } and relearns what is committed
+       *[unchanged] term { $term }
+    }.
+narration-partitioned = The network is partitioned: only a majority can elect or commit.
+narration-splitting = A split vote is forced: the simulator triggers timeouts and { $delays ->
+        [held] holds requests to { $held }
+       *[ordered] orders the requests
+    }.
 narration-needed =
     { $set ->
         [only] { $needed } of { $members } { $members ->
@@ -21,19 +31,19 @@ narration-voters =
     }
 narration-split-vote =
     Split vote { $tally }: { $reply ->
-        [vote] even with { $voter }’s vote for { $server }, no
-        [denial] after { $voter }’s denial to { $server }, no
-       *[none] no
-    } candidate can reach { $cause ->
+        [vote] despite { $voter }’s vote for { $server }, nobody
+        [denial] { $voter } denied { $server }, and nobody
+       *[none] nobody
+    } can reach { $cause ->
         [rivals] { narration-needed }
         [unreachable] { narration-needed } with { $servers } unreachable
-       *[held] { narration-needed } while the simulator holds the requests to { $servers }
+       *[held] { narration-needed } while requests to { $servers } are held
     }. { $timeouts ->
         [fixed] With equal timeouts, the tie is likely to repeat.
         [narrow] Every timeout is { $timeout }, so the servers tend to time out together.
-       *[random] Random timeouts decide who tries next.
+       *[random] Random timeouts decide who retries.
     }
-narration-no-leader = There is no leader. The first server whose election timer expires will start an election.
+narration-no-leader = There is no leader. The first timeout starts an election.
 narration-paused = Leader { $server } is paused: it sends no heartbeats, so the others can elect a new leader.
 narration-too-few-up = No leader can be elected: { $have } of { $members } { narration-voters } { $have ->
         [1] is
@@ -41,29 +51,34 @@ narration-too-few-up = No leader can be elected: { $have } of { $members } { nar
     } running, and a majority is still { $needed }.
 narration-no-side = No leader can be elected: no side of the partition has a running majority.
 narration-cut-links = No leader can be elected: cut links keep every server from exchanging messages with a majority.
-narration-no-candidate = No leader can be elected: each server that reaches a majority has an outdated log or is not a voter.
+narration-no-candidate = No leader can be elected: each server lacks a majority in its configuration, has an outdated log or is not a voter.
 narration-election =
     An election is in progress: { $servers } { $count ->
         [1] is
        *[other] are
     } requesting votes, and the winner needs { narration-needed }.
 narration-pre-vote = A pre-vote is in progress: before starting an election, { $servers } must be promised { narration-needed }.
-narration-leads = { $server } is the leader of term { $term }. Its heartbeats keep the followers’ election timers from expiring.
+narration-leads = { $server } is the leader of term { $term }. Its heartbeats keep the followers from timing out.
 narration-leads-some =
-    { $server } is the leader of term { $term }. It reaches { $have } of { $members } { narration-voters }, { $set ->
-        [only] and any { $needed } are enough to commit
-       *[other] which is enough to commit
+    { $server } is the leader of term { $term }. It reaches { $set ->
+        [only] { $have } of { $members } { narration-voters }, and any { $needed } are enough to commit
+       *[other] majorities of both C-old and C-new, so it can commit
     }.
+narration-keeps-retrying = It keeps retrying the rest.
 narration-leads-alone = { $server } is the leader of term { $term }. It is the only voter, so it is a majority by itself.
-narration-replicating = { $server } is replicating index { $index }: it commits the entry once a majority stores it.
+narration-replicating = { $server } is replicating index { $index }: it commits the entry once { $set ->
+        [only] a majority stores
+       *[other] majorities of both C-old and C-new store
+    } it.
 narration-cut-off = Leader { $server } cannot reach a majority: it still accepts commands, but cannot commit them.
 narration-cut-off-read = Leader { $server } cannot answer the read: no majority confirms that it is still the leader, so its data may be stale.
 narration-unanswered = Leader { $server } cannot commit: too few replies reach it. Its heartbeats still get through, so those followers start no election.
 narration-all-cut-off = Leader { $server } cannot reach a majority: it cannot commit new commands, and no other server can be elected.
 narration-outdated = { $server } still acts as the leader: it has not heard that term { $term } has begun.
-narration-two-leaders = { $server } is the leader of term { $term }. { $other } has not heard of that term and still acts as the leader of term { $old }.
-narration-still-leads = { $other } still acts as the leader of term { $old }.
+narration-two-leaders = { $server } is the leader of term { $term }. Unaware of that, { $other } still acts as leader of term { $old }.
+narration-still-leads = { $other } still acts as leader of term { $old }.
 narration-write-survived = The write “{ $value }” survived: only a server that stores it can win.
+narration-no-op = It appends an optional no-op (∅) to commit any earlier entries.
 narration-lacks-write = So it also lacks the committed write “{ $value }”.
 narration-survived-committed = “{ $value }” survived and stays committed: a majority stored it. Leader { $server } marks it as committed with its own next entry.
 narration-survived-uncommitted = “{ $value }” survived and cannot be lost. Leader { $server } commits it only together with an entry of its own term.
@@ -75,22 +90,26 @@ narration-short-timeout = The election timeout is too short for this network: a 
 narration-stall-loss = No message arrives: the network loses all of them.
 narration-stall-read = Leader { $server } cannot serve the read yet: it must first commit an entry of its own term.
 narration-stall-earlier-term = Leader { $server } cannot mark index { $index } as committed: it must first commit an entry of its own term.
-narration-stall-old-leader = { $server } is the leader of term { $term }. A request waits in vain at the old leader { $other }, which has no majority.
+narration-stall-old-leader = A request is stuck at the old leader { $other }: only { $server } reaches a majority.
 narration-stall-paused = { $server } is the leader of term { $term }. A request is stuck at { $other }, which is paused.
 narration-stall-follower = A read is stuck at { $other }: it cannot exchange messages with the current leader, { $server }.
 narration-stall-joining = { $other } cannot catch up on the log: leader { $server } gets no replies from it.
 narration-stall-transfer = { $server } cannot transfer leadership: its messages do not get through to { $other }.
-narration-stall-leftover = { $other } keeps an uncommitted entry at index { $index }: leader { $server } has no entry to overwrite it with.
+narration-stall-leftover = { $other } { $count ->
+        [1] keeps
+       *[other] keep
+    } an uncommitted entry at index { $index }: leader { $server } has no entry to overwrite it with.
 narration-stall-abandoned = { $server } is the leader of term { $term }. { $other } never joined, because that change was abandoned.
 narration-remedy-request = Send a client request.
 narration-remedy-heal = Heal the network.
+narration-remedy-request-and-heal = Send a client request, then heal the network.
 narration-remedy-restart = Restart { $servers }.
 narration-remedy-resume = Resume { $servers }.
 narration-remedy-add = Add { $server } again.
 narration-remedy-wipe = Erase its disk.
 narration-remedy-loss = Lower the message loss.
 narration-timeouts = { $cause ->
-        [timer] { $servers } time out and start elections for term { $term }: they heard from no leader during their timeouts.
+        [timer] { $servers } time out and start elections for term { $term }: they heard from no leader.
        *[message] { $servers } start elections for term { $term }: each votes for itself and requests votes.
     }
 narration-pre-votes = { $servers } start pre-votes for term { $term }: a pre-vote changes no server’s term.
@@ -99,19 +118,27 @@ narration-caught-up = { $servers } { $count ->
         [1] has
        *[other] have
     } caught up.
+narration-stores-configuration =
+    { $server } { $subjects ->
+        [several] append
+       *[single] appends
+    } “{ $values }”: a configuration takes effect as soon as it is stored.
 narration-members-committed = The membership change is complete: { $count ->
         [0] only { $voters } can vote now
         [1] { $servers } now votes
        *[other] { $servers } now vote
     }, and a majority is { $needed } of { $members }.
-narration-committed-everywhere = All { $count } servers now know that “{ $values }” is committed: { $server } learned it from the leader’s message.
+narration-committed-everywhere = { $count ->
+        [2] Both
+       *[other] All { $count }
+    } servers now know that “{ $values }” is committed: { $server } learned it from the leader’s message.
 narration-overwrites =
     { $servers } { $count ->
         [1] overwrites
        *[other] overwrite
-    } “{ $old }” with “{ $new }” at index { $index }: { $committed ->
-        [yes] a committed entry is lost
-       *[no] the leader’s log wins, and “{ $old }” was not committed
+    } { $committed ->
+        [yes] “{ $old }” with “{ $new }” at index { $index }: a committed entry is lost
+       *[no] the uncommitted “{ $old }” with “{ $new }”: the leader’s log wins
     }.
 
 ## The inspector's tabs
@@ -123,6 +150,7 @@ step-empty = Press Step to see the checks that a server makes. Click a log entry
 step-in-flight = in flight
 step-not-delivered = Deliver this message to see how { $server } handles it.
 step-own-rule = This is the simulator’s own rule. In the paper, a server adopts a newer term from every reply.
+step-forced-election = A forced election overrides leader stickiness, so this request is not ignored.
 step-past-the-cut = This message was already past the midpoint when its link was blocked, so it still arrives.
 
 ## What caused a step
@@ -260,6 +288,7 @@ step-result-role =
 step-result-client = Replies to the client
 step-result-likewise = { $first } · Likewise for { $servers }
 step-result-skips = Skips the duplicate at index { $index }
+step-result-no-op = Appends a no-op
 step-result-redirects = Redirects the client to { $leader }
 step-result-retry = The client must retry
 step-result-ignored = The message is ignored
@@ -310,6 +339,7 @@ entry-outvoted = { entry-name } can still be lost: { $server } lacks it, and { $
     }.
 entry-unwritten = { entry-name } can still be lost: it is on disk at { entry-copies }, and crashes would erase the other copies.
 entry-unprotected = { entry-name } may still be lost: Raft guarantees nothing with a safety rule disabled or a faulty server.
+entry-committed-unprotected = { entry-name } is committed, but unprotected: a disabled rule or a faulty server has voided Raft’s guarantee.
 entry-unproven = { entry-name } may still be lost: it is stored on { entry-copies }, but a leader without it is not ruled out yet.
 entry-too-few = { entry-name } may still be lost: it is stored on { entry-copies }, and a majority is { $needed }.
 entry-title = Can “{ $value }” be lost? Index { $index }, term { $term }

@@ -60,16 +60,16 @@ figure-broken = { $condition } (правило отключено)
 
 ## Elections
 
-event-campaigns = { $server } начинает выборы в терме { $term }: за время таймаута ({ $ms } мс) от лидера не было сообщений.
+event-campaigns = { $server } начинает выборы в терме { $term }: весь таймаут он не слышал лидера.
 event-campaigns-untimed = { $server } начинает выборы в терме { $term } по таймауту: голосует за себя и запрашивает голоса.
-event-campaigns-again = { $server } начинает новые выборы в терме { $term }: за { $ms } мс он не победил и не узнал о победителе.
+event-campaigns-again = { $server } повторяет выборы в терме { $term }: таймаут истёк, а победитель неизвестен.
 event-campaigns-alone = { $server } избран лидером терма { $term }: его собственный голос — уже большинство.
 event-retry-votes = { $server } повторяет RequestVote: нет ответа от { $silent }.
 event-retry-pre-votes = { $server } повторяет PreVote: нет ответа от { $silent }.
 event-retry-nobody = { $server } ничего не отправляет повторно.
-event-asks-first = { $server } начинает pre-vote для терма { $term }: за время таймаута ({ $ms } мс) от лидера не было сообщений.
+event-asks-first = { $server } начинает pre-vote для терма { $term }: весь таймаут он не слышал лидера.
 event-asks-first-untimed = { $server } начинает pre-vote для терма { $term } по таймауту: он не повысит терм, пока не узнает, что может победить.
-event-asks-first-again = { $server } повторяет pre-vote для терма { $term }: за { $ms } мс он не набрал большинства.
+event-asks-first-again = { $server } повторяет pre-vote для терма { $term }: за время таймаута он не набрал большинства.
 event-pre-votes =
     { $subjects ->
         [several] { $server } поддерживают { $candidate } в pre-vote для терма { $term }: действующего лидера они не знают, а журнал { $candidate } актуален.
@@ -91,7 +91,7 @@ event-sticks-to-leader =
            *[no] он недавно получал сообщения от лидера { $leader }
         }.
     } { $kind ->
-        [request-vote] Это исключение для запросов голоса.
+        [request-vote] Верность лидеру — исключение для запросов голоса.
        *[other] Это исключение из правила о термах.
     }
 event-whose-pre-vote = pre-vote от { $voter }
@@ -178,10 +178,10 @@ event-steps-down =
         [leader] Лидер { $server }
         [candidate] Кандидат { $server }
        *[other] { $server }
-    } становится фолловером: { $via ->
-        [reply] { $from } ответил с термом
-       *[request] у { $from } терм
-    } { $term }, а более высокому терму сервер уступает.
+    } становится фолловером: он обязан уступить более высокому терму { $term } из { $via ->
+        [reply] ответа
+       *[request] запроса
+    } { $from }.
 event-follows =
     { $server } { $subjects ->
         [several] признают
@@ -192,7 +192,10 @@ event-gives-way =
         [leader] Лидер { $server }
         [candidate] Кандидат { $server }
        *[other] { $server }
-    } становится фолловером: лидер терма { $term } — { $leader }, а все следуют за лидером новейшего терма.
+    } становится фолловером: он обязан следовать за { $leader }, { $role ->
+        [leader] лидером более высокого терма
+       *[other] победившим в терме
+    } { $term }.
 
 ## Log replication
 
@@ -212,7 +215,10 @@ event-hears =
     }
 event-hears-last = { $server } получает последнее сообщение от { $leader }: оно уже было в пути. Больше { $leader } не сбросит его таймер выборов.
 event-retry-entries = { $server } повторно отправляет записи: нет подтверждения от { $silent }.
-event-takes = { $server } добавляет «{ $values }» по индексу { $index }: лидер ответит клиенту, только когда запись сохранит большинство.
+event-takes = { $server } добавляет «{ $values }» по индексу { $index }: клиент ждёт, пока запись сохранит { $quorum ->
+        [joint] большинство и в C-old, и в C-new
+       *[single] большинство
+    }.
 event-takes-alone = { $server } добавляет команду клиента «{ $values }» по индексу { $index }.
 event-sends-on = { $server } перенаправляет запрос «{ $values }» к { $leader }, последнему известному лидеру: команды принимает только лидер.
 event-knows-no-leader = { $server } отклоняет запрос «{ $values }»: лидер ему неизвестен, клиенту нужно повторить запрос.
@@ -275,7 +281,11 @@ event-replica =
        *[single] хранит
     } его журнал до индекса { $match }: { $more ->
         [yes] это ответ на запрос, в котором не было следующих записей
-        [committed] это уже зафиксировано, и этого ответа никто не ждал
+        [committed] он уже зафиксировал записи, не дожидаясь этого ответа
+        [unwritten] нужно большинство, а его собственная копия ещё не на диске
+        [learner] для большинства считаются только копии голосующих
+        [older] для фиксации записи прошлого терма одного большинства мало
+        [joint] для фиксации теперь нужно большинство и в C-old, и в C-new
        *[no] лидеру нужны подтверждения большинства голосующих
     }.
 event-answer =
@@ -304,10 +314,11 @@ event-applies =
        *[other] { event-indexes } («{ $values }»)
     }
 event-commits =
-    { $server } фиксирует { event-applies }: после ответа { $follower } он знает, что { $count ->
+    { $server } фиксирует { event-applies }: ответ { $follower } подтверждает, что { $count ->
         [1] её
        *[other] их
     } хранит большинство.
+event-commits-misled = { $server } фиксирует { event-applies }: после ответа { $follower } он ошибочно считает, что копии есть у большинства.
 event-commits-joint = { $server } фиксирует { event-applies }: с учётом { $follower } набралось большинство и в C-old, и в C-new.
 event-commits-older = { $server } фиксирует { event-applies }: с учётом { $follower } большинство хранит запись { $last } текущего терма { $term }, а с ней фиксируются и предыдущие.
 event-commits-alone = { $server } фиксирует { event-applies }: с его собственной копией набирается большинство.
@@ -320,7 +331,10 @@ event-learns-commit =
     { $server } { $subjects ->
         [several] фиксируют
        *[single] фиксирует
-    } { event-applies }: о фиксации фолловер узнаёт из следующего сообщения лидера и лишь тогда применяет журнал.
+    } { event-applies }: { $entries ->
+        [configuration] о фиксации сообщил лидер. Конфигурация действует раньше, с момента записи в журнал
+       *[commands] фолловер применяет записи, когда лидер сообщает об их фиксации
+    }.
 
 ## Reads (§8)
 
@@ -405,7 +419,7 @@ event-transfer = { $server } начинает передачу лидерств�
 event-transfer-now = { $server } начинает передачу лидерства серверу { $target }: он перестаёт принимать команды.
 event-hands-over = { $server } отправляет { $target } TimeoutNow: их журналы теперь совпадают.
 event-transfer-ended = { $server } отменяет передачу лидерства: { $target } не стал лидером вовремя.
-event-loses-quorum = { $server } слагает полномочия: большинство не отвечало ему целый таймаут выборов.
+event-loses-quorum = { $server } слагает полномочия: большинство не отвечает, а необязательная проверка кворума включена.
 event-keeps-quorum = { $server } остаётся лидером: большинство по-прежнему отвечает.
 
 ## Late, duplicated and lost messages
@@ -449,6 +463,7 @@ event-late-place =
     }.
 event-late-snapshot = { event-ignores-late }: передачу снапшота до записи { $last } этот ответ не продвигает.
 event-late-read = { event-ignores-late }: это чтение уже не ждёт подтверждения.
+event-late-read-index = { $server } уже знает индекс чтения: { $from } ответил повторно, а чтение ждёт применения журнала до этого индекса.
 event-stale-request = { $server } игнорирует ответ { $from }: он не относится к запросам терма { $term } и ничего не подтверждает.
 event-leads-itself = { $server } игнорирует сообщение: он сам лидер терма { $term }, исправный сервер такого не отправил бы.
 event-leads-too = { $server } игнорирует { message-word } от { $from }: оба — лидеры терма { $term }.
@@ -507,6 +522,10 @@ event-resumed = { $server } возобновляет работу: он прод
 event-disk-writes-first = { $server } сохраняет { $what } до отправки сообщений: данные, на которые они опираются, должны пережить сбой.
 event-disk-writes = { $server } начинает записывать на диск { $what }.
 event-disk-wrote = { $server } сохранил { $what }: сообщения, ждавшие записи, отправляются.
+event-disk-not-durable = { $server } { $phase ->
+        [end] записал
+       *[start] записывает
+    } { $what }, но сбой отменит запись: правило о сохранении отключено.
 event-disk-failed = { $server } останавливается: запись на диск не удалась, а подтверждать несохранённое нельзя.
 event-disk-lost = { $server } теряет { $what }: данные не успели попасть на диск.
 event-deviates = { $server } переведён на ручное управление: следующий запрос он обработает, как вы укажете, без учёта правил Raft.
@@ -517,6 +536,7 @@ event-wiped-running = Диск { $server } стёрт: сервер переза
 event-write-will-fail = Следующая запись на диск { $server } завершится ошибкой.
 event-disk-set = Запись на диск { $server } теперь занимает { $min }–{ $max } мс.
 event-disk-reset = У { $server } снова общая для кластера задержка диска.
+event-disk-lies = Запись на диск у { $servers } теперь ненадёжна: диск её подтверждает, но сбой может её отменить.
 event-set = Настройки изменены: таймаут выборов { $timeoutmin }–{ $timeoutmax } мс, heartbeat { $heartbeat } мс, задержка { $latencymin }–{ $latencymax } мс, потери { $loss } %, дубликаты { $doubled } %.
 event-switched-on = Включено: { $setting }.
 event-switched-off = Выключено: { $setting }.
@@ -613,7 +633,7 @@ explanation-on-paper = их нужно сохранять на диск
 explanation-asked-nobody = он не подтвердил своё лидерство
 explanation-asked-no-leader = он не запросил у лидера индекс чтения
 explanation-nothing-of-term = он не зафиксировал ни одной записи своего терма
-explanation-nothing-committed = он не зафиксировал ни одной записи терма { $term }
+explanation-nothing-committed = до этого он не зафиксировал ни одной записи терма { $term }
 explanation-on-disk = журнал нужно сохранять на диск
 
 ## Captions in the sequence diagram: at most 60 characters, with ` · ` before the reason
@@ -703,11 +723,11 @@ caption-asks-index = запрашивает у { $leader } индекс чтен
 caption-index-requested = индекс чтения — { $index }
 caption-confirms = подтверждает лидера { $leader }
 caption-confirmed = подтверждение от { $follower }
-caption-late-read = игнорирует { $from } · чтение завершено
+caption-late-read = игнорирует { $from } · ответ уже не нужен
 caption-stale-request = игнорирует { $from } · ответ на запрос прошлого терма
 caption-crashed = падает · состояние в памяти потеряно
-caption-writes-first = сначала сохраняет { $what }
-caption-wrote = сохранил { $what }
+caption-writes-first = сначала записывает { $what }
+caption-wrote = записал { $what }
 caption-write-failed = останавливается · ошибка записи
 caption-lost-unwritten = теряет { $what } · не сохранено
 caption-deviates = следующий ответ задан вручную

@@ -2,7 +2,17 @@
 
 ## The narration line. Everything up to the first colon or period is bold.
 
-narration-leader-down = Лидер { $server } упал: он больше не шлёт heartbeat, которые сбрасывают таймеры выборов у фолловеров.
+narration-leader-down = Лидер { $server } упал: его heartbeat больше не сбрасывают таймеры выборов.
+narration-restarted = { $server } перезапускается фолловером: сохранились только терм, голос и журнал.
+narration-rejoined = Бывший лидер { $server } теперь следует за { $leader }: он принимает более высокий { $commit ->
+        [learned] терм { $term } и заново узнаёт, что зафиксировано
+       *[unchanged] терм { $term }
+    }.
+narration-partitioned = Сеть разделена: избирать и фиксировать может только большинство.
+narration-splitting = Ничья подстроена: симулятор вызывает таймауты и { $delays ->
+        [held] задерживает запросы к { $held }
+       *[ordered] задаёт порядок запросов
+    }.
 narration-needed =
     { $set ->
         [only] { $needed } из { $members } { $members ->
@@ -25,40 +35,45 @@ narration-split-vote =
     } не наберёт { $cause ->
         [rivals] { narration-needed }
         [unreachable] { narration-needed }, пока нет связи с { $servers }
-       *[held] { narration-needed }, пока симулятор задерживает запросы к { $servers }
+       *[held] { narration-needed }, пока запросы к { $servers } задержаны
     }. { $timeouts ->
         [fixed] При равных таймаутах ничья, скорее всего, повторится.
         [narrow] Таймаут у всех { $timeout }, и таймеры обычно истекают разом.
        *[random] Следующего кандидата выберут случайные таймауты.
     }
-narration-no-leader = Лидера нет. Выборы начнёт сервер, у которого первым истечёт таймер.
+narration-no-leader = Лидера нет. Выборы начнутся с первым таймаутом.
 narration-paused = Лидер { $server } приостановлен: он не шлёт heartbeat, и остальные могут избрать нового лидера.
 narration-too-few-up = Избрать лидера невозможно: из { $members } { narration-voters } в строю { $have }, а нужно по-прежнему { $needed }.
 narration-no-side = Избрать лидера невозможно: ни в одной из частей сети нет работающего большинства.
 narration-cut-links = Избрать лидера невозможно: из-за обрывов ни у одного сервера нет двусторонней связи с большинством.
-narration-no-candidate = Избрать лидера невозможно: все, кому доступно большинство, отстают по журналу или не голосуют.
+narration-no-candidate = Лидера не выбрать: каждому серверу не хватает большинства в его конфигурации, актуального журнала или права голоса.
 narration-election =
     Идут выборы: { $servers } { $count ->
         [1] собирает
        *[other] собирают
     } голоса, для победы нужно набрать { narration-needed }.
 narration-pre-vote = Идёт предварительное голосование: прежде чем начать выборы, { $servers } нужно набрать { narration-needed }.
-narration-leads = { $server } — лидер терма { $term }. Его heartbeat не дают истечь таймерам выборов у фолловеров.
+narration-leads = { $server } — лидер терма { $term }. Его heartbeat не дают истечь таймерам фолловеров.
 narration-leads-some =
-    { $server } — лидер терма { $term }. Ему доступны { $have } из { $members } { narration-voters }, { $set ->
-        [only] а для фиксации хватает любых { $needed }
-       *[other] этого хватает для фиксации
+    { $server } — лидер терма { $term }. Ему { $set ->
+        [only] доступны { $have } из { $members } { narration-voters }, а для фиксации хватает любых { $needed }
+       *[other] доступно большинство и в C-old, и в C-new, этого хватает для фиксации
     }.
+narration-keeps-retrying = Остальным он повторяет запросы.
 narration-leads-alone = { $server } — лидер терма { $term }. Голосует только он, поэтому сам составляет большинство.
-narration-replicating = { $server } реплицирует запись { $index }: он зафиксирует её, когда она будет у большинства.
+narration-replicating = { $server } реплицирует запись { $index }: он зафиксирует её, когда она будет у { $set ->
+        [only] большинства
+       *[other] большинства и в C-old, и в C-new
+    }.
 narration-cut-off = Лидеру { $server } недоступно большинство: команды он принимает, но зафиксировать их не может.
 narration-cut-off-read = Лидер { $server } не может ответить на чтение: большинство не подтверждает его лидерство, и его данные могли устареть.
 narration-unanswered = Лидер { $server } не может фиксировать записи: до него доходит мало ответов. Его heartbeat доходят, и эти фолловеры не начинают выборы.
 narration-all-cut-off = Лидеру { $server } недоступно большинство: он не может фиксировать новые команды, а другого лидера не избрать.
 narration-outdated = { $server } всё ещё считает себя лидером: он не знает, что начался терм { $term }.
-narration-two-leaders = { $server } — лидер терма { $term }. { $other } об этом терме не знает и всё ещё считает себя лидером терма { $old }.
+narration-two-leaders = { $server } — лидер терма { $term }. Не зная этого, { $other } считает себя лидером терма { $old }.
 narration-still-leads = { $other } всё ещё считает себя лидером терма { $old }.
 narration-write-survived = Запись «{ $value }» сохранилась: победить может только тот, у кого она есть.
+narration-no-op = Необязательная пустая запись (∅) зафиксирует и прежние.
 narration-lacks-write = Значит, у него нет и зафиксированной записи «{ $value }».
 narration-survived-committed = Запись «{ $value }» сохранилась и остаётся зафиксированной: её сохранило большинство. Лидер { $server } отметит это вместе со своей следующей записью.
 narration-survived-uncommitted = Запись «{ $value }» сохранилась и уже не пропадёт. Лидер { $server } зафиксирует её только вместе с записью своего терма.
@@ -70,7 +85,7 @@ narration-short-timeout = Таймаут выборов слишком мал д
 narration-stall-loss = Сообщения не доходят: сеть теряет их все.
 narration-stall-read = Лидер { $server } пока не может ответить на чтение: сначала нужно зафиксировать запись своего терма.
 narration-stall-earlier-term = Лидер { $server } не может считать запись { $index } зафиксированной: сначала нужно зафиксировать запись своего терма.
-narration-stall-old-leader = { $server } — лидер терма { $term }. Запрос напрасно ждёт у прежнего лидера { $other }: ему недоступно большинство.
+narration-stall-old-leader = Запрос застрял у прежнего лидера { $other }: большинство доступно только { $server }.
 narration-stall-paused = { $server } — лидер терма { $term }. Запрос застрял у { $other }: он приостановлен.
 narration-stall-follower = Чтение застряло у { $other }: у него нет двусторонней связи с лидером { $server }.
 narration-stall-joining = { $other } не может догнать журнал: лидер { $server } не получает от него ответов.
@@ -79,13 +94,14 @@ narration-stall-leftover = У { $other } осталась незафиксиро
 narration-stall-abandoned = { $server } — лидер терма { $term }. { $other } так и не вошёл в состав: его добавление было прервано.
 narration-remedy-request = Отправьте запрос клиента.
 narration-remedy-heal = Восстановите сеть.
+narration-remedy-request-and-heal = Отправьте запрос клиента, затем восстановите сеть.
 narration-remedy-restart = Перезапустите { $servers }.
 narration-remedy-resume = Возобновите { $servers }.
 narration-remedy-add = Добавьте { $server } снова.
 narration-remedy-wipe = Сотрите его диск.
 narration-remedy-loss = Уменьшите долю потерь.
 narration-timeouts = { $servers } начинают выборы в терме { $term }: { $cause ->
-        [timer] за время таймаута от лидера не было сообщений
+        [timer] весь таймаут они не слышали лидера
        *[message] каждый голосует за себя и запрашивает голоса
     }.
 narration-pre-votes = { $servers } начинают pre-vote для терма { $term }: pre-vote не меняет термы серверов.
@@ -94,6 +110,11 @@ narration-caught-up = { $servers } { $count ->
         [1] догнал
        *[other] догнали
     } лидера.
+narration-stores-configuration =
+    { $server } { $subjects ->
+        [several] добавляют
+       *[single] добавляет
+    } «{ $values }»: конфигурация действует, как только попадает в журнал.
 narration-members-committed = Смена состава завершена: { $count ->
         [0] право голоса осталось у { $voters }
         [1] { $servers } теперь голосует
@@ -104,9 +125,9 @@ narration-overwrites =
     { $servers } { $count ->
         [1] заменяет
        *[other] заменяют
-    } «{ $old }» на «{ $new }» по индексу { $index }: { $committed ->
-        [yes] потеряна зафиксированная запись
-       *[no] журнал лидера главнее, а «{ $old }» не зафиксировано
+    } { $committed ->
+        [yes] «{ $old }» на «{ $new }» по индексу { $index }: потеряна зафиксированная запись
+       *[no] незафиксированное «{ $old }» на «{ $new }»: журнал лидера главнее
     }.
 
 ## The inspector's tabs
@@ -118,6 +139,7 @@ step-empty = Нажмите «Шаг», чтобы увидеть проверк
 step-in-flight = в пути
 step-not-delivered = Доставьте сообщение, чтобы увидеть, как его обработает { $server }.
 step-own-rule = Это собственное правило симулятора. В статье сервер принимает более новый терм из любого ответа.
+step-forced-election = На принудительные выборы верность лидеру не действует, поэтому запрос не игнорируется.
 step-past-the-cut = Сообщение прошло середину пути до обрыва связи, поэтому всё равно доходит.
 
 ## What caused a step
@@ -219,7 +241,7 @@ step-value-in-snapshot = индекс { $index } в снапшоте
 step-value-no-entry = нет записи { $index }
 step-value-entry-term = индекс { $index }: терм { $comparison }
 step-value-deletes = удаляет с индекса { $index } (терм { $term })
-step-value-appends = добавляет { $values } с индекса { $index }
+step-value-appends = добавляет «{ $values }» с индекса { $index }
 step-value-stored = уже есть
 step-value-count = { $have } из { $members }, нужно { $needed }
 step-value-replicas = индекс { $index }: { $tally }
@@ -255,6 +277,7 @@ step-result-role =
 step-result-client = Отвечает клиенту
 step-result-likewise = { $first } · То же для { $servers }
 step-result-skips = Пропускает дубликат по индексу { $index }
+step-result-no-op = Добавляет пустую запись
 step-result-redirects = Перенаправляет клиента к { $leader }
 step-result-retry = Клиенту нужно повторить запрос
 step-result-ignored = Сообщение проигнорировано
@@ -305,6 +328,7 @@ entry-outvoted = { entry-name } ещё может пропасть: её нет 
     }.
 entry-unwritten = { entry-name } ещё может пропасть: на диске она есть у { entry-copies }, а остальные копии не переживут сбоя.
 entry-unprotected = { entry-name }, возможно, ещё пропадёт: с отключённым правилом или неисправным сервером Raft ничего не гарантирует.
+entry-committed-unprotected = { entry-name } зафиксирована, но не защищена: из-за отключённого правила или неисправного сервера гарантия Raft не действует.
 entry-unproven = { entry-name }, возможно, ещё пропадёт: она есть у { entry-copies }, но лидер без неё пока не исключён.
 entry-too-few = { entry-name }, возможно, ещё пропадёт: она есть у { entry-copies }, а большинство — { $needed }.
 entry-title = Может ли «{ $value }» пропасть? Индекс { $index }, терм { $term }

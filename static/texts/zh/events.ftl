@@ -60,16 +60,16 @@ figure-broken = { $condition }（规则已关闭）
 
 ## Elections
 
-event-campaigns = { $server } 超时，发起任期 { $term } 的选举：它在 { $ms } ms 的超时时间内没有收到领导者的消息。
+event-campaigns = { $server } 超时，发起任期 { $term } 的选举：它没有收到领导者的消息。
 event-campaigns-untimed = { $server } 超时，发起任期 { $term } 的选举：它投票给自己并请求投票。
-event-campaigns-again = { $server } 超时，重新发起任期 { $term } 的选举：它在 { $ms } ms 内既未当选，也没有收到胜者的消息。
+event-campaigns-again = { $server } 超时，在任期 { $term } 重新竞选：它没有得知任何胜者。
 event-campaigns-alone = { $server } 当选任期 { $term } 的领导者：它自己的一票就是多数。
 event-retry-votes = { $server } 重发 RequestVote：尚未收到 { $silent } 的回复。
 event-retry-pre-votes = { $server } 重发 PreVote：尚未收到 { $silent } 的回复。
 event-retry-nobody = { $server } 此刻没有需要重发的消息。
-event-asks-first = { $server } 超时，发起任期 { $term } 的预投票：它在 { $ms } ms 的超时时间内没有收到领导者的消息。
+event-asks-first = { $server } 超时，发起任期 { $term } 的预投票：它没有收到领导者的消息。
 event-asks-first-untimed = { $server } 超时，发起任期 { $term } 的预投票：确认能当选之前，它不增加任期。
-event-asks-first-again = { $server } 再次发起任期 { $term } 的预投票：它在 { $ms } ms 内没有获得多数票。
+event-asks-first-again = { $server } 再次发起任期 { $term } 的预投票：它在超时前没有获得多数票。
 event-pre-votes =
     { $subjects ->
         [several] { $server } 同意 { $candidate } 在任期 { $term } 的预投票：它们没有活跃的领导者，且 { $candidate } 的日志足够新。
@@ -91,7 +91,7 @@ event-sticks-to-leader =
            *[no] 它刚收到过领导者 { $leader } 的消息
         }。
     }{ $kind ->
-        [request-vote] 这是针对投票请求的例外。
+        [request-vote] 领导者粘性是针对投票请求的例外。
        *[other] 这是任期规则的例外。
     }
 event-whose-pre-vote = { $voter } 的预投票
@@ -151,17 +151,20 @@ event-steps-down =
         [leader] 领导者 { $server }
         [candidate] 候选人 { $server }
        *[other] { $server }
-    } 退为跟随者：{ $from } { $via ->
-        [reply] 回复的任期
-       *[request] 的任期
-    }是 { $term }，服务器看到更高的任期就会退位。
+    } 退为跟随者：它必须服从 { $from } { $via ->
+        [reply] 回复
+       *[request] 请求
+    }中更高的任期 { $term }。
 event-follows = { $server } 承认 { $leader } 是任期 { $term } 的领导者：跟随者从当选者发来的消息得知选举结果。
 event-gives-way =
     { $role ->
         [leader] 领导者 { $server }
         [candidate] 候选人 { $server }
        *[other] { $server }
-    } 退为跟随者：{ $leader } 是任期 { $term } 的领导者，所有服务器都跟随最新任期的领导者。
+    } 退为跟随者：它必须跟随{ $role ->
+        [leader] 更高任期 { $term } 的领导者
+       *[other] 任期 { $term } 的胜者
+    } { $leader }。
 
 ## Log replication
 
@@ -181,7 +184,10 @@ event-hears =
     }
 event-hears-last = { $server } 收到 { $leader } 的最后一条消息：它早已在传输中。此后 { $leader } 的心跳不会再重置它的选举计时器。
 event-retry-entries = { $server } 重发条目：尚未收到 { $silent } 的确认，所以再次尝试。
-event-takes = { $server } 在索引 { $index } 追加“{ $values }”：多数派存有该条目之后，领导者才回复客户端。
+event-takes = { $server } 在索引 { $index } 追加“{ $values }”：客户端要等{ $quorum ->
+        [joint] 新旧两个配置各自的多数派
+       *[single] 多数派
+    }存下该条目。
 event-takes-alone = { $server } 在索引 { $index } 追加客户端命令“{ $values }”。
 event-sends-on = { $server } 把请求“{ $values }”重定向到它最后所知的领导者 { $leader }：只有领导者接受命令。
 event-knows-no-leader = { $server } 拒绝请求“{ $values }”：它不知道领导者是谁，客户端需要重试。
@@ -220,6 +226,10 @@ event-replica =
     { $server } 得知 { $follower } 已复制到索引 { $match }：{ $more ->
         [yes] 这条回复所对应的请求不含后面的条目
         [committed] 这部分早已提交，并没有等待这条回复
+        [unwritten] 提交需要多数派，而它自己的副本还没有写入磁盘
+        [learner] 只有投票成员的副本才计入多数派
+        [older] 仅凭多数派不能提交之前任期的条目
+        [joint] 现在提交需要 C-old 和 C-new 各自的多数派
        *[no] 领导者需要多数投票成员的确认
     }。
 event-answer = { $server } 收到 { $follower } 的确认：其中没有确认新的条目。
@@ -240,7 +250,8 @@ event-applies =
         [0] { event-indexes } 处的条目
        *[other] { event-indexes } 处的条目（“{ $values }”）
     }
-event-commits = { $server } 提交{ event-applies }：收到 { $follower } 的回复后，它知道多数派已完成复制。
+event-commits = { $server } 提交{ event-applies }：{ $follower } 的回复确认多数派已完成复制。
+event-commits-misled = { $server } 提交{ event-applies }：收到 { $follower } 的回复后，它误以为多数派已完成复制。
 event-commits-joint = { $server } 提交{ event-applies }：加上 { $follower }，C-old 和 C-new 的多数派都已完成复制。
 event-commits-older = { $server } 提交{ event-applies }：加上 { $follower }，多数派已存有当前任期 { $term } 的索引 { $last }，之前的条目随之提交。
 event-commits-alone = { $server } 提交{ event-applies }：算上它自己的副本已达到多数。
@@ -249,7 +260,10 @@ event-holds-back =
         [few] 半数服务器
        *[most] 多数派
     }已存有它，但这不足以防止之前任期的条目被覆盖。必须先提交一个任期 { $term } 的条目。
-event-learns-commit = { $server } 提交{ event-applies }：跟随者从领导者的下一条消息得知提交，之后才应用。
+event-learns-commit = { $server } 提交{ event-applies }：{ $entries ->
+        [configuration] 领导者通告了提交。配置在写入日志时就已生效
+       *[commands] 领导者通告提交后，跟随者才应用条目
+    }。
 
 ## Reads (§8)
 
@@ -334,7 +348,7 @@ event-transfer = { $server } 开始把领导权转移给 { $target }：它停止
 event-transfer-now = { $server } 开始把领导权转移给 { $target }：它停止接受命令。
 event-hands-over = { $server } 向 { $target } 发送 TimeoutNow：两者的日志已经一致。
 event-transfer-ended = { $server } 中止领导权转移：{ $target } 没有及时接任。
-event-loses-quorum = 领导者 { $server } 退位：它在一个选举超时内没有收到多数派的回复。
+event-loses-quorum = 领导者 { $server } 退位：它收不到多数派的回复，且开启了可选的法定人数检查。
 event-keeps-quorum = { $server } 仍是领导者：多数派仍在回复。
 
 ## Late, duplicated and lost messages
@@ -378,6 +392,7 @@ event-late-place =
     }。
 event-late-snapshot = { event-ignores-late }：该回复不会推进到索引 { $last } 为止的快照的传输。
 event-late-read = { event-ignores-late }：那次读取已不需要这条消息。
+event-late-read-index = { $server } 已有读索引：{ $from } 的回复是重复的，读取仍在等待日志应用到该索引。
 event-stale-request = { $server } 忽略 { $from } 的回复：它不对应任期 { $term } 的任何请求，因此不能确认任何事。
 event-leads-itself = { $server } 忽略这条消息：它自己就是任期 { $term } 的领导者，正常的服务器不会发出这条消息。
 event-leads-too = { $server } 忽略 { $from } 的{ message-word }：两者都是任期 { $term } 的领导者。
@@ -432,6 +447,10 @@ event-resumed = { $server } 恢复运行：它从暂停时的状态继续。
 event-disk-writes-first = { $server } 发送消息前先持久化{ $what }：消息的内容在崩溃后也必须成立。
 event-disk-writes = { $server } 开始持久化{ $what }。
 event-disk-wrote = { $server } 已持久化{ $what }：等待这次写入的消息随即发出。
+event-disk-not-durable = { $server } { $phase ->
+        [end] 已写入
+       *[start] 写入
+    }{ $what }，但崩溃后仍会丢失：相应的持久化规则已关闭。
 event-disk-failed = { $server } 停止运行：磁盘写入失败，而它不能确认尚未持久化的内容。
 event-disk-lost = { $server } 丢失了{ $what }：数据还没有写到磁盘。
 event-deviates = { $server } 被人为接管：它将按指定方式处理下一个请求，不受 Raft 规则约束。
@@ -442,6 +461,7 @@ event-wiped-running = { $server } 的磁盘被清空：它重启后没有任期�
 event-write-will-fail = { $server } 的下一次磁盘写入将会失败。
 event-disk-set = { $server } 的磁盘写入现在需要 { $min }–{ $max } ms。
 event-disk-reset = { $server } 恢复使用集群的磁盘延迟。
+event-disk-lies = { $servers } 的磁盘写入不再可靠：磁盘报告写入完成，但崩溃后数据可能丢失。
 event-set = 设置已更改：选举超时 { $timeoutmin }–{ $timeoutmax } ms，心跳 { $heartbeat } ms，延迟 { $latencymin }–{ $latencymax } ms，丢包 { $loss }%，重复 { $doubled }%。
 event-switched-on = 已启用：{ $setting }。
 event-switched-off = 已关闭：{ $setting }。
@@ -538,7 +558,7 @@ explanation-on-paper = 两者都必须持久化
 explanation-asked-nobody = 它没有确认自己的领导权
 explanation-asked-no-leader = 它没有向领导者询问读索引
 explanation-nothing-of-term = 它还没有提交本任期的条目
-explanation-nothing-committed = 它还没有提交任期 { $term } 的条目
+explanation-nothing-committed = 此前它还没有提交任期 { $term } 的条目
 explanation-on-disk = 日志必须持久化
 
 ## Captions in the sequence diagram: at most 60 characters, with ` · ` before the reason
@@ -628,11 +648,11 @@ caption-asks-index = 向 { $leader } 询问读索引
 caption-index-requested = 读索引为 { $index }
 caption-confirms = 确认领导者 { $leader }
 caption-confirmed = { $follower } 已确认
-caption-late-read = 忽略 { $from } · 读取已结束
+caption-late-read = 忽略 { $from } · 已不需要该回复
 caption-stale-request = 忽略 { $from } · 回复的是之前的任期
 caption-crashed = 崩溃 · 易失状态丢失
-caption-writes-first = 先持久化{ $what }
-caption-wrote = 已持久化{ $what }
+caption-writes-first = 先写入{ $what }
+caption-wrote = 已写入{ $what }
 caption-write-failed = 停止 · 磁盘写入失败
 caption-lost-unwritten = 丢失{ $what } · 未持久化
 caption-deviates = 下一个回复由人为指定

@@ -2,7 +2,17 @@
 
 ## The narration line. Everything up to the first colon or period is bold.
 
-narration-leader-down = 领导者 { $server } 崩溃：它不再发送心跳来重置跟随者的选举计时器。
+narration-leader-down = 领导者 { $server } 崩溃：不再有心跳重置选举计时器。
+narration-restarted = { $server } 重启为跟随者：只有任期、投票和日志是持久化的。
+narration-rejoined = 原领导者 { $server } 现在跟随 { $leader }：它采用更高的{ $commit ->
+        [learned] 任期 { $term }，并重新得知提交进度
+       *[unchanged] 任期 { $term }
+    }。
+narration-partitioned = 网络发生分区：只有多数派才能选出领导者或提交。
+narration-splitting = 强制制造选票瓜分：模拟器触发超时，并{ $delays ->
+        [held] 暂扣发给 { $held } 的请求
+       *[ordered] 安排请求的顺序
+    }。
 narration-needed =
     { $set ->
         [only] 所需的 { $needed } 票（共 { $members } 票）
@@ -22,36 +32,41 @@ narration-split-vote =
     }候选人能获得{ $cause ->
         [rivals] { narration-needed }
         [unreachable] { narration-needed }，因为联系不上 { $servers }
-       *[held] { narration-needed }，因为模拟器暂扣了发给 { $servers } 的请求
+       *[held] { narration-needed }，因为发给 { $servers } 的请求被暂扣
     }。{ $timeouts ->
         [fixed] 超时时间相同时，平局很可能重演。
         [narrow] 每台服务器的选举超时都是 { $timeout }，所以它们往往同时超时。
        *[random] 随机超时决定谁先重试。
     }
-narration-no-leader = 目前没有领导者。选举计时器最先超时的服务器将发起选举。
+narration-no-leader = 目前没有领导者。谁先超时，谁就发起选举。
 narration-paused = 领导者 { $server } 已暂停：它不再发送心跳，其他服务器可以选出新的领导者。
 narration-too-few-up = 无法选出领导者：{ $members } { narration-voters }中有 { $have } 个在运行，而多数派仍然需要 { $needed } 个。
 narration-no-side = 无法选出领导者：分区的任何一侧都没有正常运行的多数派。
 narration-cut-links = 无法选出领导者：链路中断，没有服务器能与多数派双向通信。
-narration-no-candidate = 无法选出领导者：能联系上多数派的服务器，要么日志过旧，要么不是投票成员。
+narration-no-candidate = 无法选出领导者：每台服务器或在自己的配置中凑不齐多数派，或日志过旧，或没有投票权。
 narration-election = 选举进行中：{ $servers } 正在请求投票，当选要获得{ narration-needed }。
 narration-pre-vote = 预投票进行中：{ $servers } 要先获得{ narration-needed }的承诺，才能发起选举。
-narration-leads = { $server } 是任期 { $term } 的领导者。它的心跳使跟随者的选举计时器不会超时。
+narration-leads = { $server } 是任期 { $term } 的领导者。它的心跳使跟随者不会超时。
 narration-leads-some =
-    { $server } 是任期 { $term } 的领导者。它能联系上 { $members } { narration-voters }中的 { $have } 个，{ $set ->
-        [only] 任意 { $needed } 个就足以提交
-       *[other] 足以提交
+    { $server } 是任期 { $term } 的领导者。它能联系上 { $set ->
+        [only] { $members } { narration-voters }中的 { $have } 个，任意 { $needed } 个就足以提交
+       *[other] C-old 和 C-new 各自的多数派，足以提交
     }。
+narration-keeps-retrying = 对其余成员，它会不断重试。
 narration-leads-alone = { $server } 是任期 { $term } 的领导者。它是唯一的投票成员，自己就是多数派。
-narration-replicating = { $server } 正在复制索引 { $index }：多数派存下之后就会提交。
+narration-replicating = { $server } 正在复制索引 { $index }：{ $set ->
+        [only] 多数派
+       *[other] C-old 和 C-new 各自的多数派
+    }存下之后就会提交。
 narration-cut-off = 领导者 { $server } 联系不上多数派：它仍接受命令，但无法提交。
 narration-cut-off-read = 领导者 { $server } 无法回答读请求：没有多数派确认它仍是领导者，它的数据可能已过期。
 narration-unanswered = 领导者 { $server } 无法提交：它收到的回复太少。它的心跳仍能送达，所以这些跟随者不会发起选举。
 narration-all-cut-off = 领导者 { $server } 联系不上多数派：它无法提交新命令，其他服务器也无法当选。
 narration-outdated = { $server } 仍以领导者自居：它还不知道任期 { $term } 已经开始。
-narration-two-leaders = { $server } 是任期 { $term } 的领导者。{ $other } 还不知道这个任期，仍以任期 { $old } 的领导者自居。
+narration-two-leaders = { $server } 是任期 { $term } 的领导者。{ $other } 并不知情，仍以任期 { $old } 的领导者自居。
 narration-still-leads = { $other } 仍自认为是任期 { $old } 的领导者。
 narration-write-survived = 写入的“{ $value }”保留了下来：只有存有它的服务器才能当选。
+narration-no-op = 它追加可选的空操作条目（∅），以提交之前的条目。
 narration-lacks-write = 因此它也缺少已提交的写入“{ $value }”。
 narration-survived-committed = “{ $value }”保留了下来，且仍是已提交的：多数派已存储它。领导者 { $server } 会随自己的下一个条目把它标为已提交。
 narration-survived-uncommitted = “{ $value }”保留了下来，且不会丢失。领导者 { $server } 只能随本任期的条目一起提交它。
@@ -63,7 +78,7 @@ narration-short-timeout = 选举超时对这个网络来说太短：选票往返
 narration-stall-loss = 没有消息能送达：网络丢弃了全部消息。
 narration-stall-read = 领导者 { $server } 还不能回复读请求：它必须先提交一个本任期的条目。
 narration-stall-earlier-term = 领导者 { $server } 不能把索引 { $index } 标为已提交：它必须先提交一个本任期的条目。
-narration-stall-old-leader = { $server } 是任期 { $term } 的领导者。请求在旧领导者 { $other } 上徒劳等待，它联系不上多数派。
+narration-stall-old-leader = 请求卡在旧领导者 { $other } 上：只有 { $server } 能联系上多数派。
 narration-stall-paused = { $server } 是任期 { $term } 的领导者。请求卡在已暂停的 { $other } 上。
 narration-stall-follower = 读取卡在 { $other } 上：它无法与领导者 { $server } 双向通信。
 narration-stall-joining = { $other } 无法追上日志：领导者 { $server } 收不到它的回复。
@@ -72,27 +87,29 @@ narration-stall-leftover = { $other } 在索引 { $index } 留有未提交的条
 narration-stall-abandoned = { $server } 是任期 { $term } 的领导者。{ $other } 未能加入，因为那次成员变更已被放弃。
 narration-remedy-request = 请发送一个客户端请求。
 narration-remedy-heal = 请恢复网络。
+narration-remedy-request-and-heal = 请先发送客户端请求，再恢复网络。
 narration-remedy-restart = 请重启 { $servers }。
 narration-remedy-resume = 请恢复 { $servers }。
 narration-remedy-add = 请重新添加 { $server }。
 narration-remedy-wipe = 请清空它的磁盘。
 narration-remedy-loss = 请降低丢包率。
 narration-timeouts = { $cause ->
-        [timer] { $servers } 超时，发起任期 { $term } 的选举：它们在超时时间内没有收到领导者的消息。
+        [timer] { $servers } 超时，发起任期 { $term } 的选举：它们没有收到领导者的消息。
        *[message] { $servers } 发起任期 { $term } 的选举：各自投票给自己并请求选票。
     }
 narration-pre-votes = { $servers } 发起任期 { $term } 的预投票：预投票不会改变任何服务器的任期。
 narration-defeated = { $server } 在任期 { $term } 的选举中落败。
 narration-caught-up = { $servers } 已追上进度。
+narration-stores-configuration = { $server } 追加“{ $values }”：配置一写入日志就生效。
 narration-members-committed = 成员变更已完成：{ $count ->
         [0] 现在只有 { $voters } 有投票权
        *[other] { $servers } 现在有投票权
     }，多数派是 { $members } 台中的 { $needed } 台。
 narration-committed-everywhere = 全部 { $count } 台服务器现在都知道“{ $values }”已提交：{ $server } 从领导者的消息中得知。
 narration-overwrites =
-    { $servers } 在索引 { $index } 处用“{ $new }”覆盖“{ $old }”：{ $committed ->
-        [yes] 一个已提交的条目丢失了
-       *[no] 以领导者的日志为准，且“{ $old }”没有被提交
+    { $servers } { $committed ->
+        [yes] 在索引 { $index } 处用“{ $new }”覆盖“{ $old }”：一个已提交的条目丢失了
+       *[no] 用“{ $new }”覆盖未提交的“{ $old }”：以领导者的日志为准
     }。
 
 ## The inspector's tabs
@@ -104,6 +121,7 @@ step-empty = 点击“单步”查看服务器所做的检查。点击日志条�
 step-in-flight = 传输中
 step-not-delivered = 投递这条消息，查看 { $server } 如何处理。
 step-own-rule = 这是本模拟器自己的规则。在论文中，服务器会采纳任何回复中更新的任期。
+step-forced-election = 强制发起的选举不受领导者粘性限制，因此该请求不会被忽略。
 step-past-the-cut = 链路中断时，这条消息已经走过一半路程，所以仍会到达。
 
 ## What caused a step
@@ -241,6 +259,7 @@ step-result-role =
 step-result-client = 回复客户端
 step-result-likewise = { $first } · { $servers } 同样如此
 step-result-skips = 跳过索引 { $index } 的重复命令
+step-result-no-op = 追加空操作条目
 step-result-redirects = 把客户端重定向到 { $leader }
 step-result-retry = 客户端需要重试
 step-result-ignored = 消息被忽略
@@ -290,6 +309,7 @@ entry-outvoted = { entry-name }仍可能丢失：{ $server } 没有它，却{ $w
     }赢得选举。
 entry-unwritten = { entry-name }仍可能丢失：只有{ entry-copies }已将它写入磁盘，其余副本会在崩溃时消失。
 entry-unprotected = { entry-name }或许仍会丢失：关闭了安全规则或有服务器行为异常时，Raft 不作任何保证。
+entry-committed-unprotected = { entry-name }已提交，但不受保护：关闭规则或服务器行为异常使 Raft 的保证失效。
 entry-unproven = { entry-name }或许仍会丢失：它存于{ entry-copies }，但还不能排除出现缺少它的领导者。
 entry-too-few = { entry-name }或许仍会丢失：它存于{ entry-copies }，而多数派需要 { $needed } 台。
 entry-title = “{ $value }”会丢失吗？索引 { $index }，任期 { $term }

@@ -5,8 +5,8 @@ use std::collections::BTreeMap;
 use std::rc::Rc;
 
 use app_state::{
-    Action, ClockAction, ClusterAction, FrameClock, Notice, Pace, Preset, READING_MS, RunAction,
-    Speed, TravelAction, Unattainable,
+    Action, ClockAction, ClusterAction, FrameClock, Notice, Pace, Preset, READING_MS, ReadingTimer,
+    RunAction, Speed, TravelAction, Unattainable,
 };
 use cluster::{Cluster, Command, Settings};
 use diagnosis::Report;
@@ -212,6 +212,8 @@ fn the_speed_never_changes_the_run() {
     for seed in seeds(1..=6) {
         let (mut auto, mut fixed) =
             (Player::with_leader(5, seed), Player::with_leader(5, seed).app);
+        auto.frames =
+            FrameClock::new(ReadingTimer::new(|state| state.position() as u32 % 7 * 1_000));
         fixed.0 = fixed.0.with_slowdown(1);
         for fault in &faults {
             auto.app.try_apply(fault.clone());
@@ -259,7 +261,11 @@ fn every_turning_point_is_narrated_for_its_reading_time() {
                 let report = Report::new(&moment, &branch.seek(moment.place + 1));
                 if !report.turning_points.is_empty() {
                     let shown = &shared_with[&moment.place];
-                    assert_eq!(shown.servers.union(report.servers), shown.servers);
+                    // A step that only repeats the caption for another server may be left out.
+                    let is_repeat = shown
+                        .merged(&report)
+                        .is_some_and(|merged| merged.sentences() == shown.sentences());
+                    assert!(is_repeat || report.servers.difference(shown.servers).is_empty());
                     let is_read = shown_us[&shown.moment.place] >= Micros::from(READING_MS) * 1_000;
                     assert!(is_read, "{servers} servers, seed {seed}: {:?}", report.turning_points);
                 }

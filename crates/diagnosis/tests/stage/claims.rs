@@ -10,7 +10,7 @@ use layout::timeline::{
     EVENT_US, Strip, TimelineLayout, TimelineRun, TimelineUnit, TimelineWindow,
 };
 use layout::{ClientRpc, ServerView};
-use raft::{BreakableRule, Entry, Message, Micros, RoleKind, ServerId, ServerSet};
+use raft::{BreakableRule, Entry, Message, Micros, RoleKind, ServerId, ServerSet, Term};
 use text::Texts;
 
 use super::experiments::{
@@ -222,7 +222,9 @@ fn stalled(cluster: &Cluster, leader: ServerId, claim: Stall) -> Checked {
         }
         Stall::Joining(id) | Stall::Abandoned(id) => !now.members().contains(id),
         Stall::Transfer(id) => !is_leader(now, id) || is_leader(cluster, id),
-        Stall::Leftover(id, index) => card(now, id).log.get(index).is_some(),
+        Stall::Leftover(servers, index) => {
+            servers.iter().all(|id| card(now, id).log.get(index).is_some())
+        }
     };
     require!(is_stuck(cluster), claim);
     let mut has_moved = false;
@@ -286,6 +288,15 @@ fn split_vote(cluster: &Cluster, claim: &SplitVote) -> Checked {
     Ok(())
 }
 
+/// Checks that a server once led its previous term, and is now a follower in the term of `claim`'s leader.
+fn rejoined(now: &Cluster, before: &Cluster, id: ServerId, claim: (ServerId, Term)) -> Checked {
+    let (leader, term) = claim;
+    let winner = |term| now.safety().and_then(|safety| safety.leader_of(term));
+    require!(winner(card(before, id).term) == Some(id) && winner(term) == Some(leader), claim);
+    require!((card(now, id).role, card(now, id).term) == (RoleKind::Follower, term), claim);
+    Ok(())
+}
+
 /// Checks one turning point of a report.
 fn turning_point(now: &Cluster, report: &Report, claim: &TurningPoint) -> Checked {
     let before = &report.moment.before;
@@ -308,6 +319,7 @@ fn turning_point(now: &Cluster, report: &Report, claim: &TurningPoint) -> Checke
             require!(is_leader(before, *id) && !is_leader(now, *id), claim);
             require!(term.is_none_or(|term| card(now, *id).term == term), claim);
         }
+        TurningPoint::Rejoined(id, leader, term) => rejoined(now, before, *id, (*leader, *term))?,
         TurningPoint::SplitVote(split) => {
             require!(
                 !matches!(Outlook::of(before), Outlook::SplitVote(old) if old == *split),

@@ -59,7 +59,7 @@ fn a_majority_with_a_crashed_server_is_not_a_majority() {
     demo.press(ClusterAction::CrashLeader);
     demo.play(2_000);
     demo.assert_lines(&expect![[r#"
-        The network is partitioned: only S1, S2 and S3 form a majority, so only they can win a new election or commit a new command.
+        The network is partitioned: only a majority can elect or commit.
         Leader S1 is down. No leader can be elected: no side of the partition has a running majority.
         No leader can be elected: no side of the partition has a running majority. Heal the network.
     "#]]);
@@ -92,31 +92,28 @@ fn healing_names_the_deposed_leader_and_the_lost_entry() {
     demo.press(ClusterAction::Execute(Command::Heal));
     demo.play(600);
     demo.assert_lines(&expect![[r#"
-        The network is partitioned: only S3, S4 and S5 form a majority, so only they can win a new election or commit a new command.
+        The network is partitioned: only a majority can elect or commit.
         S1 appends “a” at index 1. Leader S1 cannot reach a majority: it still accepts commands, but cannot commit them.
         Leader S1 cannot reach a majority: it still accepts commands, but cannot commit them. Heal the network.
-        S4 times out and starts an election for term 2: it heard from no leader during its timeout of 205 ms.
-        S4 and S5 time out and start elections for term 2: they heard from no leader during their timeouts.
-        Split vote 2–1: even with S3’s vote for S4, no candidate can reach 3 of 5 votes with S1 and S2 unreachable. Random timeouts decide who tries next.
-        Split vote 2–1: no candidate can reach 3 of 5 votes with S1 and S2 unreachable. Random timeouts decide who tries next.
-        S4 times out and starts a new election for term 3: it neither won nor heard from a winner within 210 ms.
-        S3 and S4 time out and start elections for term 3: they heard from no leader during their timeouts.
-        Split vote 2–1: even with S5’s vote for S4, no candidate can reach 3 of 5 votes with S1 and S2 unreachable. Random timeouts decide who tries next.
-        Split vote 2–1: no candidate can reach 3 of 5 votes with S1 and S2 unreachable. Random timeouts decide who tries next.
-        S3 times out and starts a new election for term 4: it neither won nor heard from a winner within 207 ms.
-        S3 and S4 time out and start elections for term 4: they heard from no leader during their timeouts.
-        Split vote 2–1: even with S5’s vote for S3, no candidate can reach 3 of 5 votes with S1 and S2 unreachable. Random timeouts decide who tries next.
-        Split vote 2–1: no candidate can reach 3 of 5 votes with S1 and S2 unreachable. Random timeouts decide who tries next.
-        S5 times out and starts an election for term 5: it heard from no leader during its timeout of 170 ms.
-        S5 is elected leader of term 5: with S3’s vote it has 3 of 5, a majority. S1 still acts as the leader of term 1.
-        S5 is the leader of term 5. A request waits in vain at the old leader S1, which has no majority. Heal the network.
-        S5 appends “b” at index 1: a leader answers the client only once a majority stores the entry.
-        S5 commits “b” at index 1: with S3’s reply, it knows that a majority stores it.
-        S3 commits “b” at index 1: a follower learns of a commit from the leader’s next message, and only then applies it.
-        S5 is the leader of term 5. A request waits in vain at the old leader S1, which has no majority. Heal the network.
+        S4 times out and starts an election for term 2: it heard from no leader.
+        Split vote 2–1: despite S3’s vote for S4, nobody can reach 3 of 5 votes with S1 and S2 unreachable. Random timeouts decide who retries.
+        Split vote 2–1: nobody can reach 3 of 5 votes with S1 and S2 unreachable. Random timeouts decide who retries.
+        S4 times out and retries in term 3: it heard of no winner.
+        Split vote 2–1: despite S5’s vote for S4, nobody can reach 3 of 5 votes with S1 and S2 unreachable. Random timeouts decide who retries.
+        Split vote 2–1: nobody can reach 3 of 5 votes with S1 and S2 unreachable. Random timeouts decide who retries.
+        S3 times out and retries in term 4: it heard of no winner.
+        Split vote 2–1: despite S5’s vote for S3, nobody can reach 3 of 5 votes with S1 and S2 unreachable. Random timeouts decide who retries.
+        Split vote 2–1: nobody can reach 3 of 5 votes with S1 and S2 unreachable. Random timeouts decide who retries.
+        S5 times out and starts an election for term 5: it heard from no leader.
+        S5 is elected leader of term 5: with S3’s vote it has 3 of 5, a majority. S1 still acts as leader of term 1.
+        A request is stuck at the old leader S1: only S5 reaches a majority. Send a client request, then heal the network.
+        S5 appends “b” at index 1: the client waits until a majority stores it.
+        S5 commits “b” at index 1: S3’s reply confirms that a majority stores it.
+        S3 commits “b” at index 1: a follower applies entries once the leader announces their commit.
+        A request is stuck at the old leader S1: only S5 reaches a majority. Heal the network.
         The network is healed: no link is blocked anymore.
-        S2 overwrites “a” with “b” at index 1: the leader’s log wins, and “a” was not committed.
-        Leader S1 steps down: S5 is the leader of term 5, and everyone follows the newest term’s leader. S1 overwrites “a” with “b” at index 1: the leader’s log wins, and “a” was not committed.
+        S2 overwrites the uncommitted “a” with “b”: the leader’s log wins.
+        Leader S1 steps down: it must follow S5, which leads the higher term 5. S1 overwrites the uncommitted “a” with “b”: the leader’s log wins.
     "#]]);
     let state = &demo.audience.state;
     let outcome = layout::latest_client_activity(state.past(), state.cluster());
@@ -149,10 +146,10 @@ fn a_split_vote_names_every_vote_that_is_granted() {
     (0..30).for_each(|_| demo.press(ClockAction::Step));
     demo.lines.retain(|line| line.contains("votes for") || line.contains("’s vote"));
     demo.assert_lines(&expect![[r#"
-        Leader S1 steps down: S2 has term 2, and a higher term makes a server a follower. S1 votes for S2.
+        Leader S1 steps down: it must yield to S2’s higher term 2. S1 votes for S2.
         S5 votes for S3: a server’s one vote in term 2 goes to the first candidate with an up-to-date log.
         S2 receives S1’s vote: it has 2 and needs 3.
-        Split vote 2–2–1: even with S5’s vote for S3, no candidate can reach 3 of 5 votes. Random timeouts decide who tries next.
+        Split vote 2–2–1: despite S5’s vote for S3, nobody can reach 3 of 5 votes. Random timeouts decide who retries.
         S5 votes for S3: a server’s one vote in term 3 goes to the first candidate with an up-to-date log.
         S2 votes for S4: a server’s one vote in term 3 goes to the first candidate with an up-to-date log.
         S1 votes for S3: a server’s one vote in term 3 goes to the first candidate with an up-to-date log.
@@ -171,9 +168,9 @@ fn a_new_server_joins_the_leader_or_the_narration_says_why_not() {
     demo.press(Action::play_lines("split S6"));
     demo.play(3_300);
     demo.assert_lines(&expect![[r#"
-        The network is partitioned: only S1, S2 and S3 form a majority, so only they can win a new election or commit a new command.
+        The network is partitioned: only a majority can elect or commit.
         S6 will be on leader S1’s side of the partition: a new server must first receive the leader’s log.
-        The network is partitioned: only S1, S2, S3, S4 and S5 form a majority, so only they can win a new election or commit a new command.
+        The network is partitioned: only a majority can elect or commit.
         S6 cannot catch up on the log: leader S1 gets no replies from it. Heal the network.
         S1 abandons adding S6: catching up takes too long. The change can be requested again.
         S1 is the leader of term 1. S6 never joined, because that change was abandoned. Heal the network. Add S6 again.
@@ -250,7 +247,7 @@ fn a_candidate_with_a_short_log_loses_with_the_same_words_however_it_is_played()
     (0..2).for_each(|_| demo.press(ClusterAction::DeliverAll));
     demo.assert_lines(&expect![[r#"
         S2, S4 and S5 append “a” at index 1: a leader sends each follower whatever its log lacks.
-        S1 commits “a” at index 1: with S2’s reply, it knows that a majority stores it.
+        S1 commits “a” at index 1: S2’s reply confirms that a majority stores it.
         S3 times out and starts an election for term 2: it votes for itself and requests votes.
         S2, S4 and S5 deny S3 their votes: no server votes for a log that is less up to date than its own.
         S3 loses the election for term 2. S3 gets no vote from S2, S4 and S5: S3’s log is less up to date.
@@ -260,13 +257,10 @@ fn a_candidate_with_a_short_log_loses_with_the_same_words_however_it_is_played()
     demo.play(40);
     demo.assert_lines(&expect![[r#"
         S2, S4 and S5 append “a” at index 1: a leader sends each follower whatever its log lacks.
-        S1 commits “a” at index 1: with S2’s reply, it knows that a majority stores it.
+        S1 commits “a” at index 1: S2’s reply confirms that a majority stores it.
         S3 times out and starts an election for term 2: it votes for itself and requests votes.
         S5 denies S3 its vote: no server votes for a log that is less up to date than its own, and S3’s is empty.
-        S2 and S5 deny S3 their votes: no server votes for a log that is less up to date than its own.
-        S2, S4 and S5 deny S3 their votes: no server votes for a log that is less up to date than its own.
         S3 loses the election for term 2. S3 gets no vote from S5: S3’s log is less up to date.
-        S3 loses the election for term 2. S3 gets no vote from S4 and S5: S3’s log is less up to date.
     "#]]);
 }
 
@@ -279,7 +273,6 @@ fn a_refusal_that_keeps_repeating_is_explained_once() {
     demo.lines.retain(|line| line.contains("ignore"));
     demo.assert_lines(&expect![[r#"
         S2 ignores S4’s RequestVote for term 2: it recently heard from leader S1. Leader stickiness is an exception for vote requests.
-        S2, S3 and S5 ignore S4’s RequestVote for term 2: they recently heard from leader S1. Leader stickiness is an exception for vote requests.
     "#]]);
 }
 
@@ -299,16 +292,15 @@ fn a_retried_command_is_applied_once_and_a_removed_leader_says_why_it_leaves() {
     demo.play(100);
     demo.assert_lines(&expect![[r#"
         Enabled: Client retries, 200 ms.
-        S1 appends “a” at index 1: a leader answers the client only once a majority stores the entry.
+        S1 appends “a” at index 1: the client waits until a majority stores it.
         S2, S3, S4 and S5 append “a” at index 1: a leader sends each follower whatever its log lacks.
-        Leader S1 is down: it sends no more heartbeats to reset the followers’ election timers.
-        There is no leader. The first server whose election timer expires will start an election.
+        Leader S1 is down: its heartbeats no longer reset election timers.
+        There is no leader. The first timeout starts an election.
         The client retries “a” at S2: the request timed out. It keeps its ID, C1.1.
-        S3 times out and starts an election for term 2: it heard from no leader during its timeout of 207 ms.
-        S3 and S4 time out and start elections for term 2: they heard from no leader during their timeouts.
+        S3 times out and starts an election for term 2: it heard from no leader.
         S3 is elected leader of term 2: with S5’s vote it has 3 of 5, a majority. The write “a” survived: only a server that stores it can win.
         “a” survived and cannot be lost. Leader S3 commits it only together with an entry of its own term.
-        S3 is the leader of term 2. It reaches 4 of 5 voters, and any 3 are enough to commit.
+        S3 is the leader of term 2. It reaches 4 of 5 voters, and any 3 are enough to commit. It keeps retrying the rest.
         S3 appends “a” at index 2: the client got no reply and retried its command.
         S3 commits “a” at index 1. S3 skips the duplicate at index 2: a retry has the same client ID and request number, so it is applied only once.
         S3 appends C-old,new: every decision now needs a majority of S1, S2, S3, S4 and S5 and a majority of S1, S2, S4 and S5.
@@ -369,8 +361,8 @@ fn a_join_says_why_the_server_waits_and_when_it_votes() {
         S6 has caught up. S1 appends C-old,new: every decision now needs a majority of S1, S2, S3, S4 and S5 and a majority of S1, S2, S3, S4, S5 and S6.
         S1 commits “C-old,new” at index 2: with S6, majorities of both C-old and C-new store the log that far.
         The membership change is complete: S6 now votes, and a majority is 4 of 6.
-        S4 commits “C-new” at index 3: a follower learns of a commit from the leader’s next message, and only then applies it.
-        S1 is the leader of term 1. Its heartbeats keep the followers’ election timers from expiring.
+        S4 commits “C-new” at index 3: the leader announced the commit. A configuration takes effect earlier, when it is stored.
+        S1 is the leader of term 1. Its heartbeats keep the followers from timing out.
     "#]]);
 }
 
@@ -382,8 +374,8 @@ fn an_erased_disk_and_a_repeated_value_are_called_what_they_are() {
         demo.press(Action::play_lines(line));
     }
     demo.assert_lines(&expect![[r#"
-        S1 appends “a” at index 1: a leader answers the client only once a majority stores the entry.
-        S1 appends “a” at index 2: a leader answers the client only once a majority stores the entry.
+        S1 appends “a” at index 1: the client waits until a majority stores it.
+        S1 appends “a” at index 2: the client waits until a majority stores it.
         S2’s disk is wiped: it restarts without its term, vote and log.
         S1’s disk is wiped: it restarts without its term, vote and log.
         S3 crashes: it loses its volatile state. Its term, vote and log are on disk.

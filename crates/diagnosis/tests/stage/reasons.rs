@@ -85,7 +85,7 @@ fn phrases(reason: Reason) -> &'static str {
         Reason::LeaderAlive(_) => "heard from leader|the leader itself|still active",
         Reason::NotAVoter => "not a voting member",
         Reason::ChunkMissing { .. } => "chunk is missing",
-        Reason::NoSuchRead(_) => "no longer waiting",
+        Reason::NoSuchRead(_) => "no longer waiting|already has the read index",
         Reason::OtherSnapshot(_) => "does not advance",
         Reason::LeaseMayHold => "lease",
         Reason::StaleRequest => "answers no request",
@@ -142,7 +142,7 @@ fn refusals(moment: &Moment) -> Vec<&'static str> {
                 Rule::CheckQuorum => "not heard from a majority",
                 Rule::LeaveCluster => "not a voter in it|does not include it",
                 _ if accepts && !moment.before.node(id)?.is_leader() => return None,
-                _ => "higher term|is the leader of term",
+                _ => "higher term|the leader of term",
             }),
             _ => None,
         };
@@ -175,7 +175,7 @@ fn a_refusal_that_is_the_only_news_is_narrated_with_its_reason() {
         // for a log with a later term, and a press gives only one rule.
         let phrases = all.iter().flat_map(|it| it.split('|'));
         phrases
-            .chain(["no candidate can reach", "the later last term wins"])
+            .chain(["nobody can reach", "the later last term wins"])
             .any(|phrase| line.contains(phrase))
     });
     assert!(has_fresh_seeds() || seen.len() >= 15, "the sequences reached only {seen:#?}");

@@ -4,7 +4,9 @@
 use std::fmt::Write;
 use std::rc::Rc;
 
-use app_state::{AppState, ClockAction, ClusterAction, FrameClock, Preset, READING_MS};
+use app_state::{
+    AppState, ClockAction, ClusterAction, FrameClock, Preset, READING_MS, ReadingTimer,
+};
 use cluster::{Cluster, Command, Envelope, Settings};
 use diagnosis::message_of;
 use expect_test::expect_file;
@@ -24,6 +26,9 @@ thread_local!(static TEXTS: Texts = Texts::english());
 
 /// The virtual time for which a playing talk lingers on each result.
 const LINGER_US: Micros = 130_000;
+
+/// The fastest reading that a caption may demand.
+const MAX_WORDS_A_MINUTE: u32 = 250;
 
 /// A part of the talk: its title, and the control that begins it.
 type Part = (&'static str, fn(&Cluster) -> Option<ClusterAction>);
@@ -85,6 +90,14 @@ fn describe(state: &AppState, flights: &[Flight]) -> String {
     format!("{step:<12} | {:<16} | {}", shown.join(", "), caption(state).trim_end())
 }
 
+fn reading_ms(state: &AppState) -> u32 {
+    let line = TEXTS.with(|texts| match state.report() {
+        Some(report) => explain::narrate_step(texts, &report),
+        None => explain::narrate_state(texts, state.cluster()),
+    });
+    line.reading_ms()
+}
+
 /// The page with its frame loop.
 struct Page {
     state: AppState,
@@ -98,7 +111,12 @@ impl Page {
         let settings = Settings { servers, seed, ..Settings::default() };
         let state = AppState::new(settings).expect("the settings are valid");
         let state = state.after(ClockAction::Animate(true));
-        Self { state, frames: FrameClock::default(), clock: 0.0, real_ms: 0 }
+        Self {
+            state,
+            frames: FrameClock::new(ReadingTimer::new(reading_ms)),
+            clock: 0.0,
+            real_ms: 0,
+        }
     }
 
     fn begin(&mut self, (title, control): Part) {
@@ -248,27 +266,46 @@ fn the_usual_talk_matches_its_snapshots() {
 
 #[test]
 fn every_caption_of_a_playing_talk_stays_long_enough_to_be_read() {
-    let step = |shown: &Shown| shown.state.report().map(|report| report.moment.place);
     for (seed, servers) in seeds(1..=7).zip(3..=9) {
-        for Played { title, captions, .. } in play(servers, seed) {
-            // A caption may gain another server, and the presenter ends the last one of each part.
-            for pair in captions.windows(2) {
-                let is_extended = step(&pair[0]).is_some() && step(&pair[0]) == step(&pair[1]);
-                let Shown { state, ms, .. } = &pair[0];
+        for Played { title, mut captions, .. } in play(servers, seed) {
+            // The presenter ends the last caption of each part.
+            captions.pop();
+            for Shown { state, ms, .. } in captions {
+                let line = caption(&state);
+                let words = line.split_whitespace().count() as u32;
                 assert!(
-                    is_extended || *ms >= READING_MS,
-                    "{servers} servers, seed {seed}, {title}, {ms} ms: {}",
-                    caption(state)
+                    ms >= READING_MS && words * 60_000 <= MAX_WORDS_A_MINUTE * ms,
+                    "{servers} servers, seed {seed}, {title}, {ms} ms: {line}"
                 );
             }
         }
     }
 }
 
+#[test]
+fn reading_does_not_make_the_talk_drag() {
+    // The real time that each of `PARTS` may take if nothing, such as a rival candidate, delays it.
+    const BUDGETS_MS: [u32; 10] =
+        [6_700, 0, 7_200, 6_700, 3_600, 6_700, 1_500, 6_700, 3_400, 17_800];
+    let talks: Vec<_> =
+        seeds(1..=7).zip(3..=9).map(|(seed, servers)| play(servers, seed)).collect();
+    for (nth, budget_ms) in BUDGETS_MS.into_iter().enumerate() {
+        let times: Vec<u32> = talks.iter().map(|talk| talk[nth].conclusion_ms).collect();
+        assert!(times.iter().any(|ms| *ms <= budget_ms), "{}: {times:?}", PARTS[nth].0);
+    }
+}
+
 /// With `--nocapture`, this prints the talks for proofreading.
 #[test]
 fn every_talk_shows_its_results() {
-    let results = ["commits “a”", "“a” survived", "still acts", "“b” with “c”", "Split vote"];
+    let results = [
+        "commits “a”",
+        "“a” survived",
+        "Former leader",
+        "still acts",
+        "“b” with “c”",
+        "Split vote",
+    ];
     for seed in seeds(1..=5) {
         for talk in [by_clicker(5, seed), playing(5, seed)] {
             println!("{talk}");

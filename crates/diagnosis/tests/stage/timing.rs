@@ -65,6 +65,6 @@ fn with_a_slow_heartbeat_no_leader_lasts() {
         let cause = "No leader lasts: heartbeats come every 400 ms";
         let blamed = lines.iter().filter(|line| line.contains("times out") && line.contains(cause));
         assert!(term >= 5 && blamed.count() >= 3, "{lines:#?}");
-        assert!(lines.iter().all(|line| !line.contains("from expiring")), "{lines:#?}");
+        assert!(lines.iter().all(|line| !line.contains("from timing out")), "{lines:#?}");
     }
 }

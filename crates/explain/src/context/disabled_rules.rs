@@ -531,7 +531,7 @@ impl Narrator<'_> {
 }
 
 /// Returns whether a server has this entry in its log or its snapshot.
-fn has_entry(node: &Node, id: EntryId) -> bool {
+pub(crate) fn has_entry(node: &Node, id: EntryId) -> bool {
     let log = &node.persistent().log;
     id.index < log.start().index || log.term_at(id.index) == Some(id.term)
 }

@@ -1,13 +1,15 @@
 //! The step inspector's checks for inputs other than messages: timers, client requests and
 //! completed disk writes.
 
+use cluster::PendingWrite;
 use raft::{Payload, ServerSet, Timer};
 use text::key;
 
 use super::checklist::Checklist;
 use super::condition::Condition;
 use super::report::Verdict;
-use crate::format::servers;
+use crate::format::{elapsed_ms, servers};
+use crate::protocol::disk;
 
 impl Checklist<'_> {
     /// Adds the checks for a timer that fired.
@@ -50,8 +52,11 @@ impl Checklist<'_> {
         let values = if self.narrator.is_forced_timeout(self.reaction) {
             self.text(key!("step-value-forced"), &[])
         } else {
-            let waited = self.narrator.waited_us(self.reaction).unwrap_or_default().div_ceil(1_000);
-            self.text(key!("step-value-waited"), &[("ms", waited.into())])
+            let waited_us = self.narrator.waited_us(self.reaction).unwrap_or_default();
+            self.text(
+                key!("step-value-waited"),
+                &[("ms", elapsed_ms(self.narrator.texts, waited_us))],
+            )
         };
         self.add(Condition::TimerExpired, Verdict::Passed, values);
         if self.effects.candidate_term.or(self.effects.pre_vote_term).is_none() {
@@ -111,8 +116,9 @@ impl Checklist<'_> {
 
     /// Adds the checks for a completed disk write, which may let the server win an election or
     /// commit an entry. `data` describes what was written.
-    pub(super) fn add_write(&mut self, data: String) {
-        self.add(Condition::Durable, Verdict::Passed, data);
+    pub(super) fn add_write(&mut self, data: PendingWrite) {
+        let values = disk::describe(self.narrator.texts, data);
+        self.add_enforced(Condition::Durable, !disk::is_durable(self.narrator, data), values);
         match self.effects.won {
             Some((_, votes)) => self.add_election(votes, true),
             None => self.add_commit(None),

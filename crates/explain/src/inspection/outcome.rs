@@ -1,7 +1,7 @@
 //! The step inspector's summary of how a server reacted to an input: the messages that it sent and
 //! the variables that changed.
 
-use raft::{Message, RoleKind, Rule};
+use raft::{Message, Payload, RoleKind, Rule};
 use text::{Texts, key};
 
 use super::fields::{fields, name};
@@ -19,7 +19,10 @@ pub(super) fn result(texts: &Texts, reaction: &Reaction<'_>, waits_for_disk: boo
     let disk_wait = waits_for_disk.then(|| texts.get(key!("step-result-waits")));
     let skipped = (effects.skipped.first())
         .map(|(id, _)| texts.with(key!("step-result-skips"), &[("index", id.index.into())]));
-    let parts = [role, skipped, sent(texts, reaction), disk_wait, client_result(texts, reaction)];
+    let has_no_op = effects.appended.iter().any(|(_, payload)| *payload == Payload::NoOp);
+    let no_op = (has_no_op && effects.won.is_some()).then(|| texts.get(key!("step-result-no-op")));
+    let parts =
+        [role, no_op, skipped, sent(texts, reaction), disk_wait, client_result(texts, reaction)];
     let parts: Vec<String> = parts.into_iter().flatten().collect();
     match effects.ignored {
         _ if !parts.is_empty() => parts.join(" · "),

@@ -8,7 +8,7 @@ use cluster::{
     ServerEvent,
 };
 use diagnosis::{OutcomeKind, Report, message_of};
-use raft::{Rule, ServerId, Timer};
+use raft::{Message, Rule, Server, ServerId, Timer};
 use text::{Texts, key};
 
 use super::checklist::Checklist;
@@ -19,8 +19,8 @@ use crate::context::narrator::Narrator;
 use crate::context::reaction::{self, Cause, Reaction, StepPart};
 use crate::explanation::Explanation;
 use crate::format::{capitalized, join_sentences, servers};
+use crate::protocol::rejection;
 use crate::protocol::step::explain_step_with_state;
-use crate::protocol::{disk, rejection};
 
 /// Returns the inspector's contents for a message that is still in flight, including its fields.
 #[must_use]
@@ -36,6 +36,15 @@ pub fn inspect_message(texts: &Texts, cluster: &Cluster, envelope: &Envelope) ->
 fn crossing_remark(texts: &Texts, cluster: &Cluster, envelope: &Envelope) -> Option<String> {
     let is_blocked = cluster.network().is_cut(envelope.from, envelope.to);
     (is_blocked && envelope.fate == Fate::Arrives).then(|| texts.get(key!("step-past-the-cut")))
+}
+
+/// Explains why a server that has a leader answers a vote request despite leader stickiness.
+fn forced_remark(texts: &Texts, server: &Server, envelope: &Envelope) -> Option<String> {
+    let Message::RequestVote(request) = envelope.message else { return None };
+    let has_leader = server.is_leader() || server.known_leader().is_some();
+    let is_challenge = has_leader && request.term > server.current_term();
+    (is_challenge && request.forced && server.config().leader_stickiness)
+        .then(|| texts.get(key!("step-forced-election")))
 }
 
 /// Returns the checks and the result of a step. `before` is the cluster's state just before the
@@ -157,13 +166,14 @@ fn reaction_inspection(
                 Cause::Envelope(envelope) => {
                     let remark = narrator
                         .before
-                        .and_then(|it| crossing_remark(narrator.texts, it, envelope));
+                        .and_then(|it| crossing_remark(narrator.texts, it, envelope))
+                        .or_else(|| forced_remark(narrator.texts, server, envelope));
                     inspection.remark = remark.unwrap_or_default();
                     list.add_message(envelope);
                 }
                 Cause::Timer(timer) => list.add_timer(timer),
                 Cause::Read => list.add_client_read(),
-                Cause::Disk(data) => list.add_write(disk::describe(narrator.texts, data)),
+                Cause::Disk(data) => list.add_write(data),
                 _ => list.add_command(),
             }
             inspection.checks = list.finish();

@@ -36,6 +36,9 @@ pub fn narrate_entry(texts: &Texts, claim: &Durability) -> Narration {
             key!("entry-outvoted")
         }
         Prospect::Unwritten => key!("entry-unwritten"),
+        Prospect::Unprotected | Prospect::Unproven if is_committed => {
+            key!("entry-committed-unprotected")
+        }
         Prospect::Unprotected => key!("entry-unprotected"),
         Prospect::Unproven if claim.count.is_majority() => key!("entry-unproven"),
         Prospect::Unproven => key!("entry-too-few"),

@@ -8,11 +8,14 @@ use text::Texts;
 
 use super::outcome::{intervention_line, outcome_line, redirect_line};
 use super::outlook::outlook_text;
-use super::stall::remedy_text;
+use super::stall::with_advice;
 use super::turning_point::{turning_point_line, violation_text};
 use crate::explanation::Explanation;
 use crate::format::join_sentences;
 use crate::protocol::step::explain_step_with_state;
+
+/// The time that it takes to read a word, in milliseconds. That is 240 words a minute.
+const WORD_MS: u32 = 250;
 
 /// The contents of the narration line.
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -26,6 +29,20 @@ pub struct Narration {
 }
 
 impl Narration {
+    /// Returns the real time that it takes to read the line, in milliseconds.
+    #[must_use]
+    pub fn reading_ms(&self) -> u32 {
+        let extra_ms = |character| match character {
+            // Russian words are longer than English ones.
+            'А'..='я' => WORD_MS / 25,
+            // Chinese words have about two characters, and no spaces between them.
+            '\u{4e00}'..='\u{9fff}' => WORD_MS / 2,
+            _ => 0,
+        };
+        let words = self.headline.split_whitespace().chain(self.reason.split_whitespace());
+        words.map(|word| WORD_MS + word.chars().map(extra_ms).sum::<u32>()).sum()
+    }
+
     /// Splits a line of text at the end of its headline.
     pub(super) fn new(text: String, milestone: Option<Milestone>) -> Self {
         let (headline, reason) = Explanation::new(text).headline_and_reason();
@@ -34,7 +51,7 @@ impl Narration {
 }
 
 /// Cuts a sentence down to its headline, and closes it with a period.
-fn headline_only(sentence: String) -> String {
+pub(super) fn headline_only(sentence: String) -> String {
     let (headline, _) = Explanation::new(sentence).headline_and_reason();
     match headline.strip_suffix(':').zip(Some('.')).or(headline.strip_suffix('：').zip(Some('。')))
     {
@@ -118,8 +135,7 @@ pub fn narrate_summary(texts: &Texts, cluster: &Cluster, summary: &Summary) -> N
     } else {
         let Summary { outlook, remedies } = summary;
         let milestone = matches!(outlook, Outlook::SplitVote(_)).then_some(Milestone::SplitVote);
-        let advise = |text, remedy: &_| join_sentences(texts, text, remedy_text(texts, *remedy));
-        (remedies.iter().fold(outlook_text(texts, cluster, outlook), advise), milestone)
+        (with_advice(texts, outlook_text(texts, cluster, outlook), remedies), milestone)
     };
     Narration::new(text, milestone)
 }

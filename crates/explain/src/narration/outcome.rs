@@ -34,6 +34,7 @@ pub(super) fn outcome_line(texts: &Texts, outcome: &Outcome) -> Option<Explanati
         .or_else(|| server_lines().find(|line| line.is_notable && line.rule.is_some()))
         .or(lines.first())
         .cloned()
+        .map(Explanation::shortened)
 }
 
 /// Returns the sentence about the redirect of a new write or read, if the leader then accepts it.
@@ -77,5 +78,5 @@ pub(super) fn intervention_line(
     // What the leader does about a membership change says more than the request for it.
     let rules = [Rule::CatchUp, Rule::ChangeMembers, Rule::ChangeOneServer];
     let change = lines.iter().rfind(|line| line.rule.is_some_and(|rule| rules.contains(&rule)));
-    change.or(lines.first()).cloned()
+    change.or(lines.first()).cloned().map(Explanation::shortened)
 }

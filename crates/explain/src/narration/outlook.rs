@@ -9,7 +9,7 @@ use raft::{BreakableRule, Message, RoleKind, ServerSet};
 use text::{Arg, Texts, key};
 
 use super::stall::stall_text;
-use crate::format::{ms, servers};
+use crate::format::{join_sentences, ms, servers};
 use crate::protocol::timing::range;
 
 /// Returns the sentence for an outlook.
@@ -74,7 +74,13 @@ pub(super) fn outlook_text(texts: &Texts, cluster: &Cluster, outlook: &Outlook) 
         }
     };
     args.extend(count.into_iter().flat_map(count_args));
-    texts.with(key, &args)
+    let text = texts.with(key, &args);
+    match outlook {
+        Outlook::Leads { count, replicating: None, stale: None, .. } if count.have < count.all => {
+            join_sentences(texts, text, texts.get(key!("narration-keeps-retrying")))
+        }
+        _ => text,
+    }
 }
 
 fn short_timeout_text(texts: &Texts, timing: ShortTimeout) -> String {

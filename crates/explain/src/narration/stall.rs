@@ -4,10 +4,11 @@ use diagnosis::{Remedy, Stall, Survivor};
 use raft::{ServerId, Term};
 use text::{Texts, key};
 
-use crate::format::servers;
+use crate::format::{join_sentences, servers};
 
 /// Returns the sentence for a stall under the leader of `term`.
 pub(super) fn stall_text(texts: &Texts, leader: ServerId, term: Term, stall: Stall) -> String {
+    let mut args = vec![("server", leader.into()), ("term", term.into())];
     let (key, other, index) = match stall {
         Stall::Read => (key!("narration-stall-read"), None, None),
         Stall::EarlierTerm(_, Some(survivor)) => return survivor_text(texts, leader, survivor),
@@ -20,9 +21,14 @@ pub(super) fn stall_text(texts: &Texts, leader: ServerId, term: Term, stall: Sta
         Stall::Joining(id) => (key!("narration-stall-joining"), Some(id), None),
         Stall::Transfer(id) => (key!("narration-stall-transfer"), Some(id), None),
         Stall::Abandoned(id) => (key!("narration-stall-abandoned"), Some(id), None),
-        Stall::Leftover(id, index) => (key!("narration-stall-leftover"), Some(id), Some(index)),
+        Stall::Leftover(followers, index) => {
+            args.extend([
+                ("other", servers(texts, followers).into()),
+                ("count", followers.len().into()),
+            ]);
+            (key!("narration-stall-leftover"), None, Some(index))
+        }
     };
-    let mut args = vec![("server", leader.into()), ("term", term.into())];
     args.extend(other.map(|id| ("other", id.into())));
     args.extend(index.map(|index| ("index", index.into())));
     texts.with(key, &args)
@@ -38,8 +44,18 @@ pub(super) fn survivor_text(texts: &Texts, leader: ServerId, survivor: Survivor)
     texts.with(key, &[("server", leader.into()), ("value", survivor.value.to_string().into())])
 }
 
+/// Adds to `text` the sentences that ask the user to apply the remedies.
+pub(super) fn with_advice(texts: &Texts, text: String, remedies: &[Remedy]) -> String {
+    if remedies == [Remedy::Request, Remedy::Heal] {
+        return join_sentences(texts, text, texts.get(key!("narration-remedy-request-and-heal")));
+    }
+    remedies
+        .iter()
+        .fold(text, |text, remedy| join_sentences(texts, text, remedy_text(texts, *remedy)))
+}
+
 /// Returns the sentence that asks the user to apply a remedy.
-pub(super) fn remedy_text(texts: &Texts, remedy: Remedy) -> String {
+fn remedy_text(texts: &Texts, remedy: Remedy) -> String {
     let naming = |key, set| texts.with(key, &[("servers", servers(texts, set).into())]);
     match remedy {
         Remedy::Heal => texts.get(key!("narration-remedy-heal")),

@@ -6,6 +6,7 @@ use diagnosis::{Report, Survivor, TurningPoint, message_of};
 use raft::{BreakableRule, Effect, EntryId, Payload, RoleKind, Rule, ServerId, ServerSet, Term};
 use text::{Arg, Texts, key};
 
+use super::line::headline_only;
 use super::outlook::{count_args, split_vote_text};
 use super::stall::survivor_text;
 use crate::context::narrator::Narrator;
@@ -34,16 +35,11 @@ pub(super) fn turning_point_line(
             return by(set.iter().next()?, &rules);
         }
         TurningPoint::TimedOut(set, role, term) => {
-            let (key, term) = match role {
-                RoleKind::PreCandidate => (key!("narration-pre-votes"), term + 1),
-                _ => (key!("narration-timeouts"), *term),
-            };
-            let cause = if message_of(&report.moment).is_some() { "message" } else { "timer" };
-            (key, [names(*set), vec![("term", term.into()), ("cause", cause.into())]].concat())
+            return Some(timeouts_line(texts, &report.moment, *set, *role, *term));
         }
         TurningPoint::Elected(id, term, survivor) => {
             let line = by(*id, &[Rule::CountVotes])?;
-            return Some(with_election_remark(texts, cluster, *term, *survivor, line));
+            return Some(with_election_remarks(texts, cluster, (*id, *term), *survivor, line));
         }
         TurningPoint::Defeated(id, term) => {
             (key!("narration-defeated"), vec![("server", (*id).into()), ("term", (*term).into())])
@@ -52,6 +48,9 @@ pub(super) fn turning_point_line(
             let rules =
                 [Rule::NewerTerm, Rule::RecognizeLeader, Rule::LeaveCluster, Rule::CheckQuorum];
             return by(*id, &rules);
+        }
+        TurningPoint::Rejoined(id, leader, term) => {
+            return Some(rejoined_line(texts, &report.moment, *id, (*leader, *term)));
         }
         TurningPoint::SplitVote(split) => {
             let text = split_vote_text(texts, cluster, split, message_of(&report.moment));
@@ -93,6 +92,41 @@ pub(super) fn turning_point_line(
         TurningPoint::Violation => return Some(Explanation::new(violation_text(texts, cluster))),
     };
     Some(Explanation::new(texts.with(key, &args)))
+}
+
+/// Returns the sentence about a former leader that has heard from the leader of a later term.
+fn rejoined_line(
+    texts: &Texts,
+    moment: &Moment,
+    id: ServerId,
+    (leader, term): (ServerId, Term),
+) -> Explanation {
+    let commit = if applied_in(moment).next().is_some() { "learned" } else { "unchanged" };
+    let args = [
+        ("server", id.into()),
+        ("leader", leader.into()),
+        ("term", term.into()),
+        ("commit", commit.into()),
+    ];
+    Explanation::new(texts.with(key!("narration-rejoined"), &args))
+}
+
+/// Returns the sentence about several servers that start an election or a pre-vote in `term`.
+fn timeouts_line(
+    texts: &Texts,
+    moment: &Moment,
+    set: ServerSet,
+    role: RoleKind,
+    term: Term,
+) -> Explanation {
+    let (key, term) = match role {
+        RoleKind::PreCandidate => (key!("narration-pre-votes"), term + 1),
+        _ => (key!("narration-timeouts"), term),
+    };
+    let cause = if message_of(moment).is_some() { "message" } else { "timer" };
+    let args =
+        [("servers", servers(texts, set).into()), ("term", term.into()), ("cause", cause.into())];
+    Explanation::new(texts.with(key, &args))
 }
 
 /// Returns whether entries were deleted without a conflict. Only a disabled rule does that, and its
@@ -153,23 +187,38 @@ fn applied_in(moment: &Moment) -> impl Iterator<Item = (EntryId, Payload)> {
     })
 }
 
-/// Adds to the `line` about the election of `term` that an earlier leader remains, or else that its last
-/// write survived.
-fn with_election_remark(
+/// Adds to the `line` about an election that the winner appends a no-op, and that an earlier leader
+/// remains or else that its last write survived.
+fn with_election_remarks(
     texts: &Texts,
     cluster: &Cluster,
-    term: Term,
+    (winner, term): (ServerId, Term),
     survivor: Option<Survivor>,
     line: Explanation,
 ) -> Explanation {
-    let remark = match (cluster.leaders().find(|leader| leader.current_term() < term), survivor) {
-        (Some(old), _) => {
+    let predecessor = match cluster.leaders().find(|leader| leader.current_term() < term) {
+        Some(old) => {
             let args = [("other", old.id().into()), ("old", old.current_term().into())];
-            texts.with(key!("narration-still-leads"), &args)
+            Some(texts.with(key!("narration-still-leads"), &args))
         }
-        (None, Some(write)) => texts
-            .with(key!("narration-write-survived"), &[("value", write.value.to_string().into())]),
-        (None, None) => return line,
+        None => survivor.map(|write| {
+            texts.with(
+                key!("narration-write-survived"),
+                &[("value", write.value.to_string().into())],
+            )
+        }),
     };
-    Explanation { text: join_sentences(texts, line.text, remark), ..line }
+    let last = cluster.node(winner).and_then(|node| node.persistent().log.iter().next_back());
+    let has_no_op =
+        last.is_some_and(|(id, entry)| id.term == term && entry.payload == Payload::NoOp);
+    let mut text = line.text;
+    if has_no_op && line.violated_rules.is_empty() {
+        // The line has no room for three sentences with their reasons.
+        let election = if predecessor.is_some() { headline_only(text) } else { text };
+        text = join_sentences(texts, election, texts.get(key!("narration-no-op")));
+    }
+    if let Some(remark) = predecessor {
+        text = join_sentences(texts, text, remark);
+    }
+    Explanation { text, ..line }
 }

@@ -11,7 +11,7 @@ use text::{Arg, Key, Texts, key};
 use crate::context::narrator::Narrator;
 use crate::context::reaction::{self, Cause, Reaction, StepPart};
 use crate::explanation::Explanation;
-use crate::format::ms;
+use crate::format::elapsed_ms;
 use crate::protocol::rejection;
 
 /// The evidence for a server's decision.
@@ -171,8 +171,11 @@ impl EvidenceBuilder<'_> {
         // A forced timeout fires before the timer has expired.
         let expired = timer.filter(|timer| timer.ends_at <= self.reaction.at);
         let condition = expired.and_then(|timer| {
-            let waited_us = (timer.ends_at - timer.started_at).next_multiple_of(1_000);
-            self.format(key!("figure-timeout"), &[("ms", ms(self.narrator.texts, waited_us))])
+            let waited_us = timer.ends_at - timer.started_at;
+            self.format(
+                key!("figure-timeout"),
+                &[("ms", elapsed_ms(self.narrator.texts, waited_us))],
+            )
         });
         Evidence { deciding, condition }
     }

@@ -101,6 +101,7 @@ fn appended(
         ("server", reaction.server.into()),
         ("values", value.to_string().into()),
         ("index", id.index.into()),
+        ("quorum", if narrator.was_joint(reaction.server) { "joint" } else { "single" }.into()),
     ];
     let duplicate = match reaction.effects.appended.first() {
         Some((_, Payload::Command(session, _))) => {

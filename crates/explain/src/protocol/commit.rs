@@ -1,8 +1,10 @@
 //! Explanations for committing and applying entries (§5.3, §5.4.2).
 
+use cluster::Node;
 use raft::{Index, Payload, Rule, ServerId};
 use text::{Arg, key};
 
+use crate::context::disabled_rules::has_entry;
 use crate::context::narrator::Narrator;
 use crate::context::reaction::Reaction;
 use crate::explanation::Explanation;
@@ -49,7 +51,7 @@ pub(crate) fn follower_commit(
     reaction: &Reaction<'_>,
     leader: ServerId,
 ) -> Option<Explanation> {
-    let args = commit_args(narrator, reaction, reaction.effects.commit?);
+    let mut args = commit_args(narrator, reaction, reaction.effects.commit?);
     if let Some(violation) = narrator.diverged_from_leader(reaction, leader) {
         let behavior = key!("behavior-commits");
         return Some(narrator.explain_violations(
@@ -58,6 +60,9 @@ pub(crate) fn follower_commit(
             &args,
             vec![violation],
         ));
+    }
+    if reaction.effects.applied.iter().any(|(_, payload)| payload.members().is_some()) {
+        args.push(("entries", "configuration".into()));
     }
     let text = narrator.for_receivers(key!("event-learns-commit"), &args);
     Some(Explanation::for_rule(Rule::FollowCommitIndex, text).notable())
@@ -87,6 +92,7 @@ pub(crate) fn leader_commit(
     let term = terms.clone().max().unwrap_or(0);
     let key = match follower {
         None => key!("event-commits-alone"),
+        Some(_) if is_misled(narrator, reaction) => key!("event-commits-misled"),
         Some(_) if terms.any(|it| it < term) => key!("event-commits-older"),
         Some(_) if narrator.was_joint(reaction.server) => key!("event-commits-joint"),
         Some(_) => key!("event-commits"),
@@ -94,6 +100,19 @@ pub(crate) fn leader_commit(
     args.push(("term", term.into()));
     args.extend(follower.map(|it| ("follower", it.into())));
     Some(Explanation::for_rule(rule, narrator.texts.with(key, &args)).notable())
+}
+
+/// Returns whether a leader commits an entry that no majority stores, because a reply was false or
+/// a disk has lost its copy.
+fn is_misled(narrator: &Narrator<'_>, reaction: &Reaction<'_>) -> bool {
+    let (Some(before), Some(leader), Some((entry, _))) =
+        (narrator.before, narrator.node(reaction.server), reaction.effects.applied.last())
+    else {
+        return false;
+    };
+    let holders = before.nodes().iter().filter(|node| has_entry(node, *entry)).map(Node::id);
+    !before.is_within_fault_model()
+        && !leader.configuration().has_quorum(holders.collect(), before.settings().raft.broken)
 }
 
 /// Explains that a leader does not commit an entry from an earlier term (§5.4.2).

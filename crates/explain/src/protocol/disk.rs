@@ -1,7 +1,7 @@
 //! Explanations for disk writes and for the replies that wait for them (Figure 2).
 
 use cluster::{DiskEvent, PendingWrite};
-use raft::{Rule, ServerId};
+use raft::{BreakableRule, Rule, ServerId};
 use text::{Texts, key};
 
 use super::{commit, election};
@@ -45,16 +45,36 @@ pub(crate) fn explain_event(
                 vec![violation],
             )
         }
-        _ => explain_write(narrator.texts, server, disk_event),
+        _ => explain_write(narrator, server, disk_event),
     };
     line.about(server)
 }
 
-/// Explains a disk event without considering disabled rules.
-fn explain_write(texts: &Texts, server: ServerId, disk_event: DiskEvent) -> Explanation {
+/// Returns whether the rule that makes this data survive a crash is enabled.
+pub(crate) fn is_durable(narrator: &Narrator<'_>, data: PendingWrite) -> bool {
+    !narrator.is_disabled(match data {
+        PendingWrite::Vote(_) | PendingWrite::Term(_) => BreakableRule::PersistVote,
+        PendingWrite::Entries(..) | PendingWrite::Removal => BreakableRule::PersistLog,
+    })
+}
+
+/// Explains a disk event that violates no rule by itself.
+fn explain_write(narrator: &Narrator<'_>, server: ServerId, disk_event: DiskEvent) -> Explanation {
+    let texts = narrator.texts;
+    let phase = if matches!(disk_event, DiskEvent::Wrote(_)) { "end" } else { "start" };
     let server = ("server", server.into());
-    let format = |key, it| texts.with(key, &[server.clone(), ("what", describe(texts, it).into())]);
+    let format = |key, data| {
+        texts.with(
+            key,
+            &[server.clone(), ("what", describe(texts, data).into()), ("phase", phase.into())],
+        )
+    };
     let (text, is_notable) = match disk_event {
+        DiskEvent::Writes { what: data, .. } | DiskEvent::Wrote(data)
+            if !is_durable(narrator, data) =>
+        {
+            (format(key!("event-disk-not-durable"), data), false)
+        }
         DiskEvent::Writes { what: data, answers: true } => {
             (format(key!("event-disk-writes-first"), data), true)
         }
@@ -74,7 +94,7 @@ pub(crate) fn write_completed(
     reaction: &Reaction<'_>,
     data: PendingWrite,
 ) -> Vec<Explanation> {
-    let write_line = explain_write(narrator.texts, reaction.server, DiskEvent::Wrote(data));
+    let write_line = explain_write(narrator, reaction.server, DiskEvent::Wrote(data));
     let won = reaction
         .effects
         .won

@@ -3,13 +3,13 @@
 
 use cluster::Envelope;
 use raft::{BreakableRule, Message, Reason, RoleKind, Rule, Term};
-use text::{Arg, key};
+use text::key;
 
 use super::rejection;
 use crate::context::narrator::Narrator;
 use crate::context::reaction::{Reaction, VoteCount};
 use crate::explanation::Explanation;
-use crate::format::{ms, servers, tallies};
+use crate::format::{servers, tallies};
 
 /// Explains an election timeout.
 pub(crate) fn timeout(narrator: &Narrator<'_>, reaction: &Reaction<'_>) -> Vec<Explanation> {
@@ -26,16 +26,12 @@ pub(crate) fn timeout(narrator: &Narrator<'_>, reaction: &Reaction<'_>) -> Vec<E
         return won_alone(narrator, reaction, term);
     }
     let was_candidate = narrator.role_of(reaction.server) == Some(RoleKind::Candidate);
-    let waited = waited_ms(narrator, reaction);
-    let text = match waited {
-        None => narrator.texts.with(key!("event-campaigns-untimed"), &args),
-        Some(waited) => {
-            let key =
-                if was_candidate { key!("event-campaigns-again") } else { key!("event-campaigns") };
-            let [server, term] = args;
-            narrator.texts.with(key, &[server, term, ("ms", waited)])
-        }
+    let key = match has_waited(narrator, reaction) {
+        true if was_candidate => key!("event-campaigns-again"),
+        true => key!("event-campaigns"),
+        false => key!("event-campaigns-untimed"),
     };
+    let text = narrator.texts.with(key, &args);
     vec![Explanation::for_rule(Rule::ElectionTimeout, text).notable()]
 }
 
@@ -61,32 +57,22 @@ pub(crate) fn won_alone(
     [won].into_iter().chain(super::commit::leader_commit(narrator, reaction, None)).collect()
 }
 
-/// Returns how long the server waited before it timed out, rounded up to whole milliseconds like
-/// the countdown on its card. Returns `None` if a command cut the wait short.
-fn waited_ms(narrator: &Narrator<'_>, reaction: &Reaction<'_>) -> Option<Arg> {
-    let waited = narrator
-        .waited_us(reaction)
-        .filter(|&waited_us| waited_us >= 1_000 && !narrator.is_forced_timeout(reaction));
-    waited.map(|waited_us| ms(narrator.texts, waited_us.next_multiple_of(1_000)))
+/// Returns whether the server is known to have waited for its timer. A command can cut the wait short.
+fn has_waited(narrator: &Narrator<'_>, reaction: &Reaction<'_>) -> bool {
+    narrator.waited_us(reaction).is_some_and(|waited_us| waited_us >= 1_000)
+        && !narrator.is_forced_timeout(reaction)
 }
 
 /// Explains the start of a pre-vote, in which a server asks whether it could win an election.
 fn pre_vote_started(narrator: &Narrator<'_>, reaction: &Reaction<'_>, term: Term) -> Explanation {
     let was_pre_candidate = narrator.role_of(reaction.server) == Some(RoleKind::PreCandidate);
     let server = ("server", reaction.server.into());
-    let text = match waited_ms(narrator, reaction) {
-        None => {
-            narrator.texts.with(key!("event-asks-first-untimed"), &[server, ("term", term.into())])
-        }
-        Some(waited) => {
-            let key = if was_pre_candidate {
-                key!("event-asks-first-again")
-            } else {
-                key!("event-asks-first")
-            };
-            narrator.texts.with(key, &[server, ("term", term.into()), ("ms", waited)])
-        }
+    let key = match has_waited(narrator, reaction) {
+        true if was_pre_candidate => key!("event-asks-first-again"),
+        true => key!("event-asks-first"),
+        false => key!("event-asks-first-untimed"),
     };
+    let text = narrator.texts.with(key, &[server, ("term", term.into())]);
     Explanation::for_rule(Rule::PreVote, text).notable()
 }
 

@@ -206,7 +206,9 @@ fn restarted(narrator: &Narrator<'_>, server: ServerId) -> Option<Explanation> {
         }
     };
     let text = join_sentences(narrator.texts, started, commit);
-    Some(Explanation::for_rule(Rule::Start, text).about(server).notable())
+    let is_usual = persistent.snapshot.is_none() && narrator.before?.is_within_fault_model();
+    let brief = is_usual.then(|| narrator.texts.with(key!("narration-restarted"), &args));
+    Some(Explanation { brief, ..Explanation::for_rule(Rule::Start, text).about(server).notable() })
 }
 
 fn settings_changed(narrator: &Narrator<'_>, settings: &Settings) -> Explanation {
@@ -214,6 +216,7 @@ fn settings_changed(narrator: &Narrator<'_>, settings: &Settings) -> Explanation
     let single_change = |before: Settings| {
         switch_sentence(narrator, &before, settings)
             .or_else(|| timing::change(narrator.texts, &before, settings))
+            .or_else(|| lying_disk_sentence(narrator, &before, settings))
     };
     if let Some(sentence) = before.and_then(single_change) {
         return Explanation::new(sentence).notable();
@@ -245,6 +248,19 @@ fn switch_sentence(narrator: &Narrator<'_>, before: &Settings, now: &Settings) -
         (Some(_), Unit::Notes) => key!("event-set-messages"),
     };
     Some(narrator.texts.with(key, &args))
+}
+
+/// Describes a settings change that only makes more disks lie about their writes.
+fn lying_disk_sentence(
+    narrator: &Narrator<'_>,
+    before: &Settings,
+    now: &Settings,
+) -> Option<String> {
+    let added = now.disk_lies.difference(before.disk_lies);
+    let is_only_change = *now == Settings { disk_lies: now.disk_lies, ..*before };
+    let args = [("servers", servers(narrator.texts, added).into())];
+    (is_only_change && !added.is_empty())
+        .then(|| narrator.texts.with(key!("event-disk-lies"), &args))
 }
 
 /// Explains that a rule was disabled or restored.
@@ -292,10 +308,13 @@ fn partitioned(narrator: &Narrator<'_>, sides: &[ServerSet]) -> Explanation {
         return Explanation::new(narrator.texts.with(key!("event-split-disputed"), &args))
             .notable();
     }
+    let is_joint = narrator.before.is_some_and(|before| before.configuration().is_joint());
+    let is_usual = !majority.is_empty() && !is_joint;
+    let brief = is_usual.then(|| narrator.texts.get(key!("narration-partitioned")));
     let majority =
         if majority.is_empty() { "none".into() } else { servers(narrator.texts, majority) };
-    Explanation::new(narrator.texts.with(key!("event-split"), &[("majority", majority.into())]))
-        .notable()
+    let text = narrator.texts.with(key!("event-split"), &[("majority", majority.into())]);
+    Explanation { brief, ..Explanation::new(text).notable() }
 }
 
 /// Explains a partition that only puts new servers, which had no side yet, on the leader's side.
@@ -349,7 +368,10 @@ fn forced_split_vote(narrator: &Narrator<'_>, term: Term, candidates: ServerSet)
     ];
     let has_pre_vote = narrator.before.is_some_and(|before| before.settings().raft.pre_vote);
     let key = if has_pre_vote { key!("event-splitting-pre-vote") } else { key!("event-splitting") };
-    Explanation::new(narrator.texts.with(key, &args)).section("§5.2").notable()
+    let delays_requests = !has_pre_vote && delays != "none";
+    let brief = delays_requests.then(|| narrator.texts.with(key!("narration-splitting"), &args));
+    let line = Explanation::new(narrator.texts.with(key, &args)).section("§5.2").notable();
+    Explanation { brief, ..line }
 }
 
 fn violated(narrator: &Narrator<'_>, violation: &Violation) -> Explanation {

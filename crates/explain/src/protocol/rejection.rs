@@ -1,7 +1,7 @@
 //! Explains why a server rejected or ignored a message. The reason can be worded as a full
 //! sentence or as a label on the reply.
 
-use cluster::Envelope;
+use cluster::{Envelope, Node};
 use raft::{Message, Reason, Rule, ServerId, Term};
 use text::{Arg, Key, Texts, key};
 
@@ -129,9 +129,18 @@ pub(crate) fn sentence(
         Reason::OtherSnapshot(last) => {
             format(key!("event-late-snapshot"), &[("last", narrator.entry(last))])
         }
+        Reason::NoSuchRead(read) if is_reading(narrator, server, read) => {
+            format(key!("event-late-read-index"), &[])
+        }
         Reason::NoSuchRead(_) => format(key!("event-late-read"), &[]),
     };
     Explanation::for_rule(rule(reason), text).section(section(reason))
+}
+
+/// Returns whether a follower has yet to answer the read with this ID.
+fn is_reading(narrator: &Narrator<'_>, server: ServerId, id: u64) -> bool {
+    let server = narrator.node(server).and_then(Node::server);
+    server.is_some_and(|server| server.volatile().reads.iter().any(|read| read.id == id))
 }
 
 /// Returns the text for a message with a stale term. A pre-vote is stale even if the terms are equal.

@@ -229,8 +229,11 @@ fn appended_entries(
         ("count", appended.len().into()),
         ("values", entry_values(appended).into()),
     ];
-    Explanation::for_rule(Rule::AppendEntries, narrator.for_receivers(key!("event-writes"), &args))
-        .notable()
+    let has_configuration = appended.iter().any(|(_, payload)| payload.members().is_some());
+    let brief = has_configuration
+        .then(|| narrator.for_receivers(key!("narration-stores-configuration"), &args));
+    let text = narrator.for_receivers(key!("event-writes"), &args);
+    Explanation { brief, ..Explanation::for_rule(Rule::AppendEntries, text).notable() }
 }
 
 /// Explains how a leader handled an AppendEntries reply.
@@ -325,13 +328,13 @@ fn backed_up_by_term(
     Explanation::for_rule(Rule::BackUp, text).notable()
 }
 
-fn updated_progress(
+/// Returns the variant of `event-replica` that says why an acknowledgment commits nothing.
+fn acknowledgment_reason(
     narrator: &Narrator<'_>,
     reaction: &Reaction<'_>,
-    envelope: &Envelope,
+    follower: ServerId,
     progress: ProgressUpdate,
-) -> Explanation {
-    let follower = envelope.from;
+) -> &'static str {
     let continues = |sent: &&Envelope| {
         let has_entries =
             matches!(&sent.message, Message::AppendEntries(request) if !request.entries.is_empty());
@@ -339,17 +342,36 @@ fn updated_progress(
     };
     let leader = narrator.node(reaction.server).and_then(Node::server);
     let commit_index = leader.map_or(0, |leader| leader.volatile().commit_index);
-    let sends_more = match reaction.effects.sent.iter().any(continues) {
+    let busy_disk = narrator.before.and_then(|before| {
+        before.write_in_progress(reaction.server).and(before.disk(reaction.server))
+    });
+    let is_unwritten = busy_disk.is_some_and(|disk| disk.log.last_index() < progress.match_index);
+    let is_learner =
+        leader.is_some_and(|leader| !leader.configuration().voters().contains(follower));
+    match reaction.effects.sent.iter().any(continues) {
         true => "yes",
         false if progress.match_index <= commit_index => "committed",
+        false if is_learner => "learner",
+        false if reaction.effects.deferred_commit.is_some() => "older",
+        false if narrator.was_joint(reaction.server) => "joint",
+        false if is_unwritten => "unwritten",
         false => "no",
-    };
+    }
+}
+
+fn updated_progress(
+    narrator: &Narrator<'_>,
+    reaction: &Reaction<'_>,
+    envelope: &Envelope,
+    progress: ProgressUpdate,
+) -> Explanation {
+    let follower = envelope.from;
     let args = [
         ("server", reaction.server.into()),
         ("follower", follower.into()),
         ("next", progress.next_index.into()),
         ("match", progress.match_index.into()),
-        ("more", sends_more.into()),
+        ("more", acknowledgment_reason(narrator, reaction, follower, progress).into()),
     ];
     if progress.rule == Rule::BackUp && was_pipelined(narrator, envelope) {
         let args = [

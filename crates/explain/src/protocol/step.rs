@@ -151,6 +151,7 @@ impl Narrator<'_> {
         };
         if let (Some(remark), Some(first)) = (self.remark(envelope), lines.first_mut()) {
             first.text = join_sentences(self.texts, std::mem::take(&mut first.text), remark);
+            first.brief = None;
         }
         lines
     }

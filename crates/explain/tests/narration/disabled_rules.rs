@@ -77,7 +77,7 @@ fn example(rule: BreakableRule) -> (String, Expect) {
              deliver newest S1->S3!"
                 .to_owned(),
             expect![[r#"
-                §5.1 Candidate S3 steps down: S1 has term 2, and a higher term makes a server a follower.
+                §5.1 Candidate S3 steps down: it must yield to S1’s higher term 2.
                 §5.2, §5.4.1 S3 votes for S1: a server’s one vote in term 2 goes to the first candidate with an up-to-date log.
                 §5.2 Term 1 ended without a leader: no candidate won a majority. With randomized timeouts disabled, the next vote may split too.
             "#]],
@@ -153,7 +153,7 @@ fn example(rule: BreakableRule) -> (String, Expect) {
                 .to_owned(),
             expect![[r#"
                 §6 S1 is asked to change the membership: the new members are S1, S2 and S3.
-                diss. §4.1 S1 changes the members to S1, S2 and S3. Raft forbids this, because it has not committed an entry from term 1.
+                diss. §4.1 S1 changes the members to S1, S2 and S3. Raft forbids this, because it had not yet committed an entry from term 1.
             "#]],
         ),
         BreakableRule::PersistLog => (
@@ -182,7 +182,7 @@ fn example(rule: BreakableRule) -> (String, Expect) {
              deliver newest S2->S1!"
                 .to_owned(),
             expect![[r#"
-                §5.3, §5.4.2 S1 commits “a a” at indexes 1–2: with S2’s reply, it knows that a majority stores them.
+                §5.3, §5.4.2 S1 commits “a a” at indexes 1–2: S2’s reply confirms that a majority stores them.
                 §5.3 S1 replies to the client: “a” is committed.
                 §5.3 S1 applies “a” at index 2 (term 1). Raft forbids this, because it has already applied command C1.1.
                 §8 Safety violated: S1 applied client command C1.1 twice, at indexes 1 and 2.
@@ -278,7 +278,7 @@ fn an_early_membership_change_is_reported_even_if_it_causes_a_commit() {
          remove S4!",
         expect![[r#"
             §6 S1 is asked to change the membership: the new members are S1, S2 and S3.
-            diss. §4.1 S1 changes the members to S1, S2 and S3. Raft forbids this, because it has not committed an entry from term 1.
+            diss. §4.1 S1 changes the members to S1, S2 and S3. Raft forbids this, because it had not yet committed an entry from term 1.
         "#]],
     );
 }

@@ -57,7 +57,7 @@ fn a_pending_addition_lost_with_its_leader_is_explained_with_a_remedy() {
     assert_narration(
         &script("deliver S1->S3\ndeliver S3->S1!"),
         expect![[r#"
-            §5.1 Leader S1 steps down: S3 replied with term 2, and a higher term makes a server a follower.
+            §5.1 Leader S1 steps down: it must yield to the higher term 2 in S3’s reply.
             §6 S1 abandons adding S3: it is no longer the leader. Repeat the request to the next leader.
             §6 S3 will also depose the next leader if its term keeps rising: wipe its disk before adding it.
         "#]],
@@ -86,7 +86,7 @@ fn a_single_server_change() {
             [§5.3 S1 learns that S4 stores its log up to index 1: this reply answers a request that did not carry the later entries.]
             diss. §4.1 S1 changes the members to S1, S2, S3 and S4: only one server differs, so old and new majorities always overlap.
             §5.3 S2 appends “C-new” at index 2: the logs match up to index 1, and a leader sends whatever follows.
-            §5.3 S2 commits index 1: a follower learns of a commit from the leader’s next message, and only then applies it.
+            §5.3 S2 commits index 1: a follower applies entries once the leader announces their commit.
             §6 S2 adopts the configuration that it received: the voters are S1, S2, S3 and S4.
         "#]],
     );

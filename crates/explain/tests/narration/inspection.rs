@@ -124,7 +124,7 @@ fn a_stale_log_is_denied_a_vote_and_then_overwritten() {
             > Passed: Term is higher | 2 > 1, moves to term 2
               Passed: No other vote in this term | votedFor = null
               Failed: Candidate’s log is behind | last term 0 < 1
-            = Steps down to follower · Reply: voteGranted = false, term = 2 [currentTerm 2] [votedFor null]
+            = Steps down to follower · Reply: voteGranted = false, term = 2 [currentTerm 2] [votedFor null] A forced election overrides leader stickiness, so this request is not ignored.
             S2 → S1 AppendEntries [term 2] [prevLogIndex 0] [prevLogTerm 0] [entries [b]] [leaderCommit 0] §5.3
               Passed: Term is not stale | 2 = 2
               Passed: Log matches at prevLogIndex | start of the log

@@ -6,7 +6,7 @@ use cluster::Cluster;
 use diagnosis::{Milestone, Report};
 use expect_test::{Expect, expect};
 use explain::{Narration, narrate_state, narrate_step};
-use text::Texts;
+use text::{Locale, Texts};
 
 use super::support::{assert_lines, marked_moments, where_s1_leads};
 
@@ -53,11 +53,11 @@ fn milestones_from_election_to_crash_and_restart() {
             timeout **S1 times out and starts an election for term 1:** it votes for itself and requests votes.
             - **S2 votes for S1:** a server’s one vote in term 1 goes to the first candidate with an up-to-date log.
             elected **S1 is elected leader of term 1:** with S2’s vote it has 2 of 3, a majority.
-            - **S1 appends “a” at index 1:** a leader answers the client only once a majority stores the entry.
+            - **S1 appends “a” at index 1:** the client waits until a majority stores it.
             - **S2 appends “a” at index 1:** a leader sends each follower whatever its log lacks.
-            committed **S1 commits “a” at index 1:** with S2’s reply, it knows that a majority stores it.
-            leader-down **Leader S1 is down:** it sends no more heartbeats to reset the followers’ election timers.
-            intervention **S1 restarts as a follower:** every server does, even a leader. Its disk has term 1, its vote for S1 and its log up to index 1. It must relearn commitIndex from a leader.
+            committed **S1 commits “a” at index 1:** S2’s reply confirms that a majority stores it.
+            leader-down **Leader S1 is down:** its heartbeats no longer reset election timers.
+            intervention **S1 restarts as a follower:** only its term, vote and log were persisted.
         "#]],
     );
 }
@@ -70,7 +70,7 @@ fn a_step_down_does_not_hide_what_a_disabled_rule_allowed() {
     assert_narrations(
         steps(&script),
         expect![[r#"
-            deposed **Leader S1 steps down:** S3 has term 2, and a higher term makes a server a follower. S1 votes for S3 in term 2. Raft forbids this, because S3’s log is less up to date.
+            deposed **Leader S1 steps down:** it must yield to S3’s higher term 2. S1 votes for S3 in term 2. Raft forbids this, because S3’s log is less up to date.
         "#]],
     );
 }
@@ -84,9 +84,9 @@ fn an_entry_from_a_minority_leader_is_overwritten() {
     assert_narrations(
         steps(&script),
         expect![[r#"
-            partition **The network is partitioned:** only S2 and S3 form a majority, so only they can win a new election or commit a new command.
+            partition **The network is partitioned:** only a majority can elect or commit.
             healed **The network is healed:** no link is blocked anymore.
-            overwritten **Leader S1 steps down:** S2 is the leader of term 2, and everyone follows the newest term’s leader. S1 overwrites “a” with “b” at index 1: the leader’s log wins, and “a” was not committed.
+            overwritten **Leader S1 steps down:** it must follow S2, which leads the higher term 2. S1 overwrites the uncommitted “a” with “b”: the leader’s log wins.
         "#]],
     );
 }
@@ -110,7 +110,7 @@ fn a_split_vote_is_announced_when_the_last_vote_is_counted() {
             - **S4 votes for S1:** a server’s one vote in term 1 goes to the first candidate with an up-to-date log.
             - **S5 votes for S2:** a server’s one vote in term 1 goes to the first candidate with an up-to-date log.
             - **S1 receives S4’s vote:** it has 2 and needs 3.
-            split-vote **Split vote 2–2–1:** even with S5’s vote for S2, no candidate can reach 3 of 5 votes. Random timeouts decide who tries next.
+            split-vote **Split vote 2–2–1:** despite S5’s vote for S2, nobody can reach 3 of 5 votes. Random timeouts decide who retries.
             - **S2 denies S1 its vote:** it already voted for itself in term 1, as every candidate does.
         "#]],
     );
@@ -136,13 +136,13 @@ fn the_summary_describes_the_current_cluster_state() {
     assert_narrations(
         states(script),
         expect![[r#"
-            - **There is no leader.** The first server whose election timer expires will start an election.
+            - **There is no leader.** The first timeout starts an election.
             - **An election is in progress:** S1 is requesting votes, and the winner needs 2 of 3 votes.
-            - **S1 is the leader of term 1.** Its heartbeats keep the followers’ election timers from expiring.
+            - **S1 is the leader of term 1.** Its heartbeats keep the followers from timing out.
             - **S1 is replicating index 1:** it commits the entry once a majority stores it.
             - **Leader S1 cannot reach a majority:** it still accepts commands, but cannot commit them.
-            - **S2 is the leader of term 2.** S1 has not heard of that term and still acts as the leader of term 1. Send a client request.
-            - **S2 is the leader of term 2.** S1 has not heard of that term and still acts as the leader of term 1.
+            - **S2 is the leader of term 2.** Unaware of that, S1 still acts as leader of term 1. Send a client request.
+            - **S2 is the leader of term 2.** Unaware of that, S1 still acts as leader of term 1.
             - **No leader can be elected:** 1 of 3 voters is running, and a majority is still 2. Heal the network. Restart S1.
         "#]],
     );
@@ -161,5 +161,21 @@ fn a_cut_off_leader_is_explained_by_its_newest_request() {
         let are_about_reads: Vec<bool> =
             steps(&where_s1_leads(&script)).iter().map(is_about_read).collect();
         assert_eq!(are_about_reads, are_reads, "{script}");
+    }
+}
+
+#[test]
+fn a_line_takes_about_as_long_to_read_in_every_language() {
+    let script = "cluster 3\nhold\ntimeout S1!\nsettle\nrequest \"a\"!\ncrash S1!\nrestart S1!";
+    let moments = marked_moments(script);
+    for locale in Locale::all() {
+        let texts = Texts::from_ftl(locale.code(), locale.catalog()).expect("the catalog is valid");
+        let lines = narrations(script, |nth, after| {
+            narrate_step(&texts, &Report::new(&Rc::new(moments[nth].clone()), after))
+        });
+        for (line, english) in lines.iter().zip(steps(script)) {
+            let percent = 100 * line.reading_ms() / english.reading_ms();
+            assert!((75..=135).contains(&percent), "{percent}%: {line:?}");
+        }
     }
 }
