@@ -195,6 +195,15 @@ impl Occurrences {
         self.press(state, UiAction::SelectEntry(Some(EntryId { index: 1, term: 1 })).into());
     }
 
+    /// Lets all servers start a pre-vote at the same instant, while the clock runs.
+    fn time_out_together(&mut self) {
+        let mut settings = Settings::default();
+        settings.raft.pre_vote = true;
+        settings.raft.election_timeout_max_us = settings.raft.election_timeout_min_us;
+        let state = AppState::new(settings).expect("the settings are valid");
+        self.press(state, ClockAction::Tick(settings.raft.election_timeout_min_us).into());
+    }
+
     fn listing(&self) -> String {
         let unique: BTreeSet<&String> = self.found.values().collect();
         unique.iter().enumerate().map(|(nth, text)| format!("{}. {text}\n\n", nth + 1)).collect()
@@ -245,6 +254,7 @@ fn every_sentence_can_be_said() {
         }
     }
     RARE_CASES.iter().for_each(|case| occurrences.play(case));
+    occurrences.time_out_together();
     if let Ok(path) = std::env::var("RAFT_WORKSHOP_SENTENCES") {
         std::fs::write(path, occurrences.listing()).expect("the file is writable");
     }
