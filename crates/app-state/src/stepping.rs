@@ -3,7 +3,7 @@
 
 use std::rc::Rc;
 
-use cluster::{Command, Envelope, EnvelopeId, Event, EventKind, Loss, NetworkEvent};
+use cluster::{Command, Envelope, EnvelopeId, EventKind, NetworkEvent};
 use diagnosis::{Durability, Report, is_last_heartbeat, is_routine, is_routine_step};
 use raft::Index;
 

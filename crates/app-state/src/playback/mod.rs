@@ -52,7 +52,7 @@ enum Activity {
     Sharing,
     /// Animating a step, which is executed when the animation ends.
     Stepping {
-        animation: StepAnimation,
+        animation: Rc<StepAnimation>,
         resumes: bool,
     },
     /// Waiting for the user to predict how a server handles its next input.
@@ -278,7 +278,8 @@ impl Playback {
         self.animation_count += 1;
         let animation =
             StepAnimation { number: self.animation_count, step, until, message, deliveries };
-        self.activity = Activity::Stepping { animation, resumes: self.resumes() };
+        self.activity =
+            Activity::Stepping { animation: Rc::new(animation), resumes: self.resumes() };
     }
 
     /// Ends the animation without executing its step, and returns that step.
