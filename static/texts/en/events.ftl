@@ -197,10 +197,10 @@ event-steps-down =
         [leader] Leader { $server }
         [candidate] Candidate { $server }
        *[other] { $server }
-    } steps down: it must yield to { $via ->
+    } steps down: { $via ->
         [reply] the higher term { $term } in { $from }’s reply
        *[request] { $from }’s higher term { $term }
-    }.
+    } makes any server a follower.
 event-follows =
     { $server } { $subjects ->
         [several] recognize
@@ -352,7 +352,7 @@ event-learns-commit =
        *[single] commits
     } { event-applies }: { $entries ->
         [configuration] the leader announced the commit. A configuration takes effect earlier, when it is stored
-       *[commands] a follower applies entries once the leader announces their commit
+       *[commands] a follower applies entries only after the leader announces their commit
     }.
 
 ## Reads (§8)

@@ -4,14 +4,14 @@
 
 ## [startup]
 
-narration-leader-down = Leader { $server } is down: its heartbeats no longer reset election timers.
-narration-restarted = { $server } restarts as a follower: only its term, vote and log were persisted.
+narration-leader-down = Leader { $server } is down: no more heartbeats reset the election timers.
+narration-restarted = { $server } restarts as a follower: servers persist term, vote and log, never roles.
 narration-rejoined = Former leader { $server } now follows { $leader }: it adopts the higher { $commit ->
         [learned] term { $term } and relearns what is committed
        *[unchanged] term { $term }
     }.
 narration-partitioned = The network is partitioned: only a majority can elect or commit.
-narration-splitting = A split vote is forced: the simulator triggers timeouts and { $delays ->
+narration-splitting = A split vote is forced: the simulator synchronizes timeouts and { $delays ->
         [held] holds requests to { $held }
        *[ordered] orders the requests
     }.

@@ -2,14 +2,14 @@
 
 ## The narration line. Everything up to the first colon or period is bold.
 
-narration-leader-down = Лидер { $server } упал: его heartbeat больше не сбрасывают таймеры выборов.
-narration-restarted = { $server } перезапускается фолловером: сохранились только терм, голос и журнал.
+narration-leader-down = Лидер { $server } упал: без его heartbeat таймеры выборов не сбрасываются.
+narration-restarted = { $server } перезапускается фолловером: сохраняются терм, голос и журнал, но не роль.
 narration-rejoined = Бывший лидер { $server } теперь следует за { $leader }: он принимает более высокий { $commit ->
         [learned] терм { $term } и заново узнаёт, что зафиксировано
        *[unchanged] терм { $term }
     }.
 narration-partitioned = Сеть разделена: избирать и фиксировать может только большинство.
-narration-splitting = Ничья подстроена: симулятор вызывает таймауты и { $delays ->
+narration-splitting = Ничья подстроена: симулятор синхронизирует таймауты и { $delays ->
         [held] задерживает запросы к { $held }
        *[ordered] задаёт порядок запросов
     }.

@@ -151,7 +151,7 @@ event-steps-down =
         [leader] 领导者 { $server }
         [candidate] 候选人 { $server }
        *[other] { $server }
-    } 退为跟随者：它必须服从 { $from } { $via ->
+    } 退为跟随者：任何服务器都要服从 { $from } { $via ->
         [reply] 回复
        *[request] 请求
     }中更高的任期 { $term }。

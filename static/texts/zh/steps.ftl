@@ -3,13 +3,13 @@
 ## The narration line. Everything up to the first colon or period is bold.
 
 narration-leader-down = 领导者 { $server } 崩溃：不再有心跳重置选举计时器。
-narration-restarted = { $server } 重启为跟随者：只有任期、投票和日志是持久化的。
+narration-restarted = { $server } 重启为跟随者：任期、投票和日志会持久化，角色不会。
 narration-rejoined = 原领导者 { $server } 现在跟随 { $leader }：它采用更高的{ $commit ->
         [learned] 任期 { $term }，并重新得知提交进度
        *[unchanged] 任期 { $term }
     }。
 narration-partitioned = 网络发生分区：只有多数派才能选出领导者或提交。
-narration-splitting = 强制制造选票瓜分：模拟器触发超时，并{ $delays ->
+narration-splitting = 强制制造选票瓜分：模拟器同时触发超时，并{ $delays ->
         [held] 暂扣发给 { $held } 的请求
        *[ordered] 安排请求的顺序
     }。
