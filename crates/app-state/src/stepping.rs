@@ -161,7 +161,7 @@ impl AppState {
         let cluster = self.cluster();
         let next = self.next_delivery(None);
         let mut messages = cluster.network().envelopes().to_vec();
-        messages.sort_unstable_by_key(|it| {
+        diagnosis::sort_by_key(&mut messages, |it| {
             let due = if self.timeline.is_holding() { 0 } else { it.ends_at() };
             (Some(it.id) != next, cluster.is_blocked(it), due, it.id)
         });

@@ -24,6 +24,7 @@ mod stage {
     mod sentences;
     mod sequences;
     mod skipping;
+    mod sort;
     mod soundness;
     mod stops;
     mod stuck;

@@ -1,7 +1,7 @@
 //! The log table, which shows all servers' logs aligned by index and marks where they conflict.
 //! Cells are built only for the visible columns.
 
-use std::collections::{BTreeMap, VecDeque};
+use std::collections::VecDeque;
 use std::ops::RangeInclusive;
 use std::rc::Rc;
 
@@ -242,10 +242,13 @@ impl Logs {
         let values = server.volatile().state_machine.values();
         let skipped = values.len().saturating_sub(MAX_SUMMARIZED);
         let values: Vec<&str> = values.skip(skipped).map(Value::as_str).collect();
-        let variables: Option<BTreeMap<&str, &str>> =
-            values.iter().map(|value| value.split_once('=')).collect();
+        let variables: Option<Vec<(&str, &str)>> =
+            values.iter().rev().map(|value| value.split_once('=')).collect();
         match variables {
-            Some(variables) => {
+            Some(mut variables) => {
+                // The newest value of each variable comes first, and is kept.
+                diagnosis::sort_by_key(&mut variables, |(name, _)| *name);
+                variables.dedup_by_key(|(name, _)| *name);
                 let set = variables.iter().map(|(name, value)| format!("{name}={value}"));
                 set.collect::<Vec<_>>().join(" ")
             }

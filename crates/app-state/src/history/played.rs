@@ -149,7 +149,7 @@ impl Programs {
         let program = Program::new(&script.source)?;
         let mut steps = script.steps.clone();
         // In this order, each line is appended to its branch.
-        steps.sort_by_key(|step| (step.to, step.from));
+        diagnosis::sort_by_key(&mut steps, |step| (step.to, step.from));
         for ScriptStep { branch, from, to, commands_run, at, mode, .. } in steps {
             let branch = branch_of(branch).and_then(|id| history.get(id));
             let branch = branch.filter(|branch| from <= to && to <= branch.len());

@@ -74,11 +74,8 @@ impl Traffic {
                 arrival_order(scene.cluster, &flight.envelope),
             )
         };
-        // Each use of the standard sort adds its own copy of that code to the first download.
-        let mut order: Vec<usize> = Vec::new();
-        for nth in 0..self.flights.len() {
-            order.insert(order.partition_point(|other| key(*other) < key(nth)), nth);
-        }
+        let mut order: Vec<usize> = (0..self.flights.len()).collect();
+        diagnosis::sort_by_key(&mut order, |nth| key(*nth));
         self.by_priority = order;
     }
 

@@ -329,7 +329,7 @@ impl ForkPoint {
             Some(Self { position: fork.place, at: fork.at, branch: other.id(), name: name(other) })
         });
         let mut all: Vec<Self> = origin.into_iter().chain(others).collect();
-        all.sort_by_key(|fork_point| fork_point.position);
+        diagnosis::sort_by_key(&mut all, |fork_point| fork_point.position);
         all
     }
 }
@@ -641,7 +641,7 @@ fn flags(run: &TimelineRun<'_>, window: TimelineWindow, strip: Strip) -> Vec<Fla
         flag((fork_point.position, fork_point.at, &fork_point.name), Some(fork_point.branch))
     });
     let mut all: Vec<Flag> = bookmarks.chain(forks).collect();
-    all.sort_by(|a, b| a.x.total_cmp(&b.x));
+    diagnosis::sort_by_key(&mut all, |flag| flag.x);
     let mut flags: Vec<Flag> = Vec::new();
     for flag in all {
         match flags.last_mut().filter(|last| flag.x - last.x < strip.marker) {

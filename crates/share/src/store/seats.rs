@@ -54,7 +54,12 @@ impl StoredSeats {
     pub(super) fn read(bytes: &mut ByteReader<'_>) -> Option<Self> {
         let taken = bytes.servers()?;
         let seats = bytes.count(usize::from(u8::MAX))?;
-        let points = (0..seats).map(|_| read_points(bytes)).collect::<Option<BTreeMap<_, _>>>()?;
+        // Collecting into a map would add a sort to the first download.
+        let mut points = BTreeMap::new();
+        for _ in 0..seats {
+            let (server, scored) = read_points(bytes)?;
+            points.insert(server, scored);
+        }
         let counted = bytes.count(MAX_SCORED_TURNS)?;
         let counted = (0..counted).map(|_| bytes.number()).collect::<Option<_>>()?;
         let pending = bytes.bytes(MAX_PENDING_BYTES)?;
