@@ -43,7 +43,15 @@ impl AppState {
     pub(crate) fn narrated_timeline(&self) -> Option<Timeline> {
         let recent = self.past().front()?.place..self.end_of_lesson_steps()?;
         let narrated = self.lessons.reading().and_then(Reading::narrated_staging);
-        let mut positions = Vec::new();
+        let mut positions: Vec<u64> = Vec::new();
+        // The result of the page's setup must not pass for that of a message that a task picks.
+        if self.is_following_lesson()
+            && !self.narrates_lesson_step()
+            && let Some(opening) = self.lessons.reading().and_then(Reading::opening_position)
+            && opening < self.position()
+        {
+            positions.extend(recent.start..opening);
+        }
         for timed in self.timeline.commands_in(recent) {
             if Staging::of_command(&timed.command).is_some_and(|kind| Some(kind) != narrated) {
                 positions.push(timed.after);
@@ -73,7 +81,10 @@ impl AppState {
             let is_skipped = staging.contains(&moment.place)
                 || ((skips_requests || is_reply) && adds_nothing(moment, after));
             if !is_skipped {
-                return Report::new(moment, after).holds(self.cluster()).then_some(moment.place);
+                // Replies that the script delivers by name yield only to another reply.
+                let is_result = (skips_requests || is_reply)
+                    && Report::new(moment, after).holds(self.cluster());
+                return is_result.then_some(moment.place);
             }
             after = &moment.before;
         }

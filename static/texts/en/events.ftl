@@ -119,7 +119,7 @@ event-votes =
     { $server } { $subjects ->
         [several] vote
        *[single] votes
-    } for { $candidate }: a server’s one vote in term { $term } goes to the first candidate with an up-to-date log.
+    } for { $candidate }: a server’s one vote in term { $term } goes to the first candidate whose log is not behind its own.
 event-votes-remembered =
     { $subjects ->
         [several] { $server } vote for { $candidate }: they have no record of a vote in term { $term }, and { $candidate }’s log is up to date.
@@ -235,8 +235,8 @@ event-hears =
 event-hears-last = { $server } receives a last message from { $leader }: it was already in flight. No later heartbeat from { $leader } resets its election timer.
 event-retry-entries = { $server } resends entries: { $silent } did not acknowledge them, so it tries again.
 event-takes = { $server } appends “{ $values }” at index { $index }: the client waits until { $quorum ->
-        [joint] majorities of both C-old and C-new store
-       *[single] a majority stores
+        [joint] majorities of both C-old and C-new acknowledge
+       *[single] a majority acknowledges
     } it.
 event-takes-alone = { $server } appends the client’s command “{ $values }” at index { $index }.
 event-sends-on = { $server } redirects the request “{ $values }” to { $leader }, its last known leader: only a leader accepts commands.
@@ -312,7 +312,7 @@ event-answer =
         [several] { $server } receives the acknowledgments of { $follower }: no new entry is confirmed.
        *[single] { $server } receives { $follower }’s acknowledgment: no new entry is confirmed.
     }
-event-backs-up = { $server } retries from index { $next }: { $follower } did not have the preceding entry, and a leader backs up until the two logs match.
+event-backs-up = { $server } retries from index { $next }: { $follower }’s log did not match, and a leader backs up until it does.
 event-backs-up-far =
     { $server } retries from index { $next }: { $hint ->
         [end] { $place ->
@@ -321,7 +321,7 @@ event-backs-up-far =
         }
        *[other] it skips the entries of { $follower }’s conflicting term { $term } that it lacks itself
     }.
-event-backs-up-saved = This cuts the rejections from { $entries } to { $terms }.
+event-backs-up-saved = Counting from this rejection, the repair takes { $terms } instead of { $entries }.
 event-falls-back = { $server } resends from index { $next }: { $follower } rejected a pipelined request because it lacked earlier entries.
 event-indexes = { $count ->
         [1] index
@@ -404,7 +404,7 @@ event-learners =
         [none] without learners
        *[other] with learners ({ $learners })
     }: the voters do not change, so one entry is enough.
-event-catch-up = { $server } first replicates its log to { $newcomers }: a new server votes only after catching up, so that it cannot delay commits.
+event-catch-up = { $server } first waits for { $newcomers } to acknowledge its log: a new server votes only after catching up, so that it cannot delay commits.
 event-crashed-with-pending-change = { $server } crashes. The request to add { $newcomers } was not in its log yet, so it must be repeated to the next leader.
 event-catch-up-stalled = { $server } abandons adding { $newcomers }: catching up takes too long. The change can be requested again.
 event-joins-side = { $newcomers } will be on leader { $server }’s side of the partition: a new server must first receive the leader’s log.
@@ -431,7 +431,7 @@ event-stores-chunk =
     } so far.
 event-installs = { $server } replaces its log with the leader’s snapshot up to index { $last }: the leader has discarded the entries that it lacks.
 event-installs-and-keeps = { $server } installs the snapshot up to index { $last }: it keeps any entries that follow.
-event-snapshot-known = { $server } already has this chunk of the snapshot up to index { $last }.
+event-snapshot-known = { $server } does not need this snapshot data: it has already received or committed it.
 event-next-chunk =
     { $received ->
         [0] { $server } restarts the snapshot transfer: { $follower } has no part of it.

@@ -80,8 +80,8 @@ narration-still-leads = { $other } still acts as leader of term { $old }.
 narration-write-survived = The write “{ $value }” survived: only a server that stores it can win.
 narration-no-op = It appends an optional no-op (∅) to commit any earlier entries.
 narration-lacks-write = So it also lacks the committed write “{ $value }”.
-narration-survived-committed = “{ $value }” survived and stays committed: a majority stored it. Leader { $server } marks it as committed with its own next entry.
-narration-survived-uncommitted = “{ $value }” survived and cannot be lost. Leader { $server } commits it only together with an entry of its own term.
+narration-survived-committed = “{ $value }” survived and stays committed: a majority stored it. Leader { $server } can mark it as committed only with its own next entry.
+narration-survived-uncommitted = The log up to “{ $value }” cannot be lost. Leader { $server } commits “{ $value }” only together with an entry of its own term.
 narration-ms = { $fixed ->
         [yes] { $min } ms
        *[no] { $min }–{ $max } ms

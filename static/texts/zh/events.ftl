@@ -99,7 +99,7 @@ event-counts-pre-vote = { $server } 收到 { event-whose-pre-vote }：现有 { $
 event-counts-pre-vote-joint = { $server } 收到 { event-whose-pre-vote }：C-old 中有 { $votes } 票（需要 { $majority }），C-new 中有 { $newvotes } 票（需要 { $newmajority }）。
 event-campaigns-pre-voted = { $server } 发起任期 { $term } 的选举：加上 { $voter } 的预投票，它已获得多数。
 event-campaigns-requested = { $server } 发起任期 { $term } 的选举：{ $leader } 发来 TimeoutNow 以转移领导权。
-event-votes = { $server } 投票给 { $candidate }：在任期 { $term }，唯一的一票投给第一个日志足够新的候选人。
+event-votes = { $server } 投票给 { $candidate }：在任期 { $term }，唯一的一票投给第一个日志不比自己旧的候选人。
 event-votes-remembered =
     { $subjects ->
         [several] { $server } 投票给 { $candidate }：它们没有任期 { $term } 的投票记录，且 { $candidate } 的日志足够新。
@@ -187,7 +187,7 @@ event-retry-entries = { $server } 重发条目：尚未收到 { $silent } 的确
 event-takes = { $server } 在索引 { $index } 追加“{ $values }”：客户端要等{ $quorum ->
         [joint] 新旧两个配置各自的多数派
        *[single] 多数派
-    }存下该条目。
+    }确认该条目。
 event-takes-alone = { $server } 在索引 { $index } 追加客户端命令“{ $values }”。
 event-sends-on = { $server } 把请求“{ $values }”重定向到它最后所知的领导者 { $leader }：只有领导者接受命令。
 event-knows-no-leader = { $server } 拒绝请求“{ $values }”：它不知道领导者是谁，客户端需要重试。
@@ -233,7 +233,7 @@ event-replica =
        *[no] 领导者需要多数投票成员的确认
     }。
 event-answer = { $server } 收到 { $follower } 的确认：其中没有确认新的条目。
-event-backs-up = { $server } 从索引 { $next } 重试：{ $follower } 没有前一个条目，领导者会逐步回退，直到两份日志一致。
+event-backs-up = { $server } 从索引 { $next } 重试：{ $follower } 的日志不匹配，领导者会逐步回退，直到两份日志一致。
 event-backs-up-far =
     { $server } 从索引 { $next } 重试：{ $hint ->
         [end] { $place ->
@@ -242,7 +242,7 @@ event-backs-up-far =
         }
        *[other] 它跳过冲突任期 { $term } 中只有 { $follower } 才有的条目
     }。
-event-backs-up-saved = 拒绝次数因此从 { $entries } 次减到 { $terms } 次。
+event-backs-up-saved = 从这次算起，拒绝次数从 { $entries } 次减到 { $terms } 次。
 event-falls-back = { $server } 从索引 { $next } 重发：{ $follower } 缺少前面的条目，拒绝了流水线请求。
 event-indexes = 索引 { $index }
 event-applies =
@@ -314,7 +314,7 @@ event-learners =
         [none] 没有学习者
        *[other] 以 { $learners } 为学习者
     }的配置：投票成员不变，一个条目就够了。
-event-catch-up = { $server } 先把日志复制给 { $newcomers }：新服务器追上进度后才有投票权，以免拖慢提交。
+event-catch-up = { $server } 先等 { $newcomers } 确认它的日志：新服务器追上进度后才有投票权，以免拖慢提交。
 event-crashed-with-pending-change = { $server } 崩溃：添加 { $newcomers } 的请求还没写入日志，需要向下一任领导者重新提出。
 event-catch-up-stalled = { $server } 放弃添加 { $newcomers }：追赶日志耗时过长。可以重新请求这次变更。
 event-joins-side = { $newcomers } 加入分区中领导者 { $server } 所在的一侧：新服务器必须先收到领导者的日志。
@@ -337,7 +337,7 @@ event-sends-snapshot = { $server } 向 { $follower } 发送到索引 { $last } �
 event-stores-chunk = { $server } 保存 { $leader } 的一个快照分块（到索引 { $last } 为止）：目前已收到 { $received } 个值。
 event-installs = { $server } 用领导者到索引 { $last } 为止的快照替换自己的日志：它缺少的条目已被领导者丢弃。
 event-installs-and-keeps = { $server } 安装到索引 { $last } 为止的快照：其后如有条目，它会保留。
-event-snapshot-known = { $server } 已有这个快照分块（到索引 { $last } 为止）。
+event-snapshot-known = { $server } 不需要这些快照数据：它已经收到或提交过了。
 event-next-chunk =
     { $received ->
         [0] { $server } 从头发送快照：{ $follower } 还没有任何分块。

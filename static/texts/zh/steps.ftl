@@ -68,8 +68,8 @@ narration-still-leads = { $other } 仍自认为是任期 { $old } 的领导者�
 narration-write-survived = 写入的“{ $value }”保留了下来：只有存有它的服务器才能当选。
 narration-no-op = 它追加可选的空操作条目（∅），以提交之前的条目。
 narration-lacks-write = 因此它也缺少已提交的写入“{ $value }”。
-narration-survived-committed = “{ $value }”保留了下来，且仍是已提交的：多数派已存储它。领导者 { $server } 会随自己的下一个条目把它标为已提交。
-narration-survived-uncommitted = “{ $value }”保留了下来，且不会丢失。领导者 { $server } 只能随本任期的条目一起提交它。
+narration-survived-committed = “{ $value }”保留了下来，且仍是已提交的：多数派已存储它。领导者 { $server } 只能随自己的下一个条目把它标为已提交。
+narration-survived-uncommitted = 到“{ $value }”为止的日志不会丢失。领导者 { $server } 只能随本任期的条目一起提交“{ $value }”。
 narration-ms = { $fixed ->
         [yes] { $min } ms
        *[no] { $min }–{ $max } ms

@@ -136,7 +136,7 @@ fn refusals(moment: &Moment) -> Vec<&'static str> {
             }
             (Effect::ReadTaken { index: None, .. }, _) => Some("must first commit"),
             (Effect::Progressed { .. }, _) if event.rule == Rule::BackUp => {
-                Some("preceding entry|log ends|log is empty|conflicting term|lacked earlier")
+                Some("log did not match|log ends|log is empty|conflicting term|lacked earlier")
             }
             (Effect::SteppedDown { .. }, _) => Some(match event.rule {
                 Rule::CheckQuorum => "not heard from a majority",

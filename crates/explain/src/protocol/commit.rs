@@ -93,8 +93,8 @@ pub(crate) fn leader_commit(
     let key = match follower {
         None => key!("event-commits-alone"),
         Some(_) if is_misled(narrator, reaction) => key!("event-commits-misled"),
-        Some(_) if terms.any(|it| it < term) => key!("event-commits-older"),
         Some(_) if narrator.was_joint(reaction.server) => key!("event-commits-joint"),
+        Some(_) if terms.any(|it| it < term) => key!("event-commits-older"),
         Some(_) => key!("event-commits"),
     };
     args.push(("term", term.into()));

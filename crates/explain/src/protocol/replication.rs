@@ -348,11 +348,15 @@ fn acknowledgment_reason(
     let is_unwritten = busy_disk.is_some_and(|disk| disk.log.last_index() < progress.match_index);
     let is_learner =
         leader.is_some_and(|leader| !leader.configuration().voters().contains(follower));
+    let acknowledged_term =
+        leader.and_then(|leader| leader.persistent().log.term_at(progress.match_index));
+    let is_older =
+        reaction.effects.deferred_commit.is_some_and(|(_, term)| acknowledged_term != Some(term));
     match reaction.effects.sent.iter().any(continues) {
         true => "yes",
         false if progress.match_index <= commit_index => "committed",
         false if is_learner => "learner",
-        false if reaction.effects.deferred_commit.is_some() => "older",
+        false if is_older => "older",
         false if narrator.was_joint(reaction.server) => "joint",
         false if is_unwritten => "unwritten",
         false => "no",
