@@ -3,7 +3,7 @@
 
 use std::rc::Rc;
 
-use cluster::{Command, Envelope, EnvelopeId, EventKind, NetworkEvent};
+use cluster::{Command, Envelope, EnvelopeId, EventKind, NetworkEvent, Node};
 use diagnosis::{Durability, Report, is_last_heartbeat, is_routine, is_routine_step};
 use raft::Index;
 
@@ -90,7 +90,7 @@ impl AppState {
 
     /// Returns how far the cluster has committed, whether or not any server knows that. Returns `None`
     /// if that could show a player more than their server knows. An open question hides any commit
-    /// since the previous page.
+    /// since the previous page that no server's `commitIndex` shows.
     #[must_use]
     pub fn committed_index(&self) -> Option<Index> {
         if let Some(reading) = self.lessons.open_reading()
@@ -98,7 +98,9 @@ impl AppState {
             && self.seats.taken().is_empty()
             && !self.has_diverged()
         {
-            return reading.committed_on_previous_page();
+            let servers = self.cluster().nodes().iter().filter_map(Node::server);
+            let known = servers.map(|server| server.volatile().commit_index).max();
+            return reading.committed_on_previous_page().max(known);
         }
         let may_show = self.explains_entries() && self.seats.taken().is_empty();
         let safety = self.cluster().safety().filter(|_| may_show)?;

@@ -206,13 +206,18 @@ fn a_page_keeps_the_log_columns_that_its_text_relies_on_in_every_language() {
 }
 
 #[test]
-fn a_question_keeps_the_commits_of_the_previous_page_and_hides_newer_ones() {
+fn a_question_hides_only_the_new_commits_that_no_server_knows() {
     let first = "Text.\n\n```raft\nhold\ntimeout S1\nsettle\nrequest \"a\"\nsettle\n```\n";
-    let second = "Is it?\n\n- [x] Yes\n- [ ] No\n  It is.\n\n```raft\nrequest \"b\"\nsettle\nyou crash S1\n```\n";
-    let lesson = lesson::read("t", &lesson_file(&[first, second])).expect("the lesson is valid");
-    let asking = presented().after(LessonAction::Open(lesson.into(), 1));
-    assert_eq!(asking.committed_index(), Some(1));
-    assert_eq!(asking.after(LessonAction::Forward).committed_index(), Some(2));
+    let question = "Is it?\n\n- [x] Yes\n- [ ] No\n  It is.\n\n```raft\nrequest \"b\"\nsettle\n";
+    // Only the leader, S1, knows that "b" is committed.
+    for (crashed, shown) in [("S1", 1), ("S2", 2)] {
+        let second = format!("{question}crash {crashed}\nyou crash S3\n```\n");
+        let file = lesson_file(&[first, second.as_str()]);
+        let lesson = lesson::read("t", &file).expect("the lesson is valid");
+        let asking = presented().after(LessonAction::Open(lesson.into(), 1));
+        assert_eq!(asking.committed_index(), Some(shown));
+        assert_eq!(asking.after(LessonAction::Forward).committed_index(), Some(2));
+    }
 }
 
 /// Presses Step until the caption reports `milestone`.
