@@ -136,11 +136,11 @@ fn card_substitute(texts: &Texts, server: &ServerView) -> Html {
 
 fn render_cell(shared: &Shared, props: &ServerLogProps, index: Index, status: CellStatus) -> Html {
     let (texts, server) = (&*shared.texts, &props.row.server);
+    let removed = |term: Term, payload: &Payload| payload_entry(payload, term, classes!("removed"));
     match status {
         CellStatus::Empty => cell(index, None, gap()),
         CellStatus::Truncated(term, payload) => {
-            let content = payload_entry(&payload, term, classes!("removed"));
-            cell(index, Some(describe(texts, term, &payload, "removed")), content)
+            cell(index, Some(describe(texts, term, &payload, "removed")), removed(term, &payload))
         }
         CellStatus::Snapshot(_) => {
             let is_first = props.row.cells.first().is_some_and(|(first, _)| *first == index);
@@ -154,6 +154,7 @@ fn render_cell(shared: &Shared, props: &ServerLogProps, index: Index, status: Ce
             is_skipped,
             is_new,
             is_doomed,
+            replaced,
         }) => {
             let is_unwritten = server.unwritten.log_from.is_some_and(|first| index >= first);
             let state = match () {
@@ -175,7 +176,12 @@ fn render_cell(shared: &Shared, props: &ServerLogProps, index: Index, status: Ce
                 is_new.then_some("new"),
                 is_violated.then_some("violated")
             );
-            let content = payload_entry(&payload, term, class);
+            let content = html! {
+                <>
+                    { payload_entry(&payload, term, class) }
+                    { replaced.map(|(term, payload)| removed(term, &payload)) }
+                </>
+            };
             clickable_cell(index, Some(describe(texts, term, &payload, state)), content, onclick)
         }
     }

@@ -92,6 +92,8 @@ pub struct StageProps {
     seats: ServerSet,
     /// The servers whose responses the user has to work out, by playing them or in a question.
     undisclosed: ServerSet,
+    /// Whether a lesson's multiple-choice question is open.
+    has_question: bool,
     timer_detail: TimerDetail,
     /// The server that is waiting for the user to decide what it does.
     prompted_server: Option<ServerId>,
@@ -136,6 +138,7 @@ pub fn stage(state: &AppState, options: StageOptions, painter: &Painter) -> Html
         emphasis: super::message::emphasis(state),
         seats,
         undisclosed: if has_question || has_players { state.cluster().servers() } else { seats },
+        has_question,
         timer_detail: timer::detail(state, has_players),
         prompted_server: state.playback().prompt().map(|prompt| prompt.turn.server()),
         with_buttons: overlay.servers_with_buttons(),
@@ -178,7 +181,7 @@ pub fn Stage(props: &StageProps) -> Html {
     html! {
         <main class={classes!("stage", layout.is_compact.then_some("compact"), layout.has_strip.then_some("has-strip"),
                 (!props.is_readable).then_some("racing"), (!props.past.is_empty()).then_some("started"),
-                (!props.is_playing).then_some("resting"),
+                (!props.is_playing).then_some("resting"), props.has_question.then_some("hides-majorities"),
                 (space == UNMEASURED).then_some("unmeasured"), props.draft.as_ref().map(|_| "splitting"),
                 (contest.is_some() || (!props.is_playing && cache.labeled.len() > BUSY_THRESHOLD)).then_some("busy"))}
             style={format!("font-size: {:.2}px; --stage--min-font: {:.0}px", layout.em, layout.min_font())}

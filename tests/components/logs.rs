@@ -119,8 +119,9 @@ fn a_rollback_shows_the_overwritten_and_the_truncated_entry_for_one_step() {
     let rendered = page(&state);
     assert_eq!(rendered.all_texts("[data-log-row=S1] .entry.removed b"), ["a", "b"]);
     rendered.one("[data-log-row=S1] [data-index='1'] .entry.new");
+    rendered.one("[data-log-row=S1] [data-index='1'] .entry.removed");
     assert_eq!(
-        title(&rendered, "S1", 3),
+        title(&rendered, "S1", 2),
         Some(en!("logs-entry", value = "b", term = 1_u64, known = "removed"))
     );
     assert!(

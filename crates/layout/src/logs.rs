@@ -137,8 +137,8 @@ pub struct LogRow {
 pub enum CellStatus {
     /// The log ends before this index.
     Empty,
-    /// The log ends before this index, and the cell shows the term and payload of an entry that has
-    /// just been removed. If others took its place, they have pushed it to the right.
+    /// The log has just been truncated. The fields are the term and payload of the entry that used
+    /// to be here.
     Truncated(Term, Payload),
     /// The entry was compacted into the snapshot. The field holds its term if it is the snapshot's
     /// last entry. The terms of earlier entries are unknown.
@@ -162,6 +162,8 @@ pub struct LogEntry {
     pub is_new: bool,
     /// Whether a different entry is committed at its index, and this one is not.
     pub is_doomed: bool,
+    /// The term and payload of the entry that this one has just overwritten, if any.
+    pub replaced: Option<(Term, Payload)>,
 }
 
 impl Logs {
@@ -189,10 +191,8 @@ impl Logs {
             let server = ServerView::new(cluster, node);
             let earlier = before.node(node.id()).unwrap_or(node);
             let earlier_log = &earlier.persistent().log;
-            let shift = shift_of_removed(earlier_log, &server.log, window);
-            let cell = |column: &Column| {
-                (column.index, cell(&all_logs, &server, earlier_log, shift, *column))
-            };
+            let cell =
+                |column: &Column| (column.index, cell(&all_logs, &server, earlier_log, *column));
             let commit_of = |node: &Node| node.server().map(|it| it.volatile().commit_index);
             Rc::new(LogRow {
                 applied: node.server().map(|server| server.volatile().last_applied),
@@ -273,45 +273,29 @@ impl Logs {
     }
 }
 
-/// Returns the number of columns by which the entries that were removed from `earlier` move right, so
-/// that they follow the end of `log`. If the window has no room for all of them, none moves, and the
-/// overwritten ones are not shown.
-fn shift_of_removed(earlier: &Log, log: &Log, window: LogWindow) -> Index {
-    let is_overwritten = |&index: &Index| {
-        earlier.get(index).zip(log.get(index)).is_some_and(|(old, new)| old != new)
-    };
-    let Some(first) = window.indexes().find(is_overwritten) else { return 0 };
-    let shift = log.last_index() + 1 - first;
-    if window.indexes().contains(&(earlier.last_index() + shift)) { shift } else { 0 }
-}
-
 /// Returns the cell for one index of a server's log. Recent changes are found by comparing the log
-/// with its `earlier` version, whose removed entries appear `shift` columns further right.
-fn cell(
-    all_logs: &AllLogs<'_>,
-    server: &ServerView,
-    earlier: &Log,
-    shift: Index,
-    column: Column,
-) -> CellStatus {
+/// with its `earlier` version.
+fn cell(all_logs: &AllLogs<'_>, server: &ServerView, earlier: &Log, column: Column) -> CellStatus {
     let Column { index, conflict } = column;
     let start = server.log.start();
     if index <= start.index {
         return CellStatus::Snapshot((index == start.index).then_some(start.term));
     }
+    let old = earlier.get(index).map(|entry| (entry.term, entry.payload));
     let Some(entry) = server.log.get(index) else {
-        let removed = earlier.get(index - shift);
-        return removed
-            .map_or(CellStatus::Empty, |old| CellStatus::Truncated(old.term, old.payload));
+        return old
+            .map_or(CellStatus::Empty, |(term, payload)| CellStatus::Truncated(term, payload));
     };
+    let is_new = old != Some((entry.term, entry.payload));
     let is_committed = server.commit.is_some_and(|commit| index <= commit);
     CellStatus::Entry(LogEntry {
         term: entry.term,
         payload: entry.payload,
         is_committed,
         is_skipped: is_committed && all_logs.has_skipped(server.id, index, entry.payload),
-        is_new: earlier.get(index) != Some(entry),
+        is_new,
         is_doomed: conflict && all_logs.is_doomed(index, entry.term),
+        replaced: old.filter(|_| is_new),
     })
 }
 

@@ -155,19 +155,23 @@ fn no_copy_of_a_committed_entry_is_doomed() {
 }
 
 #[test]
-fn every_removed_entry_has_a_cell_of_its_own() {
+fn every_removed_entry_stays_at_its_index() {
     let topic: Topic = |_, server| Command::Timeout(server);
     explore(topic, |cluster, past| {
         let mut has_removed_several = false;
         for (row, earlier) in table(cluster, past).rows.iter().zip(last_step(past).before.nodes()) {
             let old = earlier.persistent().log.iter();
             let removed = old.filter(|(id, _)| row.server.log.term_at(id.index) != Some(id.term));
-            let expected: Vec<_> = removed
-                .map(|(_, entry)| CellStatus::Truncated(entry.term, entry.payload))
-                .collect();
-            let free = row.cells.iter().skip(row.server.log.last_index() as usize);
-            let mut shown: Vec<_> = free.map(|(_, status)| *status).collect();
-            shown.retain(|status| *status != CellStatus::Empty);
+            let expected: Vec<_> =
+                removed.map(|(id, entry)| (id.index, entry.term, entry.payload)).collect();
+            let mut shown = Vec::new();
+            for &(index, status) in &row.cells {
+                if let CellStatus::Truncated(term, payload)
+                | CellStatus::Entry(LogEntry { replaced: Some((term, payload)), .. }) = status
+                {
+                    shown.push((index, term, payload));
+                }
+            }
             assert_eq!(shown, expected);
             has_removed_several |= expected.len() > 1;
         }

@@ -151,7 +151,7 @@ fn only_the_latest_append_or_commit_is_marked_while_paused() {
     record(&mut sim, &mut past, request("y"));
     let logs = table_after(&sim, &past, false);
     assert_eq!([1, 2].map(|index| entry(&logs, 1, index).is_new), [false, true]);
-    assert_eq!(cell(&logs, 1, 3), CellStatus::Empty);
+    assert_eq!(entry(&logs, 1, 2).replaced, None);
 
     record_delivery(&mut sim, &mut past, 1, 2);
     let logs = table_after(&sim, &past, false);
@@ -190,20 +190,15 @@ fn an_overwritten_entry_and_the_truncated_ones_after_it_are_marked() {
         let window = LogWindow::new(None, 8, Logs::longest(&sim.cluster));
         let logs = Logs::new(&sim.cluster, window, &past, Some(1));
         let new = entry(&logs, 2, last - 1);
-        assert_eq!((new.term, new.is_new), (3, true));
-        // The window of the long log ends after one free cell, which leaves no room for both.
-        let shown = if length == 3 { last - 1..=last } else { last..=last };
-        for (column, index) in (last..).zip(shown) {
-            let removed = test_support::entry(index, 2).payload;
-            assert_eq!(cell(&logs, 2, column), CellStatus::Truncated(2, removed));
-        }
+        assert_eq!((new.term, new.is_new, new.replaced.map(|it| it.0)), (3, true, Some(2)));
+        assert!(matches!(cell(&logs, 2, last), CellStatus::Truncated(2, _)));
         assert!(!entry(&logs, 2, last - 2).is_new && conflicts(&logs).is_empty());
 
         record_delivery(&mut sim, &mut past, 2, 1);
         let logs = Logs::new(&sim.cluster, window, &past, Some(1));
         assert_eq!(
-            (entry(&logs, 2, last - 1).is_new, cell(&logs, 2, last)),
-            (false, CellStatus::Empty)
+            (entry(&logs, 2, last - 1).replaced, cell(&logs, 2, last)),
+            (None, CellStatus::Empty)
         );
     }
 }
