@@ -99,6 +99,7 @@ fn note(shared: &Shared, outline: &Outline, frame: Frame, state: &AppState) -> H
         <>
             if let Some(late) = late_message(texts, state) { { late }{ " " } }
             if let Some(about_rule) = about_rule { <span class="walkthrough-rule">{ about_rule }</span>{ " " } }
+            if frame.step == 0 && outline.drops_messages { { texts.get(key!("walkthrough-drops")) } }
             if let Some(ending) = ending { <b>{ ending }</b> }
             { surviving_state(texts, state).filter(|_| frame.has_rule && frame.is_difference) }
         </>

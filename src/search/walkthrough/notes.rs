@@ -77,8 +77,9 @@ fn leader_lacks_entry(cluster: &Cluster) -> bool {
 /// Says what a violation means for the users of the cluster.
 fn damage(texts: &Texts, violation: &Violation, cluster: &Cluster) -> String {
     match *violation {
-        Violation::TwoLeaders { term, .. } => {
-            texts.with(key!("walkthrough-lost-election"), &[("term", term.into())])
+        Violation::TwoLeaders { term, first, second } => {
+            let args = [("term", term.into()), ("first", first.into()), ("second", second.into())];
+            texts.with(key!("walkthrough-lost-election"), &args)
         }
         Violation::LeaderLacks { leader, id, .. } => {
             let value = value_of(cluster, id);
@@ -94,7 +95,12 @@ fn damage(texts: &Texts, violation: &Violation, cluster: &Cluster) -> String {
             let value = value.unwrap_or_default();
             texts.with(
                 key,
-                &[("leader", leader.into()), ("index", id.index.into()), ("value", value.into())],
+                &[
+                    ("leader", leader.into()),
+                    ("index", id.index.into()),
+                    ("term", id.term.into()),
+                    ("value", value.into()),
+                ],
             )
         }
         Violation::AppliedDifferently { first, second, index, .. } => {

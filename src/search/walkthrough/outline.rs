@@ -3,7 +3,7 @@
 use app_state::Program;
 use cluster::Property;
 use raft::{BreakableRule, BrokenRules};
-use script::{Fact, Instruction, Statement};
+use script::{Fact, Instruction, MessageOp, Statement};
 
 use super::compose::RULE_ACTS;
 use super::schedule::{disabled_rules, is_setup};
@@ -17,6 +17,8 @@ pub(super) struct Outline {
     pub(super) acting: BrokenRules,
     /// The property that the first part violates.
     pub(super) property: Option<Property>,
+    /// Whether any step drops a message, which its narration does not mention.
+    pub(super) drops_messages: bool,
     /// The pictures in order, beginning with the one before the first step.
     pub(super) frames: Vec<Frame>,
 }
@@ -44,6 +46,7 @@ impl Outline {
         let mut outline = Self {
             rules: disabled_rules(setup.iter().map(|line| &line.command)),
             property: rest.iter().find_map(expected_violation),
+            drops_messages: rest.iter().any(is_drop),
             frames: vec![frame],
             ..Self::default()
         };
@@ -93,6 +96,10 @@ impl Outline {
             .rfind(|other| other.has_rule == frame.has_rule)
             .map_or(0, |last| last.step)
     }
+}
+
+fn is_drop(line: &Statement) -> bool {
+    matches!(line.command, Instruction::Notes(MessageOp::Drop, _))
 }
 
 fn expected_violation(line: &Statement) -> Option<Property> {
