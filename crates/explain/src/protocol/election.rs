@@ -209,8 +209,12 @@ pub(crate) fn request_vote(
         return lines;
     }
     let is_first_vote = effects.voted_for.is_some();
+    // The usual sentence states these rules, so it needs all of them.
+    let rules = [BreakableRule::PersistVote, BreakableRule::VoteOnce, BreakableRule::UpToDateCheck];
     let key = match is_first_vote {
-        true if narrator.is_disabled(BreakableRule::PersistVote) => key!("event-votes-remembered"),
+        true if rules.into_iter().any(|rule| narrator.is_disabled(rule)) => {
+            key!("event-votes-remembered")
+        }
         true => key!("event-votes"),
         false => key!("event-votes-again"),
     };
