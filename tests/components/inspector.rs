@@ -155,7 +155,7 @@ fn received_messages_are_shown_with_their_outcome() {
     expect!["0.239 s · from S1RequestVote · term 1, lastLogIndex 0, lastLogTerm 0✗ rejected. S2 denies S1 its vote: it already voted for itself in term 1, as every candidate does."].assert_eq(&received);
     let state = apply(state.clone(), [ClusterAction::Deliver(message(1, 3, &state))]);
     let received = render(&state, s(3)).plain_text(".received-message");
-    expect!["0.239 s · from S1RequestVote · term 1, lastLogIndex 0, lastLogTerm 0✓ accepted. S3 votes for S1: a server’s one vote in term 1 goes to the first candidate with an up-to-date log."].assert_eq(&received);
+    expect!["0.239 s · from S1RequestVote · term 1, lastLogIndex 0, lastLogTerm 0✓ accepted. S3 votes for S1: a server’s one vote in term 1 goes to the first candidate whose log is not behind its own."].assert_eq(&received);
     let state = apply(state.clone(), [ClusterAction::Deliver(message(3, 1, &state))]);
     let received = render(&state, s(1)).plain_text(".received-message");
     expect!["0.239 s · from S3✓ Vote granted · term 1· processed. S1 is elected leader of term 1: with S3’s vote it has 2 of 3, a majority. S1 sends heartbeats immediately: they prevent new elections."].assert_eq(&received);

@@ -252,7 +252,7 @@ fn only_disks_and_the_rules_for_the_log_matter() {
         “a” at index 1 cannot be lost: no leader has committed it yet, but no server that lacks it can win an election.
         “a” at index 1 can still be lost: it is on disk at 0 of 5 voters, and crashes would erase the other copies.
         “a” at index 1 cannot be lost: it is committed, so every future leader will have it.
-        “a” at index 1 may still be lost: Raft guarantees nothing with a safety rule disabled or a faulty server.
+        “a” at index 1 is committed, but unprotected: a disabled rule or a faulty server has voided Raft’s guarantee.
         “a” at index 1 can still be lost: S1 lacks it, and could win an election with the votes of S2 and S3.
     "#]].assert_eq(&scripts.map(|script| answers(&script, &[(1, 1)])).concat());
 }

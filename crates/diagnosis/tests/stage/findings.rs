@@ -107,9 +107,9 @@ fn healing_names_the_deposed_leader_and_the_lost_entry() {
         S5 times out and starts an election for term 5: it heard from no leader.
         S5 is elected leader of term 5: with S3’s vote it has 3 of 5, a majority. S1 still acts as leader of term 1.
         A request is stuck at the old leader S1: only S5 reaches a majority. Send a client request, then heal the network.
-        S5 appends “b” at index 1: the client waits until a majority stores it.
+        S5 appends “b” at index 1: the client waits until a majority acknowledges it.
         S5 commits “b” at index 1: S3’s reply confirms that a majority stores it.
-        S3 commits “b” at index 1: a follower applies entries once the leader announces their commit.
+        S3 commits “b” at index 1: a follower applies entries only after the leader announces their commit.
         A request is stuck at the old leader S1: only S5 reaches a majority. Heal the network.
         The network is healed: no link is blocked anymore.
         S2 overwrites the uncommitted “a” with “b”: the leader’s log wins.
@@ -146,13 +146,13 @@ fn a_split_vote_names_every_vote_that_is_granted() {
     (0..30).for_each(|_| demo.press(ClockAction::Step));
     demo.lines.retain(|line| line.contains("votes for") || line.contains("’s vote"));
     demo.assert_lines(&expect![[r#"
-        Leader S1 steps down: it must yield to S2’s higher term 2. S1 votes for S2.
-        S5 votes for S3: a server’s one vote in term 2 goes to the first candidate with an up-to-date log.
+        Leader S1 steps down: S2’s higher term 2 makes any server a follower. S1 votes for S2.
+        S5 votes for S3: a server’s one vote in term 2 goes to the first candidate whose log is not behind its own.
         S2 receives S1’s vote: it has 2 and needs 3.
         Split vote 2–2–1: despite S5’s vote for S3, nobody can reach 3 of 5 votes. Random timeouts decide who retries.
-        S5 votes for S3: a server’s one vote in term 3 goes to the first candidate with an up-to-date log.
-        S2 votes for S4: a server’s one vote in term 3 goes to the first candidate with an up-to-date log.
-        S1 votes for S3: a server’s one vote in term 3 goes to the first candidate with an up-to-date log.
+        S5 votes for S3: a server’s one vote in term 3 goes to the first candidate whose log is not behind its own.
+        S2 votes for S4: a server’s one vote in term 3 goes to the first candidate whose log is not behind its own.
+        S1 votes for S3: a server’s one vote in term 3 goes to the first candidate whose log is not behind its own.
         S3 receives S5’s vote: it has 2 and needs 3.
         S4 receives S2’s vote: it has 2 and needs 3.
         S3 is elected leader of term 3: with S1’s vote it has 3 of 5, a majority.
@@ -205,11 +205,11 @@ fn the_summary_says_what_is_stuck_and_what_frees_it() {
     expect![[r#"
         Leader S1 cannot serve the read yet: it must first commit an entry of its own term. Send a client request.
         Leader S1 cannot serve the read yet: it must first commit an entry of its own term. Send a client request.
-        “a” survived and cannot be lost. Leader S4 commits it only together with an entry of its own term. Send a client request.
+        The log up to “a” cannot be lost. Leader S4 commits “a” only together with an entry of its own term. Send a client request.
         S4 is the leader of term 2. A request is stuck at S1, which is paused. Resume S1.
         S1 keeps an uncommitted entry at index 1: leader S2 has no entry to overwrite it with. Send a client request.
         S6 cannot catch up on the log: leader S1 gets no replies from it. Heal the network.
-        “a” survived and stays committed: a majority stored it. Leader S1 marks it as committed with its own next entry. Send a client request.
+        “a” survived and stays committed: a majority stored it. Leader S1 can mark it as committed only with its own next entry. Send a client request.
         S1 cannot transfer leadership: its messages do not get through to S2. Restart S2.
         No leader can be elected: 1 of 5 voters is running, and a majority is still 3. Heal the network. Restart S1 and S2.
         Leader S1 cannot commit: too few replies reach it. Its heartbeats still get through, so those followers start no election. Heal the network.
@@ -292,14 +292,14 @@ fn a_retried_command_is_applied_once_and_a_removed_leader_says_why_it_leaves() {
     demo.play(100);
     demo.assert_lines(&expect![[r#"
         Enabled: Client retries, 200 ms.
-        S1 appends “a” at index 1: the client waits until a majority stores it.
+        S1 appends “a” at index 1: the client waits until a majority acknowledges it.
         S2, S3, S4 and S5 append “a” at index 1: a leader sends each follower whatever its log lacks.
-        Leader S1 is down: its heartbeats no longer reset election timers.
+        Leader S1 is down: no more heartbeats reset the election timers.
         There is no leader. The first timeout starts an election.
         The client retries “a” at S2: the request timed out. It keeps its ID, C1.1.
         S3 times out and starts an election for term 2: it heard from no leader.
         S3 is elected leader of term 2: with S5’s vote it has 3 of 5, a majority. The write “a” survived: only a server that stores it can win.
-        “a” survived and cannot be lost. Leader S3 commits it only together with an entry of its own term.
+        The log up to “a” cannot be lost. Leader S3 commits “a” only together with an entry of its own term.
         S3 is the leader of term 2. It reaches 4 of 5 voters, and any 3 are enough to commit. It keeps retrying the rest.
         S3 appends “a” at index 2: the client got no reply and retried its command.
         S3 commits “a” at index 1. S3 skips the duplicate at index 2: a retry has the same client ID and request number, so it is applied only once.
@@ -356,7 +356,7 @@ fn a_join_says_why_the_server_waits_and_when_it_votes() {
     demo.press(ClusterAction::Execute(Command::ChangeMembers(raft::ServerSet::first(6))));
     demo.play(200);
     demo.assert_lines(&expect![[r#"
-        S1 first replicates its log to S6: a new server votes only after catching up, so that it cannot delay commits.
+        S1 first waits for S6 to acknowledge its log: a new server votes only after catching up, so that it cannot delay commits.
         All 6 servers now know that “a” is committed. S6 appends “a” at index 1: a leader sends each follower whatever its log lacks.
         S6 has caught up. S1 appends C-old,new: every decision now needs a majority of S1, S2, S3, S4 and S5 and a majority of S1, S2, S3, S4, S5 and S6.
         S1 commits “C-old,new” at index 2: with S6, majorities of both C-old and C-new store the log that far.
@@ -374,8 +374,8 @@ fn an_erased_disk_and_a_repeated_value_are_called_what_they_are() {
         demo.press(Action::play_lines(line));
     }
     demo.assert_lines(&expect![[r#"
-        S1 appends “a” at index 1: the client waits until a majority stores it.
-        S1 appends “a” at index 2: the client waits until a majority stores it.
+        S1 appends “a” at index 1: the client waits until a majority acknowledges it.
+        S1 appends “a” at index 2: the client waits until a majority acknowledges it.
         S2’s disk is wiped: it restarts without its term, vote and log.
         S1’s disk is wiped: it restarts without its term, vote and log.
         S3 crashes: it loses its volatile state. Its term, vote and log are on disk.

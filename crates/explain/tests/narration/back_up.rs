@@ -23,8 +23,8 @@ fn backing_up_by_terms_reports_the_round_trips_saved() {
     assert_narration(
         &format!("{FIGURE_7_F}\ndeliver S2->S1!\ndeliver S1->S3\ndeliver S3->S1!"),
         expect![[r#"
-            §5.3 S1 retries from index 7: it skips the entries of S2’s conflicting term 3 that it lacks itself. This cuts the rejections from 7 to 2.
-            §5.3 S1 retries from index 4: S3’s log ends at index 3. This cuts the rejections from 7 to 1.
+            §5.3 S1 retries from index 7: it skips the entries of S2’s conflicting term 3 that it lacks itself. Counting from this rejection, the repair takes 2 instead of 7.
+            §5.3 S1 retries from index 4: S3’s log ends at index 3. Counting from this rejection, the repair takes 1 instead of 7.
         "#]],
     );
     assert_captions(

@@ -26,12 +26,12 @@ fn an_election() {
          deliver S3->S2!",
         expect![[r#"
             §5.2 S3 times out and starts an election for term 1: it votes for itself and requests votes.
-            §5.2, §5.4.1 S2 votes for S3: a server’s one vote in term 1 goes to the first candidate with an up-to-date log.
+            §5.2, §5.4.1 S2 votes for S3: a server’s one vote in term 1 goes to the first candidate whose log is not behind its own.
             [§5.2 S3 receives S2’s vote: it has 2 and needs 3.]
             §5.2 S3 is elected leader of term 1: with S4’s vote it has 3 of 5, a majority.
             [§5.2 S3 sends heartbeats immediately: they prevent new elections.]
             [§5.1 S3 ignores S5’s late vote: it is already the leader.]
-            §5.2, §5.4.1 S1 votes for S3: a server’s one vote in term 1 goes to the first candidate with an up-to-date log.
+            §5.2, §5.4.1 S1 votes for S3: a server’s one vote in term 1 goes to the first candidate whose log is not behind its own.
             S1’s vote to S3 is dropped: neither server is notified.
             [§5.2 S1 recognizes S3 as the leader of term 1: followers learn who won from the winner’s own messages.]
             [§5.3 S3 receives S1’s acknowledgment: no new entry is confirmed.]
@@ -94,13 +94,13 @@ fn denied_votes() {
         expect![[r#"
             §5.2 S1 denies S2 its vote: it already voted for itself in term 3, as every candidate does.
             §5.2 S4 denies S2 its vote: it already voted for S1 in term 3, and a server votes once per term.
-            §5.1 Candidate S1 steps down: it must yield to S3’s higher term 4.
+            §5.1 Candidate S1 steps down: S3’s higher term 4 makes any server a follower.
             §5.4.1 S1 denies S3 its vote: its own log is more up to date. The last entry’s term (2 > 1) counts before the length.
-            §5.1 Candidate S3 steps down: it must yield to S4’s higher term 5.
+            §5.1 Candidate S3 steps down: S4’s higher term 5 makes any server a follower.
             §5.4.1 S3 denies S4 its vote: no server votes for a log that is less up to date than its own, and S4’s is empty.
             §5.1 S3 rejects S5’s RequestVote: term 1 is stale, and a server in term 5 rejects every older term.
-            §5.1 Candidate S5 steps down: it must yield to S3’s higher term 3.
-            §5.2, §5.4.1 S5 votes for S3: a server’s one vote in term 3 goes to the first candidate with an up-to-date log.
+            §5.1 Candidate S5 steps down: S3’s higher term 3 makes any server a follower.
+            §5.2, §5.4.1 S5 votes for S3: a server’s one vote in term 3 goes to the first candidate whose log is not behind its own.
         "#]],
     );
 }
@@ -178,8 +178,8 @@ fn a_candidate_learns_of_a_leader_or_a_newer_term() {
          deliver S2->S3!",
         expect![[r#"
             §5.2 Candidate S2 steps down: it must follow S1, now the leader of term 1.
-            §5.1 Leader S1 steps down: it must yield to S3’s higher term 2.
-            §5.2, §5.4.1 S1 votes for S3: a server’s one vote in term 2 goes to the first candidate with an up-to-date log.
+            §5.1 Leader S1 steps down: S3’s higher term 2 makes any server a follower.
+            §5.2, §5.4.1 S1 votes for S3: a server’s one vote in term 2 goes to the first candidate whose log is not behind its own.
             §5.1 S3 rejects S2’s RequestVote: term 1 is stale, and a server in term 2 rejects every older term.
         "#]],
     );
@@ -192,7 +192,7 @@ fn a_candidate_learns_of_a_leader_or_a_newer_term() {
          deliver S1->S2
          deliver S2->S1 RequestVoteReply!",
         expect![[r#"
-            §5.1 Candidate S1 steps down: it must yield to the higher term 2 in S2’s reply.
+            §5.1 Candidate S1 steps down: the higher term 2 in S2’s reply makes any server a follower.
         "#]],
     );
 }
@@ -241,23 +241,23 @@ fn a_request_is_replicated_committed_and_answered() {
              deliver S2->S1!",
         ),
         expect![[r#"
-            §5.3 S1 appends “x” at index 1: the client waits until a majority stores it.
+            §5.3 S1 appends “x” at index 1: the client waits until a majority acknowledges it.
             §5.3 S2 appends “x” at index 1: a leader sends each follower whatever its log lacks.
             §5.3, §5.4.2 S1 commits “x” at index 1: S2’s reply confirms that a majority stores it.
             §5.3 S1 replies to the client: “x” is committed.
             [§5.3 S1 learns that S3 stores its log up to index 1: that was committed already, without waiting for this reply.]
             §5.3 S2 appends “y” at index 2: the logs match up to index 1, and a leader sends whatever follows.
-            §5.3 S2 commits “x” at index 1: a follower applies entries once the leader announces their commit.
+            §5.3 S2 commits “x” at index 1: a follower applies entries only after the leader announces their commit.
             §5.3 S2 appends “z” at index 3: the logs match up to index 2, and a leader sends whatever follows.
             §5.3, §5.4.2 S1 commits “y” at index 2: S2’s reply confirms that a majority stores it.
             §5.3 S1 replies to the client: “y” is committed.
             §5.3, §5.4.2 S1 commits “z” at index 3: S2’s reply confirms that a majority stores it.
             §5.3 S1 replies to the client: “z” is committed.
             §5.3 S3 appends “y z” at indexes 2–3: the logs match up to index 1, and a leader sends whatever follows.
-            §5.3 S3 commits “x” at index 1: a follower applies entries once the leader announces their commit.
+            §5.3 S3 commits “x” at index 1: a follower applies entries only after the leader announces their commit.
             [§5.3 S3 keeps its log as it is: it already stores this entry, and only a conflict deletes entries.]
             [§5.2 S1 sends AppendEntries for term 1: it includes entries for S3, because a leader resends whatever is unacknowledged.]
-            §5.3 S2 commits “y z” at indexes 2–3: a follower applies entries once the leader announces their commit.
+            §5.3 S2 commits “y z” at indexes 2–3: a follower applies entries only after the leader announces their commit.
             [§5.3 S1 receives S2’s acknowledgment: no new entry is confirmed.]
         "#]],
     );
@@ -283,7 +283,7 @@ fn several_entries_at_once() {
             §5.3 S2 appends “a b” at indexes 1–2: a leader sends each follower whatever its log lacks.
             §5.3, §5.4.2 S1 commits “a b” at indexes 1–2: S2’s reply confirms that a majority stores them.
             §5.3 S1 replies to the clients: “a b” are committed.
-            §5.3 S2 commits “a b” at indexes 1–2: a follower applies entries once the leader announces their commit.
+            §5.3 S2 commits “a b” at indexes 1–2: a follower applies entries only after the leader announces their commit.
         "#]],
     );
 }
@@ -302,7 +302,7 @@ fn a_client_is_redirected() {
         expect![[r#"
             §8 S2 rejects the request “x”: it knows of no leader, so the client must retry.
             §8 S2 redirects the request “x” to S1, its last known leader: only a leader accepts commands.
-            §5.3 S1 appends “x” at index 1: the client waits until a majority stores it.
+            §5.3 S1 appends “x” at index 1: the client waits until a majority acknowledges it.
             S1 crashes: it loses its volatile state. Its term, vote and log are on disk.
             The client gets no reply from S1: it cannot know whether “x” will be committed.
             §8 S2 redirects the request “y” to S1, its last known leader: only a leader accepts commands.
@@ -407,16 +407,16 @@ fn followers_with_missing_or_conflicting_entries() {
         expect![[r#"
             [§5.2 S2 recognizes S1 as the leader of term 4: followers learn who won from the winner’s own messages.]
             §5.3 S2 rejects S1’s AppendEntries: it has no entry at prevLogIndex 3, and a log never has gaps. Its log ends at index 1.
-            §5.3 S1 retries from index 3: S2 did not have the preceding entry, and a leader backs up until the two logs match.
+            §5.3 S1 retries from index 3: S2’s log did not match, and a leader backs up until it does.
             §5.3 S2 rejects S1’s AppendEntries: it has no entry at prevLogIndex 2, and a log never has gaps. Its log ends at index 1.
-            §5.3 S1 retries from index 2: S2 did not have the preceding entry, and a leader backs up until the two logs match.
+            §5.3 S1 retries from index 2: S2’s log did not match, and a leader backs up until it does.
             §5.3 S2 appends “b c” at indexes 2–3: the logs match up to index 1, and a leader sends whatever follows.
             [§5.3 S1 learns that S2 stores its log up to index 3: a majority alone does not commit an earlier term’s entry.]
             §5.4.2 S1 does not commit index 3 (term 3): a majority stores it, but that alone does not protect an earlier term’s entry from being overwritten. One from term 4 must commit first.
             [§5.2 S3 recognizes S1 as the leader of term 4: followers learn who won from the winner’s own messages.]
             §5.3 S3 rejects S1’s AppendEntries: the previous entry must match, but index 3 is from term 1 and prevLogTerm is 3.
             §5.3 S3 rejects S1’s AppendEntries: the previous entry must match, but index 2 is from term 1 and prevLogTerm is 2.
-            §5.3 S1 retries from index 2: S3 did not have the preceding entry, and a leader backs up until the two logs match.
+            §5.3 S1 retries from index 2: S3’s log did not match, and a leader backs up until it does.
             §5.3 S3 overwrites indexes 2–3 with “b c”: its own entry from term 1 conflicts with leader S1’s log. The old entries were never committed.
         "#]],
     );
@@ -450,11 +450,11 @@ fn a_deposed_leader_returns() {
             [§5.2 S3 sends AppendEntries for term 2: it includes entries for S1 and S2, because a leader resends whatever is unacknowledged.]
             §5.1 Leader S1 steps down: it must follow S3, which leads the higher term 2.
             §5.3 S1 overwrites indexes 1–2 with “d”: its own entry from term 1 conflicts with leader S3’s log. The old entries were never committed.
-            §5.3 S1 commits “d” at index 1: a follower applies entries once the leader announces their commit.
+            §5.3 S1 commits “d” at index 1: a follower applies entries only after the leader announces their commit.
             The client gets no reply from S1: it cannot know whether “b c” will be committed.
             [§5.2 S2 recognizes S3 as the leader of term 2: followers learn who won from the winner’s own messages.]
             §5.3 S2 overwrites indexes 1–2 with “d”: its own entry from term 1 conflicts with leader S3’s log. The old entries were never committed.
-            §5.3 S2 commits “d” at index 1: a follower applies entries once the leader announces their commit.
+            §5.3 S2 commits “d” at index 1: a follower applies entries only after the leader announces their commit.
         "#]],
     );
 }
@@ -539,10 +539,10 @@ fn split_votes() {
             §5.2 S1 times out and starts an election for term 1: it votes for itself and requests votes.
             §5.2 S2 times out and starts an election for term 1: it votes for itself and requests votes.
             §5.2 S3 times out and starts an election for term 1: it votes for itself and requests votes.
-            §5.1 Candidate S3 steps down: it must yield to S1’s higher term 2.
-            §5.2, §5.4.1 S3 votes for S1: a server’s one vote in term 2 goes to the first candidate with an up-to-date log.
+            §5.1 Candidate S3 steps down: S1’s higher term 2 makes any server a follower.
+            §5.2, §5.4.1 S3 votes for S1: a server’s one vote in term 2 goes to the first candidate whose log is not behind its own.
             §5.2 Term 1 ended without a leader: no candidate won a majority. Randomized timeouts make another split vote unlikely.
-            §5.2, §5.4.1 S4 votes for S1: a server’s one vote in term 2 goes to the first candidate with an up-to-date log.
+            §5.2, §5.4.1 S4 votes for S1: a server’s one vote in term 2 goes to the first candidate whose log is not behind its own.
         "#]],
     );
 }
@@ -614,7 +614,7 @@ fn lost_duplicated_and_forged_messages() {
             A message is injected into the network: S1’s AppendEntries to S2.
             [§5.2 S2 recognizes S1 as the leader of term 1: followers learn who won from the winner’s own messages. (The message was injected.)]
             §5.3 S2 appends “b c” at indexes 1–2: a leader sends each follower whatever its log lacks.
-            §5.3 S2 commits “b” at index 1: a follower applies entries once the leader announces their commit.
+            §5.3 S2 commits “b” at index 1: a follower applies entries only after the leader announces their commit.
         "#]],
     );
 }

@@ -27,7 +27,7 @@ fn example(rule: BreakableRule) -> (String, Expect) {
             where_s1_leads("timeout S2\ndeliver S2->S1!"),
             expect![[r#"
                 §5.1 S1 adopts term 2 from S2 and remains the leader. Raft forbids this, because a higher term must make it a follower.
-                §5.2, §5.4.1 S1 votes for S2: a server’s one vote in term 2 goes to the first candidate with an up-to-date log.
+                §5.2, §5.4.1 S1 votes for S2: a server’s one vote in term 2 goes to the first candidate whose log is not behind its own.
             "#]],
         ),
         BreakableRule::VoteOnce => (
@@ -77,8 +77,8 @@ fn example(rule: BreakableRule) -> (String, Expect) {
              deliver newest S1->S3!"
                 .to_owned(),
             expect![[r#"
-                §5.1 Candidate S3 steps down: it must yield to S1’s higher term 2.
-                §5.2, §5.4.1 S3 votes for S1: a server’s one vote in term 2 goes to the first candidate with an up-to-date log.
+                §5.1 Candidate S3 steps down: S1’s higher term 2 makes any server a follower.
+                §5.2, §5.4.1 S3 votes for S1: a server’s one vote in term 2 goes to the first candidate whose log is not behind its own.
                 §5.2 Term 1 ended without a leader: no candidate won a majority. With randomized timeouts disabled, the next vote may split too.
             "#]],
         ),
@@ -95,7 +95,7 @@ fn example(rule: BreakableRule) -> (String, Expect) {
             expect![[r#"
                 [§5.2 S2 recognizes S1 as the leader of term 2: followers learn who won from the winner’s own messages.]
                 §5.3 S2 appends “c” at index 1.
-                §5.3 S2 accepts S1’s AppendEntries. Raft forbids this, because S2’s log ends before index 2 (term 1).
+                §5.3 S2 accepts S1’s AppendEntries. Raft forbids this, because S2’s log ended before index 2 (term 1).
                 §5.3, §5.4.2 S1 commits up to index 3 and applies “a b c”. Raft forbids this, because S2 acknowledged an entry that it lacks.
                 §5.3 S1 replies to the client: “c” is committed.
             "#]],

@@ -36,7 +36,7 @@ fn a_server_is_added() {
         ),
         expect![[r#"
             §6 S1 is asked to change the membership: the new members are S1, S2, S3 and S4, with S4 starting empty.
-            §6 S1 first replicates its log to S4: a new server votes only after catching up, so that it cannot delay commits.
+            §6 S1 first waits for S4 to acknowledge its log: a new server votes only after catching up, so that it cannot delay commits.
             [§5.3 S1 receives S4’s acknowledgment: no new entry is confirmed.]
             §6 S1 appends C-old,new: every decision now needs a majority of S1, S2 and S3 and a majority of S1, S2, S3 and S4.
             §5.3 S2 appends “C-old,new” at index 1: a leader sends each follower whatever its log lacks.
@@ -57,7 +57,7 @@ fn a_pending_addition_lost_with_its_leader_is_explained_with_a_remedy() {
     assert_narration(
         &script("deliver S1->S3\ndeliver S3->S1!"),
         expect![[r#"
-            §5.1 Leader S1 steps down: it must yield to the higher term 2 in S3’s reply.
+            §5.1 Leader S1 steps down: the higher term 2 in S3’s reply makes any server a follower.
             §6 S1 abandons adding S3: it is no longer the leader. Repeat the request to the next leader.
             §6 S3 will also depose the next leader if its term keeps rising: wipe its disk before adding it.
         "#]],
@@ -86,7 +86,7 @@ fn a_single_server_change() {
             [§5.3 S1 learns that S4 stores its log up to index 1: this reply answers a request that did not carry the later entries.]
             diss. §4.1 S1 changes the members to S1, S2, S3 and S4: only one server differs, so old and new majorities always overlap.
             §5.3 S2 appends “C-new” at index 2: the logs match up to index 1, and a leader sends whatever follows.
-            §5.3 S2 commits index 1: a follower applies entries once the leader announces their commit.
+            §5.3 S2 commits index 1: a follower applies entries only after the leader announces their commit.
             §6 S2 adopts the configuration that it received: the voters are S1, S2, S3 and S4.
         "#]],
     );
@@ -112,7 +112,7 @@ fn a_learner_is_added_and_promoted() {
             §5.3 S4 appends “C-new” at index 1: a leader sends each follower whatever its log lacks.
             §6 S4 adopts the configuration that it received: the voters are S1, S2 and S3.
             §6 S1 is asked to promote S4 to a voter.
-            §6 S1 first replicates its log to S4: a new server votes only after catching up, so that it cannot delay commits.
+            §6 S1 first waits for S4 to acknowledge its log: a new server votes only after catching up, so that it cannot delay commits.
             §6 S1 is asked to demote S2 to a learner.
             §6 S1 appends C-old,new: every decision now needs a majority of S1, S2, S3 and S4 and a majority of S1, S3 and S4.
             §6 S1 is asked to remove the learner S2.

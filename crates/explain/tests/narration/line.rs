@@ -51,13 +51,13 @@ fn milestones_from_election_to_crash_and_restart() {
         steps(script),
         expect![[r#"
             timeout **S1 times out and starts an election for term 1:** it votes for itself and requests votes.
-            - **S2 votes for S1:** a server’s one vote in term 1 goes to the first candidate with an up-to-date log.
+            - **S2 votes for S1:** a server’s one vote in term 1 goes to the first candidate whose log is not behind its own.
             elected **S1 is elected leader of term 1:** with S2’s vote it has 2 of 3, a majority.
-            - **S1 appends “a” at index 1:** the client waits until a majority stores it.
+            - **S1 appends “a” at index 1:** the client waits until a majority acknowledges it.
             - **S2 appends “a” at index 1:** a leader sends each follower whatever its log lacks.
             committed **S1 commits “a” at index 1:** S2’s reply confirms that a majority stores it.
-            leader-down **Leader S1 is down:** its heartbeats no longer reset election timers.
-            intervention **S1 restarts as a follower:** only its term, vote and log were persisted.
+            leader-down **Leader S1 is down:** no more heartbeats reset the election timers.
+            intervention **S1 restarts as a follower:** servers persist term, vote and log, never roles.
         "#]],
     );
 }
@@ -70,7 +70,7 @@ fn a_step_down_does_not_hide_what_a_disabled_rule_allowed() {
     assert_narrations(
         steps(&script),
         expect![[r#"
-            deposed **Leader S1 steps down:** it must yield to S3’s higher term 2. S1 votes for S3 in term 2. Raft forbids this, because S3’s log is less up to date.
+            deposed **Leader S1 steps down:** S3’s higher term 2 makes any server a follower. S1 votes for S3 in term 2. Raft forbids this, because S3’s log is less up to date.
         "#]],
     );
 }
@@ -107,8 +107,8 @@ fn a_split_vote_is_announced_when_the_last_vote_is_counted() {
             timeout **S1 times out and starts an election for term 1:** it votes for itself and requests votes.
             timeout **S2 times out and starts an election for term 1:** it votes for itself and requests votes.
             timeout **S3 times out and starts an election for term 1:** it votes for itself and requests votes.
-            - **S4 votes for S1:** a server’s one vote in term 1 goes to the first candidate with an up-to-date log.
-            - **S5 votes for S2:** a server’s one vote in term 1 goes to the first candidate with an up-to-date log.
+            - **S4 votes for S1:** a server’s one vote in term 1 goes to the first candidate whose log is not behind its own.
+            - **S5 votes for S2:** a server’s one vote in term 1 goes to the first candidate whose log is not behind its own.
             - **S1 receives S4’s vote:** it has 2 and needs 3.
             split-vote **Split vote 2–2–1:** despite S5’s vote for S2, nobody can reach 3 of 5 votes. Random timeouts decide who retries.
             - **S2 denies S1 its vote:** it already voted for itself in term 1, as every candidate does.

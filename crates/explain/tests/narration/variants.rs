@@ -567,7 +567,7 @@ fn the_descriptions_of_disabled_rules() {
             Leaders and candidates now adopt a higher term but keep their role.
             Servers now vote for several candidates in the same term.
             A crash now erases a server’s term and vote.
-            Half of the servers are now enough to elect a leader or commit an entry.
+            Half of the servers, rounded down, are now enough to elect a leader or commit an entry.
             All servers now use the same election timeout.
             Followers now append entries without checking the preceding entry.
             Followers now delete everything after prevLogIndex, even without a conflict.
