@@ -5,7 +5,7 @@ use raft::Micros;
 
 use crate::action::ClockAction;
 use crate::playback::{PendingStep, StepAnimation, StepDelivery};
-use crate::spotlight::ReadingTimer;
+use crate::reading_timer::ReadingTimer;
 use crate::state::AppState;
 
 /// The maximum real time that one frame can account for, in milliseconds. Without this limit, the

@@ -28,6 +28,7 @@ mod lesson;
 mod notice;
 mod playback;
 mod promise;
+mod reading_timer;
 mod room;
 mod saved;
 mod script_line;
@@ -58,9 +59,9 @@ pub use self::lesson::{
 };
 pub use self::notice::{Notice, RunLimit, StorageError, Unattainable, UrlParameterError};
 pub use self::playback::{Pace, PendingStep, Playback, SPEEDS, Speed, StepAnimation, StepDelivery};
+pub use self::reading_timer::{READING_MS, ReadingTimer};
 pub use self::room::{RoomKeys, RoomRole, RoomStep};
 pub use self::seat::{Prompt, Seats, Verdict};
-pub use self::spotlight::{READING_MS, ReadingTimer};
 pub use self::state::AppState;
 pub use self::ui::{Panel, Ui};
 pub use self::undo::MAX_UNDO;

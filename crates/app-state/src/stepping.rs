@@ -9,7 +9,7 @@ use raft::Index;
 
 use crate::lesson::{Forward, Reading};
 use crate::playback::{Pace, PendingStep, StepDelivery, message_of};
-use crate::spotlight::ReadingTimer;
+use crate::reading_timer::ReadingTimer;
 use crate::state::AppState;
 use crate::undo_label::UndoLabel;
 

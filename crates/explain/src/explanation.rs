@@ -86,3 +86,13 @@ fn headline_len(text: &str) -> usize {
     }
     text.len()
 }
+
+/// Cuts a sentence down to its headline, and closes it with a period.
+pub(crate) fn headline_only(sentence: String) -> String {
+    let (headline, _) = Explanation::new(sentence).headline_and_reason();
+    match headline.strip_suffix(':').zip(Some('.')).or(headline.strip_suffix('：').zip(Some('。')))
+    {
+        Some((text, period)) => format!("{text}{period}"),
+        None => headline,
+    }
+}

@@ -10,7 +10,7 @@ use super::outcome::{intervention_line, outcome_line, redirect_line};
 use super::outlook::outlook_text;
 use super::stall::with_advice;
 use super::turning_point::{turning_point_line, violation_text};
-use crate::explanation::Explanation;
+use crate::explanation::{Explanation, headline_only};
 use crate::format::join_sentences;
 use crate::protocol::step::explain_step_with_state;
 
@@ -47,16 +47,6 @@ impl Narration {
     pub(super) fn new(text: String, milestone: Option<Milestone>) -> Self {
         let (headline, reason) = Explanation::new(text).headline_and_reason();
         Self { headline, reason, milestone }
-    }
-}
-
-/// Cuts a sentence down to its headline, and closes it with a period.
-pub(super) fn headline_only(sentence: String) -> String {
-    let (headline, _) = Explanation::new(sentence).headline_and_reason();
-    match headline.strip_suffix(':').zip(Some('.')).or(headline.strip_suffix('：').zip(Some('。')))
-    {
-        Some((text, period)) => format!("{text}{period}"),
-        None => headline,
     }
 }
 

@@ -6,12 +6,11 @@ use diagnosis::{Report, Survivor, TurningPoint, message_of};
 use raft::{BreakableRule, Effect, EntryId, Payload, RoleKind, Rule, ServerId, ServerSet, Term};
 use text::{Arg, Texts, key};
 
-use super::line::headline_only;
 use super::outlook::{count_args, split_vote_text};
 use super::stall::survivor_text;
 use crate::context::narrator::Narrator;
 use crate::errors::commands::violation;
-use crate::explanation::Explanation;
+use crate::explanation::{Explanation, headline_only};
 use crate::format::{join_sentences, payloads, servers};
 use crate::protocol::step::explain;
 
