@@ -303,7 +303,7 @@ event-replica =
         [committed] that was committed already, without waiting for this reply
         [unwritten] it needs a majority, and its own copy is not on disk yet
         [learner] only a voter’s copy counts toward a majority
-        [older] a majority alone does not commit an earlier term’s entry
+        [older] a leader’s commitIndex advances only with an entry from the current term
         [joint] a commit now needs majorities of both C-old and C-new
        *[no] a leader needs acknowledgments from a majority of voters
     }.

@@ -228,7 +228,7 @@ event-replica =
         [committed] 这部分早已提交，并没有等待这条回复
         [unwritten] 提交需要多数派，而它自己的副本还没有写入磁盘
         [learner] 只有投票成员的副本才计入多数派
-        [older] 仅凭多数派不能提交之前任期的条目
+        [older] 只有当前任期的条目才能推进领导者的 commitIndex
         [joint] 现在提交需要 C-old 和 C-new 各自的多数派
        *[no] 领导者需要多数投票成员的确认
     }。
