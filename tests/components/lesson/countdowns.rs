@@ -79,7 +79,8 @@ fn a_countdown_agrees_with_the_timeout_that_follows_unless_the_page_says_that_it
     for lesson in lessons() {
         assert_eq!(misleading_pages(&lesson), [0_usize; 0], "{}", lesson.slug);
     }
-    assert_eq!(earlier_lessons().each_ref().map(misleading_pages), [[1], [5]]);
+    // The earlier `candidate` sets its timer before the page appears, so its countdown is true.
+    assert_eq!(earlier_lessons().each_ref().map(misleading_pages), [vec![], vec![5]]);
 }
 
 #[test]
