@@ -2,7 +2,6 @@
 //!
 //! A *position* is an index into one branch of the recorded history.
 
-use std::collections::BTreeMap;
 use std::rc::Rc;
 
 use cluster::Mode;
@@ -34,29 +33,47 @@ pub(super) struct PlayedLine {
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct PlayedScript(Vec<PlayedLine>);
 
-/// The script lines that have run, grouped by branch and sorted by where they end.
+/// The script lines that have run, grouped by branch and sorted by where they end. The branches are
+/// in a sorted list, because a map would add its code to the first download.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
-pub(super) struct Programs(Rc<BTreeMap<BranchId, Vec<PlayedLine>>>);
+pub(super) struct Programs(Rc<Vec<(BranchId, Vec<PlayedLine>)>>);
 
 impl Programs {
+    fn slot(&self, branch: BranchId) -> Result<usize, usize> {
+        self.0.binary_search_by_key(&branch, |(id, _)| *id)
+    }
+
+    fn lines_mut(&mut self, branch: BranchId) -> Option<&mut Vec<PlayedLine>> {
+        let nth = self.slot(branch).ok()?;
+        Some(&mut Rc::make_mut(&mut self.0)[nth].1)
+    }
+
+    fn lines_or_new(&mut self, branch: BranchId) -> &mut Vec<PlayedLine> {
+        let nth = self.slot(branch).unwrap_or_else(|nth| {
+            Rc::make_mut(&mut self.0).insert(nth, (branch, Vec::new()));
+            nth
+        });
+        &mut Rc::make_mut(&mut self.0)[nth].1
+    }
+
     /// Returns the lines that have run on a branch.
     pub(super) fn lines(&self, branch: BranchId) -> &[PlayedLine] {
-        self.0.get(&branch).map_or(&[], Vec::as_slice)
+        self.slot(branch).map_or(&[], |nth| &self.0[nth].1)
     }
 
     /// Returns the last line that had ended by `position`.
     pub(super) fn at(&self, branch: BranchId, position: u64) -> Option<&PlayedLine> {
-        self.0.get(&branch)?.iter().rev().find(|line| line.to <= position)
+        self.lines(branch).iter().rev().find(|line| line.to <= position)
     }
 
     pub(super) fn at_mut(&mut self, branch: BranchId, position: u64) -> Option<&mut PlayedLine> {
-        let lines = Rc::make_mut(&mut self.0).get_mut(&branch)?;
+        let lines = self.lines_mut(branch)?;
         lines.iter_mut().rev().find(|line| line.to <= position)
     }
 
     /// Returns the start position of the line that ended at `position`.
     pub(super) fn line_start(&self, branch: BranchId, position: u64) -> Option<u64> {
-        let lines = self.0.get(&branch)?;
+        let lines = self.lines(branch);
         lines
             .iter()
             .rev()
@@ -66,7 +83,7 @@ impl Programs {
 
     /// Returns the end position of the line that started at `position`.
     pub(super) fn line_end(&self, branch: BranchId, position: u64) -> Option<u64> {
-        let lines = self.0.get(&branch)?;
+        let lines = self.lines(branch);
         lines.iter().find(|line| line.from == position && line.to > position).map(|line| line.to)
     }
 
@@ -77,7 +94,7 @@ impl Programs {
 
     /// Records a line, replacing an earlier record with the same positions.
     pub(super) fn record(&mut self, branch: BranchId, line: PlayedLine) {
-        let lines = Rc::make_mut(&mut self.0).entry(branch).or_default();
+        let lines = self.lines_or_new(branch);
         match lines.binary_search_by_key(&(line.to, line.from), |it| (it.to, it.from)) {
             Ok(index) => lines[index] = line,
             Err(index) => lines.insert(index, line),
@@ -86,7 +103,7 @@ impl Programs {
 
     /// Removes the lines that come after `line`.
     pub(super) fn forget_after(&mut self, branch: BranchId, line: &PlayedLine) {
-        if let Some(lines) = Rc::make_mut(&mut self.0).get_mut(&branch) {
+        if let Some(lines) = self.lines_mut(branch) {
             lines.retain(|other| (other.to, other.from) <= (line.to, line.from));
         }
     }
@@ -97,9 +114,10 @@ impl Programs {
     pub(super) fn fork(&mut self, from: BranchId, to: BranchId, position: u64) {
         let program = |branch| self.at(branch, position).map(|line| &line.program);
         let is_same = from != to && program(from) == program(to);
-        if let Some(lines) = self.0.get(&from).filter(|_| !is_same) {
-            let shared = lines.iter().filter(|line| line.to <= position).cloned().collect();
-            Rc::make_mut(&mut self.0).insert(to, shared);
+        if self.slot(from).is_ok() && !is_same {
+            let shared =
+                self.lines(from).iter().filter(|line| line.to <= position).cloned().collect();
+            *self.lines_or_new(to) = shared;
         }
     }
 
@@ -109,11 +127,10 @@ impl Programs {
         branch: BranchId,
         script: Option<PlayedScript>,
     ) -> Option<PlayedScript> {
-        let programs = Rc::make_mut(&mut self.0);
-        let before = match script {
-            Some(PlayedScript(lines)) => programs.insert(branch, lines),
-            None => programs.remove(&branch),
-        };
+        let before = self.slot(branch).ok().map(|nth| Rc::make_mut(&mut self.0).remove(nth).1);
+        if let Some(PlayedScript(lines)) = script {
+            *self.lines_or_new(branch) = lines;
+        }
         before.map(PlayedScript)
     }
 
@@ -122,9 +139,7 @@ impl Programs {
     pub(super) fn attached(&self, branches: &[(BranchId, BranchId)]) -> Vec<AttachedScript> {
         let mut scripts: Vec<AttachedScript> = Vec::new();
         for (branch, saved_as) in branches {
-            for PlayedLine { from, to, at, mode, program, .. } in
-                self.0.get(branch).into_iter().flatten()
-            {
+            for PlayedLine { from, to, at, mode, program, .. } in self.lines(*branch) {
                 let known = scripts.iter().position(|it| it.source == *program.source());
                 let index = known.unwrap_or_else(|| {
                     scripts.push(AttachedScript::new(program.source().clone()));
