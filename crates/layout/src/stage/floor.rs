@@ -98,6 +98,16 @@ impl Floor<'_> {
         })
     }
 
+    /// Returns whether the message would displace a card by growing from a dot into this area.
+    fn grows_into_card(&self, area: &Rect) -> bool {
+        let has_grown = self.flight.previous_area.is_some_and(|seen| seen.height < area.height);
+        let padded = self.padded(area);
+        let is_displaced = |other: &&Flight| {
+            other.may_be_card && other.previous_area.is_some_and(|seen| seen.overlaps(&padded))
+        };
+        has_grown && self.others.iter().any(is_displaced)
+    }
+
     /// Returns how much an area would be in the way of the other messages.
     fn cost(&self, area: &Rect) -> f64 {
         let padded = self.padded(area);
@@ -128,6 +138,7 @@ impl Floor<'_> {
             && is_allowed(&area)
             && (form == Form::Card || self.flight.recedes() || self.is_in_order(&area, Form::Dot))
             && !self.covers_new_arrowhead(&area)
+            && !self.grows_into_card(&area)
         {
             return Some(area);
         }
