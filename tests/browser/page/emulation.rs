@@ -68,8 +68,9 @@ impl Page {
         self.screen.set(screen);
         let mut metrics = screen.metrics();
         metrics["viewport"] = json!({ "x": 0, "y": 0, "width": 1, "height": 1, "scale": 1 });
-        self.browser.devtools(SET_METRICS, metrics);
+        // Touch comes first, because it widens the buttons, and texts are fitted only on a resize.
         self.browser.devtools("Emulation.setTouchEmulationEnabled", json!({ "enabled": touch }));
+        self.browser.devtools(SET_METRICS, metrics);
     }
 
     /// Emulates media features such as `prefers-color-scheme`.
