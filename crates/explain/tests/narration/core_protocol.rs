@@ -411,7 +411,7 @@ fn followers_with_missing_or_conflicting_entries() {
             §5.3 S2 rejects S1’s AppendEntries: it has no entry at prevLogIndex 2, and a log never has gaps. Its log ends at index 1.
             §5.3 S1 retries from index 2: S2’s log did not match, and a leader backs up until it does.
             §5.3 S2 appends “b c” at indexes 2–3: the logs match up to index 1, and a leader sends whatever follows.
-            [§5.3 S1 learns that S2 stores its log up to index 3: a majority alone does not commit an earlier term’s entry.]
+            [§5.3 S1 learns that S2 stores its log up to index 3: a leader’s commitIndex advances only with an entry from the current term.]
             §5.4.2 S1 does not commit index 3 (term 3): a majority stores it, but that alone does not protect an earlier term’s entry from being overwritten. One from term 4 must commit first.
             [§5.2 S3 recognizes S1 as the leader of term 4: followers learn who won from the winner’s own messages.]
             §5.3 S3 rejects S1’s AppendEntries: the previous entry must match, but index 3 is from term 1 and prevLogTerm is 3.
@@ -478,7 +478,7 @@ fn an_entry_of_an_older_term_is_not_committed_by_counting() {
          deliver S1->S2
          deliver S2->S1!",
         expect![[r#"
-            [§5.3 S1 learns that S2 stores its log up to index 2: a majority alone does not commit an earlier term’s entry.]
+            [§5.3 S1 learns that S2 stores its log up to index 2: a leader’s commitIndex advances only with an entry from the current term.]
             §5.4.2 S1 does not commit index 2 (term 2): a majority stores it, but that alone does not protect an earlier term’s entry from being overwritten. One from term 3 must commit first.
             §5.3, §5.4.2 S1 commits “a b c” at indexes 1–3: with S2, a majority stores index 3 from the current term 3, which also commits earlier entries.
             §5.3 S1 replies to the client: “c” is committed.
