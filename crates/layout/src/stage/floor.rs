@@ -75,18 +75,14 @@ impl Floor<'_> {
         })
     }
 
-    /// Returns whether the message's lane passes through the middle of an area, or at least through
-    /// the area and nearer to its center than any other lane.
+    /// Returns whether the message's lane passes through the middle of an area, or is the only one
+    /// that touches it.
     pub(super) fn is_plainly_on_lane(&self, area: &Rect) -> bool {
         let route = |flight: &Flight| (flight.envelope.from, flight.envelope.to);
-        let offset = self.flight.lane.offset_in(area);
-        let is_more_central = |other: &&Flight| {
-            route(other) != route(self.flight)
-                && other.lane.crosses(area)
-                && other.lane.offset_in(area) < offset
-        };
-        self.flight.lane.crosses(area)
-            && (offset <= MIDDLE || !self.others.iter().any(is_more_central))
+        let is_rival =
+            |other: &&Flight| route(other) != route(self.flight) && other.lane.crosses(area);
+        let lane = self.flight.lane;
+        lane.crosses(area) && (lane.offset_in(area) <= MIDDLE || !self.others.iter().any(is_rival))
     }
 
     /// Returns whether an area covers the arrowhead of a card that is new on the stage.
