@@ -12,8 +12,7 @@ use crate::page::{LAPTOP, PHONE, Page, REDUCED_MOTION, Screen};
 use crate::role_play::{PLAY, start, titles, wait_for_screen};
 use crate::room::{join, open_room, wait_for_participants};
 
-/// Outlines each element, and puts its name at the given percentages of its width and height. A negative
-/// percentage puts the name outside.
+/// Outlines each element, and puts its name at the given percentages of its width and height.
 const LABEL: &str = "
     for (const [selector, name, x, y] of arguments[0]) {
         const { left, top, width, height } = document.querySelector(selector).getBoundingClientRect();
@@ -79,7 +78,7 @@ fn presenting() {
         [".logs", "Logs", 100, 100],
         ["[data-inspector]", "Inspector", 100, 0],
         [".flight", "Messages", 100, 100],
-        [".timeline", "Timeline", 0, -100],
+        [".timeline", "Timeline", 87, 100],
     ]);
     page.script::<()>(LABEL, &[labels]);
     save("presenting", &[&page]);
