@@ -8,12 +8,13 @@ use yew::prelude::*;
 /// Renders the legend of a table in which the indexes up to `committed` are marked. Its first line
 /// explains the entries, with the most important symbols first, and its second line what is committed.
 pub(super) fn legend(texts: &Texts, logs: &Logs, committed: Index) -> Html {
-    let (mut has_entry, mut has_filled_entry) = (false, false);
+    let (mut has_entry, mut has_filled_entry, mut has_doomed) = (false, false, false);
     let (mut has_configuration, mut has_joint, mut has_no_op) = (false, false, false);
     for (_, status) in logs.rows.iter().flat_map(|row| &row.cells) {
         if let CellStatus::Entry(entry) = status {
             has_entry = true;
             has_filled_entry |= entry.is_committed;
+            has_doomed |= entry.is_doomed;
             match entry.payload {
                 Payload::Members(members) if members.is_joint() => has_joint = true,
                 Payload::Members(_) => has_configuration = true,
@@ -22,7 +23,8 @@ pub(super) fn legend(texts: &Texts, logs: &Logs, committed: Index) -> Html {
         }
     }
     let has_band = committed >= logs.window.first;
-    let has_conflict = logs.columns.iter().any(|column| column.conflict);
+    // The line has room for only one of the two marks of a conflict.
+    let has_conflict = !has_doomed && logs.columns.iter().any(|column| column.conflict);
     let item = |is_shown: bool, class: &'static str, sample: Html, label: Key| {
         html! { if is_shown { <span><b {class}>{ sample }</b>{ texts.get(label) }</span> } }
     };
@@ -32,6 +34,7 @@ pub(super) fn legend(texts: &Texts, logs: &Logs, committed: Index) -> Html {
             <small class="logs-legend of-entries" aria-hidden="true">
                 { item(has_entry, "sample-stored", html! { <>{ "a" }<sub>{ "1" }</sub></> }, key!("logs-sample")) }
                 { item(has_conflict, "sample-conflict", "≠".into(), key!("logs-terms-differ")) }
+                { item(has_doomed, "sample-doomed", "!".into(), key!("logs-doomed")) }
                 { item(has_joint, "sample-configuration", "C±".into(), key!("logs-joint")) }
                 { item(has_configuration, "sample-configuration", "C".into(), key!("logs-configuration")) }
                 { item(has_no_op, "sample-no-op", "∅".into(), key!("logs-no-op")) }

@@ -69,7 +69,8 @@ fn the_legend_has_a_sample_of_exactly_the_looks_in_the_table() {
     let looks = [
         (".sample-stored", ".log-table .entry:not(.gap, .removed, .compacted)"),
         (".sample-committed", "th.cluster-committed"),
-        (".sample-conflict", "th.conflict"),
+        (".sample-conflict, .sample-doomed", "th.conflict"),
+        (".sample-doomed", ".log-table .doomed"),
         (".sample-configuration", ".log-table .configuration:not(.removed)"),
         (".sample-known", ".log-table .committed, .log-table .skipped"),
     ];

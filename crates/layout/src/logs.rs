@@ -342,6 +342,8 @@ impl AllLogs<'_> {
                 other => has_committed_rival |= other.is_some(),
             }
         }
-        has_committed_rival && diagnosis::committed_term(self.cluster, index) != Some(term)
+        // A commit outlasts the servers that knew of it.
+        let committed = diagnosis::committed_term(self.cluster, index);
+        committed.map_or(has_committed_rival, |committed| committed != term)
     }
 }

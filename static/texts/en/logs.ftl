@@ -10,6 +10,7 @@ logs-committed = committed
 logs-sample = value a, term 1
 logs-known = server knows it is committed
 logs-terms-differ = terms differ
+logs-doomed = superseded
 logs-joint = C-old,new
 logs-configuration = configuration
 logs-no-op = no-op

@@ -6,6 +6,7 @@ logs-committed = зафиксировано
 logs-sample = значение a, терм 1
 logs-known = сервер знает о фиксации
 logs-terms-differ = разные термы
+logs-doomed = вытеснена
 logs-joint = C-old,new
 logs-configuration = состав
 logs-no-op = no-op

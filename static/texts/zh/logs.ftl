@@ -6,6 +6,7 @@ logs-committed = 已提交
 logs-sample = 值 a，任期 1
 logs-known = 该服务器知道它已提交
 logs-terms-differ = 任期不同
+logs-doomed = 已作废
 logs-joint = C-old,new
 logs-configuration = 配置
 logs-no-op = 空操作

@@ -155,6 +155,27 @@ fn no_copy_of_a_committed_entry_is_doomed() {
 }
 
 #[test]
+fn the_rival_of_a_committed_entry_is_doomed_even_if_no_server_knows_of_the_commit() {
+    let topic: Topic = |_, server| Command::Timeout(server);
+    explore(topic, |cluster, past| {
+        let doomed = |cluster: &Cluster| -> Vec<_> {
+            let marked = entries(cluster, past).into_iter().filter(|(.., entry)| entry.is_doomed);
+            marked.map(|(server, index, _)| (server, index)).collect()
+        };
+        let before = doomed(cluster);
+        if before.is_empty() {
+            return false;
+        }
+        let mut crashed = cluster.clone();
+        for node in cluster.nodes().iter().filter(|node| node.is_up()) {
+            crashed.apply(&Command::Crash(node.id()), &mut Vec::new()).expect("it is running");
+        }
+        assert_eq!(doomed(&crashed), before);
+        true
+    });
+}
+
+#[test]
 fn every_removed_entry_stays_at_its_index() {
     let topic: Topic = |_, server| Command::Timeout(server);
     explore(topic, |cluster, past| {
