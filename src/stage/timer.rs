@@ -61,10 +61,8 @@ fn lesson_detail(reading: &Reading) -> TimerDetail {
     let pointed_at: ServerSet = reading.text_targets().into_iter().filter_map(owner).collect();
     if pointed_at.is_empty() {
         TimerDetail::Rings
-    } else if reading.has_open_question() {
-        TimerDetail::Countdowns(ServerSet::default())
     } else {
-        TimerDetail::Countdowns(pointed_at)
+        TimerDetail::Highlighted { servers: pointed_at, marks_next: !reading.has_open_question() }
     }
 }
 

@@ -15,6 +15,13 @@ pub enum TimerDetail {
     /// The rings share a scale, and a timer that no leader holds back shows its time left. The
     /// servers that time out next are marked, if one of them is in this set.
     Countdowns(ServerSet),
+    /// Like `Countdowns`, but some timers show their time left even under a leader.
+    Highlighted {
+        /// The owners of those timers.
+        servers: ServerSet,
+        /// Whether one of them may be marked as the next to time out.
+        marks_next: bool,
+    },
 }
 
 /// The text and the emphasis that accompany a timer's ring.
@@ -43,16 +50,19 @@ impl TimerView {
     /// Returns the timer of each server, S1 first, or `None` for a server without one.
     #[must_use]
     pub fn all(cluster: &Cluster, detail: TimerDetail) -> Vec<Option<Self>> {
+        let next_among = |expected: ServerSet| {
+            let next = diagnosis::next_to_time_out(cluster);
+            if next.intersection(expected).is_empty() { ServerSet::default() } else { next }
+        };
         let (counting, next) = match detail {
             TimerDetail::Private | TimerDetail::Rings => Default::default(),
             TimerDetail::Countdowns(expected) => {
-                let next = diagnosis::next_to_time_out(cluster);
-                let is_expected = !next.intersection(expected).is_empty();
-                (
-                    diagnosis::counting_down(cluster),
-                    if is_expected { next } else { ServerSet::default() },
-                )
+                (diagnosis::counting_down(cluster), next_among(expected))
             }
+            TimerDetail::Highlighted { servers, marks_next } => (
+                diagnosis::counting_down(cluster).union(servers),
+                if marks_next { next_among(servers) } else { ServerSet::default() },
+            ),
         };
         let label = |id: ServerId| match (counting.contains(id), next.contains(id)) {
             (_, true) => TimerLabel::Next,

@@ -101,6 +101,22 @@ fn a_healthy_leader_keeps_the_timers_quiet_and_unequal() {
 }
 
 #[test]
+fn under_a_leader_only_a_highlighted_timer_shows_its_time_left() {
+    for seed in seeds(1..=10) {
+        let sim = with_leader(seed);
+        for follower in sim.cluster.servers().without(sim.leader()).iter() {
+            let servers = ServerSet::default().with(follower);
+            let detail = TimerDetail::Highlighted { servers, marks_next: true };
+            for (id, timer) in timers(&sim.cluster, detail) {
+                let expected =
+                    if id == follower { TimerLabel::TimeLeft } else { TimerLabel::Quiet };
+                assert_eq!(timer.label, expected, "seed {seed}");
+            }
+        }
+    }
+}
+
+#[test]
 fn after_a_crash_and_after_a_split_vote_the_next_server_to_time_out_is_marked() {
     for seed in seeds(1..=30) {
         let (mut crashed, mut split) = (with_leader(seed), with_leader(seed));
