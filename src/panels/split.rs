@@ -103,7 +103,7 @@ fn sides(shared: &Shared, props: &SplitProps) -> Html {
     let outcome = |(servers, side): &(ServerSet, Side)| {
         html! {
             <li class={classes!(side.count.is_majority().then_some("majority"))}>
-                { format!("{servers} · ") }<b>{ layout::side_label(&shared.texts, side, false) }</b>
+                { format!("{servers} · ") }<b>{ layout::side_label(&shared.texts, side, &[], false) }</b>
             </li>
         }
     };

@@ -5,7 +5,7 @@ use std::rc::Rc;
 
 use cluster::Cluster;
 use diagnosis::Side;
-use layout::{CutLink, Group, Lane, Layout, Point, side_label};
+use layout::{CutLink, Group, Lane, Layout, Point, Quorum, side_label};
 use raft::ServerId;
 use yew::prelude::*;
 
@@ -23,6 +23,9 @@ pub struct NetworkProps {
     /// The voter count for each side of the partition, in the order of the layout's groups.
     #[prop_or_default]
     pub votes: Vec<Side>,
+    /// The sets of voters that are in use.
+    #[prop_or_default]
+    pub quorums: Vec<Quorum>,
     /// The links that are cut.
     #[prop_or_default]
     pub cuts: Vec<CutLink>,
@@ -33,7 +36,12 @@ impl NetworkProps {
     #[must_use]
     pub fn of(cluster: &Cluster, layout: &Rc<Layout>) -> Self {
         let votes = layout.groups.iter().map(|it| Side::new(cluster, it.servers)).collect();
-        Self { layout: layout.clone(), votes, cuts: layout::cut_links(cluster) }
+        Self {
+            layout: layout.clone(),
+            votes,
+            quorums: layout::quorums(cluster),
+            cuts: layout::cut_links(cluster),
+        }
     }
 }
 
@@ -51,7 +59,7 @@ pub fn Network(props: &NetworkProps) -> Html {
         html! {
             <div class={classes!("group", side.count.is_majority().then_some("majority"))} {style}
                 role="group" aria-label={explain::servers(&shared.texts, group.servers)}>
-                <b>{ side_label(&shared.texts, side, layout.is_compact) }</b>
+                <b>{ side_label(&shared.texts, side, &props.quorums, layout.is_compact) }</b>
             </div>
         }
     };

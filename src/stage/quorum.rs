@@ -41,9 +41,6 @@ pub(super) fn tag(quorums: &[Quorum], server: ServerId) -> Option<AttrValue> {
         QuorumKind::Old if used.next().is_some() => "C-old,new".into(),
         QuorumKind::Old => "C-old".into(),
         QuorumKind::New => "C-new".into(),
-        QuorumKind::Members | QuorumKind::Competing => {
-            let names: Vec<String> = first.members.iter().map(|id| id.to_string()).collect();
-            format!("{{{}}}", names.join(" ")).into()
-        }
+        QuorumKind::Members | QuorumKind::Competing => first.voter_names().into(),
     })
 }

@@ -10,6 +10,9 @@ use diagnosis::{Count, Side, VoterSet};
 use raft::{Configuration, Index, Role, Server, ServerId, ServerSet, Tally};
 use text::{Texts, key};
 
+/// The largest number of voters that the label of a side has room to name.
+const MAX_NAMED_VOTERS: usize = 4;
+
 /// The configuration that a quorum belongs to.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum QuorumKind {
@@ -52,6 +55,15 @@ pub struct Quorum {
     pub tally: Option<Tally>,
 }
 
+impl Quorum {
+    /// Returns its voters as a set, such as `{S1 S2 S3}`.
+    #[must_use]
+    pub fn voter_names(&self) -> String {
+        let names: Vec<String> = self.members.iter().map(|id| id.to_string()).collect();
+        format!("{{{}}}", names.join(" "))
+    }
+}
+
 /// Returns the quorums to display. The list is empty if every server is a voter and no membership
 /// change is in progress.
 #[must_use]
@@ -87,9 +99,9 @@ pub fn quorums(cluster: &Cluster) -> Vec<Quorum> {
 }
 
 /// Returns the label that says whether a side of a partition has a majority. The short form has only
-/// the numbers.
+/// the numbers. Otherwise, a majority of one of several competing `quorums` names its voters.
 #[must_use]
-pub fn side_label(texts: &Texts, side: &Side, is_short: bool) -> String {
+pub fn side_label(texts: &Texts, side: &Side, quorums: &[Quorum], is_short: bool) -> String {
     let Count { set, have, needed, all } = side.count;
     let counted = match set {
         _ if is_short => VoterSet::Only.name(),
@@ -104,7 +116,17 @@ pub fn side_label(texts: &Texts, side: &Side, is_short: bool) -> String {
         // The rule that requires a majority is disabled.
         key!("group-enough")
     };
-    texts.with(key, &[("count", have.into()), ("all", all.into()), ("set", counted.into())])
+    let is_counted = |quorum: &&Quorum| {
+        quorum.kind == QuorumKind::Competing
+            && !quorum.users.intersection(side.up).is_empty()
+            && (quorum.members.intersection(side.up).len(), quorum.members.len()) == (have, all)
+    };
+    let has_room = !is_short && have >= needed && all <= MAX_NAMED_VOTERS;
+    let voters = match quorums.iter().find(is_counted) {
+        Some(quorum) if has_room => quorum.voter_names().into(),
+        _ => all.into(),
+    };
+    texts.with(key, &[("count", have.into()), ("all", voters), ("set", counted.into())])
 }
 
 /// Returns the running servers whose configurations matter: the leaders, the current voters, and the

@@ -5,6 +5,8 @@ use cluster::{Cluster, Node, NodeState, Violation};
 use diagnosis::Votes;
 use raft::{EntryId, Index, Log, RoleKind, Server, ServerId, ServerSet, Term};
 
+use super::quorum::{Quorum, QuorumKind, quorums};
+
 /// The contents of a server's card and of its row in the log table.
 #[derive(Clone, PartialEq, Debug)]
 pub struct ServerView {
@@ -107,7 +109,8 @@ pub(super) fn supporters(server: &Server) -> ServerSet {
 
 /// Returns a server's membership according to its own configuration or the leader's, whichever is
 /// newer. We consult the leader because a server may not know yet that it was added or removed.
-/// Until its removal is committed, a server that has not heard of it remains a voter.
+/// Until its removal is committed, a server that has not heard of it remains a voter. So does one
+/// whose configuration competes with others, because its tag then lists it as a voter.
 fn membership(cluster: &Cluster, id: ServerId) -> Membership {
     let leader = cluster.leaders().next();
     let includes = |node: &&Node| node.configuration().contains(id);
@@ -132,9 +135,13 @@ fn membership(cluster: &Cluster, id: ServerId) -> Membership {
         let (committed, _) = leader.persistent().configuration_at(leader.first_members(), commit);
         committed.contains(id)
     };
-    let remains_voter =
-        server_node.as_ref().is_some_and(includes) && leader.is_some_and(is_committed_voter);
-    if remains_voter || source.as_ref().is_some_and(includes) {
+    let competes =
+        |quorum: &Quorum| quorum.kind == QuorumKind::Competing && quorum.users.contains(id);
+    let remains_voter = || {
+        server_node.as_ref().is_some_and(includes)
+            && (leader.is_some_and(is_committed_voter) || quorums(cluster).iter().any(competes))
+    };
+    if source.as_ref().is_some_and(includes) || remains_voter() {
         Membership::Member
     } else if source.is_some_and(|node| node.configuration().learners().contains(id)) {
         Membership::Learner

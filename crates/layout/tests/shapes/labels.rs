@@ -209,7 +209,7 @@ fn only_more_than_half_is_called_a_majority() {
         for side in sides(cluster) {
             let (have, all) = (side.count.have, side.count.all);
             let args = [("count", have.into()), ("all", all.into()), ("set", "only".into())];
-            let label = side_label(&texts, &side, true);
+            let label = side_label(&texts, &side, &[], true);
             assert_eq!(
                 label == texts.with(key!("group-majority"), &args),
                 have * 2 > all,
@@ -232,8 +232,8 @@ fn at_most_one_side_has_a_majority_once_the_network_is_quiet() {
     });
 }
 
-#[test]
-fn an_old_leader_cannot_count_a_voter_that_has_a_newer_log() {
+/// Returns a partitioned cluster in which S1 has removed S4, and the newer leader S3 has removed S2.
+fn with_competing_configurations() -> TestCluster {
     let defaults = Settings::default();
     let raft = Config { single_server_changes: true, no_op: true, ..defaults.raft };
     let mut sim = TestCluster::with(Settings { servers: 4, raft, ..defaults });
@@ -246,6 +246,23 @@ fn an_old_leader_cannot_count_a_voter_that_has_a_newer_log() {
     sim.settle();
     sim.apply(Command::ChangeMembers(servers(&[1, 3, 4])));
     sim.partition(&[1, 2]);
+    sim
+}
+
+#[test]
+fn among_competing_configurations_the_labels_agree_with_the_tags() {
+    let mut sim = with_competing_configurations();
+    sim.settle();
+    let (cluster, texts) = (&sim.cluster, Texts::english());
+    let side = Side::new(cluster, servers(&[3, 4]));
+    let label = |is_short| side_label(&texts, &side, &layout::quorums(cluster), is_short);
+    assert_eq!([false, true].map(label), ["Majority: 2 of {S1 S3 S4}", "Majority: 2 of 3"]);
+    assert_eq!(ServerView::new(cluster, sim.node(2)).membership, Membership::Member);
+}
+
+#[test]
+fn an_old_leader_cannot_count_a_voter_that_has_a_newer_log() {
+    let sim = with_competing_configurations();
     let has_majority =
         |side: [usize; 2]| Side::new(&sim.cluster, servers(&side)).count.is_majority();
     assert_eq!([[1, 2], [3, 4]].map(has_majority), [false, true]);
