@@ -121,7 +121,8 @@ fn voters_ahead_of(cluster: &Cluster, server: &Server) -> ServerSet {
     if cluster.settings().raft.broken.contains(BreakableRule::UpToDateCheck) {
         return ServerSet::default();
     }
-    let mut newest = server.current_term();
+    let last_term = server.persistent().log.last().term;
+    let mut newest = if server.is_leader() { server.current_term() } else { last_term };
     for envelope in entries_in_flight(cluster) {
         if envelope.to == server.id() {
             newest = newest.max(envelope.message.term());

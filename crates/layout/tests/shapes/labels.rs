@@ -269,6 +269,15 @@ fn an_old_leader_cannot_count_a_voter_that_has_a_newer_log() {
 }
 
 #[test]
+fn a_candidate_cannot_count_a_voter_that_has_a_newer_log() {
+    let mut sim = with_competing_configurations();
+    sim.apply(Command::Heartbeat(s(1)));
+    sim.settle();
+    sim.apply(Command::Timeout(s(1)));
+    assert!(!Side::new(&sim.cluster, servers(&[1, 2])).count.is_majority());
+}
+
+#[test]
 fn a_voter_stays_a_member_until_it_stores_its_removal_or_that_is_committed() {
     explore(toggle_member, |cluster, _| {
         let safety = cluster.safety().expect("the checks are on");
