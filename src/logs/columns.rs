@@ -39,6 +39,29 @@ pub(super) enum Placement {
     LogsView,
 }
 
+/// The room that a cluster's logs need.
+#[derive(Clone, Copy, PartialEq, Debug)]
+pub struct LogSize {
+    /// The last index of the longest log.
+    longest: Index,
+    /// The width of the widest entry, in em.
+    entry: f64,
+}
+
+impl LogSize {
+    /// Measures the logs. `first` is the index that the user has scrolled to.
+    pub(super) fn new(cluster: &Cluster, first: Option<Index>) -> Self {
+        let longest = layout::Logs::longest(cluster);
+        Self { longest, entry: widest_entry(cluster, first, longest) }
+    }
+
+    /// Returns the width of a column at this font size, in rem.
+    fn column_width(self, font: f64) -> f64 {
+        // An index may be followed by the sign for a conflict.
+        (self.entry * font).max((digits(self.longest + 1) + 0.9) * DIGIT_EM) + GAP_REM
+    }
+}
+
 /// The columns of a table.
 pub(super) struct Columns {
     /// The columns to the right of the entries.
@@ -50,29 +73,27 @@ pub(super) struct Columns {
 }
 
 impl Columns {
-    /// Fits the columns into `width` rem. `first` is the index that the user has scrolled to. If space
-    /// is tight, the table shows fewer entries.
+    /// Fits the columns into `width` rem. If space is tight, the table shows fewer entries. A lesson
+    /// page about the followers' progress keeps the columns that fit its `opening` logs.
     pub(super) fn new(
-        cluster: &Cluster,
-        first: Option<Index>,
+        size: LogSize,
+        opening: Option<LogSize>,
         width: f64,
         placement: Placement,
-        shows_progress: bool,
     ) -> Self {
-        let longest = layout::Logs::longest(cluster);
+        let longest = size.longest.max(opening.unwrap_or(size).longest);
         let is_large = placement == Placement::LogsView;
         let is_roomy = is_large && width > FULL_DETAIL_REM * 0.75;
         let (min_font, max_font) = if is_roomy { (1.3, 4.0) } else { (1.05, f64::INFINITY) };
-        let entry = widest_entry(cluster, first, longest);
-        // An index may be followed by the sign for a conflict.
-        let narrowest = (entry * min_font).max((digits(longest + 1) + 0.9) * DIGIT_EM) + GAP_REM;
+        let (entry, narrowest) = (size.entry, size.column_width(min_font));
         let padding_and_names = if is_large { 8.8 } else { 3.6 };
         let room = |detail: Detail| width - padding_and_names - detail.width();
-        let detail = match () {
-            () if is_large && width > FULL_DETAIL_REM => Detail::Full,
-            () if !shows_progress => Detail::StateMachine,
-            () if room(Detail::Progress) >= longest as f64 * narrowest => Detail::Progress,
-            () => Detail::Next,
+        let needed = |logs: LogSize| logs.longest as f64 * logs.column_width(min_font);
+        let detail = match opening {
+            _ if is_large && width > FULL_DETAIL_REM => Detail::Full,
+            None => Detail::StateMachine,
+            Some(logs) if room(Detail::Progress) >= needed(logs) => Detail::Progress,
+            Some(_) => Detail::Next,
         };
         let room = room(detail);
         // On a projector, the larger labels take the width of the spare column, and not of the entries.
@@ -109,4 +130,20 @@ fn content_width(entry: &Entry) -> f64 {
 
 fn digits(number: u64) -> f64 {
     f64::from(number.max(1).ilog10() + 1)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::{Columns, LogSize, Placement};
+
+    #[test]
+    fn a_page_keeps_its_progress_columns_while_the_logs_change() {
+        let opening = LogSize { longest: 11, entry: 1.5 };
+        for width in (20_u8..60).map(f64::from) {
+            let detail = |size| Columns::new(size, Some(opening), width, Placement::Side).detail;
+            for longest in 0..20 {
+                assert_eq!(detail(LogSize { longest, entry: 1.2 }), detail(opening), "{width} rem");
+            }
+        }
+    }
 }

@@ -19,6 +19,7 @@ use raft::{EntryId, Index};
 use text::key;
 use yew::prelude::*;
 
+pub use self::columns::LogSize;
 use self::columns::{Columns, Placement};
 use self::row::ServerLog;
 use self::window::{Bar, Scroller};
@@ -49,9 +50,9 @@ pub struct LogsProps {
     /// Whether this is the Logs view rather than the table next to the stage.
     #[prop_or_default]
     pub is_large: bool,
-    /// Whether the lesson page is about `matchIndex` or `nextIndex`.
+    /// The size of the logs when the lesson page appeared, if it is about `matchIndex` or `nextIndex`.
     #[prop_or_default]
-    pub shows_progress: bool,
+    pub opening_size: Option<LogSize>,
 }
 
 impl LogsProps {
@@ -60,7 +61,9 @@ impl LogsProps {
     pub fn of(state: &AppState, is_large: bool) -> Self {
         let (cluster, past) = (state.cluster().clone(), state.past().clone());
         let reading = state.lessons().open_reading();
-        let shows_progress = reading.is_some_and(Reading::is_about_follower_progress);
+        let about_progress = reading.filter(|reading| reading.is_about_follower_progress());
+        let opening = about_progress.and_then(Reading::opening_cluster);
+        let opening_size = opening.map(|cluster| LogSize::new(cluster, None));
         let selected = state.durability().map(|it| it.entry);
         // The copies of a selected entry are the only marks.
         let stopped = selected.map(|_| 0).or((!state.is_playing()).then(|| state.marked_steps()));
@@ -72,7 +75,7 @@ impl LogsProps {
             explains_entries: state.explains_entries(),
             committed: state.committed_index().unwrap_or(0),
             is_large,
-            shows_progress,
+            opening_size,
         }
     }
 }
@@ -89,7 +92,7 @@ pub fn Logs(props: &LogsProps) -> Html {
         explains_entries,
         committed,
         is_large,
-        shows_progress,
+        opening_size,
     } = *props;
     let node = use_node_ref();
     let space = use_space(&node);
@@ -106,7 +109,7 @@ pub fn Logs(props: &LogsProps) -> Html {
         _ => Placement::Side,
     };
     let Columns { detail, count: columns, font } =
-        Columns::new(cluster, *first_index, width, placement, shows_progress);
+        Columns::new(LogSize::new(cluster, *first_index), opening_size, width, placement);
     let style = format!("--logs--font: {font:.2}rem");
     // If all entries fit, start at index 1, even if that hides the empty column after the logs.
     let first = first_index.or((longest <= columns as Index).then_some(1));

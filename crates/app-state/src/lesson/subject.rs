@@ -29,7 +29,7 @@ impl Reading {
         if self.is_explained() {
             targets.extend(self.current_page().explanation_targets());
         }
-        let opening = self.checkpoints().find(|it| it.page == self.page())?.runner.cluster();
+        let opening = self.opening_cluster()?;
         let newest = opening.network().envelopes().last()?.id;
         let is_subject = |it: &&Rc<Envelope>| {
             (it.id > newest && !cluster.is_routine(it))
@@ -39,6 +39,13 @@ impl Reading {
             cluster.network().envelopes().iter().filter(is_subject).map(|it| it.id).collect();
         ((!subject.is_empty() || self.has_open_question()) && !self.is_on_detour())
             .then_some(subject)
+    }
+
+    /// Returns the cluster as it was when the page appeared.
+    #[must_use]
+    pub fn opening_cluster(&self) -> Option<&Cluster> {
+        let opening = self.checkpoints().find(|checkpoint| checkpoint.page == self.page())?;
+        Some(opening.runner.cluster())
     }
 
     /// Returns the servers whose election timers the page's next step lets expire.
