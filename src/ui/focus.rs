@@ -62,6 +62,15 @@ pub(crate) fn uses_pointer() -> bool {
     USES_POINTER.get()
 }
 
+/// Sets `data-tabbing` on the root element once the user presses Tab.
+fn mark_tabbing(event: &Event) {
+    let is_tab = event.dyn_ref::<KeyboardEvent>().is_some_and(|event| event.key() == "Tab");
+    if is_tab && let Some(root) = find(":root") {
+        // This fails only for an invalid attribute name.
+        let _ = root.set_attribute("data-tabbing", "");
+    }
+}
+
 /// Tracks the keyboard focus, in order to notice when it is lost.
 #[derive(Default)]
 struct FocusTracker {
@@ -76,7 +85,10 @@ impl FocusTracker {
     fn observe(&mut self, event: &Event) {
         let focused = browser::focused();
         match event.type_().as_str() {
-            "keydown" => USES_POINTER.set(false),
+            "keydown" => {
+                USES_POINTER.set(false);
+                mark_tabbing(event);
+            }
             "mousedown" => {
                 // A screen reader focuses a button, and then presses it as a mouse would.
                 let target = event.target().and_then(|target| target.dyn_into::<Element>().ok());
