@@ -199,3 +199,19 @@ fn a_handout_has_the_explanation_and_a_picture_of_the_logs() {
     );
     assert_eq!(count(".committed"), 1);
 }
+
+#[test]
+fn the_majority_labels_are_hidden_until_the_question_is_answered() {
+    let page = "Can S1 win?\n\n- [ ] Yes\n  It is alone.\n- [x] No\n  It is alone.\n\n\
+                ```raft\ncluster 3\nhold\npartition S1 | S2 S3\nyou timeout S1\n```\n";
+    let lesson = Rc::new(lesson::read("t", &lesson_file(&[page])).expect("the lesson is valid"));
+    let labels = |state: &AppState| {
+        let rendered = render::page(state);
+        [".stage .group > b", ".hides-majorities .group > b"]
+            .map(|selector| rendered.all(selector).len())
+    };
+    let paused = apply(fresh(3), [ClockAction::Animate(false)]);
+    let asked = apply(paused, [LessonAction::Open(lesson, 0)]);
+    assert_eq!(labels(&asked), [2, 2]);
+    assert_eq!(labels(&apply(asked, [LessonAction::Forward])), [2, 0]);
+}
