@@ -209,7 +209,9 @@ impl Layout {
             let corner = Rect::from_top_left(Point::default(), corner);
             layout.has_strip = layout.cards.iter().any(|card| card.overlaps(&corner));
             if layout.has_strip {
-                layout.place(all_servers, area(STRIP_EM * em), 0.0);
+                // A compact stage has no height to spare for the tags.
+                let top = if compact { STRIP_EM } else { STRIP_EM + TOP_EM };
+                layout.place(all_servers, area(top * em), 0.0);
             }
             return layout;
         }

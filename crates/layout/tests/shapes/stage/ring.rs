@@ -195,3 +195,14 @@ fn a_frame_encloses_the_tags_and_buttons_of_its_cards() {
         }
     }
 }
+
+#[test]
+fn the_tags_of_full_size_cards_stay_below_the_top_strip() {
+    let all = STAGES.into_iter().flat_map(layouts);
+    for layout in all.filter(|layout| layout.has_strip && !layout.is_compact) {
+        let layout = Layout { tagged: raft::ServerSet::first(layout.cards.len()), ..layout };
+        for server in layout.tagged.iter() {
+            assert!(layout.outline(server).top_left().y >= 2.0 * layout.em, "{server}: {layout:?}");
+        }
+    }
+}
