@@ -23,6 +23,7 @@ message-candidate = from { $server }, term { $term }
 message-heartbeat = heartbeat, term { $term }
 message-commit = heartbeat, commit { $commit }
 message-up-to = up to index { $index }
+message-conflict-hint = term { $term } from index { $index }
 message-why-stale = stale term: { $theirs } < { $ours }
 message-why-begun = already in term { $ours }
 message-why-voted = voted for { $other }

@@ -21,6 +21,7 @@ message-candidate = от { $server }, терм { $term }
 message-heartbeat = heartbeat, терм { $term }
 message-commit = heartbeat, коммит { $commit }
 message-up-to = до индекса { $index }
+message-conflict-hint = терм { $term } с индекса { $index }
 message-why-stale = старый терм: { $theirs } < { $ours }
 message-why-begun = терм { $ours } уже идёт
 message-why-voted = голос уже у { $other }

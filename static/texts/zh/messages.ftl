@@ -21,6 +21,7 @@ message-candidate = { $server } 参选，任期 { $term }
 message-heartbeat = 心跳，任期 { $term }
 message-commit = 心跳，提交索引 { $commit }
 message-up-to = 直到索引 { $index }
+message-conflict-hint = 任期 { $term } 始于索引 { $index }
 message-why-stale = 任期过期：{ $theirs } < { $ours }
 message-why-begun = 已处于任期 { $ours }
 message-why-voted = 已投给 { $other }

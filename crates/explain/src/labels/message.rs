@@ -38,7 +38,9 @@ pub fn message_label(texts: &Texts, envelope: &Envelope) -> MessageLabel {
     let title = reply.map_or_else(|| message.kind().name().to_owned(), |(key, _)| texts.get(key));
     let term = texts.with(key!("message-term"), &[("term", message.term().into())]);
     let short = match reply {
-        Some((_, false)) => why.clone().unwrap_or_default(),
+        Some((_, false)) => {
+            conflict_hint(texts, message).or_else(|| why.clone()).unwrap_or_default()
+        }
         _ => main_value(texts, envelope)
             .unwrap_or_else(|| if reply.is_some() { String::new() } else { term.clone() }),
     };
@@ -95,6 +97,14 @@ fn reply(message: &Message, has_reason: bool) -> Option<(Key, bool)> {
         _ => return None,
     };
     Some((if is_positive { yes } else { no }, is_positive))
+}
+
+/// Returns the conflicting term and its first index, if a rejection reports them (§5.3).
+fn conflict_hint(texts: &Texts, message: &Message) -> Option<String> {
+    let Message::AppendEntriesReply(reply) = message else { return None };
+    let BackUpHint::Conflict(first) = reply.hint? else { return None };
+    let args = [("term", first.term.into()), ("index", first.index.into())];
+    Some(texts.with(key!("message-conflict-hint"), &args))
 }
 
 /// Returns the message's most informative value, or `None` if there is nothing more useful to show
