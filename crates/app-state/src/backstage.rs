@@ -6,7 +6,7 @@ use std::rc::Rc;
 use cluster::history::Moment;
 use cluster::{Cluster, Node, Settings};
 use diagnosis::{OutcomeKind, Outlook, Report, is_routine_step, message_of, starts_idle_round};
-use script::Instruction;
+use script::{Instruction, Selector};
 
 use crate::history::Timeline;
 use crate::lesson::Reading;
@@ -44,23 +44,31 @@ impl AppState {
         let recent = self.past().front()?.place..self.end_of_lesson_steps()?;
         let narrated = self.lessons.reading().and_then(Reading::narrated_staging);
         let mut positions: Vec<u64> = Vec::new();
-        // The result of the page's setup must not pass for that of a message that a task picks.
-        if self.is_following_lesson()
-            && !self.narrates_lesson_step()
-            && let Some(opening) = self.lessons.reading().and_then(Reading::opening_position)
-            && opening < self.position()
-        {
-            positions.extend(recent.start..opening);
-        }
-        for timed in self.timeline.commands_in(recent) {
+        for timed in self.timeline.commands_in(recent.clone()) {
             if Staging::of_command(&timed.command).is_some_and(|kind| Some(kind) != narrated) {
                 positions.push(timed.after);
             }
         }
-        if let Some(result) = self.latest_result(&positions) {
+        if let Some(picked) = self.picked_message(&positions) {
+            // No earlier result may pass for that of this message.
+            positions.extend(recent.start..picked);
+        } else if let Some(result) = self.latest_result(&positions) {
             positions.extend(result + 1..self.position());
         }
         (!positions.is_empty()).then(|| self.timeline.without_moments(&positions))
+    }
+
+    /// Returns the position of the message that the lesson's latest step singles out. `staging` has
+    /// the positions to ignore.
+    fn picked_message(&self, staging: &[u64]) -> Option<u64> {
+        let reading = self.lessons.reading().filter(|_| self.is_following_lesson())?;
+        let is_picked = match reading.last_step()? {
+            Instruction::Notes(_, Selector::Matching(filter)) => filter.servers().len() == 2,
+            Instruction::Notes(..) => true,
+            _ => !self.narrates_lesson_step(),
+        };
+        let mut steps = reading.opening_position()?..reading.cursor().position;
+        steps.rfind(|position| !staging.contains(position)).filter(|_| is_picked)
     }
 
     /// Returns the position of the page's latest moment that is worth a caption, if that caption is
@@ -81,7 +89,7 @@ impl AppState {
             let is_skipped = staging.contains(&moment.place)
                 || ((skips_requests || is_reply) && adds_nothing(moment, after));
             if !is_skipped {
-                // Replies that the script delivers by name yield only to another reply.
+                // Replies that the script delivers together yield only to another reply.
                 let is_result = (skips_requests || is_reply)
                     && Report::new(moment, after).holds(self.cluster());
                 return is_result.then_some(moment.place);

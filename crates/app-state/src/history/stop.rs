@@ -45,7 +45,12 @@ impl Timeline {
             let summarize = if is_in_lesson { Summary::in_lesson } else { Summary::of };
             let outlook = summarize(&self.cluster).outlook;
             let consequence = (!outlook.is_healthy()).then_some(outlook);
-            return Rc::new(Report { consequence, ..Report::clone(step) });
+            let mut report = Report { consequence, ..Report::clone(step) };
+            // A lesson that lets time pass is about what is stuck, and not about its last heartbeat.
+            if is_in_lesson && report.consequence.is_some() {
+                report.outcomes.clear();
+            }
+            return Rc::new(report);
         }
         self.kept_report(step, is_in_lesson).map_or_else(|| step.clone(), Rc::new)
     }

@@ -185,6 +185,36 @@ fn a_step_ends_on_its_result_rather_than_on_the_remaining_replies() {
 }
 
 #[test]
+fn a_task_that_delivers_a_message_gets_a_caption_of_its_own() {
+    check_pages(|page| {
+        page.windows(2).try_for_each(|pair| {
+            let (before, after) = (&pair[0], &pair[1]);
+            let task = reading(before).requested_action().map(ToString::to_string);
+            let delivers = task.is_some_and(|task| task.starts_with("deliver"))
+                && after.position() > before.position();
+            let is_own =
+                after.report().is_some_and(|report| report.moment.place >= before.position());
+            require(!delivers || is_own, &caption(after))
+        })
+    });
+}
+
+#[test]
+fn a_routine_reply_that_a_script_names_gets_a_caption_of_its_own() {
+    let script =
+        "cluster 3\nhold\ntimeout S1\ndeliver S1->*\ndeliver S2->S1\ndeliver S3->S1\ndrop all";
+    let line = caption(&presses_of(script).pop().expect("the lesson has steps"));
+    assert!(line.contains("S3’s"), "{line}");
+}
+
+#[test]
+fn a_wait_in_a_stuck_cluster_ends_on_what_is_stuck() {
+    let script = "cluster 3\ntimeout S1\nuntil agreed\ncrash S2\ncrash S3\nrun 500ms";
+    let line = caption(&presses_of(script).pop().expect("the lesson has steps"));
+    assert!(line.starts_with("Leader S1 cannot reach a majority"), "{line}");
+}
+
+#[test]
 fn a_page_keeps_the_log_columns_that_its_text_relies_on_in_every_language() {
     let translations = ["ru", "zh"].map(|language| lessons(language, |_| true));
     check_pages(|states| {
