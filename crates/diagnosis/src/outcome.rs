@@ -120,7 +120,8 @@ impl OutcomeKind {
             | Effect::MembersChanged { .. }
             | Effect::ChunkStored { .. }
             | Effect::SnapshotInstalled { .. }
-            | Effect::ReadReady { .. } => Self::Other,
+            | Effect::ReadReady { .. }
+            | Effect::ReadFromApplied { .. } => Self::Other,
             _ => return None,
         })
     }

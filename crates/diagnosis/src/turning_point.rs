@@ -277,7 +277,10 @@ fn applied(moment: &Moment) -> Vec<Payload> {
 
 fn committed_everywhere(moment: &Moment, after: &Cluster) -> Option<TurningPoint> {
     // The answer to a read is the more important news.
-    if server_events(moment).any(|(_, event)| matches!(event.effect, Effect::ReadReady { .. })) {
+    let answers_read = |effect: &Effect| {
+        matches!(effect, Effect::ReadReady { .. } | Effect::ReadFromApplied { .. })
+    };
+    if server_events(moment).any(|(_, event)| answers_read(&event.effect)) {
         return None;
     }
     let payloads = applied(moment);

@@ -246,7 +246,7 @@ event-asks-known = { $server } replies to “{ $values }” immediately: it has 
 event-asks-unanswered = { $server } does not respond to the request “{ $values }”.
 event-asks-again = The client retries “{ $values }” at { $server }: the request timed out. It keeps its ID, { $session }.
 event-takes-again = { $server } appends “{ $values }” at index { $index }: the client got no reply and retried its command.
-event-client-sent-on = { $server } redirects the client to { $leader }: only the leader accepts commands.
+event-client-sent-on = { $server } redirects the client’s retry to { $leader }: only the leader accepts commands.
 event-client-known = { $server } answers the retry without applying it: it has already applied the command with this client ID and request number.
 event-client-handing-over = { $server } rejects the request: it is transferring leadership.
 event-client-no-leader = { $server } rejects the request: it knows of no leader.
@@ -275,6 +275,10 @@ event-holds-already =
         [1] this entry
        *[other] these entries
     }, and only a conflict deletes entries.
+event-keeps-extra = { $server } follows { $leader } but keeps its extra { $count ->
+        [1] entry
+       *[other] entries
+    }: only a conflict with a new entry truncates a log.
 event-removes = { $server } overwrites { event-range } with “{ $values }”: its own entry from term { $term } conflicts with leader { $leader }’s log.
 event-removes-uncommitted =
     { $count ->
@@ -321,7 +325,6 @@ event-backs-up-far =
         }
        *[other] it skips the entries of { $follower }’s conflicting term { $term } that it lacks itself
     }.
-event-backs-up-saved = Counting from this rejection, the repair takes { $terms } instead of { $entries }.
 event-falls-back = { $server } resends from index { $next }: { $follower } rejected a pipelined request because it lacked earlier entries.
 event-indexes = { $count ->
         [1] index
@@ -437,7 +440,7 @@ event-next-chunk =
         [0] { $server } restarts the snapshot transfer: { $follower } has no part of it.
        *[other] { $server } sends the next snapshot chunk: { $follower } has reached offset { $received }.
     }
-event-chunk-missing = { $server } rejects { $from }’s snapshot chunk: an earlier chunk is missing at offset { $received }.
+event-chunk-missing = { $server } rejects { $from }’s snapshot chunk: it stores chunks only in order, and an earlier chunk is missing.
 event-transfer = { $server } starts transferring leadership to { $target }: it stops accepting commands, and waits until { $target }’s log is up to date.
 event-transfer-now = { $server } starts transferring leadership to { $target }: it stops accepting commands.
 event-hands-over = { $server } sends TimeoutNow to { $target }: their logs now match.

@@ -5,6 +5,7 @@
 ## [startup]
 
 narration-leader-down = Leader { $server } is down: no more heartbeats reset the election timers.
+narration-write-in-doubt = Leader { $server } is down: its client cannot know whether the pending write survives.
 narration-restarted = { $server } restarts as a follower: servers persist term, vote and log, never roles.
 narration-rejoined = Former leader { $server } now follows { $leader }: it adopts the higher { $commit ->
         [learned] term { $term } and relearns what is committed
@@ -79,6 +80,7 @@ narration-two-leaders = { $server } is the leader of term { $term }. Unaware of 
 narration-still-leads = { $other } still acts as leader of term { $old }.
 narration-write-survived = The write “{ $value }” survived: only a server that stores it can win.
 narration-no-op = It appends an optional no-op (∅) to commit any earlier entries.
+narration-waits-for-disk = Its reply waits for the disk: whatever it acknowledges must survive a crash.
 narration-lacks-write = So it also lacks the committed write “{ $value }”.
 narration-survived-committed = “{ $value }” survived and stays committed: a majority stored it. Leader { $server } can mark it as committed only with its own next entry.
 narration-survived-uncommitted = The log up to “{ $value }” cannot be lost. Leader { $server } commits “{ $value }” only together with an entry of its own term.

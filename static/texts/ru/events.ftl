@@ -227,7 +227,7 @@ event-asks-known = { $server } сразу отвечает на «{ $values }»:
 event-asks-unanswered = { $server } не отвечает на запрос «{ $values }».
 event-asks-again = Клиент повторяет запрос «{ $values }» к { $server }: истёк таймаут. Идентификатор прежний, { $session }.
 event-takes-again = { $server } добавляет «{ $values }» по индексу { $index }: клиент не получил ответа и повторил команду.
-event-client-sent-on = { $server } перенаправляет клиента к { $leader }: команды принимает только лидер.
+event-client-sent-on = { $server } перенаправляет повторный запрос к { $leader }: команды принимает только лидер.
 event-client-known = { $server } отвечает на повтор, не применяя его: команду с тем же ID клиента и номером запроса он уже применил.
 event-client-handing-over = { $server } отклоняет запрос: он передаёт лидерство.
 event-client-no-leader = { $server } отклоняет запрос: лидер ему неизвестен.
@@ -256,6 +256,10 @@ event-holds-already =
         [1] эта запись
        *[other] эти записи
     } у него уже есть, а удаляет записи только конфликт.
+event-keeps-extra = { $server } признаёт лидера { $leader }, но сохраняет { $count ->
+        [1] лишнюю запись
+       *[other] лишние записи
+    }: журнал усекается только при конфликте с новой записью.
 event-removes = { $server } заменяет { event-range } на «{ $values }»: его запись терма { $term } конфликтует с журналом лидера { $leader }.
 event-removes-uncommitted =
     { $count ->
@@ -302,7 +306,6 @@ event-backs-up-far =
         }
        *[other] он пропускает записи конфликтующего терма { $term }, которые есть только у { $follower }
     }.
-event-backs-up-saved = Отказов, начиная с этого: { $terms } вместо { $entries }.
 event-falls-back = { $server } повторяет отправку с индекса { $next }: { $follower } отклонил запрос из конвейера, так как ему не хватает предыдущих записей.
 event-indexes = { $count ->
         [1] запись
@@ -414,7 +417,7 @@ event-next-chunk =
         [0] { $server } отправляет снапшот заново: у { $follower } нет ни одного фрагмента.
        *[other] { $server } отправляет следующий фрагмент снапшота: { $follower } дошёл до смещения { $received }.
     }
-event-chunk-missing = { $server } отклоняет фрагмент снапшота от { $from }: не хватает фрагмента со смещением { $received }.
+event-chunk-missing = { $server } отклоняет фрагмент снапшота от { $from }: фрагменты принимаются по порядку, а более раннего у него нет.
 event-transfer = { $server } начинает передачу лидерства серверу { $target }: он перестаёт принимать команды и ждёт, пока { $target } получит недостающие записи.
 event-transfer-now = { $server } начинает передачу лидерства серверу { $target }: он перестаёт принимать команды.
 event-hands-over = { $server } отправляет { $target } TimeoutNow: их журналы теперь совпадают.

@@ -3,6 +3,7 @@
 ## The narration line. Everything up to the first colon or period is bold.
 
 narration-leader-down = Лидер { $server } упал: без его heartbeat таймеры выборов не сбрасываются.
+narration-write-in-doubt = Лидер { $server } упал: клиент остался без ответа и не знает, сохранится ли запись.
 narration-restarted = { $server } перезапускается фолловером: сохраняются терм, голос и журнал, но не роль.
 narration-rejoined = Бывший лидер { $server } теперь следует за { $leader }: он принимает более высокий { $commit ->
         [learned] терм { $term } и заново узнаёт, что зафиксировано
@@ -74,6 +75,7 @@ narration-two-leaders = { $server } — лидер терма { $term }. Не з
 narration-still-leads = { $other } всё ещё считает себя лидером терма { $old }.
 narration-write-survived = Запись «{ $value }» сохранилась: победить может только тот, у кого она есть.
 narration-no-op = Необязательная пустая запись (∅) зафиксирует и прежние.
+narration-waits-for-disk = Ответ ждёт записи на диск: всё подтверждённое должно пережить сбой.
 narration-lacks-write = Значит, у него нет и зафиксированной записи «{ $value }».
 narration-survived-committed = Запись «{ $value }» сохранилась и остаётся зафиксированной: её сохранило большинство. Лидер { $server } сможет отметить это только со своей следующей записью.
 narration-survived-uncommitted = Журнал по запись «{ $value }» уже не пропадёт. Лидер { $server } зафиксирует её только вместе с записью своего терма.

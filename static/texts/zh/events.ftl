@@ -196,7 +196,7 @@ event-asks-known = { $server } 立即回复“{ $values }”：客户端 ID 和�
 event-asks-unanswered = { $server } 没有回复请求“{ $values }”。
 event-asks-again = 客户端向 { $server } 重试“{ $values }”：请求已超时。请求编号仍是 { $session }。
 event-takes-again = { $server } 在索引 { $index } 追加“{ $values }”：客户端没有收到回复，于是重试了该命令。
-event-client-sent-on = { $server } 把客户端重定向到 { $leader }：只有领导者接受命令。
+event-client-sent-on = { $server } 把客户端的重试重定向到 { $leader }：只有领导者接受命令。
 event-client-known = { $server } 直接回复重试而不再应用：客户端 ID 和请求编号相同的命令已经应用过。
 event-client-handing-over = { $server } 拒绝请求：它正在转移领导权。
 event-client-no-leader = { $server } 拒绝请求：它不知道领导者是谁。
@@ -211,6 +211,7 @@ event-writes =
        *[other] ：日志到索引 { $before } 为止都一致，领导者总是发送其后的条目。
     }
 event-holds-already = { $server } 保持日志不变：它已经存有这些条目，而只有冲突才会删除条目。
+event-keeps-extra = { $server } 跟随 { $leader }，但保留多出的 { $count } 个条目：只有与新条目冲突时才会截断日志。
 event-removes = { $server } 用“{ $values }”覆盖{ event-range }：它自己任期 { $term } 的条目与领导者 { $leader } 的日志冲突。
 event-removes-uncommitted = 旧条目从未被提交。
 event-rejects-gap =
@@ -242,7 +243,6 @@ event-backs-up-far =
         }
        *[other] 它跳过冲突任期 { $term } 中只有 { $follower } 才有的条目
     }。
-event-backs-up-saved = 从这次算起，拒绝次数从 { $entries } 次减到 { $terms } 次。
 event-falls-back = { $server } 从索引 { $next } 重发：{ $follower } 缺少前面的条目，拒绝了流水线请求。
 event-indexes = 索引 { $index }
 event-applies =
@@ -343,7 +343,7 @@ event-next-chunk =
         [0] { $server } 从头发送快照：{ $follower } 还没有任何分块。
        *[other] { $server } 发送下一个快照分块：{ $follower } 已接收到偏移 { $received } 处。
     }
-event-chunk-missing = { $server } 拒绝 { $from } 的快照分块：缺少偏移 { $received } 处的分块。
+event-chunk-missing = { $server } 拒绝 { $from } 的快照分块：分块只能按顺序保存，而它缺少前面的分块。
 event-transfer = { $server } 开始把领导权转移给 { $target }：它停止接受命令，并等待 { $target } 的日志补齐。
 event-transfer-now = { $server } 开始把领导权转移给 { $target }：它停止接受命令。
 event-hands-over = { $server } 向 { $target } 发送 TimeoutNow：两者的日志已经一致。

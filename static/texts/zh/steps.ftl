@@ -3,6 +3,7 @@
 ## The narration line. Everything up to the first colon or period is bold.
 
 narration-leader-down = 领导者 { $server } 崩溃：不再有心跳重置选举计时器。
+narration-write-in-doubt = 领导者 { $server } 崩溃：客户端收不到回复，无法知道写入是否会保留。
 narration-restarted = { $server } 重启为跟随者：任期、投票和日志会持久化，角色不会。
 narration-rejoined = 原领导者 { $server } 现在跟随 { $leader }：它采用更高的{ $commit ->
         [learned] 任期 { $term }，并重新得知提交进度
@@ -67,6 +68,7 @@ narration-two-leaders = { $server } 是任期 { $term } 的领导者。{ $other 
 narration-still-leads = { $other } 仍自认为是任期 { $old } 的领导者。
 narration-write-survived = 写入的“{ $value }”保留了下来：只有存有它的服务器才能当选。
 narration-no-op = 它追加可选的空操作条目（∅），以提交之前的条目。
+narration-waits-for-disk = 回复要等磁盘写入完成：确认过的内容在崩溃后也不能丢失。
 narration-lacks-write = 因此它也缺少已提交的写入“{ $value }”。
 narration-survived-committed = “{ $value }”保留了下来，且仍是已提交的：多数派已存储它。领导者 { $server } 只能随自己的下一个条目把它标为已提交。
 narration-survived-uncommitted = 到“{ $value }”为止的日志不会丢失。领导者 { $server } 只能随本任期的条目一起提交“{ $value }”。

@@ -5,7 +5,7 @@ use std::rc::Rc;
 
 use app_state::{Action, AppState, ClockAction, ClusterAction, TravelAction};
 use cluster::history::Moment;
-use cluster::{Command, EventKind, NetworkEvent, ServerEvent};
+use cluster::{ClientEvent, Command, EventKind, NetworkEvent, ServerEvent};
 use raft::{Effect, Index, Reason, Rule, ServerId, StepEvent};
 use test_support::cases::{has_fresh_seeds, seeds};
 use text::Texts;
@@ -179,6 +179,21 @@ fn a_refusal_that_is_the_only_news_is_narrated_with_its_reason() {
             .any(|phrase| line.contains(phrase))
     });
     assert!(has_fresh_seeds() || seen.len() >= 15, "the sequences reached only {seen:#?}");
+}
+
+#[test]
+fn a_retry_that_reaches_the_leader_through_a_follower_is_said_to_be_redirected() {
+    let mut retries = 0;
+    narrations(|steps, line| {
+        let EventKind::Client(ClientEvent::AskedAgain(asked, ..)) = steps[0].events[0].kind else {
+            return true;
+        };
+        let is_redirected = effects(&steps[0])
+            .any(|(id, event)| id != asked && matches!(event.effect, Effect::Appended { .. }));
+        retries += usize::from(is_redirected);
+        !is_redirected || line.starts_with(&format!("{asked} redirects"))
+    });
+    assert!(retries > 0 || has_fresh_seeds());
 }
 
 fn between<'a>(text: &'a str, start: &str, end: &[char]) -> Option<&'a str> {

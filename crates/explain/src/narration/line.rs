@@ -106,6 +106,12 @@ fn sentences(texts: &Texts, report: &Report) -> Vec<(Explanation, bool)> {
             lines.find(|it| it.server.is_some() && !it.violated_rules.is_empty()).zip(Some(true)),
         );
     }
+    // It also takes the headline from the harmless events of its step.
+    let forbidden = all.iter().position(|(line, _)| !line.violated_rules.is_empty());
+    for _ in 0..forbidden.unwrap_or(0) {
+        let (harmless, _) = all.remove(0);
+        all.push((Explanation::new(headline_only(harmless.text)), false));
+    }
     let consequence = report.consequence.iter().map(|it| outlook_text(texts, &report.after, it));
     all.extend(consequence.map(|text| (Explanation::new(text), true)));
     all

@@ -7,7 +7,8 @@ use raft::Rule;
 use text::{Texts, key};
 
 use crate::context::narrator::Narrator;
-use crate::explanation::Explanation;
+use crate::explanation::{Explanation, headline_only};
+use crate::format::join_sentences;
 use crate::protocol::step::{explain, explain_step_with_state};
 use crate::protocol::{disk, rejection};
 
@@ -22,7 +23,7 @@ pub(super) fn outcome_line(texts: &Texts, outcome: &Outcome) -> Option<Explanati
         OutcomeKind::Appended(..) => &[Rule::AppendEntries],
         OutcomeKind::LearnedCommit(..) => &[Rule::FollowCommitIndex],
         OutcomeKind::SkippedDuplicate(_) => &[Rule::Deduplicate],
-        OutcomeKind::Replicated(_) => &[Rule::CountReplica],
+        OutcomeKind::Replicated(_) => &[Rule::CountReplica, Rule::TransferLeadership],
         OutcomeKind::ReadDelayed => &[Rule::ReadIndex],
         _ => &[Rule::ClientRequest, Rule::TimeoutNow, Rule::ReadIndex],
     };
@@ -34,14 +35,35 @@ pub(super) fn outcome_line(texts: &Texts, outcome: &Outcome) -> Option<Explanati
         .or_else(|| server_lines().find(|line| line.is_notable && line.rule.is_some()))
         .or(lines.first())
         .cloned()
-        .map(Explanation::shortened)
+        .map(|line| with_disk_wait(texts, outcome, line.shortened()))
 }
 
-/// Returns the sentence about the redirect of a new write or read, if the leader then accepts it.
+/// Replaces the reason for one follower's append if its reply has to wait for the disk.
+fn with_disk_wait(texts: &Texts, outcome: &Outcome, line: Explanation) -> Explanation {
+    let is_append = matches!(outcome.kind, OutcomeKind::Appended(..)) && outcome.steps == 1;
+    let narrator = Narrator::new(texts, Some(&outcome.moment.before));
+    let waits = outcome.moment.events.iter().any(|event| match event.kind {
+        EventKind::Server(ServerEvent::Disk(_, DiskEvent::Writes { what, answers })) => {
+            answers && disk::is_durable(&narrator, what)
+        }
+        _ => false,
+    });
+    if !(is_append && waits && line.violated_rules.is_empty()) {
+        return line;
+    }
+    let wait = texts.get(key!("narration-waits-for-disk"));
+    Explanation { text: join_sentences(texts, headline_only(line.text), wait), ..line }
+}
+
+/// Returns the sentence about the redirect of a write or read, if the leader then accepts it.
 pub(super) fn redirect_line(texts: &Texts, moment: &Moment) -> Option<Explanation> {
     let is_request = matches!(
         moment.events.first()?.kind,
-        EventKind::Client(ClientEvent::Asked(..) | ClientEvent::Read(_, _, ReadEvent::Asked))
+        EventKind::Client(
+            ClientEvent::Asked(..)
+                | ClientEvent::AskedAgain(..)
+                | ClientEvent::Read(_, _, ReadEvent::Asked)
+        )
     );
     if !is_request {
         return None;
@@ -73,7 +95,15 @@ pub(super) fn intervention_line(
     }
     if kind == Milestone::LeaderDown {
         let leader = [("server", moment.before.leader()?.into())];
-        return Some(Explanation::new(texts.with(key!("narration-leader-down"), &leader)));
+        let mut events = moment.events.iter();
+        let has_pending_write = events
+            .any(|event| matches!(event.kind, EventKind::Client(ClientEvent::Unanswered(..))));
+        let key = if has_pending_write {
+            key!("narration-write-in-doubt")
+        } else {
+            key!("narration-leader-down")
+        };
+        return Some(Explanation::new(texts.with(key, &leader)));
     }
     // What the leader does about a membership change says more than the request for it.
     let rules = [Rule::CatchUp, Rule::ChangeMembers, Rule::ChangeOneServer];

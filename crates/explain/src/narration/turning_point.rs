@@ -67,6 +67,9 @@ pub(super) fn turning_point_line(
         }
         TurningPoint::CaughtUp(id, added) => {
             let line = by(*id, &[Rule::ChangeMembers, Rule::ChangeOneServer])?;
+            if !line.violated_rules.is_empty() {
+                return Some(line);
+            }
             let cause = texts.with(key!("narration-caught-up"), &names(*added));
             return Some(Explanation { text: join_sentences(texts, cause, line.text), ..line });
         }

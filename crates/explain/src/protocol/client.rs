@@ -33,7 +33,9 @@ pub(crate) fn request(
         } else {
             key!("event-takes")
         };
-        return appended(narrator, reaction, *id, key, value);
+        let mut lines = appended(narrator, reaction, *id, key, value);
+        lines[0].is_surprising = is_retry;
+        return lines;
     }
     let mut lines = Vec::new();
     let (rule, key) = match reaction.effects.redirected_to {

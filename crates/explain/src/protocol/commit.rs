@@ -14,7 +14,7 @@ use crate::format::{entry_values, list};
 const MAX_RANGES: usize = 3;
 
 /// Returns the arguments for a sentence about a commit. It names the applied values with their own
-/// indexes, which leaves out no-ops and skipped duplicates. If there are none, or if they are too
+/// indexes, which leaves out skipped duplicates. If there are only no-ops, or if they are too
 /// scattered, it names all committed indexes instead.
 fn commit_args(
     narrator: &Narrator<'_>,
@@ -22,11 +22,10 @@ fn commit_args(
     (from, to): (Index, Index),
 ) -> Vec<(&'static str, Arg)> {
     let earlier = narrator.applied_earlier(reaction.server);
-    let all = earlier.iter().chain(&reaction.effects.applied);
-    let mut applied: Vec<_> = all.filter(|(_, it)| *it != Payload::NoOp).collect();
+    let mut applied: Vec<_> = earlier.iter().chain(&reaction.effects.applied).collect();
     let runs = applied.chunk_by(|a, b| a.0.index + 1 == b.0.index);
     let mut ranges: Vec<_> = runs.map(|it| (it[0].0.index, it[it.len() - 1].0.index)).collect();
-    if !(1..=MAX_RANGES).contains(&ranges.len()) {
+    if ranges.len() > MAX_RANGES || applied.iter().all(|(_, payload)| *payload == Payload::NoOp) {
         applied.clear();
         ranges = vec![(earlier.first().map_or(from + 1, |it| it.0.index), to)];
     }
@@ -103,14 +102,19 @@ pub(crate) fn leader_commit(
 }
 
 /// Returns whether a leader commits an entry that no majority stores, because a reply was false or
-/// a disk has lost its copy.
+/// a disk has lost its copy or never wrote it.
 fn is_misled(narrator: &Narrator<'_>, reaction: &Reaction<'_>) -> bool {
     let (Some(before), Some(leader), Some((entry, _))) =
         (narrator.before, narrator.node(reaction.server), reaction.effects.applied.last())
     else {
         return false;
     };
-    let holders = before.nodes().iter().filter(|node| has_entry(node, *entry)).map(Node::id);
+    let is_unwritten = |id| {
+        before.settings().disk_lies.contains(id)
+            && before.disk(id).is_some_and(|disk| disk.log.last_index() < entry.index)
+    };
+    let stores = |node: &&Node| has_entry(node, *entry) && !is_unwritten(node.id());
+    let holders = before.nodes().iter().filter(stores).map(Node::id);
     !before.is_within_fault_model()
         && !leader.configuration().has_quorum(holders.collect(), before.settings().raft.broken)
 }

@@ -123,9 +123,7 @@ pub(crate) fn sentence(
         Reason::StaleRequest => format(key!("event-stale-request"), &[]),
         Reason::LeaseMayHold => format(key!("event-lease-may-hold"), &[]),
         Reason::NotAVoter => format(key!("event-not-a-voter"), &[]),
-        Reason::ChunkMissing { received } => {
-            format(key!("event-chunk-missing"), &[("received", received.into())])
-        }
+        Reason::ChunkMissing { .. } => format(key!("event-chunk-missing"), &[]),
         Reason::OtherSnapshot(last) => {
             format(key!("event-late-snapshot"), &[("last", narrator.entry(last))])
         }

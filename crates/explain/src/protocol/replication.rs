@@ -102,6 +102,8 @@ pub(crate) fn append_entries(
         let args = [("server", reaction.server.into()), ("count", entries.len().into())];
         let text = narrator.texts.with(key!("event-holds-already"), &args);
         lines.push(Explanation::for_rule(Rule::AppendEntries, text));
+    } else if let Some(contact) = lines.first_mut().filter(|line| !line.is_notable) {
+        contact.brief = kept_entries(narrator, reaction, term, prev);
     }
     if let Some(violation) = narrator.skipped_consistency_check(reaction.server, prev) {
         let args = [("server", reaction.server.into()), ("leader", envelope.from.into())];
@@ -125,6 +127,26 @@ pub(crate) fn append_entries(
         lines[0].text = narrator.texts.with(key!("event-hears-last"), &args);
     }
     lines
+}
+
+/// Explains that a new leader's heartbeat leaves a follower's entries from an earlier term in place.
+fn kept_entries(
+    narrator: &Narrator<'_>,
+    reaction: &Reaction<'_>,
+    term: Term,
+    prev: EntryId,
+) -> Option<String> {
+    let leader = reaction.effects.found_leader?;
+    let last = narrator.node(reaction.server)?.persistent().log.last();
+    let is_single = narrator.group.is_none_or(|group| group.steps == 1);
+    (is_single && last.index > prev.index && last.term < term).then(|| {
+        let args = [
+            ("server", reaction.server.into()),
+            ("leader", leader.into()),
+            ("count", (last.index - prev.index).into()),
+        ];
+        narrator.texts.with(key!("event-keeps-extra"), &args)
+    })
 }
 
 /// Returns whether a sentence is about one request, after which the receiver has no leader to hear from.
@@ -285,8 +307,7 @@ fn back_up_hint(envelope: &Envelope) -> Option<BackUpHint> {
     }
 }
 
-/// Explains that a leader moves `nextIndex` back by a whole term. If both logs are known, the text
-/// also says how many round trips this saves.
+/// Explains that a leader moves `nextIndex` back by a whole term.
 fn backed_up_by_term(
     narrator: &Narrator<'_>,
     envelope: &Envelope,
@@ -307,24 +328,6 @@ fn backed_up_by_term(
         ("next", progress.next_index.into()),
     ];
     let text = narrator.texts.with(key!("event-backs-up-far"), &args);
-    let round_trips =
-        narrator.node(leader).zip(narrator.node(follower)).and_then(|(leader, follower)| {
-            let before = leader.server()?.role().as_leader()?.progress[follower.id().slot()];
-            let logs = (&leader.persistent().log, &follower.persistent().log);
-            Some(raft::refusals_until_logs_meet(logs.0, logs.1, before.next_index))
-        });
-    let savings = round_trips.filter(|(by_terms, by_entries)| by_terms < by_entries);
-    let text = match savings {
-        Some((by_terms, by_entries)) => {
-            let args = [("terms", by_terms.into()), ("entries", by_entries.into())];
-            join_sentences(
-                narrator.texts,
-                text,
-                narrator.texts.with(key!("event-backs-up-saved"), &args),
-            )
-        }
-        None => text,
-    };
     Explanation::for_rule(Rule::BackUp, text).notable()
 }
 

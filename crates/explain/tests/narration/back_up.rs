@@ -19,12 +19,12 @@ const FIGURE_7_F: &str = "cluster 3
     deliver S1->S2";
 
 #[test]
-fn backing_up_by_terms_reports_the_round_trips_saved() {
+fn backing_up_by_terms_names_the_hint() {
     assert_narration(
         &format!("{FIGURE_7_F}\ndeliver S2->S1!\ndeliver S1->S3\ndeliver S3->S1!"),
         expect![[r#"
-            §5.3 S1 retries from index 7: it skips the entries of S2’s conflicting term 3 that it lacks itself. Counting from this rejection, the repair takes 2 instead of 7.
-            §5.3 S1 retries from index 4: S3’s log ends at index 3. Counting from this rejection, the repair takes 1 instead of 7.
+            §5.3 S1 retries from index 7: it skips the entries of S2’s conflicting term 3 that it lacks itself.
+            §5.3 S1 retries from index 4: S3’s log ends at index 3.
         "#]],
     );
     assert_captions(

@@ -239,7 +239,7 @@ fn a_violating_commit_is_reported_even_if_another_follows_immediately() {
          deliver S1->S2
          deliver S2->S1!",
         expect![[r#"
-            §5.3, §5.4.2 S1 commits up to index 3 and applies “C-old,new C-new”. Raft forbids this, because index 1 (term 1) is from an earlier term.
+            §5.3, §5.4.2 S1 commits up to index 3 and applies “C-old,new no-op C-new”. Raft forbids this, because index 1 (term 1) is from an earlier term.
             §6 S1 appends C-new: C-old,new is committed. The members are now S1.
         "#]],
     );

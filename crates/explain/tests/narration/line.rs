@@ -6,9 +6,10 @@ use cluster::Cluster;
 use diagnosis::{Milestone, Report};
 use expect_test::{Expect, expect};
 use explain::{Narration, narrate_state, narrate_step};
+use raft::Rule;
 use text::{Locale, Texts};
 
-use super::support::{assert_lines, marked_moments, where_s1_leads};
+use super::support::{assert_lines, explanations, marked_moments, where_s1_leads};
 
 /// Calls `narrate` for each marked line, with its index among the marked lines and the cluster just
 /// after it.
@@ -70,9 +71,77 @@ fn a_step_down_does_not_hide_what_a_disabled_rule_allowed() {
     assert_narrations(
         steps(&script),
         expect![[r#"
-            deposed **Leader S1 steps down:** S3’s higher term 2 makes any server a follower. S1 votes for S3 in term 2. Raft forbids this, because S3’s log is less up to date.
+            deposed **S1 votes for S3 in term 2.** Raft forbids this, because S3’s log is less up to date. Leader S1 steps down.
         "#]],
     );
+}
+
+/// Returns the narration of the marked commands, which are separated by semicolons.
+fn steps_of(commands: &str) -> Vec<Narration> {
+    steps(&commands.replace("; ", "\n"))
+}
+
+#[test]
+fn a_step_with_several_effects_is_narrated_with_the_unusual_one() {
+    let cases = [
+        "request \"a\"; settle; read S3 follower; settle; heartbeat S1; deliver S1->S3!",
+        "request \"a\"; settle; read S3 follower; settle; heartbeat S1; deliver S1->S2; deliver S1->S3!",
+        "request \"a\"; crash S1!",
+        "set disk lies S2; request \"a\"; deliver S1->S2; deliver S2->S1!",
+        "request \"a\"; deliver S1->*; deliver S2->S1; transfer S1 S3; deliver S3->S1!",
+        "set disk 5ms; request \"a\"; deliver S1->S2!",
+        "request \"a\"; drop all; timeout S2; deliver S2->*; deliver S3->S2; deliver S2->S1!",
+    ];
+    let lines = cases.iter().flat_map(|case| steps_of(&where_s1_leads(case)));
+    assert_narrations(
+        lines.collect(),
+        expect![[r#"
+        - **S3 returns “a”:** it asked the leader how far the log is committed, and has applied it that far.
+        - **S3 returns “a”:** it asked the leader how far the log is committed, and has applied it that far.
+        leader-down **Leader S1 is down:** its client cannot know whether the pending write survives.
+        committed **S1 commits “a” at index 1:** after S2’s reply, it wrongly believes that a majority stores the log that far.
+        - **S1 sends TimeoutNow to S3:** their logs now match.
+        - **S2 appends “a” at index 1.** Its reply waits for the disk: whatever it acknowledges must survive a crash.
+        - **S1 follows S2 but keeps its extra entry:** only a conflict with a new entry truncates a log.
+    "#]],
+    );
+}
+
+/// A script in which S1 wins term 2 and replicates an entry from term 1.
+const OLDER_ENTRY: &str =
+    "hold; boot S1 term 1 log a@1; boot S2 term 1; boot S3 term 1; timeout S1; settle";
+
+#[test]
+fn a_joint_commit_names_both_majorities_even_if_it_includes_an_older_entry() {
+    let script = format!("cluster 3; {OLDER_ENTRY}; remove S3; deliver S1->S2; deliver S2->S1!");
+    assert_narrations(
+        steps_of(&script),
+        expect![[r#"
+        committed **S1 commits “a C-old,new” at indexes 1–2:** with S2, majorities of both C-old and C-new store the log that far.
+    "#]],
+    );
+}
+
+#[test]
+fn an_acknowledgment_of_a_current_entry_is_not_explained_by_an_older_one() {
+    let script =
+        format!("cluster 5; {OLDER_ENTRY}; request \"b\"; deliver S1->S2; deliver S2->S1!");
+    let explained = explanations(&script.replace("; ", "\n"));
+    assert!(explained.iter().any(|line| line.rule == Some(Rule::CurrentTermOnly)));
+    assert_narrations(
+        steps_of(&script),
+        expect![[r#"
+        - **S1 learns that S2 stores its log up to index 2:** a leader needs acknowledgments from a majority of voters.
+    "#]],
+    );
+}
+
+#[test]
+fn a_vote_is_not_explained_by_a_disabled_rule() {
+    let vote = |setup: &str| steps_of(&format!("hold; {setup}; timeout S1; deliver S1->S2!"));
+    for rule in ["persist-vote", "vote-once", "up-to-date-check"] {
+        assert_ne!(vote(&format!("break {rule}")), vote("break majority"), "{rule}");
+    }
 }
 
 #[test]
