@@ -236,7 +236,12 @@ impl AppState {
             && !self.is_playing()
             && self.cluster().violation().is_none()
             && self.seats.verdict().is_none();
-        let is_opening = |it: &Reading| it.steps().0 == 0 && !it.is_replaying();
+        let is_opening = |reading: &Reading| {
+            // Holding or releasing the messages is a step without an event.
+            let has_no_event = reading.opening_position() == Some(self.position())
+                && self.prompted_server().is_none();
+            (reading.steps().0 == 0 || has_no_event) && !reading.is_replaying()
+        };
         is_waiting && self.lessons.reading().is_some_and(is_opening)
     }
 

@@ -299,3 +299,16 @@ fn the_usual_talk_works_right_after_the_45_minute_track() {
         step_until(healed.after(ClusterAction::Execute(Command::SplitVote)), Milestone::SplitVote);
     }
 }
+
+#[test]
+fn a_step_without_an_event_does_not_narrate_the_setup() {
+    check_pages(|page| {
+        let opening = &page[0];
+        let narrates_setup = |state: &&AppState| {
+            state.position() == opening.position()
+                && state.playback().prompt().is_none()
+                && caption(state) != caption(opening)
+        };
+        page.iter().find(narrates_setup).map_or(Ok(()), |state| Err(caption(state)))
+    });
+}
