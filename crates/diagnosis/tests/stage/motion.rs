@@ -58,7 +58,10 @@ fn exactly_the_messages_that_a_new_or_replayed_step_delivers_or_loses_are_seen_t
         let is_step = action == ClockAction::Step.into();
         let started = before.clone().after(action);
         // On its way to a timeout, Step runs the clock, and the routine messages move with that.
-        let runs_clock = started.is_leaping();
+        // Those that are overdue take no time at all.
+        let passes_overdue =
+            is_step && before.next_message().is_none() && started.position() > before.position();
+        let runs_clock = started.is_leaping() || passes_overdue;
         let (after, mut flown) = watch(started);
         let moments = after
             .history()
