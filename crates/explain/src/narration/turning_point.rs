@@ -67,11 +67,8 @@ pub(super) fn turning_point_line(
         }
         TurningPoint::CaughtUp(id, added) => {
             let line = by(*id, &[Rule::ChangeMembers, Rule::ChangeOneServer])?;
-            if !line.violated_rules.is_empty() {
-                return Some(line);
-            }
             let cause = texts.with(key!("narration-caught-up"), &names(*added));
-            return Some(Explanation { text: join_sentences(texts, cause, line.text), ..line });
+            return Some(with_cause(texts, cause, line));
         }
         TurningPoint::MembersCommitted { voters, added, count } => {
             let mut args = names(*added);
@@ -223,4 +220,12 @@ fn with_election_remarks(
         text = join_sentences(texts, text, remark);
     }
     Explanation { text, ..line }
+}
+
+/// Puts `cause` before a sentence, unless Raft forbids its event, which then keeps the headline.
+fn with_cause(texts: &Texts, cause: String, line: Explanation) -> Explanation {
+    if !line.violated_rules.is_empty() {
+        return line;
+    }
+    Explanation { text: join_sentences(texts, cause, line.text), ..line }
 }
