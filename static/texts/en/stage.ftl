@@ -195,7 +195,7 @@ client-read-nothing = ✓ { $server } returns an empty state
 client-read-stale = ✕ { $server } returns stale “{ $value }”
 client-read-stale-nothing = ✕ { $server } returns an empty state
 client-unanswered = ✕ no reply from { $server }
-client-lost = ✕ “{ $value }” not committed
+client-lost = ✕ no reply, “{ $value }” is lost
 
 ## The safety properties: the five of Figure 3, and two for clients
 

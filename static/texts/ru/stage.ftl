@@ -191,7 +191,7 @@ client-read-nothing = ✓ { $server }: состояние пусто
 client-read-stale = ✕ { $server } вернул устаревшее «{ $value }»
 client-read-stale-nothing = ✕ { $server }: состояние пусто
 client-unanswered = ✕ нет ответа от { $server }
-client-lost = ✕ «{ $value }» не зафиксировано
+client-lost = ✕ ответа нет, «{ $value }» пропало
 
 ## The safety properties: the five of Figure 3, and two for clients
 
