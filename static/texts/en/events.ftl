@@ -239,7 +239,7 @@ event-takes = { $server } appends “{ $values }” at index { $index }: the cli
        *[single] a majority acknowledges
     } it.
 event-takes-alone = { $server } appends the client’s command “{ $values }” at index { $index }.
-event-sends-on = { $server } redirects the request “{ $values }” to { $leader }, its last known leader: only a leader accepts commands.
+event-sends-on = { $server } redirects the client with “{ $values }” to { $leader }, its last known leader: only a leader accepts commands.
 event-knows-no-leader = { $server } rejects the request “{ $values }”: it knows of no leader, so the client must retry.
 event-is-handing-over = { $server } rejects the request “{ $values }”: it is transferring leadership, so the client must retry.
 event-asks-known = { $server } replies to “{ $values }” immediately: it has already applied the command with this client ID and request number.
@@ -369,7 +369,7 @@ event-reads = { $server } receives a read: before answering, it confirms with a 
 event-reads-alone = { $server } receives a read: it is a majority by itself, so it needs no confirmation.
 event-reads-later = { $server } delays a read: to know what is committed, it must first commit an entry from its own term.
 event-reads-at-last = { $server } resumes the delayed read: its commitIndex is now current, and it confirms its leadership.
-event-read-sent-on = { $server } redirects a read to { $leader }, its last known leader: a follower’s own data may be stale.
+event-read-sent-on = { $server } redirects the reading client to { $leader }, its last known leader: a follower’s own data may be stale.
 event-read-no-leader = { $server } rejects a read: it knows of no leader, so the client must retry.
 event-reads-here = { $server } receives a follower read: it asks { $leader } for the read index.
 event-reads-unanswered = { $server } does not respond to a read.

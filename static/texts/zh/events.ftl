@@ -189,7 +189,7 @@ event-takes = { $server } 在索引 { $index } 追加“{ $values }”：客户�
        *[single] 多数派
     }确认该条目。
 event-takes-alone = { $server } 在索引 { $index } 追加客户端命令“{ $values }”。
-event-sends-on = { $server } 把请求“{ $values }”重定向到它最后所知的领导者 { $leader }：只有领导者接受命令。
+event-sends-on = { $server } 把发送“{ $values }”的客户端重定向到它最后所知的领导者 { $leader }：只有领导者接受命令。
 event-knows-no-leader = { $server } 拒绝请求“{ $values }”：它不知道领导者是谁，客户端需要重试。
 event-is-handing-over = { $server } 拒绝请求“{ $values }”：它正在转移领导权，客户端需要重试。
 event-asks-known = { $server } 立即回复“{ $values }”：客户端 ID 和请求编号相同的命令已经应用过。
@@ -276,7 +276,7 @@ event-reads = { $server } 收到读请求：回复之前，它先向多数派确
 event-reads-alone = { $server } 收到读请求：它自己就是多数派，无需确认。
 event-reads-later = { $server } 推迟读请求：它必须先提交一个本任期的条目，才知道哪些条目已提交。
 event-reads-at-last = { $server } 继续处理推迟的读请求：它的 commitIndex 已是最新，接下来确认领导权。
-event-read-sent-on = { $server } 把读请求重定向到它最后所知的领导者 { $leader }：跟随者自己的数据可能已过期。
+event-read-sent-on = { $server } 把发起读取的客户端重定向到它最后所知的领导者 { $leader }：跟随者自己的数据可能已过期。
 event-read-no-leader = { $server } 拒绝读请求：它不知道领导者是谁，客户端需要重试。
 event-reads-here = { $server } 收到跟随者读请求：它向 { $leader } 询问读索引。
 event-reads-unanswered = { $server } 没有回复读请求。

@@ -150,7 +150,10 @@ fn a_read_at_a_follower_is_said_to_be_redirected() {
     for state in clusters() {
         for follower in state.cluster().leaders().flat_map(|leader| leader.peers().iter()) {
             let line = caption(&state.clone().after(ClusterAction::Read(Some(follower))));
-            assert!(line.starts_with(&format!("{follower} redirects a read")), "{line}");
+            assert!(
+                line.starts_with(&format!("{follower} redirects the reading client")),
+                "{line}"
+            );
         }
     }
 }

@@ -301,11 +301,11 @@ fn a_client_is_redirected() {
          request S2 \"y\"!",
         expect![[r#"
             §8 S2 rejects the request “x”: it knows of no leader, so the client must retry.
-            §8 S2 redirects the request “x” to S1, its last known leader: only a leader accepts commands.
+            §8 S2 redirects the client with “x” to S1, its last known leader: only a leader accepts commands.
             §5.3 S1 appends “x” at index 1: the client waits until a majority acknowledges it.
             S1 crashes: it loses its volatile state. Its term, vote and log are on disk.
             The client gets no reply from S1: it cannot know whether “x” will be committed.
-            §8 S2 redirects the request “y” to S1, its last known leader: only a leader accepts commands.
+            §8 S2 redirects the client with “y” to S1, its last known leader: only a leader accepts commands.
             S1 does not respond: the client must retry.
         "#]],
     );
