@@ -28,19 +28,31 @@ const boxesAround = once((element) => {
 });
 const excessX = (line, area) => Math.max(area.left - line.left, line.right - area.right);
 const excessY = (line, area) => Math.max(area.top - line.top, line.bottom - area.bottom);
-// An element is also hit in its enlarged touch target, where it paints nothing.
-const paints = (element, y) => {
-  if (excessY({ top: y, bottom: y }, areaOf(element)) > 0) return false;
+const hasBackground = (element) => {
   const { backgroundColor, opacity } = getComputedStyle(element);
   return opacity !== "0" && backgroundColor !== "rgba(0, 0, 0, 0)";
 };
+// The elements that can cover a text. A pseudo-element or overflowing content may reach past the sides of one.
+const painters = [...document.querySelectorAll("body *")]
+  .filter((element) => element.checkVisibility() && hasBackground(element) && !element.closest(MOVING))
+  .map((element) => {
+    const { left, right, top, bottom } = areaOf(element);
+    const hasPseudo = ["::before", "::after"].some((pseudo) => getComputedStyle(element, pseudo).content !== "none");
+    const reach = hasPseudo || element.scrollWidth > element.clientWidth ? Infinity : 1;
+    return { element, left: left - reach, right: right + reach, top, bottom };
+  });
 const coverOf = (parent, x, y) => {
+  // An element is also hit in its enlarged touch target, where it paints nothing.
+  const near = painters.filter(({ left, right, top, bottom }) => top <= y && y <= bottom && left <= x && x <= right);
+  const suspects = near.map(({ element }) => element).filter((element) => !element.contains(parent) && !parent.contains(element));
+  // Hit testing is slow.
+  if (suspects.length === 0) return undefined;
   const stack = document.elementsFromPoint(x, y);
   const above = stack.slice(0, Math.max(stack.findIndex((it) => it.contains(parent)), 0));
   if (above.some((it) => it.closest(OVERLAYS)?.contains(parent) === false)) return undefined;
   // Text that scrolls may pass under a sticky heading or row of buttons.
   const isSticky = (it) => !parent.closest(ESSENTIAL) && boxesAround(it).some(([, style]) => style.position === "sticky");
-  return above.find((it) => paints(it, y) && !parent.contains(it) && !it.closest(MOVING) && !isSticky(it));
+  return above.find((it) => suspects.includes(it) && !isSticky(it));
 };
 const problemOf = (line, parent, boxes) => {
   // A client's label quotes a value of any length.
