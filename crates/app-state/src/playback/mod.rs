@@ -105,6 +105,8 @@ pub enum PendingStep {
         from: Micros,
         /// The position after the routine steps.
         end: u64,
+        /// Whether the animation is that of the last step's delivery.
+        shows_last_step: bool,
     },
     /// The next recorded step.
     Recorded,

@@ -1,7 +1,7 @@
 //! Runs single steps of the simulation. A step is animated first, and executed when the animation
 //! ends.
 
-use cluster::{Command, EnvelopeId, Next, Refusal};
+use cluster::{Command, EnvelopeId, Refusal};
 use raft::Micros;
 
 use super::base::{
@@ -60,12 +60,10 @@ fn perform(state: &mut AppState, step: &PendingStep) -> Outcome {
         PendingStep::Line => script::step(state),
         PendingStep::Beat if !state.has_script_to_play() => beat::end(state),
         PendingStep::Beat => script::end_beat(state).inspect_err(|_| state.playback.pause()),
-        PendingStep::Leap { end, .. } => {
+        PendingStep::Leap { end, shows_last_step, .. } => {
             run_routine(state, *end, Micros::MAX)?;
-            // The wait for a timer has an animation of its own.
-            let delivers = state.history().branch().is_command(*end)
-                || matches!(state.cluster().next(), Some((_, Next::Envelope(_))));
-            if delivers { without_animation(state, start_next) } else { start_next(state) }
+            // A timer, or a message that was sent on the way, has an animation of its own.
+            if *shows_last_step { without_animation(state, start_next) } else { start_next(state) }
         }
         PendingStep::Recorded => replay_step(state),
         // The delivery has just been animated, so don't animate it again.

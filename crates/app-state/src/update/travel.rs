@@ -30,7 +30,8 @@ pub(super) fn step_forward(state: &mut AppState) -> Outcome {
     let Some(Leap { end, message, until }) = state.leap_ahead() else {
         return step::start_next(state);
     };
-    let leap = PendingStep::Leap { from: state.cluster().now(), end };
+    let leap =
+        PendingStep::Leap { from: state.cluster().now(), end, shows_last_step: message.is_some() };
     step::start(state, &leap, until, message)
 }
 

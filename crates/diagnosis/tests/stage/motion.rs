@@ -11,9 +11,12 @@ use rand_pcg::Pcg32;
 use rand_pcg::rand_core::Rng;
 use test_support::cases::seeds;
 
+/// The seeds and loss rates of talks in which one replayed step delivers a request and its reply.
+const RARE_RUNS: [(u64, u8); 2] = [(387_276_975, 0), (387_276_975, 30)];
+
 /// Calls `perform` with each action of some random talks, which returns the state after it.
 fn for_random_actions(mut perform: impl FnMut(&AppState, Action, &str) -> AppState) {
-    for (seed, loss_percent) in seeds(1..=16).zip([0, 30].into_iter().cycle()) {
+    for (seed, loss_percent) in seeds(1..=16).zip([0, 30].into_iter().cycle()).chain(RARE_RUNS) {
         let settings = Settings { seed, loss_percent, ..Settings::default() };
         let state = AppState::new(settings).expect("the settings are valid");
         let mut state = state.after(ClockAction::PlayPause).after(ClockAction::Animate(true));
@@ -57,7 +60,7 @@ fn exactly_the_messages_that_a_new_or_replayed_step_delivers_or_loses_are_seen_t
     for_random_actions(|before, action, context| {
         let is_step = action == ClockAction::Step.into();
         let started = before.clone().after(action);
-        // On its way to a timeout, Step runs the clock, and the routine messages move with that.
+        // If no message is marked as next, Step runs the clock, and the routine ones move with that.
         // Those that are overdue take no time at all.
         let passes_overdue =
             is_step && before.next_message().is_none() && started.position() > before.position();
