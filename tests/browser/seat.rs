@@ -254,7 +254,12 @@ fn a_harmless_answer_reports_the_search_bounds() {
     );
     answer(&page, &[deny()]);
     page.click(t!("seat-deviate"));
-    page.until("the search has finished", |page| {
-        pattern!("lookahead-nothing").is_in(&search_result(page))
-    });
+    // The search shares the processor with other tests, so progress restarts the time limit.
+    loop {
+        let shown = search_result(&page);
+        if pattern!("lookahead-nothing").is_in(&shown) {
+            return;
+        }
+        page.until("the search makes progress", |page| search_result(page) != shown);
+    }
 }
