@@ -181,6 +181,7 @@ fn classes(state: &AppState) -> Classes {
         } else {
             "has-panel"
         }),
+        state.shown_deviation().map(|_| "has-panel"),
         state.ui().notice().map(|_| "has-notice"),
         state.is_stage_replaced().then_some("has-activity"),
         state.lessons().is_open().then_some("has-lesson"),

@@ -2,7 +2,7 @@
 //! plays a server and sends a reply that Raft does not allow. The panel runs the model checker from
 //! the resulting state and looks for a safety violation.
 
-use app_state::{Action, DeviatingReply};
+use app_state::{Action, DeviatingReply, UiAction};
 use search::Model;
 use text::{Arg, key};
 use yew::prelude::*;
@@ -34,14 +34,6 @@ pub fn Consequences(props: &ConsequencesProps) -> Html {
             start.emit(());
         }
     });
-    let closed = use_state(|| None);
-    if *closed == Some(*position) {
-        return html! {};
-    }
-    let close = {
-        let (closed, position) = (closed.setter(), *position);
-        move |_| closed.set(Some(position))
-    };
     let play_button = |script: &str| {
         let name = shared.text(key!("lookahead-show"));
         // The search assumed that all pending disk writes had completed, so begin the script with
@@ -62,7 +54,7 @@ pub fn Consequences(props: &ConsequencesProps) -> Html {
                     { shared.texts.with(key!("lookahead-title"), &[("server", (*server).into())]) }
                 </h2>
                 <Button name={shared.text(key!("button-close"))} icon={Icon::Cross} compact=true
-                    onclick={close} />
+                    onclick={shared.callback(UiAction::Close)} />
             </div>
             <p class="outlook-answer" role="status">
                 { match (&report, request.is_some()) {

@@ -85,12 +85,11 @@ pub struct SeatProps {
 /// Renders the current prompt or verdict. If there is neither, and the user has made a server send
 /// a reply that Raft does not allow, renders the possible consequences of that reply.
 pub fn seat_panel(state: &AppState) -> Html {
-    let is_idle = state.playback().prompt().is_none() && state.seats().verdict().is_none();
     html! {
         <>
             <SeatPanel prompt={state.playback().prompt().cloned()} verdict={state.seats().verdict().cloned()}
                 position={state.position()} />
-            if let Some(deviated) = state.timeline().latest_deviation().filter(|_| is_idle) {
+            if let Some(deviated) = state.shown_deviation() {
                 <Consequences {deviated} />
             }
         </>

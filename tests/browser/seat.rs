@@ -2,6 +2,7 @@
 //! handles each message, and then sees what Raft would do.
 
 use crate::catalog::{pattern, t};
+use crate::layout::fit;
 use crate::page::{LAPTOP, Message, PHONE, Page, REDUCED_MOTION, State};
 
 /// Enters hold mode, in which messages wait to be delivered by hand. This uses the keyboard
@@ -230,6 +231,7 @@ fn a_harmful_answer_comes_with_a_counterexample() {
     answer_two_candidates(&page, grant());
     let harm = pattern!("lookahead-harm", property = t!("property-label-election-safety"));
     page.until("the search finds a violation", |page| harm.is_in(&search_result(page)));
+    fit::assert_fits(&page, "after a wrong reply", ".outlook-answer, .outlook .button");
     page.click(t!("lookahead-show"));
     for _ in 0..20 {
         let is_violated = page.state().properties.iter().any(|(_, holds)| !holds);

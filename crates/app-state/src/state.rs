@@ -13,7 +13,7 @@ use cluster::{Cluster, Settings, SettingsError};
 use raft::ServerId;
 
 use crate::action::Action;
-use crate::history::Timeline;
+use crate::history::{DeviatingReply, Timeline};
 use crate::lesson::{Forward, Lessons, Reading};
 use crate::playback::{Playback, Speed};
 use crate::room::{RoomRole, RoomStep};
@@ -182,6 +182,17 @@ impl AppState {
     pub fn prompted_server(&self) -> Option<ServerId> {
         let turn = self.playback.prompt().map(|prompt| &prompt.turn);
         turn.or_else(|| Some(&self.seats.verdict()?.turn)).map(|turn| turn.server())
+    }
+
+    /// Returns the wrong reply whose possible consequences a panel shows. That panel makes way for
+    /// a prompt, a verdict, a walkthrough or another panel.
+    #[must_use]
+    pub fn shown_deviation(&self) -> Option<DeviatingReply> {
+        let reply = self.timeline.latest_deviation()?;
+        let is_replaced = self.prompted_server().is_some()
+            || self.ui.panel().is_some()
+            || self.timeline.follows_walkthrough();
+        (!is_replaced && !self.seats.is_deviation_closed(&reply)).then_some(reply)
     }
 
     /// Returns whether the run is no longer where the lesson expects it to be, for example because

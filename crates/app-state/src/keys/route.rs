@@ -100,6 +100,6 @@ impl AppState {
     fn has_nothing_open(&self) -> bool {
         let mut closed = self.ui.clone();
         closed.close_all();
-        closed == self.ui
+        closed == self.ui && self.shown_deviation().is_none()
     }
 }

@@ -9,12 +9,13 @@ mod prompt;
 
 use std::rc::Rc;
 
+use cluster::history::BranchId;
 use cluster::{Cluster, Command, Mode};
 use lesson::seat::{self, Answer, Score, Turn};
 use raft::ServerSet;
 
 pub use self::prompt::{Prompt, Verdict};
-use crate::history::Timeline;
+use crate::history::{DeviatingReply, Timeline};
 use crate::script_line::LineReplay;
 
 /// The seats that the user has taken, and the results so far.
@@ -23,6 +24,8 @@ pub struct Seats {
     taken: ServerSet,
     verdict: Option<Rc<Verdict>>,
     score: Rc<Score>,
+    /// The position of the wrong reply whose panel the user closed last.
+    closed_deviation: Option<(BranchId, u64)>,
 }
 
 impl Seats {
@@ -103,6 +106,14 @@ impl Seats {
         let abandoned = if is_stale { Rc::make_mut(verdict).take_line() } else { None };
         self.verdict.take_if(|verdict| verdict.is_after(timeline.position()));
         abandoned
+    }
+
+    pub(crate) fn close_deviation(&mut self, reply: &DeviatingReply) {
+        self.closed_deviation = Some(reply.position);
+    }
+
+    pub(crate) fn is_deviation_closed(&self, reply: &DeviatingReply) -> bool {
+        self.closed_deviation == Some(reply.position)
     }
 
     /// Prepares for a new run. The user keeps the same seats.

@@ -13,7 +13,12 @@ pub(super) fn handle(state: &mut AppState, action: UiAction) -> Outcome {
         UiAction::Notify(notice) => return Err(notice),
         UiAction::Open(panel) if state.ui.is_open(panel) => {}
         UiAction::TogglePanel(panel) | UiAction::Open(panel) => toggle_panel(state, panel),
-        UiAction::Close => state.ui.close_all(),
+        UiAction::Close => {
+            if let Some(reply) = state.shown_deviation() {
+                state.seats.close_deviation(&reply);
+            }
+            state.ui.close_all();
+        }
         UiAction::ShowWhatBreaks(rules) => state.ui.search_without(rules),
         UiAction::ToggleView(view) => {
             state.ui.set_view(if state.ui.view() == view { View::Table } else { view });

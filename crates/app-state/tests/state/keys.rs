@@ -167,3 +167,14 @@ fn pausing_for_a_blank_screen_and_resuming_changes_nothing_else() {
         }
     }
 }
+
+#[test]
+fn escape_closes_the_consequences_of_a_wrong_reply_before_it_leaves_the_projector_view() {
+    let mut app = TestApp::new(3);
+    app.apply(Action::play_lines("hold\ntimeout S1\ndeviate S3 refused\ndeliver S1->S3"));
+    let escape = press("Escape", Window::Main);
+    let exit = Some(Effect::Screen(ScreenEffect::Exit));
+    assert_ne!(app.0.route_key(&escape, Screen::Projected), exit);
+    let (closed, _) = after(&app.0, &escape, Screen::Projected);
+    assert_eq!(closed.route_key(&escape, Screen::Projected), exit);
+}

@@ -3,7 +3,8 @@
 //! answers do not change the run unless the user makes the server *deviate* from Raft.
 
 use app_state::{
-    Action, AppState, ClockAction, ClusterAction, RunAction, SeatAction, TravelAction,
+    Action, AppState, ClockAction, ClusterAction, Panel, RunAction, SeatAction, TravelAction,
+    UiAction,
 };
 use cluster::{Command, Deviation, Mode};
 use lesson::seat::{Answer, SeatInput, SeatResponse, Topic};
@@ -605,6 +606,24 @@ fn a_new_run_from_here_keeps_the_deviation() {
     assert_eq!(app.cluster().deviators(), servers(&[3]));
     app.apply(ClusterAction::Execute(Command::Crash(s(3))));
     assert_eq!(app.cluster().deviators(), servers(&[3]), "the deviation survives a crash");
+}
+
+#[test]
+fn the_consequences_of_each_deviation_stay_until_they_are_closed() {
+    let mut app = TestApp::new(5);
+    let shown = |app: &TestApp| app.0.shown_deviation().map(|reply| reply.server);
+    app.apply(Action::play_lines("hold\ntimeout S1"));
+    for server in [s(3), s(4)] {
+        app.apply(Action::play_lines(&format!("deviate {server} refused\ndeliver S1->{server}")));
+        assert_eq!(shown(&app), Some(server));
+        app.apply(UiAction::Open(Panel::Split));
+        assert_eq!(shown(&app), None, "another panel takes their place");
+        app.apply(UiAction::Close);
+        assert_eq!(shown(&app), Some(server), "only the visible panel closes");
+        app.apply(UiAction::Close);
+        app.apply(Action::play_lines(&format!("deliver {server}->S1")));
+        assert_eq!(shown(&app), None);
+    }
 }
 
 #[test]
