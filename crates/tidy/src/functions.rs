@@ -61,7 +61,8 @@ struct FunctionCollector<'a> {
 impl FunctionCollector<'_> {
     fn add(&mut self, name: &Ident, span: Span, attributes: &[Attribute], body: &Block) {
         // Take the lines strictly between the braces. A one-line body has none.
-        let range = body.span().start().line..body.span().end().line - 1;
+        let braces = body.brace_token.span;
+        let range = braces.open().start().line..braces.close().end().line - 1;
         let body_text = self.lines.get(range).unwrap_or_default();
         let code = body_text.iter().filter(|line| !line.is_empty() && !line.starts_with("//"));
         let lines_above = self.lines[..span.start().line - 1].iter().rev();
