@@ -206,6 +206,20 @@ fn has_pending_step(state: &AppState) -> bool {
         || state.playback().prompt().is_some()
 }
 
+/// Returns whether the last two moments are deliveries by hand, of which the first is routine.
+fn follows_routine_delivery(before: &AppState, after: &AppState) -> bool {
+    let commands = after.history().branch().commands();
+    let delivers_at = |position: u64| {
+        let mut at_position = commands.iter().filter(|timed| timed.after == position);
+        at_position.any(|timed| matches!(timed.command, Command::Deliver(_)))
+    };
+    before.timeline().latest().is_some_and(|first| {
+        delivers_at(first.place)
+            && delivers_at(first.place + 1)
+            && diagnosis::is_routine_step(first, before.cluster())
+    })
+}
+
 fn assert_invariants(state: &AppState) {
     let cluster = state.cluster();
     let is_in_flight = |message| cluster.network().envelope(message).is_some();
@@ -288,7 +302,12 @@ proptest! {
                 || state.timeline().last_command().is_some_and(|start| start < before.position() && state.history().branch().is_command(before.position()));
             let began_at_stop = !before.playback().skips_routine() || before.timeline().is_at_stop();
             if took_one_step && began_at_stop && !ends_batch {
-                let mut back = state.clone().after(TravelAction::Back);
+                let mut back = state.clone();
+                // Within a series of deliveries, Back skips the routine ones like any others.
+                if follows_routine_delivery(&before, &state) {
+                    back = back.after(ClockAction::SkipRoutine(false));
+                }
+                back = back.after(TravelAction::Back);
                 // Canceling a press also reverses the routine steps that it has passed.
                 if has_pending_step(&state) && back.position() == state.position() {
                     back = back.after(TravelAction::Back);
