@@ -9,7 +9,6 @@ mod prompt;
 
 use std::rc::Rc;
 
-use cluster::history::BranchId;
 use cluster::{Cluster, Command, Mode};
 use lesson::seat::{self, Answer, Score, Turn};
 use raft::ServerSet;
@@ -24,8 +23,9 @@ pub struct Seats {
     taken: ServerSet,
     verdict: Option<Rc<Verdict>>,
     score: Rc<Score>,
-    /// The position of the wrong reply whose panel the user closed last.
-    closed_deviation: Option<(BranchId, u64)>,
+    /// The position of the wrong reply whose panel the user closed last. It names no branch,
+    /// because later branches share the reply.
+    closed_deviation: Option<u64>,
 }
 
 impl Seats {
@@ -109,11 +109,15 @@ impl Seats {
     }
 
     pub(crate) fn close_deviation(&mut self, reply: &DeviatingReply) {
-        self.closed_deviation = Some(reply.position);
+        self.closed_deviation = Some(reply.position.1);
+    }
+
+    pub(crate) fn reopen_deviation(&mut self) {
+        self.closed_deviation = None;
     }
 
     pub(crate) fn is_deviation_closed(&self, reply: &DeviatingReply) -> bool {
-        self.closed_deviation == Some(reply.position)
+        self.closed_deviation == Some(reply.position.1)
     }
 
     /// Prepares for a new run. The user keeps the same seats.

@@ -144,6 +144,7 @@ fn answer_uncorrected(state: &mut AppState) -> Outcome {
 }
 
 fn deliver_deviating(state: &mut AppState, turn: &Turn, deviation: Deviation) -> Outcome {
+    state.seats.reopen_deviation();
     let cursor = state.timeline.cursor();
     let command = Command::Deviate(turn.server(), deviation);
     execute(state, &command)?;

@@ -623,6 +623,25 @@ fn the_consequences_of_each_deviation_stay_until_they_are_closed() {
         app.apply(UiAction::Close);
         app.apply(Action::play_lines(&format!("deliver {server}->S1")));
         assert_eq!(shown(&app), None);
+        app.apply(TravelAction::Back);
+        app.apply(ClusterAction::Execute(Command::Crash(server)));
+        assert!(app.0.timeline().latest_deviation().is_some());
+        assert_eq!(shown(&app), None, "a new branch does not reopen the panel");
+    }
+}
+
+#[test]
+fn repeating_a_wrong_reply_shows_its_consequences_again() {
+    let mut app = seated();
+    let start = app.0.position();
+    for _ in 0..2 {
+        app.apply(message_to(&app, 3));
+        choose(&mut app, false);
+        app.apply(SeatAction::Answer);
+        app.apply(SeatAction::Deviate);
+        assert!(app.0.shown_deviation().is_some());
+        app.apply(UiAction::Close);
+        app.apply(TravelAction::Seek(start));
     }
 }
 
