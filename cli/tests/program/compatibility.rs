@@ -77,6 +77,9 @@ fn saved_runs_keep_their_elections_commits_and_replies() {
         "rules-6-0.1.5/1-old-leader",
         "rules-6-0.1.5/2-script",
         "rules-6-0.1.5/3-idle-steps",
+        "rules-6-0.1.6/1-staged-lesson",
+        "rules-6-0.1.6/2-script",
+        "rules-6-0.1.6/3-left-lesson",
     ] {
         let (events, stderr) = play(&fixture(&format!("{name}.json")));
         let lines = fs::read_to_string(fixture(&format!("{name}.story")));

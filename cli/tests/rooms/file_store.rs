@@ -370,6 +370,32 @@ fn a_stored_blocked_game_reaches_its_goal_after_the_repair() {
     assert_eq!(outcome(&play), Some(Outcome::Reached));
 }
 
+/// The store has two revealed votes, and a stage on which the presenter has just left a lesson.
+#[test]
+fn a_stored_room_keeps_its_votes_and_its_stage_after_a_lesson() {
+    let host = host_with_store(include_bytes!("fixtures/format-2-left-lesson.rooms"));
+    let (room, journal) = room_and_journal(&host, "NNTHWN", "30932f9bc23e8fadda49088eb18691e6");
+    let scores: Vec<_> = room.participants.values().map(|one| (&*one.name, one.right)).collect();
+    assert_eq!(scores, [("Player 1", 1), ("Игрок 2", 2)]);
+    assert_eq!((room.number, &room.poll, room.locked), (49, &None, false));
+    assert_eq!(journal.posts().len(), 3);
+    let (run, shown) = (&room.tables[0].run, &room.tables[0].shown);
+    assert_eq!((run.acts.len(), shown.place, &*shown.checksum), (7, 43, "feb595832076ed80"));
+
+    let page = |page| Some(RoomQuestion::Page { lesson: "redirect".to_owned(), page });
+    let votes = journal.scored().iter().map(|vote| {
+        let chosen = vote.answers.iter().flat_map(|(_, chosen, _)| chosen.clone());
+        (vote.question.clone(), vote.right.clone(), chosen.collect())
+    });
+    assert_eq!(
+        votes.collect::<Vec<_>>(),
+        [(page(1), [1].into(), vec![1, 1]), (page(4), [1].into(), vec![0, 1])]
+    );
+    let mut play = RolePlay::default();
+    play.catch_up(&journal);
+    assert_eq!(totals(&room, &play), [(2, 1, 2, 2), (1, 2, 1, 2)]);
+}
+
 #[test]
 fn a_store_in_a_newer_format_is_rejected_and_left_alone() {
     let dir = TempDir::new("format-3");

@@ -117,6 +117,23 @@ fn rules_6_files_and_links_keep_their_outcomes() {
     assert_outcomes_kept("rules-6-0.1.3", ["1-clicker", "2-script", "3-walkthrough"]);
     assert_outcomes_kept("rules-6-0.1.4", ["1-sliders", "2-script", "3-rule-story"]);
     assert_outcomes_kept("rules-6-0.1.5", ["1-old-leader", "2-script", "3-idle-steps"]);
+    assert_outcomes_kept("rules-6-0.1.6", ["1-staged-lesson", "2-script", "3-left-lesson"]);
+}
+
+#[test]
+fn the_storage_of_0_1_6_keeps_its_lesson_and_its_answers() {
+    let storage = &parse(&fixture("rules-6-0.1.6/storage.json"))["localStorage"];
+    let opened = store::open(text(&storage["raft-workshop-session"])).expect("the session opens");
+    assert_eq!(opened.warnings, []);
+    let session = opened.stored;
+    let current = session.branches.iter().find(|branch| branch.id == session.here);
+    let outcome = servers_of(&end_of(&current.expect("the current branch exists").run));
+    assert_eq!(outcome, text(&parse(&fixture("rules-6-0.1.6/expected.json"))["storage.json"]));
+    let lesson = session.reading.expect("a lesson is open");
+    let page = lesson.turns.last().map(|checkpoint| checkpoint.page);
+    assert_eq!((&*lesson.slug, page), ("random-timeouts", Some(2)));
+    let answered: Vec<_> = lesson.answers.iter().map(|answer| answer.page).collect();
+    assert_eq!(answered, [0, 1, 2]);
 }
 
 #[test]
