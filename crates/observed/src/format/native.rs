@@ -33,7 +33,7 @@ const STATE_FIELDS: [&str; 5] = ["term", "role", "votedFor", "log", "commit"];
 /// The fields whose value is a server's name.
 const NAME_FIELDS: [&str; 4] = ["from", "to", "votedFor", "server"];
 
-/// The number of steps at the start of a file that show whether the file is named after a server.
+/// The number of steps at the start of a file that show whether it has other servers' steps.
 const SAMPLED_STEPS: usize = 200;
 
 /// The maximum number of JSON objects per line that the parser tries to read as a step.
@@ -74,6 +74,9 @@ pub(super) struct NativeFormat {
     /// The server name to use for lines without a `server` field. It is derived from the file name,
     /// and is cleared as soon as a line names another server.
     default_server: Option<String>,
+    /// Whether the start of the file has steps of a server other than the default one. The default
+    /// is then only a guess, and a null `server` does not get it.
+    has_other_servers: bool,
     /// The role that each unrecognized `role` value, such as `2`, stands for. We learn this from
     /// events that imply a role.
     role_codes: BTreeMap<String, ObservedRole>,
@@ -91,7 +94,8 @@ impl TraceFormat for NativeFormat {
             name.rsplit(|it: char| !it.is_ascii_digit()).find_map(|it| it.parse::<u64>().ok());
         let number = number.filter(|_| is_numbered).map(|number| number.to_string());
         let server = number.unwrap_or_else(|| name.to_owned());
-        self.default_server = may_be_log_of(&server, sample).then_some(server);
+        self.has_other_servers = names_other_server(&server, sample);
+        self.default_server = Some(server);
     }
 
     fn read(&mut self, line: &str, _: &LineOrigin) -> Result<LineContent, TraceReason> {
@@ -133,18 +137,11 @@ fn first_object(line: &str) -> Option<Fields> {
     Some(fields)
 }
 
-/// Returns whether the lines that name no server may come from `server`. In a file with the steps of
-/// other servers, some step must show that it exists, and a null `server` could be any of them.
-fn may_be_log_of(server: &str, sample: &[String]) -> bool {
+/// Returns whether one of the first steps belongs to a server other than `server`.
+fn names_other_server(server: &str, sample: &[String]) -> bool {
     let lines = sample.iter().filter(|line| is_raft_step(line)).take(SAMPLED_STEPS);
-    let (mut has_others, mut is_mentioned, mut has_null) = (false, false, false);
-    for step in lines.filter_map(|line| first_object(line)) {
-        let named = |field| step.json(field).and_then(name);
-        has_others |= named("server").is_some_and(|other| other != server);
-        is_mentioned |= NAME_FIELDS.into_iter().filter_map(named).any(|peer| peer == server);
-        has_null |= matches!(step.get("server"), Some(Parsed::Json(Value::Null)));
-    }
-    !has_others || is_mentioned && !has_null
+    let mut servers = lines.filter_map(|line| name(first_object(line)?.json("server")?));
+    servers.any(|other| other != server)
 }
 
 /// Returns whether a damaged line seems to be part of the trace.
@@ -181,7 +178,9 @@ impl NativeFormat {
         if !is_trace_line {
             return Ok(is_header.then(|| metadata.into()));
         }
-        let default = self.default_server.clone().filter(|_| server.is_none());
+        let is_null = matches!(fields.get("server"), Some(Parsed::Json(Value::Null)));
+        let is_ambiguous = is_null && self.has_other_servers;
+        let default = self.default_server.clone().filter(|_| server.is_none() && !is_ambiguous);
         let (Some(name), Some(Value::String(event))) = (server.and_then(name).or(default), event)
         else {
             let field = if event.is_some_and(Value::is_string) { "server" } else { "event" };
@@ -194,6 +193,9 @@ impl NativeFormat {
         let mut step =
             Step { fields, server: &name, kind, snapshot: None, notices: RefCell::default() };
         step.snapshot = step.snapshot_step();
+        if server.is_none() && self.has_other_servers {
+            step.notice(Notice::Unusable("server", TraceReason::guessed_server()));
+        }
         if kind.is_empty() {
             step.notice(Notice::UnknownEvent(event.clone()));
         }

@@ -4,7 +4,7 @@ use std::borrow::Cow;
 
 use serde::de::Error;
 use serde::{Deserialize, Deserializer, Serialize, Serializer};
-use text::{Arg, Key, Texts};
+use text::{Arg, Key, Texts, key};
 
 /// A translatable error message: a key in the translation catalog, plus the message's arguments.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
@@ -34,6 +34,11 @@ pub struct TraceError {
 }
 
 impl TraceReason {
+    /// Returns the reason for the warning about a step whose server is a guess.
+    pub(crate) fn guessed_server() -> Self {
+        Self::new(key!("trace-value-missing")).with("field", "server")
+    }
+
     pub(crate) fn new(key: Key) -> Self {
         Self { key, args: Vec::new() }
     }

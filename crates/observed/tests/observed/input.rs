@@ -265,17 +265,77 @@ fn shortened_names_stay_distinct() {
 }
 
 #[test]
-fn the_name_of_a_file_with_several_servers_does_not_become_a_server() {
-    let election = r#"{"server":3,"event":"restart"}
+fn a_null_server_does_not_add_the_name_of_a_file_with_several_servers() {
+    let trace = r#"{"server":null,"event":"restart","term":2}
+{"server":3,"event":"restart"}
 {"server":1,"event":"candidate","term":1}
 {"server":1,"event":"receive","from":2,"message":{"type":"RequestVoteReply","term":1,"voteGranted":true}}
 {"server":1,"event":"leader","term":1}"#;
-    let (null, absent) =
-        (r#"{"server":null,"event":"restart","term":2}"#, r#"{"event":"restart"}"#);
-    for (file, first) in [("run", null), ("run1", null), ("run", absent), ("run7", absent)] {
-        let trace = format!("{first}\n{election}");
+    for file in ["run", "run1", "run7"] {
         let (outcome, findings) = check(TraceReader::default(), &[(file, trace.as_bytes())]);
         assert_eq!(outcome.summary.breaches, 0, "{findings}");
         assert!(findings.starts_with(&format!("{file}:1 unreadable-line")), "{findings}");
+    }
+}
+
+/// What a line says about its server.
+#[derive(Clone, Copy, PartialEq, Debug)]
+enum Author {
+    Omitted,
+    Null,
+    Named(&'static str),
+}
+
+impl Author {
+    const ALL: [Self; 4] = [Self::Omitted, Self::Null, Self::Named("n1"), Self::Named("n3")];
+
+    /// Returns a line in which the server becomes leader, as JSON or as plain text.
+    fn leads(self, term: usize, is_json: bool) -> String {
+        let mut step = json!({ "event": "leader", "term": term });
+        match self {
+            Self::Omitted => {}
+            Self::Null => step["server"] = Value::Null,
+            Self::Named(name) => step["server"] = name.into(),
+        }
+        match step.get("server") {
+            _ if is_json => format!("{step}\n"),
+            Some(server) => format!("{} leads T{term}\n", server.as_str().unwrap_or("null")),
+            None => format!("I lead T{term}\n"),
+        }
+    }
+}
+
+/// Checks a file whose lines each claim a term, together with a file that claims the same terms.
+fn check_against_rival(authors: &[Author], is_json: bool) -> String {
+    let log = |authors: &[Author]| -> String {
+        authors.iter().zip(1..).map(|(author, term)| author.leads(term, is_json)).collect()
+    };
+    let (own, rival) = (log(authors), log(&vec![Author::Omitted; authors.len()]));
+    let patterns = "leader I lead T{term}\nleader (?<server>\\w+) leads T{term}";
+    let patterns = PatternSet::for_server_files(patterns).expect("the patterns are valid");
+    let reader =
+        if is_json { TraceReader::default() } else { TraceReader::with_patterns(patterns) };
+    check(reader, &[("n1.txt", own.as_bytes()), ("n2.txt", rival.as_bytes())]).1
+}
+
+#[test]
+fn a_line_without_a_server_takes_the_file_name_until_a_line_names_another() {
+    let other = Author::Named("n3");
+    let pairs = Author::ALL.into_iter().flat_map(|first| Author::ALL.map(|second| [first, second]));
+    let files = pairs.flat_map(|[first, second]| Author::ALL.map(|third| [first, second, third]));
+    for (authors, is_json) in files.flat_map(|authors| [(authors, true), (authors, false)]) {
+        let findings = check_against_rival(&authors, is_json);
+        let is_unnamed = |author: &Author| !matches!(author, Author::Named(_));
+        let is_in_doubt = authors.contains(&other) && authors.iter().any(is_unnamed);
+        assert_eq!(findings.contains("`server`"), is_in_doubt, "{authors:?}:\n{findings}");
+        for (author, line) in authors.into_iter().zip(1..) {
+            let is_read = match author {
+                Author::Omitted => !authors[..line].contains(&other),
+                Author::Null => !authors.contains(&other),
+                Author::Named(_) => true,
+            };
+            let has_two_leaders = findings.contains(&format!("leader of term {line}, but"));
+            assert_eq!(has_two_leaders, is_read, "line {line} of {authors:?}:\n{findings}");
+        }
     }
 }
