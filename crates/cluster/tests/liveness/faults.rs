@@ -1,7 +1,7 @@
 //! Injects random faults, then chooses the core and makes the faults outside it permanent.
 
 use cluster::{Cluster, Command, Node, Settings};
-use raft::{Configuration, LearnerChange, MAX_SERVERS, ServerId, ServerSet};
+use raft::{Configuration, Index, LearnerChange, MAX_SERVERS, Message, ServerId, ServerSet};
 
 use super::monitor::{Failure, Monitor};
 use super::plan::{HEALTHY_DISK, MS};
@@ -110,7 +110,7 @@ fn cuts(id: ServerId, to: ServerSet, from: ServerSet) -> Vec<Command> {
 }
 
 /// Returns the configurations that are in effect or can still take effect: the last committed one,
-/// every later one in any log, and those that a leader is about to append.
+/// every later one in any log or message, and those that a leader is about to append.
 fn possible_configurations(cluster: &Cluster) -> Vec<Configuration> {
     let first = Configuration::simple(ServerSet::first(cluster.settings().servers));
     let committed = cluster.safety().expect("the checks are on").applications();
@@ -118,12 +118,24 @@ fn possible_configurations(cluster: &Cluster) -> Vec<Configuration> {
     let (committed_at, current) = changes.last().unwrap_or((0, first));
     let in_memory = cluster.nodes().iter().map(Node::persistent);
     let on_disk = cluster.servers().iter().filter_map(|id| cluster.disk(id));
-    let entries = in_memory.chain(on_disk).flat_map(|persistent| persistent.log.iter());
-    let later = entries.filter(|(id, _)| id.index > committed_at);
+    let logged = in_memory.chain(on_disk).flat_map(|persistent| persistent.log.iter());
+    let logged = logged.filter_map(|(id, entry)| Some((id.index, entry.payload.members()?)));
+    // A leader sends an entry while it writes it (§10.2.1 of the dissertation), so after a crash
+    // a message may hold the only copy.
+    let messages = cluster.network().envelopes().iter().map(|envelope| &envelope.message);
+    let in_flight = messages.flat_map(configurations_in);
+    let later = logged.chain(in_flight).filter(|(index, _)| *index > committed_at);
     let servers = cluster.nodes().iter().filter_map(Node::server);
     let pending = servers.filter_map(|server| server.role().as_leader()?.catch_up);
-    (later.filter_map(|(_, entry)| entry.payload.members()))
+    (later.map(|(_, configuration)| configuration))
         .chain(pending.map(|catch_up| Configuration::simple(catch_up.target)))
         .chain([current])
         .collect()
+}
+
+/// Returns the configuration entries that a message carries, each with its index.
+fn configurations_in(message: &Message) -> Vec<(Index, Configuration)> {
+    let Message::AppendEntries(request) = message else { return Vec::new() };
+    let entries = (request.prev.index + 1..).zip(request.entries.iter());
+    entries.filter_map(|(index, entry)| Some((index, entry.payload.members()?))).collect()
 }

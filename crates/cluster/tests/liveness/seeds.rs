@@ -12,8 +12,9 @@ use super::run::Run;
 /// The number of failed seeds that are described for each kind of failure.
 const MAX_EXAMPLES: usize = 5;
 
-/// Seeds that reach rare states, such as a leader that adds a server with a newer term.
-const RARE_SEEDS: &[u64] = &[207_000_314, 301_024_118, 1_798_610_946_000_044];
+/// Seeds that reach rare states, such as a leader that adds a server with a newer term, or a
+/// configuration entry that exists only in messages.
+const RARE_SEEDS: &[u64] = &[207_000_314, 301_024_118, 1_798_610_946_000_044, 79_015_288_000_165];
 
 /// How a run ended.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
