@@ -13,6 +13,10 @@ use crate::model::location::TraceLocation;
 use crate::model::observation::FinalState;
 use crate::model::reason::TraceReason;
 
+/// The number of lines in a system's wording that show that the system wrote the log. Their share
+/// does not matter, because most lines of an unfiltered log are not about Raft.
+const CONVINCING_LINES: usize = 10;
+
 /// A problem that is not a violation, such as input that could not be used or a cluster that makes
 /// no progress.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
@@ -245,9 +249,10 @@ impl TraceReport {
             texts.with(key, &[("system", system.into())])
         });
         // One line in a system's wording is enough to select its format.
+        let has_few_matches = self.lines < self.skipped + CONVINCING_LINES;
         let hint = self
             .system()
-            .filter(|_| self.skipped > 0)
+            .filter(|_| self.skipped > 0 && has_few_matches)
             .map(|system| texts.with(key!("trace-log-other-system"), &[("system", system.into())]));
         let remarks = self.remarks.iter().map(|(run, remark)| {
             let name = run.and_then(|run| self.runs[run].name(texts));

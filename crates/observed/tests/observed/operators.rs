@@ -249,3 +249,13 @@ fn a_log_that_only_resembles_etcds_gets_a_hint_about_patterns() {
         Servers: 1. Elections: 1, of which 1 shows a winner.
         Term 1: 1 leads from 2031-07-04T12:00:01."#]].assert_eq(&remarks);
 }
+
+#[test]
+fn a_genuine_log_gets_no_hint_about_patterns_however_much_of_it_is_skipped() {
+    let elections = [3, 4, 5].map(|term| election(["d", "e", "f"], term)).concat();
+    let (_, filtered) = explain(&elections);
+    for count in [1, 500] {
+        let others = vec!["finished scheduled compaction".to_owned(); count];
+        assert_eq!(explain(elections.iter().chain(&others)).1, filtered);
+    }
+}
