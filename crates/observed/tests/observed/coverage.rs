@@ -130,6 +130,23 @@ fn a_trace_with_every_field_is_fully_checked() {
 }
 
 #[test]
+fn a_trace_with_the_fields_of_the_first_example_in_the_guide_is_fully_checked() {
+    let guide = include_str!("../../../../docs/trace-format.md");
+    let example = guide.lines().find(|line| line.contains(r#""event":"receive""#));
+    let example: Value = serde_json::from_str(example.expect("the guide has an example"))
+        .expect("the example is JSON");
+    for (name, mut steps) in traces(EXERCISES) {
+        for step in steps.iter_mut().filter_map(Value::as_object_mut) {
+            step.retain(|field, _| example.get(field).is_some());
+        }
+        let (_, report) = check(&steps);
+        assert!(report.has_checked("election-safety"), "{name}");
+        let missing = report.rules(true).filter_map(|rule| report.missing_for(rule.name));
+        assert_eq!(missing.collect::<Vec<_>>(), [""; 0], "{name}");
+    }
+}
+
+#[test]
 fn an_election_is_not_checked_if_its_winner_gives_no_term() {
     let trace = r#"[{"server":1,"event":"candidate","term":1,"members":[1,2,3]},
         {"server":1,"event":"receive","from":2,"message":{"type":"RequestVoteReply","term":1,"voteGranted":false}},
