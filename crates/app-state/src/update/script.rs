@@ -138,6 +138,8 @@ fn record_line(state: &mut AppState) -> Outcome {
     let Some(line) = next_line(state) else {
         return Ok(());
     };
+    let progress = |state: &AppState| (state.position(), state.cluster().now());
+    let before = progress(state);
     let start = (!line.starts_new_run()).then(|| state.timeline.save_position());
     let error = match line::play(state, line) {
         Err(Notice::Script(error)) => Some(error),
@@ -148,7 +150,8 @@ fn record_line(state: &mut AppState) -> Outcome {
         return Ok(());
     }
     state.timeline.swap_line_error(error);
-    if let Some(start) = start {
+    // A line such as `hold` leaves nothing to replay, so going back would undo it.
+    if let Some(start) = start.filter(|_| progress(state) != before) {
         state.timeline.restore_position(start);
     }
     state.playback.play();

@@ -82,6 +82,19 @@ fn play_runs_the_script_and_stops_at_its_end() {
 }
 
 #[test]
+fn play_ends_in_the_mode_that_the_last_line_selects() {
+    let endings = ["hold", "flow", "hold\nexpect safe", "hold\nflow"];
+    for (start, ending) in SCRIPTS.into_iter().flat_map(|start| endings.map(|end| (start, end))) {
+        let script = format!("{start}{ending}");
+        for animates in [false, true] {
+            let state = played(loaded(&script).after(ClockAction::Animate(animates)));
+            assert_eq!(state.timeline().is_holding(), !ending.ends_with("flow"), "{script}");
+            assert_eq!(**state.cluster(), interpreted(&script), "{script}");
+        }
+    }
+}
+
+#[test]
 fn a_line_takes_as_long_as_its_virtual_time() {
     let mut state = loaded("cluster 3\nrun 400ms\ncrash S1").after(ClockAction::PlayPause);
     for now in [1_000, 200_000, 399_999] {
