@@ -38,7 +38,7 @@ pub fn in_flight(state: &AppState, texts: &Texts) -> Html {
 }
 
 /// Returns the rows of the list of messages.
-pub fn message_rows(state: &AppState, texts: &Texts) -> Vec<MessageRow> {
+pub(crate) fn message_rows(state: &AppState, texts: &Texts) -> Vec<MessageRow> {
     ListState::of(state).rows(texts)
 }
 

@@ -27,6 +27,7 @@ use yew::prelude::*;
 
 use self::channel::Channel;
 pub use self::dashboard::{Dashboard, DashboardProps};
+pub use self::report::add_details;
 use self::stage::now_ms;
 pub use self::stage::use_stage;
 use crate::lesson::Library;

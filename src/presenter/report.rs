@@ -88,7 +88,7 @@ fn lesson_position(reading: &Reading) -> LessonPosition {
 
 /// Adds the parts that change with every event. They are worth computing only while a presenter's
 /// window is connected.
-pub(super) fn add_details(report: &mut StageReport, state: &AppState, texts: &Texts) {
+pub fn add_details(report: &mut StageReport, state: &AppState, texts: &Texts) {
     let server = |node: &Node| {
         let server = ServerView::new(state.cluster(), node);
         ServerReport {

@@ -12,8 +12,8 @@ use presenter_protocol::message::{
 };
 use presenter_protocol::timer::LessonTimer;
 use raft_workshop::app::projector::ProjectorHeader;
-use raft_workshop::in_flight::{in_flight, message_rows};
-use raft_workshop::presenter::Dashboard;
+use raft_workshop::in_flight::in_flight;
+use raft_workshop::presenter::{Dashboard, add_details};
 use raft_workshop::status::safety::SafetyProps;
 use test_support::cases::seeds;
 use text::Texts;
@@ -210,8 +210,9 @@ fn the_window_lists_the_same_rows_as_the_page() {
                 _ => ClockAction::Step.into(),
             };
             state = state.after(action);
-            let report =
-                StageReport { rows: message_rows(&state, &texts), ..StageReport::default() };
+            let mut report = StageReport::default();
+            add_details(&mut report, &state, &texts);
+            assert_eq!(report.message_count, state.in_flight().len());
             let rows = listed_rows(&dashboard(following(report)));
             assert_eq!(rows, listed_rows(&fragment(&state, in_flight(&state, &texts))));
             classes.extend(rows.into_iter().map(|[_, class]| class));

@@ -79,8 +79,25 @@ fn a_countdown_agrees_with_the_timeout_that_follows_unless_the_page_says_that_it
     for lesson in lessons() {
         assert_eq!(misleading_pages(&lesson), [0_usize; 0], "{}", lesson.slug);
     }
-    // The earlier `candidate` sets its timer before the page appears, so its countdown is true.
-    assert_eq!(earlier_lessons().each_ref().map(misleading_pages), [vec![], vec![5]]);
+}
+
+#[test]
+fn a_timer_or_a_timeout_that_contradicts_the_countdowns_is_detected() {
+    let is_misleading = |text: &str, line: &str| {
+        let source = format!(
+            "---\ntitle: T\nsummary: S\nminutes: 1\norder: 1\n---\n\n\
+             {text} [one](#S1-timer) of [three](#S2-timer) [timers](#S3-timer).\n\n\
+             ```raft\ncluster 3\nrun 10ms\n{line}\n```\n"
+        );
+        let lesson = lesson::read("countdowns", &source).expect("the lesson is valid");
+        !misleading_pages(&Rc::new(lesson)).is_empty()
+    };
+    let lines = ["timer S1 1ms", "timeout S1", "timeout S2", "timeout S3"];
+    let [timer, timeouts @ ..] = lines.map(|line| is_misleading("Watch", line));
+    assert!(timer);
+    // Only the server with the shortest countdown may time out.
+    assert_eq!(timeouts.into_iter().filter(|is_detected| *is_detected).count(), 2);
+    assert_eq!(lines.map(|line| is_misleading("Here we force", line)), [false; 4]);
 }
 
 #[test]
