@@ -259,8 +259,11 @@ impl Page {
     }
 }
 
-/// Returns whether a script line is a separate step when the lesson is played back. Setup lines and
-/// `expect`, `goal`, `limit` and `ask` lines run together with the preceding step instead.
+/// Returns whether a script line acts on the running cluster, unlike setup lines and `expect`,
+/// `goal`, `limit` and `ask` lines.
+///
+/// Only such a line can be a separate step in playback, but not every one is: the web app usually
+/// runs `timer` and `drop` together with the preceding step.
 #[must_use]
 pub fn is_step(command: &Instruction) -> bool {
     let is_declaration = matches!(
