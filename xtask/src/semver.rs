@@ -9,7 +9,7 @@ use crate::{
 };
 
 /// The commit of the last release.
-const LAST_RELEASE: &str = "946f663b";
+const LAST_RELEASE: &str = "3c1ee576";
 
 /// The crates whose public API is stable.
 const LIBRARIES: [&str; 13] = [
