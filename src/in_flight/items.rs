@@ -18,7 +18,8 @@ pub(crate) fn row_item(
     buttons: Html,
 ) -> Html {
     let ids: Vec<String> = row.ids.iter().map(u64::to_string).collect();
-    let cell = |sent: &Entry| payload_entry(&sent.payload, sent.term, classes!());
+    let max_length = layout::card_cell_length(entries.len());
+    let cell = |sent: &Entry| payload_entry(&sent.payload, sent.term, max_length, classes!());
     let class = classes!(
         row.is_next.then_some("next"),
         row.is_selected.then_some("chosen"),

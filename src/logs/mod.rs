@@ -3,6 +3,7 @@
 //! that has more columns.
 
 mod columns;
+mod detail;
 mod legend;
 mod row;
 pub mod table;
@@ -63,7 +64,7 @@ impl LogsProps {
         let reading = state.lessons().open_reading();
         let about_progress = reading.filter(|reading| reading.is_about_follower_progress());
         let opening = about_progress.and_then(Reading::opening_cluster);
-        let opening_size = opening.map(|cluster| LogSize::new(cluster, None));
+        let opening_size = opening.map(|cluster| LogSize::new(cluster, None, layout::USUAL_LENGTH));
         let selected = state.durability().map(|it| it.entry);
         // The copies of a selected entry are the only marks.
         let stopped = selected.map(|_| 0).or((!state.is_playing()).then(|| state.marked_steps()));
@@ -108,19 +109,19 @@ pub fn Logs(props: &LogsProps) -> Html {
         Some(presenter) if presenter.is_projected => Placement::ProjectedSide,
         _ => Placement::Side,
     };
-    let Columns { detail, count: columns, font } =
-        Columns::new(LogSize::new(cluster, *first_index), opening_size, width, placement);
-    let style = format!("--logs--font: {font:.2}rem");
+    let columns = Columns::fit(cluster, *first_index, opening_size, width, placement);
+    let style = format!("--logs--font: {:.2}rem", columns.font);
     // If all entries fit, start at index 1, even if that hides the empty column after the logs.
-    let first = first_index.or((longest <= columns as Index).then_some(1));
-    let window = LogWindow::new(first, columns, longest);
+    let first = first_index.or((longest <= columns.count as Index).then_some(1));
+    let window = LogWindow::new(first, columns.count, longest);
     let logs = layout::Logs::new(cluster, window, past, stopped);
     let row = |row: &Rc<LogRow>| {
-        html! { <ServerLog key={row.server.id.number()} row={row.clone()} {detail} has_status={is_large}
+        html! { <ServerLog key={row.server.id.number()} row={row.clone()} {columns} has_status={is_large}
         {selected} {explains_entries} /> }
     };
     let rows = logs.rows.iter().map(row).collect();
-    let table = table::table(&shared.texts, &logs.columns, committed, &detail.headers(), rows);
+    let headers = columns.detail.headers(columns.state_width);
+    let table = table::table(&shared.texts, &logs.columns, committed, &headers, rows);
     let next_entry = logs.entry_before(selected);
     let table = html! { <Scroller {window} scroll_to={scroll_to.clone()} {next_entry}>{ table }</Scroller> };
     let legend = legend::legend(&shared.texts, &logs, committed);

@@ -4,68 +4,24 @@ use std::rc::Rc;
 
 use app_state::UiAction;
 use cluster::NodeState;
+use explain::Values;
 use layout::{CellStatus, LogEntry, LogRow, ServerView};
 use raft::{EntryId, Index, Payload, RoleKind, Term};
-use text::{Key, Texts, key};
+use text::{Texts, key};
 use yew::prelude::*;
 
+use super::columns::{Columns, state_width};
+use super::detail::STATE_MACHINE;
 use super::table::{cell, clickable_cell, gap};
 use crate::stage::card::{label, status};
 use crate::stage::entry::{payload_entry, short_value};
 use crate::ui::names::term_class;
 use crate::ui::shared::{Shared, use_shared};
 
-/// The width of the state machine column, in rem.
-const STATE_MACHINE_REM: f64 = 3.8;
-
-/// How much of a server's state the table shows to the right of its log entries.
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub(super) enum Detail {
-    /// `commitIndex` and the state machine.
-    StateMachine,
-    /// Only `nextIndex`.
-    Next,
-    /// `commitIndex`, `matchIndex` and `nextIndex`.
-    Progress,
-    /// All columns, including `lastApplied`.
-    Full,
-}
-
-/// The title and the width in rem of all columns to the right of the entries.
-const HEADERS: [(Key, f64); 5] = [
-    (key!("logs-commit"), 3.4),
-    (key!("logs-machine"), STATE_MACHINE_REM),
-    (key!("logs-applied"), 5.0),
-    (key!("logs-match"), 5.2),
-    (key!("logs-next"), 4.4),
-];
-
-impl Detail {
-    /// Returns the columns to the right of the entries, as indices into [`HEADERS`].
-    pub(super) fn columns(self) -> &'static [usize] {
-        match self {
-            Self::StateMachine => &[0, 1],
-            Self::Next => &[4],
-            Self::Progress => &[0, 3, 4],
-            Self::Full => &[0, 1, 2, 3, 4],
-        }
-    }
-
-    /// Returns the titles and widths of those columns.
-    pub(super) fn headers(self) -> Vec<(Key, f64)> {
-        self.columns().iter().map(|&nth| HEADERS[nth]).collect()
-    }
-
-    /// Returns their total width in rem.
-    pub(super) fn width(self) -> f64 {
-        self.columns().iter().map(|&nth| HEADERS[nth].1).sum()
-    }
-}
-
 #[derive(Clone, PartialEq, Properties)]
 pub(super) struct ServerLogProps {
     pub(super) row: Rc<LogRow>,
-    pub(super) detail: Detail,
+    pub(super) columns: Columns,
     /// Whether the row also shows the server's role and term. The Logs view needs this because it
     /// hides the server cards.
     pub(super) has_status: bool,
@@ -83,13 +39,15 @@ pub(super) fn ServerLog(props: &ServerLogProps) -> Html {
     let has_crashed = server.state == NodeState::Crashed;
     let values = [
         number(server.commit),
-        if has_crashed { status(texts, server) } else { ending(machine) },
+        if has_crashed { status(texts, server) } else { ending(machine, &props.columns) },
         number(*applied),
         number(progress.map(|it| it.0)),
         number(progress.map(|it| it.1)),
     ];
     let value = |&nth: &usize| {
-        html! { <td class={classes!("log-extra", (nth == 0 && *has_committed).then_some("changed"))}>{ &values[nth] }</td> }
+        let changed = (nth == 0 && *has_committed).then_some("changed");
+        let words = (nth == STATE_MACHINE && props.columns.has_words).then_some("words");
+        html! { <td class={classes!("log-extra", changed, words)}>{ &values[nth] }</td> }
     };
     let last = server.log.last_index();
     let ends_earlier = last > 0 && cells.iter().all(|(_, status)| *status == CellStatus::Empty);
@@ -106,19 +64,16 @@ pub(super) fn ServerLog(props: &ServerLogProps) -> Html {
             } else {
                 { cells.iter().map(|(index, status)| render_cell(&shared, props, *index, *status)).collect::<Html>() }
             }
-            { props.detail.columns().iter().map(value).collect::<Html>() }
+            { props.columns.detail.columns().iter().map(value).collect::<Html>() }
         </tr>
     }
 }
 
-/// Returns as much of the end of a state machine's summary as fits into its column.
-fn ending(summary: &str) -> String {
-    let fits = |text: &str| layout::text_width(text) < STATE_MACHINE_REM - 0.1;
-    if fits(summary) {
-        return summary.to_owned();
-    }
-    let endings = summary.char_indices().rev().map(|(at, _)| format!("…{}", &summary[at..]));
-    endings.take_while(|it| fits(it)).last().unwrap_or_default()
+/// Returns as much of the end of a state machine's summary as fits into its column. The stylesheet
+/// cuts a last value that is too long by itself.
+fn ending(summary: &Values, columns: &Columns) -> String {
+    let fits = |text: &str| state_width(text, columns.has_words) <= columns.state_width;
+    summary.clone().ending(fits).plain()
 }
 
 /// Renders a server's role and term. The Logs view hides the server cards, so this element also
@@ -136,7 +91,10 @@ fn card_substitute(texts: &Texts, server: &ServerView) -> Html {
 
 fn render_cell(shared: &Shared, props: &ServerLogProps, index: Index, status: CellStatus) -> Html {
     let (texts, server) = (&*shared.texts, &props.row.server);
-    let removed = |term: Term, payload: &Payload| payload_entry(payload, term, classes!("removed"));
+    let max_length = props.columns.max_length;
+    let removed = |term: Term, payload: &Payload| {
+        payload_entry(payload, term, max_length, classes!("removed"))
+    };
     match status {
         CellStatus::Empty => cell(index, None, gap()),
         CellStatus::Truncated(term, payload) => {
@@ -178,7 +136,7 @@ fn render_cell(shared: &Shared, props: &ServerLogProps, index: Index, status: Ce
             );
             let content = html! {
                 <>
-                    { payload_entry(&payload, term, class) }
+                    { payload_entry(&payload, term, max_length, class) }
                     { replaced.map(|(term, payload)| removed(term, &payload)) }
                 </>
             };

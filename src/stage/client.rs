@@ -4,6 +4,7 @@
 use std::rc::Rc;
 
 use app_state::{Panel, UiAction};
+use explain::Values;
 use layout::{ClientActivity, ClientRpc, Layout};
 use raft::{ServerId, Value};
 use text::{Texts, key};
@@ -14,6 +15,9 @@ use crate::ui::shared::use_shared;
 
 /// The maximum number of pending requests that are listed.
 pub(super) const MAX_LISTED: usize = 2;
+
+/// The number of characters of a read's result that fit in the label.
+const MAX_RESULT_LENGTH: usize = 13;
 
 /// Properties of [`Client`].
 #[derive(Clone, PartialEq, Properties)]
@@ -86,6 +90,8 @@ fn moving_label(texts: &Texts, layout: &Layout, event: &ClientActivity) -> Html 
 }
 
 fn describe(texts: &Texts, event: &ClientActivity) -> String {
+    let fits = |text: &str| layout::text_length(text) <= MAX_RESULT_LENGTH;
+    let ending = |result: &Values| result.clone().ending(fits).quoted(texts);
     let (key, value) = match &event.message {
         ClientRpc::Request(value) => (key!("client-asks"), value.clone()),
         ClientRpc::Retry(_, value) => (key!("client-asks-again"), value.clone()),
@@ -94,14 +100,14 @@ fn describe(texts: &Texts, event: &ClientActivity) -> String {
         ClientRpc::NoLeader => (key!("client-no-leader"), String::new()),
         ClientRpc::Transferring => (key!("client-transferring"), String::new()),
         ClientRpc::Committed(value) => (key!("client-answered"), value.clone()),
-        ClientRpc::ReadResult(text) if text.is_empty() => {
+        ClientRpc::ReadResult(result) if result.is_empty() => {
             (key!("client-read-nothing"), String::new())
         }
-        ClientRpc::ReadResult(text) => (key!("client-read-answered"), text.clone()),
-        ClientRpc::StaleRead(text) if text.is_empty() => {
+        ClientRpc::ReadResult(result) => (key!("client-read-answered"), ending(result)),
+        ClientRpc::StaleRead(result) if result.is_empty() => {
             (key!("client-read-stale-nothing"), String::new())
         }
-        ClientRpc::StaleRead(text) => (key!("client-read-stale"), text.clone()),
+        ClientRpc::StaleRead(result) => (key!("client-read-stale"), ending(result)),
         ClientRpc::Lost(value) => (key!("client-lost"), value.clone()),
         ClientRpc::Unanswered => (key!("client-unanswered"), String::new()),
     };

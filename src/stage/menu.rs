@@ -168,7 +168,7 @@ fn details(texts: &Texts, node: &Node) -> Html {
         rows.push(("lastApplied", server.volatile().last_applied.to_string()));
     }
     let row = |name: &str, value: String| html! { <div><dt>{ name.to_owned() }</dt><dd>{ value }</dd></div> };
-    let state_machine = node.server().map(Logs::machine).filter(|text| !text.is_empty());
+    let state_machine = Some(Logs::machine(node).plain()).filter(|text| !text.is_empty());
     let state_machine = state_machine.map(|text| row(&texts.get(key!("logs-machine")), text));
     rows.into_iter().map(|(name, value)| row(name, value)).chain(state_machine).collect()
 }

@@ -102,9 +102,13 @@ pub fn MessageView(props: &MessageViewProps) -> Html {
     let Envelope { id, from, to, ref message, .. } = *props.message.envelope;
     let LabeledMessage { title, symbol, label, .. } = &*props.message;
     let MessageLabel { short, is_positive, label, .. } = label;
+    let max_length = match props.form {
+        Form::Card => layout::card_cell_length(props.message.entries().len()),
+        Form::Dot | Form::Speck => layout::USUAL_LENGTH,
+    };
     let cell = |(nth, carried): (usize, &Entry)| {
         let class = classes!(props.message.commits_entry(nth).then_some("committed"));
-        payload_entry(&carried.payload, carried.term, class)
+        payload_entry(&carried.payload, carried.term, max_length, class)
     };
     let is_stack = props.count > 1;
     let (class, content) = match props.form {

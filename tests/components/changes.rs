@@ -207,7 +207,7 @@ fn client_requests_and_replies_are_shown() {
     let state = step(apply(state, [ClusterAction::Read(None)]), 10);
     assert_eq!(
         page(&state).plain_text("[data-said=read-answered]"),
-        en!("client-read-answered", value = "a", server = leader)
+        en!("client-read-answered", value = "“a”", server = leader)
     );
 }
 

@@ -106,7 +106,7 @@ fn a_value_cannot_be_taken_for_part_of_its_term_or_for_a_configuration() {
         sim.apply(test_support::request(text));
     }
     let rendered = render(&sim, true);
-    assert_eq!(rendered.all_texts(".entry.numeric b"), ["x=1", "7"]);
+    assert_eq!(rendered.all_texts(".entry.term-badge b"), ["x=1", "7", "long1"]);
     assert!(!rendered.has(".entry.configuration"));
 }
 

@@ -7,6 +7,8 @@ use raft::{
 };
 use text::{Arg, Texts, key};
 
+use crate::values::Values;
+
 /// The maximum number of characters that a list of entry values can take up in a sentence.
 pub(super) const MAX_VALUE_CHARS: usize = 40;
 
@@ -40,27 +42,8 @@ pub(super) fn join_sentences(texts: &Texts, first: String, second: String) -> St
 /// Lists as many of the entries' payloads as fit in a sentence.
 pub(super) fn entry_values<'a>(
     entries: impl IntoIterator<Item = &'a (EntryId, Payload)>,
-) -> String {
-    payloads(entries.into_iter().map(|(_, payload)| payload), MAX_VALUE_CHARS)
-}
-
-/// Lists as many payloads as fit in `max_chars`, and then says how many were left out. The result
-/// looks like `a b c +5`. The first payload is always listed.
-pub(super) fn payloads<'a>(
-    payloads: impl IntoIterator<Item = &'a Payload>,
-    max_chars: usize,
-) -> String {
-    let labels: Vec<String> = payloads.into_iter().map(payload).collect();
-    let length = |count: usize| {
-        let listed: usize = labels[..count].iter().map(|label| label.chars().count() + 1).sum();
-        let omitted = labels.len() - count;
-        listed - 1 + if omitted > 0 { format!(" +{omitted}").len() } else { 0 }
-    };
-    let fits = (1..=labels.len()).rev().find(|&count| length(count) <= max_chars);
-    let count = fits.unwrap_or(1).min(labels.len());
-    let listed = labels[..count].join(" ");
-    let omitted = labels.len() - count;
-    if omitted > 0 { format!("{listed} +{omitted}") } else { listed }
+) -> Values {
+    Values::of_entries(entries.into_iter().map(|(_, payload)| payload), MAX_VALUE_CHARS)
 }
 
 /// Formats an entry's payload. A configuration is shown as `C-old,new` or `C-new`, as in the paper,
@@ -86,9 +69,9 @@ pub(super) fn tallies(tallies: &Tallies) -> [(&'static str, Arg); 4] {
 }
 
 /// Lists as many client values as fit in a sentence.
-pub(super) fn values(values: &[Value]) -> String {
+pub(super) fn values(values: &[Value]) -> Values {
     let values: Vec<Payload> = values.iter().copied().map(Payload::Value).collect();
-    payloads(&values, MAX_VALUE_CHARS)
+    Values::of_entries(&values, MAX_VALUE_CHARS)
 }
 
 /// Formats a duration in milliseconds, without trailing zeros.

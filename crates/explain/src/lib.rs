@@ -24,6 +24,7 @@ mod labels;
 mod narration;
 mod panels;
 mod protocol;
+mod values;
 
 pub use errors::commands::{
     property, rejection, rule_name, rule_sentences, settings_error, value_error, violation,
@@ -53,3 +54,4 @@ pub use panels::server_state::{
     transition_key,
 };
 pub use protocol::step::{explain_step, explain_step_with_state};
+pub use values::Values;

@@ -4,6 +4,7 @@
 //! (the area where the cluster is drawn), a message's position also depends on where it was in the
 //! previous frame. This keeps messages from jumping.
 
+mod cell;
 pub mod diagram;
 mod geometry;
 mod logs;
@@ -14,6 +15,7 @@ mod roles;
 mod stage;
 pub mod timeline;
 
+pub use cell::{CellText, USUAL_LENGTH, short_value, text_length, value_width};
 pub use diagnosis::Votes;
 pub use geometry::{Point, Rect, Size, Space};
 pub use logs::{CellStatus, Column, LogEntry, LogRow, LogWindow, Logs};
@@ -21,7 +23,7 @@ pub use roles::{ROLES_WIDTH, RoleArrow, Roles, Transition, last_transition};
 pub use stage::client::{ClientActivity, ClientRpc, latest_client_activity};
 pub use stage::contest::{Contest, outdated_leaders};
 pub use stage::face::{
-    HEARTBEAT, LabeledMessage, MAX_CARD_ENTRIES, cell_text, short_value, stack_symbol, text_width,
+    HEARTBEAT, LabeledMessage, MAX_CARD_ENTRIES, card_cell_length, stack_symbol, text_width,
 };
 pub use stage::flight::{Delivery, Flight, Form, Pose};
 pub use stage::lane::{CutLink, Lane, cut_links};

@@ -7,7 +7,8 @@ use std::rc::Rc;
 
 use cluster::history::Moment;
 use cluster::{Cluster, Node, Violation};
-use raft::{EntryId, Index, Log, Micros, Payload, Server, ServerId, Term, Value};
+use explain::Values;
+use raft::{EntryId, Index, Log, Micros, Payload, Server, ServerId, Term};
 
 use crate::stage::server::ServerView;
 
@@ -17,8 +18,8 @@ const RECENT_US: Micros = 25_000;
 /// steps.
 const RECENT_STEPS: usize = 16;
 
-/// The maximum number of commands in the summary of a state machine. Older commands are left out.
-const MAX_SUMMARIZED: usize = 100;
+/// The number of columns from which a window that shows the end of the logs has an empty one.
+const SPARE_FROM_COLUMNS: Index = 6;
 
 /// The visible range of log indexes.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -34,7 +35,7 @@ pub struct LogWindow {
 impl LogWindow {
     /// Creates a window that starts at `requested`. If `requested` is `None`, the window shows the
     /// end of the logs. It cannot scroll further than one index past the longest log, which is
-    /// where the next entry will go.
+    /// where the next entry will go. A narrow window uses all of its columns for entries.
     #[must_use]
     pub fn new(requested: Option<Index>, columns: usize, longest: Index) -> Self {
         let window = Self { first: 1, columns: columns.max(1) as Index, longest };
@@ -45,7 +46,8 @@ impl LogWindow {
     /// Returns the index at which the window starts when it is scrolled to the end of the logs.
     #[must_use]
     pub fn latest(self) -> Index {
-        (self.longest + 2).saturating_sub(self.columns).max(1)
+        let spare = Index::from(self.columns >= SPARE_FROM_COLUMNS);
+        (self.longest + spare + 1).saturating_sub(self.columns).max(1)
     }
 
     /// Returns whether the window shows the end of the logs.
@@ -123,7 +125,7 @@ pub struct LogRow {
     /// Its `lastApplied`, or `None` if it has crashed.
     pub applied: Option<Index>,
     /// A summary of its state machine.
-    pub machine: String,
+    pub machine: Values,
     /// The leader's `matchIndex` and `nextIndex` for this server. See [`Logs::progress`].
     pub progress: Option<(Index, Index)>,
     /// Whether its `commitIndex` has just advanced.
@@ -196,7 +198,7 @@ impl Logs {
             let commit_of = |node: &Node| node.server().map(|it| it.volatile().commit_index);
             Rc::new(LogRow {
                 applied: node.server().map(|server| server.volatile().last_applied),
-                machine: node.server().map(Self::machine).unwrap_or_default(),
+                machine: Self::machine(node),
                 progress: Self::progress(cluster, node),
                 has_committed: commit_of(node).unwrap_or(0) > commit_of(earlier).unwrap_or(0),
                 cells: columns.iter().map(cell).collect(),
@@ -235,26 +237,11 @@ impl Logs {
         Some((first, last))
     }
 
-    /// Summarizes a state machine. If all commands are assignments such as `x=3`, the summary shows
-    /// each variable's latest value. Otherwise it lists the commands in order.
+    /// Summarizes a server's state machine, which is empty after a crash.
     #[must_use]
-    pub fn machine(server: &Server) -> String {
-        let values = server.volatile().state_machine.values();
-        let skipped = values.len().saturating_sub(MAX_SUMMARIZED);
-        let values: Vec<&str> = values.skip(skipped).map(Value::as_str).collect();
-        let variables: Option<Vec<(&str, &str)>> =
-            values.iter().rev().map(|value| value.split_once('=')).collect();
-        match variables {
-            Some(mut variables) => {
-                // The newest value of each variable comes first, and is kept.
-                diagnosis::sort_by_key(&mut variables, |(name, _)| *name);
-                variables.dedup_by_key(|(name, _)| *name);
-                let set = variables.iter().map(|(name, value)| format!("{name}={value}"));
-                set.collect::<Vec<_>>().join(" ")
-            }
-            None if values.iter().all(|value| value.chars().count() == 1) => values.concat(),
-            None => values.join(" "),
-        }
+    pub fn machine(node: &Node) -> Values {
+        let state = node.server().map(|server| &server.volatile().state_machine);
+        state.map(Values::of_state).unwrap_or_default()
     }
 
     /// Returns the `matchIndex` and `nextIndex` that the leader has recorded for `node`. We use the

@@ -53,6 +53,35 @@ pub const FIGURE_7: [&[Term]; 7] = [
     &[1, 1, 1, 2, 2, 2, 3, 3, 3, 3, 3],
 ];
 
+/// What presenters type into the request field, in all three scripts. No text is a single letter.
+pub const TYPED_VALUES: [&str; 20] = [
+    "hello",
+    "SET 5",
+    "set x=5",
+    "x=10",
+    "x=20",
+    "10",
+    "5",
+    "WITHDRAW",
+    "counter=10",
+    "counter=20",
+    "longest-value-16",
+    "привет",
+    "мир",
+    "ШИФРОВКА",
+    "х = 1",
+    "你好",
+    "好",
+    "你好世界",
+    "余额=100",
+    "👍",
+];
+
+/// Returns the value that the page stores for one of [`TYPED_VALUES`], which `nth` wraps around.
+pub fn typed_value(nth: usize) -> Value {
+    value(&TYPED_VALUES[nth % TYPED_VALUES.len()].replace(" = ", "=").replace(' ', "_"))
+}
+
 /// Builds a value that a client can submit to be appended to the log.
 pub fn value(text: &str) -> Value {
     Value::new(text).expect("the value is valid")

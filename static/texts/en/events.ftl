@@ -257,15 +257,18 @@ event-skips = { $server } { $subjects ->
 event-silent = { $server } does not respond: the client must retry.
 event-answers =
     { $count ->
-        [1] { $server } replies to the client: “{ $values }” is committed.
-       *[other] { $server } replies to the clients: “{ $values }” are committed.
+        [1] { $server } replies to the client: { $values } is committed.
+       *[other] { $server } replies to the clients: { $values } are committed.
     }
-event-unanswered = The client gets no reply from { $server }: it cannot know whether “{ $values }” will be committed.
+event-unanswered = The client gets no reply from { $server }: it cannot know whether { $quotes ->
+        [several] the commands { $values }
+       *[single] { $values }
+    } will be committed.
 event-writes =
     { $server } { $subjects ->
         [several] append
        *[single] appends
-    } “{ $values }” at { event-range }{ $before ->
+    } { $values } at { event-range }{ $before ->
         [unchecked] { "." }
         [0] : a leader sends each follower whatever its log lacks.
        *[other] : the logs match up to index { $before }, and a leader sends whatever follows.
@@ -279,7 +282,7 @@ event-keeps-extra = { $server } follows { $leader } but keeps its extra { $count
         [1] entry
        *[other] entries
     }: only a conflict with a new entry truncates a log.
-event-removes = { $server } overwrites { event-range } with “{ $values }”: its own entry from term { $term } conflicts with leader { $leader }’s log.
+event-removes = { $server } overwrites { event-range } with { $values }: its own entry from term { $term } conflicts with leader { $leader }’s log.
 event-removes-uncommitted =
     { $count ->
         [1] It was never committed.
@@ -333,7 +336,7 @@ event-indexes = { $count ->
 event-applies =
     { $applied ->
         [0] { event-indexes }
-       *[other] “{ $values }” at { event-indexes }
+       *[other] { $values } at { event-indexes }
     }
 event-commits =
     { $server } commits { event-applies }: { $follower }’s reply confirms that a majority stores { $count ->
@@ -363,7 +366,7 @@ event-learns-commit =
 event-result =
     { $holds ->
         [nothing] an empty result
-       *[something] “{ $text }”
+       *[something] { $values }
     }
 event-reads = { $server } receives a read: before answering, it confirms with a majority that it is still the leader.
 event-reads-alone = { $server } receives a read: it is a majority by itself, so it needs no confirmation.
@@ -626,12 +629,12 @@ behavior-knows-commit = { $server } assumes that its commitIndex is current
 behavior-answers-read =
     { $server } returns { $holds ->
         [nothing] an empty result
-       *[something] “{ $text }”
+       *[something] { $values }
     }
 behavior-commits =
     { $applied ->
         [0] { $server } commits up to index { $last }
-       *[other] { $server } commits up to index { $last } and applies “{ $values }”
+       *[other] { $server } commits up to index { $last } and applies { $values }
     }
 behavior-accepts = { $server } accepts { $leader }’s AppendEntries
 behavior-removes =
@@ -722,7 +725,7 @@ caption-network-full = nothing sent · too many messages in flight
 caption-takes = appends “{ $values }” at index { $index } · client request
 caption-sends-on = redirects the client to { $leader }
 caption-knows-no-leader = rejects the client · no known leader
-caption-writes = appends “{ $values }” · consistency check passed
+caption-writes = appends { $values } · consistency check passed
 caption-removes = truncates from index { $first } · conflicts with { $leader }
 caption-learns-commit = commitIndex = { $last } · from the leader
 caption-commits = commits up to index { $last } · stored on a majority

@@ -137,7 +137,6 @@ fact-role = role
 fact-commit = commitIndex
 fact-applied = lastApplied
 fact-machine = state machine
-fact-machine-holds = “{ $text }”
 fact-incoming = incoming snapshot
 fact-heard = last leader contact
 fact-leader = known leader
@@ -165,7 +164,7 @@ fact-nothing = empty
 fact-none = none
 fact-empty = empty
 fact-entries = { $entries } (last index { $last })
-fact-snapshot-holds = “{ $text }”, up to index { $index } (term { $term })
+fact-snapshot-holds = { $values }, up to index { $index } (term { $term })
 fact-values-of =
     { $count ->
         [one] { $count } value of the snapshot up to index { $index } (term { $term })

@@ -76,6 +76,7 @@ value-too-long =
         [one] A value can be at most { $most } byte long.
        *[other] A value can be at most { $most } bytes long.
     }
+value-fits = { $limit } Only “{ $text }” fits.
 value-forbidden = A value cannot contain “{ $character }”. Use visible characters other than ", @ and #.
 value-reserved = This value is reserved for the leader’s no-op entry.
 
@@ -190,9 +191,9 @@ client-sent-on = { $server } redirects to { $leader }
 client-no-leader = ✕ { $server } knows no leader
 client-transferring = ✕ { $server } is transferring leadership
 client-answered = ✓ { $server } confirms “{ $value }”
-client-read-answered = ✓ { $server } returns “{ $value }”
+client-read-answered = ✓ { $server } returns { $value }
 client-read-nothing = ✓ { $server } returns an empty state
-client-read-stale = ✕ { $server } returns stale “{ $value }”
+client-read-stale = ✕ { $server } returns stale { $value }
 client-read-stale-nothing = ✕ { $server } returns an empty state
 client-unanswered = ✕ no reply from { $server }
 client-lost = ✕ no reply, “{ $value }” is lost
@@ -269,6 +270,9 @@ legend-sections = A reference such as §5.2 is a section of the Raft paper. With
 
 list-more = { $list }, { $next }
 list-last = { $list } and { $next }
+values-quoted = “{ $value }”
+# The last item of a list of values that is too long.
+values-later = { $count } more
 number-decimal = { $whole }.{ $decimals }
 number-seconds = { $seconds } s
 

@@ -124,7 +124,7 @@ narration-stores-configuration =
     { $server } { $subjects ->
         [several] append
        *[single] appends
-    } “{ $values }”: a configuration takes effect as soon as it is stored.
+    } { $values }: a configuration takes effect as soon as it is stored.
 narration-members-committed = The membership change is complete: { $count ->
         [0] only { $voters } can vote now
         [1] { $servers } now votes
@@ -133,14 +133,20 @@ narration-members-committed = The membership change is complete: { $count ->
 narration-committed-everywhere = { $count ->
         [2] Both
        *[other] All { $count }
-    } servers now know that “{ $values }” is committed: { $server } learned it from the leader’s message.
+    } servers now know that { $values } { $quotes ->
+        [several] are
+       *[single] is
+    } committed: { $server } learned it from the leader’s message.
 narration-overwrites =
     { $servers } { $count ->
         [1] overwrites
        *[other] overwrite
     } { $committed ->
-        [yes] “{ $old }” with “{ $new }” at index { $index }: a committed entry is lost
-       *[no] the uncommitted “{ $old }” with “{ $new }”: the leader’s log wins
+        [yes] { $old } with { $new } at index { $index }: a committed entry is lost
+       *[no] the uncommitted { $quotes ->
+            [several] values { $old }
+           *[single] { $old }
+        } with { $new }: the leader’s log wins
     }.
 
 ## The inspector's tabs
@@ -312,7 +318,7 @@ step-client-committed = committed
 step-client-returned =
     { $holds ->
         [nothing] returned an empty result
-       *[something] returned “{ $text }”
+       *[something] returned { $values }
     }
 step-client-stale = { step-client-returned } (stale)
 step-client-rejected = rejected

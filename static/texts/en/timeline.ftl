@@ -59,7 +59,7 @@ diagram-said =
         [no-leader] leader unknown
         [transferring] transfer in progress
         [answered] ✓ “{ $value }” applied
-        [read-answered] ✓ “{ $value }”
+        [read-answered] ✓ { $value }
         [read-stale] ✗ stale read
        *[unanswered] ✗ no reply
     }

@@ -238,15 +238,18 @@ event-skips = { $server } { $subjects ->
 event-silent = { $server } не отвечает: клиенту нужно повторить запрос.
 event-answers =
     { $count ->
-        [1] { $server } отвечает клиенту: команда «{ $values }» зафиксирована.
-       *[other] { $server } отвечает клиентам: команды «{ $values }» зафиксированы.
+        [1] { $server } отвечает клиенту: команда { $values } зафиксирована.
+       *[other] { $server } отвечает клиентам: команды { $values } зафиксированы.
     }
-event-unanswered = Клиент не получает ответа от { $server }: он не знает, будет ли зафиксировано «{ $values }».
+event-unanswered = Клиент не получает ответа от { $server }: он не знает, { $quotes ->
+        [several] будут ли зафиксированы
+       *[single] будет ли зафиксировано
+    } { $values }.
 event-writes =
     { $server } { $subjects ->
         [several] добавляют
        *[single] добавляет
-    } «{ $values }» как { event-range }{ $before ->
+    } { $values } как { event-range }{ $before ->
         [unchecked] { "." }
         [0] : лидер всегда шлёт каждому фолловеру всё, чего нет в его журнале.
        *[other] : журналы совпадают до индекса { $before }, а лидер всегда шлёт всё, что идёт дальше.
@@ -260,7 +263,7 @@ event-keeps-extra = { $server } признаёт лидера { $leader }, но 
         [1] лишнюю запись
        *[other] лишние записи
     }: журнал усекается только при конфликте с новой записью.
-event-removes = { $server } заменяет { event-range } на «{ $values }»: его запись терма { $term } конфликтует с журналом лидера { $leader }.
+event-removes = { $server } заменяет { event-range } на { $values }: его запись терма { $term } конфликтует с журналом лидера { $leader }.
 event-removes-uncommitted =
     { $count ->
         [1] Она не была зафиксирована.
@@ -314,7 +317,7 @@ event-indexes = { $count ->
 event-applies =
     { $applied ->
         [0] { event-indexes }
-       *[other] { event-indexes } («{ $values }»)
+       *[other] { event-indexes } ({ $values })
     }
 event-commits =
     { $server } фиксирует { event-applies }: ответ { $follower } подтверждает, что { $count ->
@@ -344,7 +347,7 @@ event-learns-commit =
 event-result =
     { $holds ->
         [nothing] пустой результат
-       *[something] «{ $text }»
+       *[something] { $values }
     }
 event-reads = { $server } получает запрос на чтение: прежде чем ответить, он подтверждает лидерство у большинства.
 event-reads-alone = { $server } получает запрос на чтение: он сам составляет большинство, подтверждение не нужно.
@@ -594,12 +597,12 @@ behavior-knows-commit = { $server } считает свой commitIndex акту
 behavior-answers-read =
     { $server } возвращает { $holds ->
         [nothing] пустой результат
-       *[something] «{ $text }»
+       *[something] { $values }
     }
 behavior-commits =
     { $applied ->
         [0] { $server } фиксирует журнал до индекса { $last }
-       *[other] { $server } фиксирует журнал до индекса { $last } и применяет «{ $values }»
+       *[other] { $server } фиксирует журнал до индекса { $last } и применяет { $values }
     }
 behavior-accepts = { $server } принимает AppendEntries от { $leader }
 behavior-removes =
@@ -679,7 +682,7 @@ caption-network-full = не отправлено · слишком много с
 caption-takes = добавляет «{ $values }» по индексу { $index } · запрос
 caption-sends-on = перенаправляет клиента к { $leader }
 caption-knows-no-leader = отказ клиенту · лидер неизвестен
-caption-writes = добавляет «{ $values }» · журналы согласованы
+caption-writes = добавляет { $values } · журналы согласованы
 caption-removes = усекает с индекса { $first } · конфликт с { $leader }
 caption-learns-commit = commitIndex = { $last } · от лидера
 caption-commits = фиксирует до индекса { $last } · есть у большинства

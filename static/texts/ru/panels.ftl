@@ -125,7 +125,6 @@ fact-role = роль
 fact-commit = commitIndex
 fact-applied = lastApplied
 fact-machine = автомат
-fact-machine-holds = «{ $text }»
 fact-incoming = входящий снапшот
 fact-heard = последняя связь с лидером
 fact-leader = известный лидер
@@ -153,7 +152,7 @@ fact-nothing = пусто
 fact-none = нет
 fact-empty = пуст
 fact-entries = { $entries } (последний индекс { $last })
-fact-snapshot-holds = «{ $text }», до индекса { $index } (терм { $term })
+fact-snapshot-holds = { $values }, до индекса { $index } (терм { $term })
 fact-values-of = снапшот до индекса { $index } (терм { $term }), значений: { $count }
 
 ## Settings. Each has a name and a description.

@@ -74,6 +74,7 @@ value-too-long =
         [one] Значение не может быть длиннее { $most } байта.
        *[other] Значение не может быть длиннее { $most } байт.
     }
+value-fits = { $limit } Помещается только «{ $text }».
 value-forbidden = Значение не может содержать «{ $character }». Допустимы видимые символы, кроме ", @ и #.
 value-reserved = Это значение зарезервировано для пустой записи лидера (no-op).
 
@@ -186,9 +187,9 @@ client-sent-on = { $server } направляет к { $leader }
 client-no-leader = ✕ { $server } не знает лидера
 client-transferring = ✕ { $server } передаёт лидерство
 client-answered = ✓ { $server } подтверждает «{ $value }»
-client-read-answered = ✓ { $server } вернул «{ $value }»
+client-read-answered = ✓ { $server } вернул { $value }
 client-read-nothing = ✓ { $server }: состояние пусто
-client-read-stale = ✕ { $server } вернул устаревшее «{ $value }»
+client-read-stale = ✕ { $server } вернул устаревшее { $value }
 client-read-stale-nothing = ✕ { $server }: состояние пусто
 client-unanswered = ✕ нет ответа от { $server }
 client-lost = ✕ ответа нет, «{ $value }» пропало
@@ -260,6 +261,8 @@ legend-sections = Ссылка вида §5.2 указывает на разде
 
 list-more = { $list }, { $next }
 list-last = { $list } и { $next }
+values-quoted = «{ $value }»
+values-later = ещё { $count }
 number-decimal = { $whole },{ $decimals }
 number-seconds = { $seconds } с
 

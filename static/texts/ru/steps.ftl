@@ -77,7 +77,7 @@ narration-write-survived = Запись «{ $value }» сохранилась: �
 narration-no-op = Необязательная пустая запись (∅) зафиксирует и прежние.
 narration-waits-for-disk = Ответ ждёт записи на диск: всё подтверждённое должно пережить сбой.
 narration-lacks-write = Значит, у него нет и зафиксированной записи «{ $value }».
-narration-survived-committed = Запись «{ $value }» сохранилась и остаётся зафиксированной: её сохранило большинство. Лидер { $server } сможет отметить это только со своей следующей записью.
+narration-survived-committed = Запись «{ $value }» осталась зафиксированной: её сохранило большинство. Лидер { $server } отметит это только со своей следующей записью.
 narration-survived-uncommitted = Журнал по запись «{ $value }» уже не пропадёт. Лидер { $server } зафиксирует её только вместе с записью своего терма.
 narration-ms = { $fixed ->
         [yes] { $min } мс
@@ -116,20 +116,26 @@ narration-stores-configuration =
     { $server } { $subjects ->
         [several] добавляют
        *[single] добавляет
-    } «{ $values }»: конфигурация действует, как только попадает в журнал.
+    } { $values }: конфигурация действует, как только попадает в журнал.
 narration-members-committed = Смена состава завершена: { $count ->
         [0] право голоса осталось у { $voters }
         [1] { $servers } теперь голосует
        *[other] { $servers } теперь голосуют
     }, а большинство — { $needed } из { $members }.
-narration-committed-everywhere = Теперь все серверы ({ $count }) знают, что «{ $values }» зафиксировано: { $server } узнал это из сообщения лидера.
+narration-committed-everywhere = Теперь все серверы ({ $count }) знают, что { $values } { $quotes ->
+        [several] зафиксированы
+       *[single] зафиксировано
+    }: { $server } узнал это из сообщения лидера.
 narration-overwrites =
     { $servers } { $count ->
         [1] заменяет
        *[other] заменяют
     } { $committed ->
-        [yes] «{ $old }» на «{ $new }» по индексу { $index }: потеряна зафиксированная запись
-       *[no] незафиксированное «{ $old }» на «{ $new }»: журнал лидера главнее
+        [yes] { $old } на { $new } по индексу { $index }: потеряна зафиксированная запись
+       *[no] { $quotes ->
+            [several] незафиксированные
+           *[single] незафиксированное
+        } { $old } на { $new }: журнал лидера главнее
     }.
 
 ## The inspector's tabs
@@ -301,7 +307,7 @@ step-client-committed = зафиксирована
 step-client-returned =
     { $holds ->
         [nothing] пустой результат
-       *[something] результат «{ $text }»
+       *[something] результат { $values }
     }
 step-client-stale = { step-client-returned } (устарел)
 step-client-rejected = отказ

@@ -51,7 +51,7 @@ diagram-said =
         [no-leader] лидер неизвестен
         [transferring] идёт передача лидерства
         [answered] ✓ «{ $value }» применено
-        [read-answered] ✓ «{ $value }»
+        [read-answered] ✓ { $value }
         [read-stale] ✗ устаревшие данные
        *[unanswered] ✗ нет ответа
     }

@@ -202,17 +202,17 @@ event-client-handing-over = { $server } 拒绝请求：它正在转移领导权�
 event-client-no-leader = { $server } 拒绝请求：它不知道领导者是谁。
 event-skips = { $server } 跳过索引 { $index } 的重复命令：重试带有相同的客户端 ID 和请求编号，因此只应用一次。
 event-silent = { $server } 没有回复：客户端需要重试。
-event-answers = { $server } 回复客户端：“{ $values }”已提交。
-event-unanswered = 客户端没有收到 { $server } 的回复：它无法知道“{ $values }”是否会被提交。
+event-answers = { $server } 回复客户端：{ $values }已提交。
+event-unanswered = 客户端没有收到 { $server } 的回复：它无法知道{ $values }是否会被提交。
 event-writes =
-    { $server } 在{ event-range } 追加“{ $values }”{ $before ->
+    { $server } 在{ event-range } 追加{ $values }{ $before ->
         [unchecked] 。
         [0] ：跟随者的日志缺什么，领导者就发送什么。
        *[other] ：日志到索引 { $before } 为止都一致，领导者总是发送其后的条目。
     }
 event-holds-already = { $server } 保持日志不变：它已经存有这些条目，而只有冲突才会删除条目。
 event-keeps-extra = { $server } 跟随 { $leader }，但保留多出的 { $count } 个条目：只有与新条目冲突时才会截断日志。
-event-removes = { $server } 用“{ $values }”覆盖{ event-range }：它自己任期 { $term } 的条目与领导者 { $leader } 的日志冲突。
+event-removes = { $server } 用{ $values }覆盖{ event-range }：它自己任期 { $term } 的条目与领导者 { $leader } 的日志冲突。
 event-removes-uncommitted = 旧条目从未被提交。
 event-rejects-gap =
     { $subjects ->
@@ -248,7 +248,7 @@ event-indexes = 索引 { $index }
 event-applies =
     { $applied ->
         [0] { event-indexes } 处的条目
-       *[other] { event-indexes } 处的条目（“{ $values }”）
+       *[other] { event-indexes } 处的条目（{ $values }）
     }
 event-commits = { $server } 提交{ event-applies }：{ $follower } 的回复确认多数派已完成复制。
 event-commits-misled = { $server } 提交{ event-applies }：收到 { $follower } 的回复后，它误以为多数派已完成复制。
@@ -270,7 +270,7 @@ event-learns-commit = { $server } 提交{ event-applies }：{ $entries ->
 event-result =
     { $holds ->
         [nothing] 空结果
-       *[something] “{ $text }”
+       *[something] { $values }
     }
 event-reads = { $server } 收到读请求：回复之前，它先向多数派确认自己仍是领导者。
 event-reads-alone = { $server } 收到读请求：它自己就是多数派，无需确认。
@@ -516,12 +516,12 @@ behavior-knows-commit = { $server } 认定自己的 commitIndex 是最新的
 behavior-answers-read =
     { $server } 返回{ $holds ->
         [nothing] 空结果
-       *[something] “{ $text }”
+       *[something] { $values }
     }
 behavior-commits =
     { $applied ->
         [0] { $server } 提交到索引 { $last }
-       *[other] { $server } 提交到索引 { $last } 并应用“{ $values }”
+       *[other] { $server } 提交到索引 { $last } 并应用{ $values }
     }
 behavior-accepts = { $server } 接受 { $leader } 的 AppendEntries
 behavior-removes =
@@ -601,7 +601,7 @@ caption-network-full = 未发送 · 传输中的消息太多
 caption-takes = 在索引 { $index } 追加“{ $values }” · 客户端请求
 caption-sends-on = 把客户端重定向到 { $leader }
 caption-knows-no-leader = 拒绝客户端 · 不知谁是领导者
-caption-writes = 追加“{ $values }” · 通过一致性检查
+caption-writes = 追加{ $values } · 通过一致性检查
 caption-removes = 从索引 { $first } 截断 · 与 { $leader } 冲突
 caption-learns-commit = commitIndex = { $last } · 来自领导者
 caption-commits = 提交到索引 { $last } · 多数派已复制

@@ -120,7 +120,6 @@ fact-role = 角色
 fact-commit = commitIndex
 fact-applied = lastApplied
 fact-machine = 状态机
-fact-machine-holds = “{ $text }”
 fact-incoming = 正在接收的快照
 fact-heard = 上次收到领导者消息
 fact-leader = 已知的领导者
@@ -148,7 +147,7 @@ fact-nothing = 空
 fact-none = 无
 fact-empty = 空
 fact-entries = { $entries }（最后索引 { $last }）
-fact-snapshot-holds = “{ $text }”，截至索引 { $index }（任期 { $term }）
+fact-snapshot-holds = { $values }，截至索引 { $index }（任期 { $term }）
 fact-values-of = 截至索引 { $index }（任期 { $term }）的快照中的 { $count } 个值
 
 ## Settings. Each has a name and a description.

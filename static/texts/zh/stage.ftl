@@ -70,6 +70,7 @@ view-logs = 日志
 request-value = 下一个客户端请求的值
 value-empty = 值至少需要一个字符。
 value-too-long = 值最长为 { $most } 字节。
+value-fits = { $limit }只能容纳“{ $text }”。
 value-forbidden = 值不能包含“{ $character }”。请使用除 "、@ 和 # 之外的可见字符。
 value-reserved = 该值保留给领导者的空操作条目。
 
@@ -177,9 +178,9 @@ client-sent-on = { $server } 重定向到 { $leader }
 client-no-leader = ✕ { $server } 不知谁是领导者
 client-transferring = ✕ { $server } 正在转移领导权
 client-answered = ✓ { $server } 确认“{ $value }”
-client-read-answered = ✓ { $server } 返回“{ $value }”
+client-read-answered = ✓ { $server } 返回{ $value }
 client-read-nothing = ✓ { $server } 返回空状态
-client-read-stale = ✕ { $server } 返回过期的“{ $value }”
+client-read-stale = ✕ { $server } 返回过期的{ $value }
 client-read-stale-nothing = ✕ { $server } 返回空状态
 client-unanswered = ✕ { $server } 没有回复
 client-lost = ✕ 无回复，“{ $value }”已丢失
@@ -251,6 +252,8 @@ legend-sections = §5.2 等编号指 Raft 论文的章节；带“diss.”的指
 
 list-more = { $list }、{ $next }
 list-last = { $list } 和 { $next }
+values-quoted = “{ $value }”
+values-later = 另外 { $count } 个值
 number-decimal = { $whole }.{ $decimals }
 number-seconds = { $seconds } s
 

@@ -102,16 +102,16 @@ narration-timeouts = { $cause ->
 narration-pre-votes = { $servers } 发起任期 { $term } 的预投票：预投票不会改变任何服务器的任期。
 narration-defeated = { $server } 在任期 { $term } 的选举中落败。
 narration-caught-up = { $servers } 已追上进度。
-narration-stores-configuration = { $server } 追加“{ $values }”：配置一写入日志就生效。
+narration-stores-configuration = { $server } 追加{ $values }：配置一写入日志就生效。
 narration-members-committed = 成员变更已完成：{ $count ->
         [0] 现在只有 { $voters } 有投票权
        *[other] { $servers } 现在有投票权
     }，多数派是 { $members } 台中的 { $needed } 台。
-narration-committed-everywhere = 全部 { $count } 台服务器现在都知道“{ $values }”已提交：{ $server } 从领导者的消息中得知。
+narration-committed-everywhere = 全部 { $count } 台服务器现在都知道{ $values }已提交：{ $server } 从领导者的消息中得知。
 narration-overwrites =
     { $servers } { $committed ->
-        [yes] 在索引 { $index } 处用“{ $new }”覆盖“{ $old }”：一个已提交的条目丢失了
-       *[no] 用“{ $new }”覆盖未提交的“{ $old }”：以领导者的日志为准
+        [yes] 在索引 { $index } 处用{ $new }覆盖{ $old }：一个已提交的条目丢失了
+       *[no] 用{ $new }覆盖未提交的{ $old }：以领导者的日志为准
     }。
 
 ## The inspector's tabs
@@ -283,7 +283,7 @@ step-client-committed = 已提交
 step-client-returned =
     { $holds ->
         [nothing] 返回空结果
-       *[something] 返回“{ $text }”
+       *[something] 返回{ $values }
     }
 step-client-stale = { step-client-returned }（已过期）
 step-client-rejected = 被拒绝

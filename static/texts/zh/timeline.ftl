@@ -51,7 +51,7 @@ diagram-said =
         [no-leader] 领导者未知
         [transferring] 正在转移领导权
         [answered] ✓ “{ $value }”已应用
-        [read-answered] ✓ “{ $value }”
+        [read-answered] ✓ { $value }
         [read-stale] ✗ 过期数据
        *[unanswered] ✗ 无回复
     }

@@ -9,7 +9,7 @@ use diagnosis::{
 use layout::timeline::{
     EVENT_US, Strip, TimelineLayout, TimelineRun, TimelineUnit, TimelineWindow,
 };
-use layout::{ClientRpc, ServerView};
+use layout::{ClientRpc, Logs, ServerView};
 use raft::{BreakableRule, Entry, Message, Micros, RoleKind, ServerId, ServerSet, Term};
 use text::Texts;
 
@@ -430,7 +430,39 @@ pub fn client(state: &AppState, claim: &ClientRpc) -> Checked {
             let healed = after(cluster, &Command::Heal);
             require!(!within(&healed, IMPOSSIBLE_US, |now, _| is_committed(now, value)), claim);
         }
+        // Some server has shown this state, or shows it now.
+        ClientRpc::ReadResult(result) => {
+            let clusters = state.past().iter().map(|moment| &moment.before).chain([cluster]);
+            let mut columns = clusters.flat_map(|cluster| cluster.nodes()).map(Logs::machine);
+            let result = result.plain();
+            let agrees = |column: String| match result.strip_prefix('…') {
+                Some(ending) => column.ends_with(ending),
+                None => column == result,
+            };
+            require!(columns.any(|column| agrees(column.plain())), claim);
+        }
         _ => {}
+    }
+    Ok(())
+}
+
+/// Checks that whatever a caption quotes is one requested value, or a row of letters or assignments.
+pub fn quotations(state: &AppState, caption: &str) -> Checked {
+    let commands = state.history().branch().commands().iter();
+    let requested: Vec<&str> = commands
+        .filter_map(|recorded| match &recorded.command {
+            Command::Request(_, value) => Some(value.as_str()),
+            _ => None,
+        })
+        .collect();
+    let quotations =
+        caption.split(['“', '«']).skip(1).filter_map(|rest| rest.split(['”', '»']).next());
+    for quotation in quotations {
+        let is_word = |value: &&&str| value.chars().count() > 1 || value.parse::<u8>().is_ok();
+        let has_word = requested.iter().filter(is_word).any(|word| quotation.starts_with(word));
+        let is_state =
+            quotation.split(' ').all(|part| requested.contains(&part) && part.contains('='));
+        require!(!has_word || is_state || requested.contains(&quotation), caption);
     }
     Ok(())
 }

@@ -2,10 +2,11 @@
 
 use std::rc::Rc;
 
-use app_state::{AppState, ClockAction, ClusterAction, FrameClock, Preset};
+use app_state::{AppState, ClockAction, ClusterAction, FrameClock, Preset, UiAction};
 use cluster::{Command, Envelope, Settings};
 use layout::{Form, LabeledMessage, Layout, Pose, Rect, Scene, Space, Traffic, Weight};
 use raft::ServerSet;
+use test_support::TYPED_VALUES;
 use test_support::cases::seeds;
 use text::Texts;
 
@@ -69,6 +70,11 @@ fn samples(settings: Settings, texts: &Texts) -> Vec<bool> {
         let now = clock as u64;
         state = frame.actions.into_iter().fold(state, AppState::after);
         if let Some((_, control)) = controls.pop_if(|(at, _)| *at <= now) {
+            // Every other talk has typed values.
+            let typed =
+                TYPED_VALUES[(seed as usize).wrapping_add(controls.len()) % TYPED_VALUES.len()];
+            let typed = if seed.is_multiple_of(2) { typed } else { "" };
+            state = state.after(UiAction::SetRequestValue(typed.to_owned()));
             state = state.after(ClockAction::Tick(now)).after(control);
         }
         if state.position() != position {

@@ -8,6 +8,7 @@ use raft::{BreakableRule, LearnerChange, ServerId};
 use rand_pcg::Pcg32;
 use rand_pcg::rand_core::Rng;
 use script::switches::Switch;
+use test_support::TYPED_VALUES;
 
 /// The first seed whose presenter also uses the server panel, adds servers and tries more settings.
 pub const FIRST_EXPERT: u64 = 1_000_000;
@@ -123,8 +124,19 @@ impl Presenter {
         vec![ClusterAction::Execute(command).into()]
     }
 
-    /// Returns the clicks for one use of a control.
+    /// Returns the clicks for one use of a control. In half of the runs, a request has a typed value.
     pub fn presses(&mut self, state: &AppState) -> Vec<Action> {
+        let mut actions = self.clicks(state);
+        let seed = state.cluster().settings().seed;
+        let is_request = matches!(actions.last(), Some(Action::Cluster(ClusterAction::Request(_))));
+        if is_request && seed.is_multiple_of(2) {
+            let nth = seed.wrapping_add(state.position()) as usize % TYPED_VALUES.len();
+            actions.insert(0, UiAction::SetRequestValue(TYPED_VALUES[nth].to_owned()).into());
+        }
+        actions
+    }
+
+    fn clicks(&mut self, state: &AppState) -> Vec<Action> {
         let cluster = state.cluster();
         let count = cluster.nodes().len();
         let [one, other] = [0; 2].map(|_| ServerId::new(self.below(count) + 1).expect("it exists"));

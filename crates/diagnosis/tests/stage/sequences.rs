@@ -148,6 +148,7 @@ fn run(
             )?;
         }
         let line = audience.line();
+        claims::quotations(&audience.state, &line)?;
         if line.contains(['{', '}']) || !line.ends_with(['.', '。', ')', '）']) {
             return Err("the narration is not a sentence".to_owned());
         }

@@ -6,7 +6,7 @@ use raft::{BackUpHint, EntryId, Message};
 use text::{Texts, key};
 
 use super::report::Field;
-use crate::format::payloads;
+use crate::values::Values;
 
 /// The maximum number of characters that a list of entry values can take up in a message field or a
 /// check.
@@ -36,7 +36,8 @@ pub(super) fn fields(message: &Message) -> Vec<Field> {
         Message::RequestVoteReply(it) => vec![Field::new("voteGranted", it.granted)],
         Message::PreVoteReply(it) => vec![Field::new("voteGranted", it.granted)],
         Message::AppendEntries(it) => {
-            let values = payloads(it.entries.iter().map(|entry| &entry.payload), MAX_VALUE_CHARS);
+            let payloads = it.entries.iter().map(|entry| &entry.payload);
+            let values = Values::of_entries(payloads, MAX_VALUE_CHARS).plain();
             let mut fields = pair("prevLogIndex", "prevLogTerm", it.prev);
             fields.push(Field::new("entries", format!("[{values}]")));
             fields.push(Field::new("leaderCommit", it.commit));

@@ -8,7 +8,7 @@ use super::checklist::{Checklist, comparison};
 use super::condition::Condition;
 use super::fields::MAX_VALUE_CHARS;
 use super::report::Verdict;
-use crate::format::payloads;
+use crate::values::Values;
 
 /// Returns the conditions that must hold for a server to act on a message, in the order in which
 /// the `raft` crate checks them.
@@ -230,7 +230,8 @@ impl Checklist<'_> {
         }
         let appended = &self.effects.appended;
         if let Some((first, _)) = appended.first() {
-            let values = payloads(appended.iter().map(|(_, payload)| payload), MAX_VALUE_CHARS);
+            let payloads = appended.iter().map(|(_, payload)| payload);
+            let values = Values::of_entries(payloads, MAX_VALUE_CHARS).plain();
             let args = [("values", values.into()), ("index", first.index.into())];
             let values = self.text(key!("step-value-appends"), &args);
             self.add(Condition::NewEntries, Verdict::Passed, values);

@@ -11,8 +11,9 @@ use text::{Key, Texts, key};
 use super::caption_details;
 use crate::context::narrator::Narrator;
 use crate::context::reaction::{self, Cause, Reaction, StepPart};
-use crate::format::{payloads, servers};
+use crate::format::servers;
 use crate::protocol::rejection;
+use crate::values::Values;
 
 /// The maximum length of a caption, in characters. A Chinese character counts as two.
 pub const MAX_CAPTION_CHARS: usize = 60;
@@ -440,8 +441,8 @@ fn append_entries_caption(texts: &Texts, reaction: &Reaction<'_>, envelope: &Env
     }
     if !effects.appended.is_empty() {
         let values = effects.appended.iter().map(|(_, payload)| payload);
-        let values = payloads(values, MAX_VALUE_CHARS).into();
-        let text = texts.with(key!("caption-writes"), &[leader, ("values", values)]);
+        let values = Values::of_entries(values, MAX_VALUE_CHARS).arg(texts);
+        let text = texts.with(key!("caption-writes"), &[leader, values]);
         return Caption::for_rule(Rule::AppendEntries, text);
     }
     if let Some(committed) = commit_caption(texts, reaction, Rule::FollowCommitIndex) {

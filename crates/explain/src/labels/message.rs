@@ -4,8 +4,8 @@ use cluster::{Envelope, Origin};
 use raft::{AppendEntries, BackUpHint, EntryId, Message, MessageKind};
 use text::{Arg, Key, Texts, key};
 
-use crate::format::payloads;
 use crate::protocol::rejection;
+use crate::values::Values;
 
 /// The maximum length of a list of entry values in a message's short summary, in characters.
 const MAX_GIST_CHARS: usize = 10;
@@ -162,7 +162,7 @@ fn fields(message: &Message) -> Vec<String> {
 }
 
 fn values(request: &AppendEntries, max_chars: usize) -> String {
-    payloads(request.entries.iter().map(|entry| &entry.payload), max_chars)
+    Values::of_entries(request.entries.iter().map(|entry| &entry.payload), max_chars).plain()
 }
 
 /// Returns a two-letter abbreviation for a request, or a check mark or cross for a reply.

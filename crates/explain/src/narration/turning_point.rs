@@ -4,15 +4,16 @@ use cluster::history::Moment;
 use cluster::{Cluster, EventKind, ServerEvent, Violation};
 use diagnosis::{Report, Survivor, TurningPoint, message_of};
 use raft::{BreakableRule, Effect, EntryId, Payload, RoleKind, Rule, ServerId, ServerSet, Term};
-use text::{Arg, Texts, key};
+use text::{Texts, key};
 
 use super::outlook::{count_args, split_vote_text};
 use super::stall::survivor_text;
 use crate::context::narrator::Narrator;
 use crate::errors::commands::violation;
 use crate::explanation::{Explanation, headline_only};
-use crate::format::{join_sentences, payloads, servers};
+use crate::format::{join_sentences, servers};
 use crate::protocol::step::explain;
+use crate::values::Values;
 
 /// The space for a list of values, in characters. The line may hold two lists and another sentence.
 const MAX_VALUE_CHARS: usize = 20;
@@ -24,7 +25,7 @@ pub(super) fn turning_point_line(
     point: &TurningPoint,
 ) -> Option<Explanation> {
     let (cluster, by) = (&*report.after, |id, rules: &[Rule]| step_line(texts, report, id, rules));
-    let values = |all: &[Payload]| Arg::from(payloads(all, MAX_VALUE_CHARS));
+    let values = |all: &[Payload]| Values::of_entries(all, MAX_VALUE_CHARS);
     let names =
         |set: ServerSet| vec![("servers", servers(texts, set).into()), ("count", set.len().into())];
     let (key, args) = match point {
@@ -59,7 +60,9 @@ pub(super) fn turning_point_line(
         TurningPoint::CommittedEverywhere(_, applied) => {
             let last = ("server", message_of(&report.moment)?.to.into());
             let count = ("count", cluster.nodes().len().into());
-            (key!("narration-committed-everywhere"), vec![count, ("values", values(applied)), last])
+            let applied = values(applied);
+            let args = vec![count, applied.arg(texts), applied.number_arg(), last];
+            (key!("narration-committed-everywhere"), args)
         }
         TurningPoint::CommitHeldBack(id, _, None) => return by(*id, &[Rule::CurrentTermOnly]),
         TurningPoint::CommitHeldBack(id, _, Some(survivor)) => {
@@ -82,8 +85,9 @@ pub(super) fn turning_point_line(
             let committed = ("committed", if *was_committed { "yes" } else { "no" }.into());
             let change = vec![
                 ("index", (*index).into()),
-                ("old", values(old)),
-                ("new", values(new)),
+                ("old", values(old).quoted(texts).into()),
+                ("new", values(new).quoted(texts).into()),
+                values(old).number_arg(),
                 committed,
             ];
             (key!("narration-overwrites"), [names(*servers), change].concat())

@@ -9,7 +9,7 @@ use cluster::{ClientEvent, EventKind, ReadEvent, ServerEvent};
 use raft::{ClientSession, Effect, Index, Micros, Payload, ServerId, Value};
 use text::{Texts, key};
 
-use crate::protocol::client::truncate_read_result;
+use crate::values::Values;
 
 /// The number of finished requests that are kept.
 const MAX_FINISHED: usize = 30;
@@ -46,9 +46,9 @@ pub enum RequestState {
     /// The command was committed.
     Committed,
     /// The read returned this result.
-    Returned(String),
+    Returned(Values),
     /// The read returned this result, which violates linearizability.
-    Stale(String),
+    Stale(Values),
     /// No server accepted the request.
     Rejected,
     /// The client will get no reply, and cannot know whether the command takes effect.
@@ -70,18 +70,19 @@ impl Request {
     /// Returns the label for the request's state.
     #[must_use]
     pub fn state_text(&self, texts: &Texts) -> String {
-        let (key, text) = match &self.state {
-            RequestState::Pending => (key!("step-client-pending"), ""),
-            RequestState::Committed => (key!("step-client-committed"), ""),
-            RequestState::Returned(text) => (key!("step-client-returned"), text.as_str()),
-            RequestState::Stale(text) => (key!("step-client-stale"), text.as_str()),
-            RequestState::Rejected => (key!("step-client-rejected"), ""),
-            RequestState::Unanswered => (key!("step-client-unanswered"), ""),
+        let none = &Values::default();
+        let (key, result) = match &self.state {
+            RequestState::Pending => (key!("step-client-pending"), none),
+            RequestState::Committed => (key!("step-client-committed"), none),
+            RequestState::Returned(result) => (key!("step-client-returned"), result),
+            RequestState::Stale(result) => (key!("step-client-stale"), result),
+            RequestState::Rejected => (key!("step-client-rejected"), none),
+            RequestState::Unanswered => (key!("step-client-unanswered"), none),
         };
         let args = [
             ("index", self.index.unwrap_or_default().into()),
-            ("holds", if text.is_empty() { "nothing" } else { "something" }.into()),
-            ("text", truncate_read_result(text).into()),
+            ("holds", if result.is_empty() { "nothing" } else { "something" }.into()),
+            result.arg(texts),
         ];
         texts.with(key, &args)
     }
@@ -131,11 +132,6 @@ impl RequestLog {
 
     /// Records the client events of the run's next moment.
     pub fn record(&mut self, moment: &Moment) {
-        // A client that retries keeps waiting after a server rejects its request.
-        let after_rejection = match moment.before.settings().client_retry_us {
-            Some(_) => RequestState::Pending,
-            None => RequestState::Rejected,
-        };
         // The index in `self.requests` of the request that the client is submitting in this step.
         // If the client is redirected, the same request reaches several servers.
         let mut current = None;
@@ -143,7 +139,7 @@ impl RequestLog {
             match &event.kind {
                 EventKind::Client(client) => {
                     current = self.record_submission(client, current, event.at).or(current);
-                    if let Some((nth, state)) = self.reply(client, current, &after_rejection) {
+                    if let Some((nth, state)) = self.reply(client, current, moment) {
                         self.requests[nth].state = state;
                     }
                 }
@@ -205,8 +201,13 @@ impl RequestLog {
         &self,
         event: &ClientEvent,
         current: Option<usize>,
-        after_rejection: &RequestState,
+        moment: &Moment,
     ) -> Option<(usize, RequestState)> {
+        // A client that retries keeps waiting after a server rejects its request.
+        let after_rejection = match moment.before.settings().client_retry_us {
+            Some(_) => RequestState::Pending,
+            None => RequestState::Rejected,
+        };
         let find_write = |server: &ServerId, value: &Value| {
             (current.filter(|&nth| self.requests[nth].value == Some(*value)))
                 .or_else(|| {
@@ -217,7 +218,7 @@ impl RequestLog {
         match event {
             ClientEvent::Asked(..) | ClientEvent::AskedAgain(..) => None,
             ClientEvent::SentOn(..) | ClientEvent::NoLeaderKnown(..) => {
-                Some((current?, after_rejection.clone()))
+                Some((current?, after_rejection))
             }
             ClientEvent::Answered(server, value) => {
                 Some((find_write(server, value)?, RequestState::Committed))
@@ -225,12 +226,13 @@ impl RequestLog {
             ClientEvent::Unanswered(server, value) => {
                 Some((find_write(server, value)?, RequestState::Unanswered))
             }
-            ClientEvent::Read(id, _, read_event) => {
+            ClientEvent::Read(id, server, read_event) => {
+                let result = |text| Values::of_read(moment, *server, text);
                 let state = match read_event {
                     ReadEvent::Asked => return None,
-                    ReadEvent::SentOn(_) | ReadEvent::NoLeaderKnown => after_rejection.clone(),
-                    ReadEvent::Answered(text) => RequestState::Returned(text.clone()),
-                    ReadEvent::Stale(text) => RequestState::Stale(text.clone()),
+                    ReadEvent::SentOn(_) | ReadEvent::NoLeaderKnown => after_rejection,
+                    ReadEvent::Answered(text) => RequestState::Returned(result(text)),
+                    ReadEvent::Stale(text) => RequestState::Stale(result(text)),
                     ReadEvent::Unanswered => RequestState::Unanswered,
                 };
                 Some((self.requests.iter().position(|it| it.read_id == Some(*id))?, state))

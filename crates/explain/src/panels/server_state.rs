@@ -8,6 +8,7 @@ use raft::{
 use text::{Arg, Key, Texts, key};
 
 use crate::format::{payload, servers, time};
+use crate::values::Values;
 
 /// The maximum number of log entries to list. We show the last entries of a longer log.
 const MAX_LISTED_ENTRIES: Index = 4;
@@ -161,8 +162,8 @@ impl VariableCollector<'_> {
         let snapshot = match &persistent.snapshot {
             None => self.texts.get(key!("fact-none")),
             Some(snapshot) => {
-                let text = tail(&snapshot.state.text());
-                self.snapshot(key!("fact-snapshot-holds"), snapshot.last, ("text", text.into()))
+                let state = ending(&snapshot.state).arg(self.texts);
+                self.snapshot(key!("fact-snapshot-holds"), snapshot.last, state)
             }
         };
         self.add(key!("fact-snapshot"), snapshot);
@@ -172,11 +173,11 @@ impl VariableCollector<'_> {
         self.add(key!("fact-role"), self.texts.get(role_key(volatile.role.kind())));
         self.add(key!("fact-commit"), volatile.commit_index.to_string());
         self.add(key!("fact-applied"), volatile.last_applied.to_string());
-        let text = volatile.state_machine.text();
-        let contents = if text.is_empty() {
+        let state = ending(&volatile.state_machine);
+        let contents = if state.is_empty() {
             self.texts.get(key!("fact-nothing"))
         } else {
-            self.texts.with(key!("fact-machine-holds"), &[("text", tail(&text).into())])
+            state.quoted(self.texts)
         };
         self.add(key!("fact-machine"), contents);
         if let Some(incoming) = &volatile.incoming {
@@ -280,11 +281,7 @@ fn entry(entry: &Entry) -> String {
     text
 }
 
-/// Shortens a long string, keeping only its end.
-fn tail(text: &str) -> String {
-    let count = text.chars().count();
-    if count <= MAX_STATE_CHARS {
-        return text.to_owned();
-    }
-    format!("…{}", text.chars().skip(count - MAX_STATE_CHARS).collect::<String>())
+/// Returns as much of the end of a state machine's summary as fits in a line.
+fn ending(state: &raft::StateMachine) -> Values {
+    Values::of_state(state).ending(|text| text.chars().count() <= MAX_STATE_CHARS)
 }

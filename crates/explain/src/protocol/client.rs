@@ -12,6 +12,7 @@ use crate::context::disabled_rules::RuleViolation;
 use crate::context::narrator::Narrator;
 use crate::context::reaction::{Cause, Reaction};
 use crate::explanation::Explanation;
+use crate::values::Values;
 
 /// Explains how a server handled a client request.
 pub(crate) fn request(
@@ -221,11 +222,13 @@ fn read_answered(
     result: &str,
     violations: Vec<RuleViolation>,
 ) -> Explanation {
+    let applied = reaction.effects.applied.iter().map(|(_, payload)| payload).collect();
+    let result = Values::of_result(narrator.before, reaction.server, applied, result);
     let contents = if result.is_empty() { "nothing" } else { "something" };
     let mut args = vec![
         ("server", reaction.server.into()),
         ("holds", contents.into()),
-        ("text", truncate_read_result(result).into()),
+        result.arg(narrator.texts),
         ("count", reaction.effects.reads_answered.len().into()),
     ];
     if !violations.is_empty() {
@@ -247,17 +250,6 @@ fn read_answered(
 pub(crate) fn read_unanswered(narrator: &Narrator<'_>, server: raft::ServerId) -> Explanation {
     let text = narrator.texts.with(key!("event-read-unanswered"), &[("server", server.into())]);
     Explanation::new(text).about(server).notable()
-}
-
-/// Keeps only the end of a long read result, since the latest writes are the interesting ones.
-pub(crate) fn truncate_read_result(text: &str) -> String {
-    const MAX_CHARS: usize = 24;
-    let count = text.chars().count();
-    if count <= MAX_CHARS {
-        return text.to_owned();
-    }
-    let end: String = text.chars().skip(count - MAX_CHARS).collect();
-    format!("…{end}")
 }
 
 /// Returns whether the reaction was caused by a message about a follower read.

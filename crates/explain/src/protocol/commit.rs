@@ -40,7 +40,7 @@ fn commit_args(
         ("count", count.into()),
         ("index", list(narrator.texts, ranges.into_iter().map(range)).into()),
         ("applied", applied.len().into()),
-        ("values", entry_values(applied).into()),
+        entry_values(applied).arg(narrator.texts),
     ]
 }
 

@@ -129,11 +129,7 @@ fn client(narrator: &Narrator<'_>, event: &ClientEvent) -> Option<Explanation> {
     let texts = narrator.texts;
     match event {
         ClientEvent::Unanswered(server, value) => {
-            let args = [
-                ("server", (*server).into()),
-                ("values", values(&[*value]).into()),
-                ("count", 1_u64.into()),
-            ];
+            let args = [("server", (*server).into()), values(&[*value]).arg(texts)];
             Some(
                 Explanation::new(texts.with(key!("event-unanswered"), &args))
                     .about(*server)

@@ -6,7 +6,7 @@ use raft::{
     AppendEntriesReply, BackUpHint, Entry, EntryId, Message, Payload, Rule, ServerId, ServerSet,
     Term,
 };
-use text::{Arg, key};
+use text::{Arg, Texts, key};
 
 use super::election::{is_explained_by_newer_term, newer_term};
 use super::{commit, rejection};
@@ -81,7 +81,7 @@ pub(crate) fn append_entries(
                 let index = prev.index + entries.len() as u64 + 1;
                 let is_shorter = index <= last.index;
                 let first = if is_shorter { EntryId { index, ..first } } else { first };
-                let args = truncation_args(reaction, envelope.from, (first, last));
+                let args = truncation_args(narrator.texts, reaction, envelope.from, (first, last));
                 let behavior =
                     if is_shorter { key!("behavior-removes") } else { key!("behavior-rewrites") };
                 lines.push(narrator.explain_violations(
@@ -197,6 +197,7 @@ fn found_leader(
 
 /// Returns the arguments for a sentence about the truncated entries.
 fn truncation_args(
+    texts: &Texts,
     reaction: &Reaction<'_>,
     leader: ServerId,
     (first, last): (EntryId, EntryId),
@@ -208,7 +209,7 @@ fn truncation_args(
         ("last", last.index.into()),
         ("term", first.term.into()),
         ("count", (last.index + 1 - first.index).into()),
-        ("values", entry_values(&reaction.effects.appended).into()),
+        entry_values(&reaction.effects.appended).arg(texts),
     ]
 }
 
@@ -219,7 +220,7 @@ fn truncated_entries(
     (first, last): (EntryId, EntryId),
 ) -> Explanation {
     let count = last.index + 1 - first.index;
-    let args = truncation_args(reaction, envelope.from, (first, last));
+    let args = truncation_args(narrator.texts, reaction, envelope.from, (first, last));
     let mut text = narrator.texts.with(key!("event-removes"), &args);
     if narrator.conflicts_are_uncommitted(envelope) {
         let remark =
@@ -249,7 +250,7 @@ fn appended_entries(
         ("first", first.into()),
         ("last", index_of(appended.last()).into()),
         ("count", appended.len().into()),
-        ("values", entry_values(appended).into()),
+        entry_values(appended).arg(narrator.texts),
     ];
     let has_configuration = appended.iter().any(|(_, payload)| payload.members().is_some());
     let brief = has_configuration
@@ -434,7 +435,7 @@ pub(crate) fn answered(narrator: &Narrator<'_>, reaction: &Reaction<'_>) -> Opti
     let args = [
         ("server", reaction.server.into()),
         ("count", answered.len().into()),
-        ("values", values(answered).into()),
+        values(answered).arg(narrator.texts),
     ];
     Some(
         Explanation::for_rule(Rule::Apply, narrator.texts.with(key!("event-answers"), &args))

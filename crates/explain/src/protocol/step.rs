@@ -165,11 +165,9 @@ impl Narrator<'_> {
         let requests = effects.unanswered.iter().filter(is_for_this_server);
         let unanswered: Vec<_> = requests.map(|(_, value)| *value).collect();
         if !unanswered.is_empty() {
-            let args = [
-                ("server", reaction.server.into()),
-                ("values", format::values(&unanswered).into()),
-                ("count", unanswered.len().into()),
-            ];
+            let values = format::values(&unanswered);
+            let server = ("server", reaction.server.into());
+            let args = [server, values.arg(self.texts), values.number_arg()];
             lines
                 .push(Explanation::new(self.texts.with(key!("event-unanswered"), &args)).notable());
         }

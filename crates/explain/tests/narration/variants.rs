@@ -394,7 +394,7 @@ fn append_entries_labels_list_as_many_values_as_fit() {
             term 3, prevLogIndex 0, prevLogTerm 0, entries [a], leaderCommit 0
             term 3, prevLogIndex 3, prevLogTerm 2, entries [a b c d e f g h i], leaderCommit 0
             term 3, prevLogIndex 3, prevLogTerm 2, entries [sixteen.letters!], leaderCommit 0
-            term 3, prevLogIndex 3, prevLogTerm 2, entries [sixteen.letters! x], leaderCommit 0
+            term 3, prevLogIndex 3, prevLogTerm 2, entries [sixteen.letters!, x], leaderCommit 0
         "#]],
     );
 }

@@ -254,11 +254,8 @@ impl Drawing<'_> {
     fn draw_clients(&self, row: &Row, shapes: &mut Vec<Shape>, labels: &mut Vec<Shape>) {
         let Geometry { font, row: height, pitch, .. } = *self.geometry;
         let y = self.grid().y(row.position()) + height * 0.3;
-        for (server, message) in row
-            .moment
-            .events
-            .iter()
-            .filter_map(|event| client_message(&event.kind, &row.moment.before))
+        for (server, message) in
+            row.moment.events.iter().filter_map(|event| client_message(&event.kind, &row.moment))
         {
             let lane = self.geometry.lane(server) + self.geometry.band();
             let clients = self.geometry.clients() - font * 0.15;
@@ -288,11 +285,11 @@ impl Drawing<'_> {
     fn client_labels(&self, message: &ClientRpc) -> [String; 2] {
         let value = match message {
             ClientRpc::Request(value) | ClientRpc::Retry(_, value) => value.clone(),
-            ClientRpc::Committed(value)
-            | ClientRpc::ReadResult(value)
-            | ClientRpc::StaleRead(value) => value.clone(),
+            ClientRpc::ReadResult(result) | ClientRpc::StaleRead(result) => {
+                result.quoted(self.texts)
+            }
             ClientRpc::Redirect(leader) => leader.to_string(),
-            ClientRpc::Lost(value) => value.clone(),
+            ClientRpc::Committed(value) | ClientRpc::Lost(value) => value.clone(),
             ClientRpc::Read
             | ClientRpc::NoLeader
             | ClientRpc::Transferring

@@ -10,9 +10,10 @@ use text::{Texts, key};
 
 use super::canvas::{Align, Canvas, Font, REM, WIDTH, text_width};
 use super::subject::Subject;
+use crate::cell::{CellText, USUAL_LENGTH};
 use crate::diagram::{Color, Shape, Stroke};
 use crate::geometry::{Point, Rect, Space};
-use crate::stage::face::{LabeledMessage, cell_text, cell_width, short_value};
+use crate::stage::face::{LabeledMessage, cell_width};
 use crate::stage::flight::{Flight, Form};
 use crate::stage::lane::{Lane, cut_links};
 use crate::stage::ring::{Layout, sides};
@@ -215,7 +216,7 @@ fn message(canvas: &mut Canvas<'_>, texts: &Texts, flight: &Flight, layout: &Lay
         Form::Dot => {
             let mut taken = 0.0;
             if let Some(entry) = message.dot_entry() {
-                taken = cell_width(entry, layout);
+                taken = cell_width(entry, USUAL_LENGTH, layout);
                 cell(
                     canvas,
                     entry,
@@ -236,7 +237,7 @@ fn message(canvas: &mut Canvas<'_>, texts: &Texts, flight: &Flight, layout: &Lay
 fn cell(canvas: &mut Canvas<'_>, entry: &Entry, area: Rect, size: f64) {
     let color = Color::Term(entry.term);
     canvas.rect(area, Color::Background, Stroke::new(color, 2.0));
-    let value = cell_text(&short_value(&entry.payload));
+    let value = CellText::new(&entry.payload, USUAL_LENGTH).text;
     let at = area.center.offset(-size * 0.2, -size * 0.2);
     canvas.text(at, &value, Font::new(size, color).bold(), area.width - size * 0.6);
     let corner = area.center.offset(area.width / 2.0 - 4.0, size * 0.5);

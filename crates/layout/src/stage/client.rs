@@ -7,6 +7,7 @@ use std::rc::Rc;
 use cluster::history::Moment;
 use cluster::{ClientEvent, Cluster, EventKind, Node, ReadEvent};
 use diagnosis::committed_term;
+use explain::Values;
 use raft::{ClientSession, Micros, ServerId};
 
 /// How long a request or reply counts as new, in virtual time.
@@ -30,10 +31,10 @@ pub enum ClientRpc {
     /// The confirmation that this value was committed and applied.
     Committed(String),
     /// The result of a read: the state machine's contents.
-    ReadResult(String),
+    ReadResult(Values),
     /// The result of a stale read. A read is stale if a client had already seen a newer state
     /// before the read began.
-    StaleRead(String),
+    StaleRead(Values),
     /// A request that will never be answered.
     Unanswered,
     /// An unanswered request for this value, whose entry lost its index to another committed entry.
@@ -89,9 +90,7 @@ pub fn latest_client_activity(
 ) -> Option<ClientActivity> {
     let (moment, nth, (server, message)) = past.iter().rev().find_map(|moment| {
         let mut events = moment.events.iter().enumerate().rev();
-        events.find_map(|(nth, event)| {
-            Some((moment, nth, client_message(&event.kind, &moment.before)?))
-        })
+        events.find_map(|(nth, event)| Some((moment, nth, client_message(&event.kind, moment)?)))
     })?;
     let is_rejection = matches!(message, ClientRpc::NoLeader | ClientRpc::Transferring);
     if is_rejection && rejection(cluster, server).as_ref() != Some(&message) {
@@ -132,8 +131,8 @@ fn lost_write(event: &EventKind, before: &Cluster, now: &Cluster) -> Option<Clie
 }
 
 /// Extracts the client request or reply from an event, along with the server involved. Returns
-/// `None` if the event is neither a request nor a reply. `before` is the cluster just before the event.
-pub(crate) fn client_message(kind: &EventKind, before: &Cluster) -> Option<(ServerId, ClientRpc)> {
+/// `None` if the event is neither a request nor a reply. The event belongs to `moment`.
+pub(crate) fn client_message(kind: &EventKind, moment: &Moment) -> Option<(ServerId, ClientRpc)> {
     Some(match kind {
         EventKind::Client(ClientEvent::Asked(server, value)) => {
             (*server, ClientRpc::Request(value.to_string()))
@@ -145,24 +144,26 @@ pub(crate) fn client_message(kind: &EventKind, before: &Cluster) -> Option<(Serv
             (*server, ClientRpc::Redirect(*leader))
         }
         EventKind::Client(ClientEvent::NoLeaderKnown(server, _)) => {
-            (*server, rejection(before, *server).unwrap_or(ClientRpc::NoLeader))
+            (*server, rejection(&moment.before, *server).unwrap_or(ClientRpc::NoLeader))
         }
         EventKind::Client(ClientEvent::Answered(server, value)) => {
             (*server, ClientRpc::Committed(value.to_string()))
         }
         EventKind::Client(ClientEvent::Unanswered(server, _)) => (*server, ClientRpc::Unanswered),
-        EventKind::Client(ClientEvent::Read(_, server, event)) => (*server, read(event)),
+        EventKind::Client(ClientEvent::Read(_, server, event)) => {
+            (*server, read(moment, *server, event))
+        }
         _ => return None,
     })
 }
 
-fn read(event: &ReadEvent) -> ClientRpc {
+fn read(moment: &Moment, server: ServerId, event: &ReadEvent) -> ClientRpc {
     match event {
         ReadEvent::Asked => ClientRpc::Read,
         ReadEvent::SentOn(leader) => ClientRpc::Redirect(*leader),
         ReadEvent::NoLeaderKnown => ClientRpc::NoLeader,
-        ReadEvent::Answered(text) => ClientRpc::ReadResult(text.clone()),
-        ReadEvent::Stale(text) => ClientRpc::StaleRead(text.clone()),
+        ReadEvent::Answered(text) => ClientRpc::ReadResult(Values::of_read(moment, server, text)),
+        ReadEvent::Stale(text) => ClientRpc::StaleRead(Values::of_read(moment, server, text)),
         ReadEvent::Unanswered => ClientRpc::Unanswered,
     }
 }

@@ -5,10 +5,11 @@ use std::rc::Rc;
 
 use cluster::{Envelope, Fate};
 use explain::MessageLabel;
-use raft::{Entry, Message, Payload};
+use raft::{Entry, Message};
 use text::{Texts, key};
 
 use super::ring::Layout;
+use crate::cell::{CellText, USUAL_LENGTH, value_width};
 use crate::geometry::Size;
 
 /// The maximum number of log entries on a message's card.
@@ -17,8 +18,8 @@ pub const MAX_CARD_ENTRIES: usize = 3;
 /// The symbol for a heartbeat. The variation selector prevents emoji rendering.
 pub const HEARTBEAT: &str = "♥\u{fe0e}";
 
-/// The number of characters of a value that fit into a cell.
-const MAX_CELL_CHARS: usize = 3;
+/// The number of characters that the values on a card share.
+const CARD_LENGTH: usize = 16;
 
 /// The smallest width and height of a dot with a symbol, in multiples of its font size.
 const DOT: Size = (2.0, 1.55);
@@ -111,7 +112,9 @@ impl LabeledMessage {
         let font = layout.small_font(0.8);
         let text = if self.symbol.is_empty() { 0.0 } else { text_width(&self.symbol) + 0.55 };
         match self.dot_entry() {
-            Some(entry) => (cell_width(entry, layout) + text * font, CELL_EM.1 * layout.em),
+            Some(entry) => {
+                (cell_width(entry, USUAL_LENGTH, layout) + text * font, CELL_EM.1 * layout.em)
+            }
             None => (text.max(DOT.0) * font, DOT.1 * font),
         }
     }
@@ -125,7 +128,9 @@ impl LabeledMessage {
             [] => (text_width(short) * small * 0.95, 1.05 * small),
             entries => {
                 let shown = entries.iter().take(MAX_CARD_ENTRIES);
-                let cells: f64 = shown.map(|it| cell_width(it, layout) + 0.15 * em).sum();
+                let length = card_cell_length(entries.len());
+                let cells: f64 =
+                    shown.map(|entry| cell_width(entry, length, layout) + 0.15 * em).sum();
                 let count = if entries.len() > MAX_CARD_ENTRIES { 1.75 * em } else { 0.0 };
                 (cells + count, 1.55 * em)
             }
@@ -141,33 +146,19 @@ pub fn stack_symbol(count: usize) -> String {
     format!("✉\u{fe0e} ×{count}")
 }
 
+/// Returns the length to which each value is cut on a card with `count` entries.
+#[must_use]
+pub fn card_cell_length(count: usize) -> usize {
+    CARD_LENGTH / count.clamp(1, MAX_CARD_ENTRIES)
+}
+
 /// Returns the width of an entry's cell on a message, where it grows with its text.
-pub(crate) fn cell_width(entry: &Entry, layout: &Layout) -> f64 {
-    let text = cell_text(&short_value(&entry.payload));
-    let font = if text.chars().count() > 1 { layout.small_font(0.8) } else { layout.em };
-    let value = text_width(&text) * font;
+pub(crate) fn cell_width(entry: &Entry, max_length: usize, layout: &Layout) -> f64 {
+    let cell = CellText::new(&entry.payload, max_length);
+    let font = if cell.is_long() { layout.small_font(0.8) } else { layout.em };
+    let value = value_width(&cell.text) * font;
     let digits = f64::from(entry.term.max(1).ilog10() + 1);
     (value + digits * 0.52 * layout.small_font(0.62) + 0.55 * layout.em).max(CELL_EM.0 * layout.em)
-}
-
-/// Returns an entry's value. A configuration entry appears as `C`, or as `C±` if it is a joint
-/// configuration. A no-op appears as `∅`.
-#[must_use]
-pub fn short_value(payload: &Payload) -> String {
-    match (payload.members(), payload.value()) {
-        (Some(members), _) => if members.is_joint() { "C±" } else { "C" }.to_owned(),
-        (None, Some(value)) => value.to_string(),
-        (None, None) => "∅".to_owned(),
-    }
-}
-
-/// Shortens a value to fit into a cell.
-#[must_use]
-pub fn cell_text(value: &str) -> String {
-    match value.chars().count() {
-        ..=MAX_CELL_CHARS => value.to_owned(),
-        _ => value.chars().take(MAX_CELL_CHARS - 1).chain(['…']).collect(),
-    }
 }
 
 /// Estimates the width of a bold text in the page's font, in multiples of its font size.

@@ -16,7 +16,7 @@ use rand_pcg::Pcg32;
 use rand_pcg::rand_core::Rng;
 use test_support::cases::{has_fresh_seeds, seeds};
 use test_support::harness::TestCluster;
-use test_support::{s, servers, value};
+use test_support::{s, servers, typed_value};
 use text::{Texts, key};
 
 type Past = VecDeque<Rc<Moment>>;
@@ -26,7 +26,7 @@ fn random_command(cluster: &Cluster, random: &mut Pcg32, topic: Topic) -> Comman
     let mut below = |count: usize| random.next_u32() as usize % count;
     let [server, other] = [(); 2].map(|()| s(below(cluster.nodes().len()) + 1));
     match below(80) {
-        0..=3 => Command::Request(Some(server), value("x")),
+        0..=3 => Command::Request(Some(server), typed_value(cluster.steps() as usize)),
         4 => Command::Timeout(server),
         5 => Command::Crash(server),
         6..=10 => Command::Restart(server),

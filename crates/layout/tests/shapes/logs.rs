@@ -6,11 +6,12 @@ use std::rc::Rc;
 
 use cluster::Command;
 use cluster::history::Moment;
-use layout::{CellStatus, LogEntry, LogWindow, Logs};
+use layout::{CellStatus, CellText, LogEntry, LogWindow, Logs, text_length};
 use raft::{Index, Term};
 use test_support::harness::TestCluster;
 use test_support::{
-    append_entries, at, compacted, persistent_state, request, s, servers, simple, value,
+    TYPED_VALUES, append_entries, at, compacted, persistent_state, request, s, servers, simple,
+    typed_value, value,
 };
 
 type Past = VecDeque<Rc<Moment>>;
@@ -70,13 +71,20 @@ fn with_leader(servers: usize) -> TestCluster {
 #[test]
 fn a_window_shows_the_end_and_the_next_free_index() {
     for (longest, columns, first) in
-        [(0, 20, 1), (1, 20, 1), (19, 20, 1), (20, 20, 2), (1_000, 20, 982), (10_000, 1, 10_001)]
+        [(0, 20, 1), (1, 20, 1), (19, 20, 1), (20, 20, 2), (1_000, 20, 982), (10_000, 6, 9_996)]
     {
         let window = LogWindow::new(None, columns, longest);
         assert_eq!((window.first, window.is_at_end()), (first, true), "{longest}, {columns}");
         assert_eq!((window.earlier(), window.later()), (first - 1, 0));
         assert!(window.indexes().contains(&(longest + 1)), "the next free index is visible");
         assert_eq!(window.indexes().count(), columns);
+    }
+}
+
+#[test]
+fn a_narrow_window_has_no_empty_column_while_entries_are_hidden() {
+    for columns in 1..=5 {
+        assert_eq!(*LogWindow::new(None, columns, 100).indexes().end(), 100);
     }
 }
 
@@ -308,19 +316,39 @@ fn only_the_visible_cells_of_a_long_log_are_built() {
 
 #[test]
 fn the_state_machine_is_summarized_by_variable_or_in_order() {
-    let cases: [(&[&str], &str); 4] = [
+    let cases: [(&[&str], &str); 6] = [
         (&["a", "b"], "ab"),
         (&["x=3", "y=5", "x=4"], "x=4 y=5"),
-        (&["add", "b"], "add b"),
-        (&["a", "x=3"], "a x=3"),
+        (&["add", "b"], "add, b"),
+        (&["a", "x=3"], "a, x=3"),
+        (&["1", "2"], "1, 2"),
+        (&["你", "好"], "你, 好"),
     ];
     for (values, expected) in cases {
         let mut sim = with_leader(1);
         for value in values {
             sim.apply(request(value));
         }
-        assert_eq!(table(&sim, 8).rows[0].machine, expected);
+        assert_eq!(table(&sim, 8).rows[0].machine.plain(), expected);
         sim.crash(&[1]);
-        assert_eq!(table(&sim, 8).rows[0].machine, "");
+        assert_eq!(table(&sim, 8).rows[0].machine.plain(), "");
+    }
+}
+
+#[test]
+fn a_value_is_cut_only_beyond_the_length_and_keeps_both_of_its_ends() {
+    for nth in 0..TYPED_VALUES.len() {
+        let value = typed_value(nth);
+        for max_length in 6..=raft::MAX_VALUE_BYTES {
+            let text = CellText::new(&raft::Payload::Value(value), max_length).text;
+            let Some((start, end)) = text.split_once('…') else {
+                assert!(text == value.as_str() && text_length(&text) <= max_length, "{text}");
+                continue;
+            };
+            assert!(text_length(value.as_str()) > max_length, "{text}");
+            assert!(text_length(&text) <= max_length, "{text}");
+            assert!(!start.is_empty() && value.as_str().starts_with(start), "{text}");
+            assert!(!end.is_empty() && value.as_str().ends_with(end), "{text}");
+        }
     }
 }

@@ -6,7 +6,7 @@ use layout::{Point, Rect, Space};
 use raft::{ServerId, ServerSet};
 use rand_pcg::Pcg32;
 use rand_pcg::rand_core::Rng;
-use test_support::{s, servers, value};
+use test_support::{TYPED_VALUES, s, servers, typed_value, value};
 
 /// The stage on a 1920×1080 screen. All these sizes are the space that remains once `shell.css` has
 /// laid out the rest of the page.
@@ -80,7 +80,13 @@ fn random_command(cluster: &Cluster, random: &mut Pcg32) -> Option<Command> {
     let in_flight = cluster.network().envelopes();
     let message = (!in_flight.is_empty()).then(|| in_flight[below(in_flight.len())].id);
     Some(match below(60) {
-        0..=3 => Command::Request(None, value(["x", "y=5", "counter"][below(3)])),
+        0..=3 => Command::Request(
+            None,
+            match below(3 * TYPED_VALUES.len()) {
+                nth if nth % 3 == 0 => value("x"),
+                nth => typed_value(nth),
+            },
+        ),
         4 => Command::Timeout(server),
         5 => Command::Crash(server),
         6..=8 => Command::Restart(server),

@@ -1,0 +1,206 @@
+//! The one way to write several values: in a caption, on a label, as a read's result and as a
+//! server's state.
+
+use std::fmt;
+
+use cluster::history::Moment;
+use cluster::{Cluster, EventKind, Node, ServerEvent};
+use raft::{Effect, Payload, ServerId, StateMachine, Value};
+use text::{Arg, Texts, key};
+
+use crate::format::{list, payload};
+
+/// The maximum number of commands in the summary of a state machine. Older commands are left out.
+const MAX_SUMMARIZED: usize = 100;
+
+/// The maximum number of characters of a read's result.
+const MAX_RESULT_CHARS: usize = 24;
+
+/// Values in the order in which they are written.
+#[derive(Clone, PartialEq, Eq, Default)]
+pub struct Values {
+    labels: Vec<String>,
+    /// What goes between labels that cannot be mistaken for one value, such as letters or
+    /// assignments. Without it, each label is set apart by a comma and its own quotation marks.
+    separator: Option<&'static str>,
+    /// Whether earlier values were left out.
+    has_earlier: bool,
+    /// The number of later values that were left out.
+    later: usize,
+}
+
+impl fmt::Debug for Values {
+    fn fmt(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
+        self.plain().fmt(formatter)
+    }
+}
+
+impl Values {
+    /// Lists the first entries, as many as fit in `max_chars` but at least one.
+    pub(crate) fn of_entries<'a>(
+        payloads: impl IntoIterator<Item = &'a Payload>,
+        max_chars: usize,
+    ) -> Self {
+        let payloads: Vec<&Payload> = payloads.into_iter().collect();
+        let are_letters = payloads.iter().filter_map(|entry| entry.value()).all(is_letter);
+        let mut labels: Vec<String> = payloads.into_iter().map(payload).collect();
+        let length = |count: usize| {
+            let listed: usize = labels[..count].iter().map(|label| label.chars().count() + 1).sum();
+            let later = labels.len() - count;
+            listed - 1 + if later > 0 { format!(" +{later}").len() } else { 0 }
+        };
+        let fitting = (1..=labels.len()).rev().find(|&count| length(count) <= max_chars);
+        let later = labels.len().saturating_sub(fitting.unwrap_or(1));
+        labels.truncate(labels.len() - later);
+        Self { labels, separator: are_letters.then_some(" "), has_earlier: false, later }
+    }
+
+    /// Summarizes a state machine. If all commands are assignments such as `x=3`, the summary has
+    /// each variable's latest value. Otherwise it lists the commands in order.
+    #[must_use]
+    pub fn of_state(state: &StateMachine) -> Self {
+        let skipped = state.values().len().saturating_sub(MAX_SUMMARIZED);
+        Self::summary(state.values().skip(skipped).collect())
+    }
+
+    fn summary(mut commands: Vec<&Value>) -> Self {
+        fn variable(command: &Value) -> Option<&str> {
+            command.as_str().split_once('=').map(|(name, _)| name)
+        }
+        let separator = if commands.iter().all(|command| variable(command).is_some()) {
+            // The newest value of each variable comes first, and is kept.
+            commands.reverse();
+            diagnosis::sort_by_key(&mut commands, |command| variable(command));
+            commands.dedup_by_key(|command| variable(command));
+            Some(" ")
+        } else {
+            commands.iter().copied().all(is_letter).then_some("")
+        };
+        let labels = commands.iter().map(ToString::to_string).collect();
+        Self { labels, separator, has_earlier: false, later: 0 }
+    }
+
+    /// Returns the state that `server` returned as `text` to a read in this moment.
+    #[must_use]
+    pub fn of_read(moment: &Moment, server: ServerId, text: &str) -> Self {
+        let applied = moment.events.iter().filter_map(|event| match &event.kind {
+            EventKind::Server(ServerEvent::Acted(actor, acted)) if *actor == server => {
+                match &acted.effect {
+                    Effect::Applied { payload, .. } => Some(payload),
+                    _ => None,
+                }
+            }
+            _ => None,
+        });
+        Self::of_result(Some(&moment.before), server, applied.collect(), text)
+    }
+
+    /// Divides a read's result into its values. The event has only their concatenation `text`, so
+    /// this looks them up in the cluster `before` the step and in what the server has `applied` since.
+    pub(crate) fn of_result(
+        before: Option<&Cluster>,
+        server: ServerId,
+        applied: Vec<&Payload>,
+        text: &str,
+    ) -> Self {
+        let nodes = before.map_or(&[][..], Cluster::nodes);
+        let own = state_of(nodes.get(server.slot()));
+        let own = own.chain(applied.into_iter().filter_map(Payload::value)).collect();
+        // A server that has just installed a snapshot has the state of another one.
+        let others = nodes.iter().map(|node| state_of(Some(node)).collect());
+        let found = [own].into_iter().chain(others).find_map(|state| prefix_spelling(state, text));
+        let result = match found {
+            Some(mut commands) => {
+                Self::summary(commands.split_off(commands.len().saturating_sub(MAX_SUMMARIZED)))
+            }
+            None => {
+                let labels = text.chars().map(String::from).collect();
+                Self { labels, separator: Some(""), ..Self::default() }
+            }
+        };
+        result.ending(|text| text.trim_start_matches('…').chars().count() <= MAX_RESULT_CHARS)
+    }
+
+    /// Leaves out the earliest values until the [plain text](Self::plain) `fits`. The last value
+    /// stays, because half a value would read as another one.
+    #[must_use]
+    pub fn ending(mut self, fits: impl Fn(&str) -> bool) -> Self {
+        let all = std::mem::take(&mut self.labels);
+        let last = |count: usize| Self {
+            labels: all[all.len() - count..].to_vec(),
+            has_earlier: self.has_earlier || count < all.len(),
+            ..self.clone()
+        };
+        let whole = last(all.len());
+        if all.len() < 2 || fits(&whole.plain()) {
+            return whole;
+        }
+        let fitting = (2..all.len()).map(last).take_while(|ending| fits(&ending.plain()));
+        fitting.last().unwrap_or_else(|| last(1))
+    }
+
+    /// Returns whether there are no values.
+    #[must_use]
+    pub fn is_empty(&self) -> bool {
+        self.labels.is_empty()
+    }
+
+    /// Returns the values without quotation marks, such as `a b +5` or `…10, 20`.
+    #[must_use]
+    pub fn plain(&self) -> String {
+        let earlier = if self.has_earlier { "…" } else { "" };
+        let labels = self.labels.join(self.separator.unwrap_or(", "));
+        match self.later {
+            0 => format!("{earlier}{labels}"),
+            later => format!("{earlier}{labels} +{later}"),
+        }
+    }
+
+    /// Returns the values for a sentence, such as `“a b”` or `“hello” and “world”`.
+    #[must_use]
+    pub fn quoted(&self, texts: &Texts) -> String {
+        let quote = |text: String| texts.with(key!("values-quoted"), &[("value", text.into())]);
+        if self.separator.is_some() {
+            return quote(self.plain());
+        }
+        let earlier = if self.has_earlier { "…" } else { "" };
+        let later = (self.later > 0)
+            .then(|| texts.with(key!("values-later"), &[("count", self.later.into())]));
+        format!("{earlier}{}", list(texts, self.labels.iter().cloned().map(quote).chain(later)))
+    }
+
+    /// Returns the `values` argument of a text.
+    pub(crate) fn arg(&self, texts: &Texts) -> (&'static str, Arg) {
+        ("values", self.quoted(texts).into())
+    }
+
+    /// Returns the `quotes` argument of a text, which selects the grammatical number.
+    pub(crate) fn number_arg(&self) -> (&'static str, Arg) {
+        let is_plural = self.separator.is_none() && self.labels.len() + self.later > 1;
+        ("quotes", if is_plural { "several" } else { "single" }.into())
+    }
+}
+
+/// Returns whether a value is one Latin or Cyrillic letter. Digits and Chinese characters would
+/// combine into other values.
+fn is_letter(value: &Value) -> bool {
+    let mut characters = value.as_str().chars();
+    let first = characters.next();
+    characters.next().is_none() && matches!(first, Some('a'..='z' | 'A'..='Z' | 'Ё'..='ё'))
+}
+
+fn state_of(node: Option<&Node>) -> impl Iterator<Item = &Value> {
+    let server = node.and_then(Node::server);
+    server.into_iter().flat_map(|server| server.volatile().state_machine.values())
+}
+
+/// Returns the first of the `values` if their concatenation is `text`.
+fn prefix_spelling<'a>(mut values: Vec<&'a Value>, text: &str) -> Option<Vec<&'a Value>> {
+    let (mut rest, mut count) = (text, 0);
+    while !rest.is_empty() {
+        rest = rest.strip_prefix(values.get(count)?.as_str())?;
+        count += 1;
+    }
+    values.truncate(count);
+    Some(values)
+}
