@@ -7,12 +7,11 @@ use app_state::{
 };
 use cluster::{Cluster, Command};
 use text::{Key, key};
-use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
-use crate::status::notice::{NOTICE, NoticeLine, notice_text, reason_to_disable};
+use super::request::{Field, Request};
+use crate::status::notice::{NoticeLine, notice_text, reason_to_disable};
 use crate::ui::button::Button;
-use crate::ui::draft::use_draft;
 use crate::ui::icon::Icon;
 use crate::ui::shared::{Shared, use_shared};
 use crate::ui::speed::speed_buttons;
@@ -26,9 +25,7 @@ pub fn action_bar(state: &AppState) -> Html {
             <ClockButtons ..ClockProps::of(state) />
             <ClusterButtons cluster={state.cluster().clone()}
                 split_open={state.ui().panel() == Some(Panel::Split)}
-                typed_value={state.ui().typed_value().to_owned()}
-                next_letter={state.ui().next_letter()} has_notice={state.ui().notice().is_some()}
-                is_invalid={matches!(state.ui().notice(), Some(Notice::Value(_)))} />
+                field={Field::of(state)} />
             <RevealToggle label={key!("button-more-controls")} name="more-controls" />
         </footer>
     }
@@ -158,14 +155,7 @@ struct ClusterButtonsProps {
     cluster: Rc<Cluster>,
     /// Whether the Split panel is open.
     split_open: bool,
-    /// The value that the user has typed for the next client request.
-    typed_value: String,
-    /// The default value, which is sent if the field is empty.
-    next_letter: String,
-    /// Whether a notice is shown. Typing dismisses it.
-    has_notice: bool,
-    /// Whether the typed value was rejected.
-    is_invalid: bool,
+    field: Field,
 }
 
 /// Renders the buttons that act on the cluster as a whole.
@@ -189,65 +179,7 @@ fn ClusterButtons(props: &ClusterButtonsProps) -> Html {
                 onclick={shared.callback(ClusterAction::Execute(Command::SplitVote))} />
             <Button name={shared.command_label(&Command::Read(None))} key_name="Q" action="read"
                 reason={reason(ClusterAction::Read(None))} onclick={shared.callback(ClusterAction::Read(None))} />
-            <span class="request">
-                <RequestValue value={props.typed_value.clone()}
-                    next_letter={props.next_letter.clone()} has_notice={props.has_notice}
-                    is_invalid={props.is_invalid} />
-                <Button name={shared.text(key!("button-request"))} key_name="R" action="request"
-                    reason={reason(ClusterAction::Request(None))}
-                    onclick={shared.callback(ClusterAction::Request(None))} />
-            </span>
+            <Request field={props.field.clone()} reason={reason(ClusterAction::Request(None))} />
         </div>
-    }
-}
-
-#[derive(Clone, PartialEq, Properties)]
-struct RequestValueProps {
-    value: String,
-    next_letter: String,
-    /// Whether a notice is shown. Typing dismisses it.
-    has_notice: bool,
-    /// Whether the typed value was rejected.
-    is_invalid: bool,
-}
-
-/// Renders the input field for the value of a client request. Pressing Enter sends the request.
-/// Enter and Escape both remove focus from the field, so that the page's keyboard shortcuts work
-/// again.
-#[component]
-fn RequestValue(props: &RequestValueProps) -> Html {
-    let shared = use_shared();
-    let value = use_draft(shared.draft(), &props.value);
-    let oninput = {
-        let (shared, has_notice) = (shared.clone(), props.has_notice);
-        Callback::from(move |event: InputEvent| {
-            let field: HtmlInputElement = event.target_unchecked_into();
-            if has_notice {
-                shared.dispatch(UiAction::SetRequestValue(field.value()));
-            } else {
-                shared.draft().set(field.value());
-            }
-        })
-    };
-    let onkeydown = {
-        let shared = shared.clone();
-        Callback::from(move |event: KeyboardEvent| {
-            if event.key() == "Enter" {
-                shared.dispatch(ClusterAction::Request(None));
-            }
-            if matches!(event.key().as_str(), "Enter" | "Escape") {
-                let field: HtmlInputElement = event.target_unchecked_into();
-                // This cannot fail for a field that has focus.
-                let _ = field.blur();
-            }
-        })
-    };
-    html! {
-        <input class="request-value" type="text" autocomplete="off" spellcheck="false"
-            aria-label={shared.text(key!("request-value"))}
-            aria-invalid={props.is_invalid.then_some("true")}
-            aria-describedby={props.is_invalid.then_some(NOTICE)}
-            {value} placeholder={props.next_letter.clone()}
-            {oninput} {onkeydown} />
     }
 }

@@ -5,6 +5,7 @@ pub mod controls;
 pub mod deferred;
 pub mod header;
 pub mod projector;
+mod request;
 pub mod root;
 pub mod script_bar;
 mod shortcuts;

@@ -45,7 +45,7 @@ pub fn NoticeLine(props: &NoticeProps) -> Html {
             </>
         }
     };
-    let is_value_error = matches!(props.notice, Some(Notice::Value(_)));
+    let is_value_error = props.notice.as_ref().is_some_and(Notice::is_about_value);
     html! {
         <p id={NOTICE} class={classes!("notice", is_value_error.then_some("of-value"), props.class.clone())} role="status">
             { props.notice.as_ref().map(line) }
@@ -184,6 +184,13 @@ pub(crate) fn notice_text(texts: &Texts, notice: &Notice) -> String {
             texts.with(key!("notice-full-events"), &[("most", MAX_MOMENTS.into())])
         }
         Notice::Value(error) => explain::value_error(texts, *error),
+        Notice::LongValue(fitting) => {
+            let limit = explain::value_error(texts, raft::ValueError::TooLong);
+            texts.with(
+                key!("value-fits"),
+                &[("limit", limit.into()), ("text", fitting.clone().into())],
+            )
+        }
         Notice::NoTexts(language) => {
             texts.with(key!("notice-no-texts"), &[("language", language.name().into())])
         }

@@ -33,6 +33,7 @@ fn a_typed_value_is_sent() {
     assert_eq!(field.property("value"), "x = 1", "other actions keep the typed text");
     page.click("Client request");
     assert_eq!(field.property("value"), "", "the field is cleared");
+    assert!(!field.has_focus(), "a click leaves the field");
     field.click();
     page.press(&["ж", "Enter"]);
     assert!(!field.has_focus(), "Enter leaves the field");
@@ -53,16 +54,16 @@ fn an_invalid_value_is_rejected_with_a_message() {
     page.click("Pause");
     let before = page.state();
     let forbidden = |character: &str| t!("value-forbidden", character = character);
-    let long = t!("value-too-long", most = 16);
+    let long = |text: &str| t!("value-fits", limit = t!("value-too-long", most = 16), text = text);
     let forty = "abcdefghij".repeat(4);
     let wide = "日本".repeat(4);
     let cases: [(&str, &str); 7] = [
-        ("a b\"#@", forbidden(" ")),
+        ("a b\"#@", forbidden("\"")),
         ("#", forbidden("#")),
         ("x@1", forbidden("@")),
         ("\"", forbidden("\"")),
-        (&forty, long),
-        (&wide, long),
+        (&forty, long("abcdefghijabcdef")),
+        (&wide, long("日本日本日")),
         ("no-op", t!("value-reserved")),
     ];
     let field = page.find("textbox", t!("request-value"));
@@ -72,6 +73,9 @@ fn an_invalid_value_is_rejected_with_a_message() {
         page.click("Client request");
         assert_eq!(page.status(), sentence, "for {value:?}");
         assert_eq!(field.property("value"), value, "the field keeps the invalid value");
+        assert!(field.has_focus(), "the field keeps the focus");
+        page.press(&["Enter"]);
+        assert!(field.has_focus(), "the field keeps the focus after Enter");
     }
     assert_eq!(page.state(), before);
     field.type_text("s");

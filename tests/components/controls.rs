@@ -195,8 +195,9 @@ fn a_failed_action_is_reported_in_the_status_line() {
             Action::Cluster(ClusterAction::Request(None)),
         )
     };
-    assert_eq!(type_and_ask("a b"), en!("value-forbidden", character = " "));
-    assert_eq!(type_and_ask(&"x".repeat(40)), en!("value-too-long", most = 16_u64));
+    assert_eq!(type_and_ask("a#b"), en!("value-forbidden", character = "#"));
+    let limit = en!("value-too-long", most = 16_u64);
+    assert_eq!(type_and_ask("сообщение"), en!("value-fits", limit = limit, text = "сообщени"));
     assert_eq!(type_and_ask("no-op"), en!("value-reserved"));
 }
 

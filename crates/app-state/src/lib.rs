@@ -63,7 +63,7 @@ pub use self::reading_timer::{READING_MS, ReadingTimer};
 pub use self::room::{RoomKeys, RoomRole, RoomStep};
 pub use self::seat::{Prompt, Seats, Verdict};
 pub use self::state::AppState;
-pub use self::ui::{Panel, Ui};
+pub use self::ui::{Panel, Ui, parse_typed_value};
 pub use self::undo::MAX_UNDO;
 pub use self::undo_label::UndoLabel;
 pub use self::url_parameters::{UrlOptions, parse_page_parameter, parse_url_options};

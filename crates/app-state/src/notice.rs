@@ -24,6 +24,8 @@ pub enum Notice {
     Unattainable(Unattainable),
     /// The value that the user typed is invalid.
     Value(raft::ValueError),
+    /// The value that the user typed is too long, and only this part of it fits.
+    LongValue(String),
     /// The lessons failed to load.
     NoLessons,
     /// No lesson has this id.
@@ -85,6 +87,12 @@ pub enum Notice {
 }
 
 impl Notice {
+    /// Returns whether the notice refuses the text of the request field.
+    #[must_use]
+    pub fn is_about_value(&self) -> bool {
+        matches!(self, Self::Value(_) | Self::LongValue(_))
+    }
+
     /// Returns whether the user can continue only by starting a new run from the current cluster.
     #[must_use]
     pub fn requires_new_run(&self) -> bool {

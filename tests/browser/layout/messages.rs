@@ -10,8 +10,9 @@ fn find_problems(page: &Page, when: &str) -> Vec<String> {
     found.iter().map(|problem| format!("{when}: {problem}")).collect()
 }
 
-/// Steps through two requests, a split vote and a partition, with a duplicate selected.
-fn check_at_rest(servers: usize, lang: &str) {
+/// Steps through two requests, a split vote and a partition, with a duplicate selected. The first
+/// request has the value `typed`.
+fn check_at_rest(servers: usize, lang: &str, typed: &str) {
     let query = format!("seed=3&speed=20&servers={servers}&lang={lang}");
     let page = Page::open_with(LAPTOP, REDUCED_MOTION, &query);
     page.wait_for_leader();
@@ -22,7 +23,9 @@ fn check_at_rest(servers: usize, lang: &str) {
             all.extend(find_problems(&page, &format!("{when} at {screen:?}")));
         }
     };
-    page.press(&["h", "r", "r", "ArrowRight", "ArrowRight"]);
+    page.press(&["h"]);
+    page.find("textbox", t!(lang => "request-value")).type_text(typed);
+    page.press(&["Enter", "r", "ArrowRight", "ArrowRight"]);
     check_screens("after two requests");
     page.press(&["ArrowDown", "z"]);
     check_screens("with a duplicate");
@@ -45,17 +48,17 @@ fn check_at_rest(servers: usize, lang: &str) {
 
 #[test]
 fn three_servers_in_chinese() {
-    check_at_rest(3, "zh");
+    check_at_rest(3, "zh", "你好世界");
 }
 
 #[test]
 fn five_servers_in_russian() {
-    check_at_rest(5, "ru");
+    check_at_rest(5, "ru", "привет");
 }
 
 #[test]
 fn nine_servers_in_english() {
-    check_at_rest(9, "en");
+    check_at_rest(9, "en", "SET X=10");
 }
 
 #[test]

@@ -54,9 +54,17 @@ impl Survey<'_> {
         self.found.extend(found.iter().map(|problem| format!("{when}, {problem}")));
     }
 
-    /// Goes through a replication, a crash, a split vote and a partition.
+    /// Goes through a replication, a crash, a split vote and a partition. The Russian talk has a
+    /// typed value.
     fn demonstrate(&mut self) {
-        self.page.press(&["r"]);
+        if self.lang == "ru" {
+            self.page.find("textbox", t!("ru" => "request-value")).type_text("ШИФРОВКА");
+            self.check("a typed value");
+            self.page.press(&["Enter"]);
+            assert_eq!(self.page.texts(".log-table .entry b"), ["ШИФРОВКА"]);
+        } else {
+            self.page.press(&["r"]);
+        }
         self.page.script::<()>("document.querySelector('.askable').click();", &[]);
         self.check("an entry in danger");
         for when in ["an append", "a commit"] {

@@ -2,15 +2,17 @@
 //! (the feedback on the last action).
 
 mod panel;
+mod typed_value;
 
 use std::rc::Rc;
 
 use cluster::history::Branch;
 use cluster::{Cluster, Command, EnvelopeId};
-use raft::{BrokenRules, EntryId, ServerId, ServerSet, Value, ValueError};
+use raft::{BrokenRules, EntryId, ServerId, ServerSet, Value};
 use share::View;
 
 pub use self::panel::Panel;
+pub use self::typed_value::parse_typed_value;
 use crate::notice::Notice;
 
 /// The state of the user interface. Nothing in it affects the simulation.
@@ -218,10 +220,9 @@ impl Ui {
     }
 
     /// Returns the value of the next client request.
-    pub(crate) fn request_value(&self) -> Result<Value, ValueError> {
-        // Values cannot contain spaces, so accept `x = 3` as `x=3`.
-        let typed = self.typed_value().split('=').map(str::trim).collect::<Vec<_>>().join("=");
-        Value::new(&if typed.is_empty() { self.next_letter() } else { typed })
+    pub(crate) fn request_value(&self) -> Result<Value, Notice> {
+        let letter = || Value::new(&self.next_letter()).map_err(Notice::Value);
+        parse_typed_value(self.typed_value())?.map_or_else(letter, Ok)
     }
 
     /// Prepares for the next request after one has been sent. Clears the typed value, or moves on

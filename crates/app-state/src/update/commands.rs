@@ -120,7 +120,7 @@ fn in_flight(state: &AppState) -> Vec<EnvelopeId> {
 }
 
 fn request(state: &mut AppState, server: Option<ServerId>) -> Outcome {
-    let value = state.ui.request_value().map_err(Notice::Value)?;
+    let value = state.ui.request_value()?;
     perform(state, &ClusterAction::Execute(Command::Request(server, value)))?;
     state.ui.consume_request_value();
     Ok(())

@@ -1,9 +1,10 @@
 //! Tests of client requests, which carry the typed value or else the next letter of the alphabet.
 
-use app_state::{AppState, ClusterAction, Notice, RunAction, UiAction};
+use app_state::{AppState, ClusterAction, Notice, RunAction, UiAction, parse_typed_value};
 use cluster::{ClientEvent, EventKind, Refusal};
 use raft::{MAX_VALUE_BYTES, ValueError};
 use test_support::value;
+use test_support::{TYPED_VALUES, typed_value};
 
 use super::page::TestApp;
 
@@ -59,10 +60,8 @@ fn a_request_to_a_follower_is_redirected() {
 fn an_invalid_value_is_reported_and_stays_in_the_field() {
     let (mut app, _) = TestApp::with_leader(3);
     let invalid = [
-        ("a b".to_owned(), ValueError::Forbidden(' ')),
         ("say\"".to_owned(), ValueError::Forbidden('"')),
         ("a@1".to_owned(), ValueError::Forbidden('@')),
-        ("x".repeat(MAX_VALUE_BYTES + 1), ValueError::TooLong),
         ("no-op".to_owned(), ValueError::Reserved),
     ];
     for (typed, error) in invalid {
@@ -76,6 +75,29 @@ fn an_invalid_value_is_reported_and_stays_in_the_field() {
     app.apply(UiAction::SetRequestValue("<b>&amp;".to_owned()));
     app.apply(ClusterAction::Request(None));
     assert_eq!(last_request(&app), "<b>&amp;");
+}
+
+#[test]
+fn words_are_sent_and_a_long_text_is_refused_with_the_part_that_fits() {
+    let (mut app, _) = TestApp::with_leader(3);
+    for (nth, typed) in TYPED_VALUES.into_iter().enumerate() {
+        app.apply(UiAction::SetRequestValue(format!(" {typed}\u{3000}")));
+        app.apply(ClusterAction::Request(None));
+        assert_eq!(last_request(&app), typed_value(nth).as_str());
+        let long = [typed; MAX_VALUE_BYTES].join(" ");
+        let Err(Notice::LongValue(fitting)) = parse_typed_value(&long) else {
+            panic!("{long} is not refused for its length");
+        };
+        app.apply(UiAction::SetRequestValue(long.clone()));
+        app.assert_rejected(ClusterAction::Request(None), Notice::LongValue(fitting.clone()));
+        let rest = long.strip_prefix(&fitting).expect("the notice quotes the text as it was typed");
+        let next = rest.trim_start().chars().next().expect("something does not fit");
+        let longer = &long[..long.len() - rest.trim_start().len() + next.len_utf8()];
+        assert!(
+            parse_typed_value(&fitting).is_ok() && parse_typed_value(longer).is_err(),
+            "{long}"
+        );
+    }
 }
 
 #[test]
