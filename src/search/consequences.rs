@@ -8,7 +8,7 @@ use text::{Arg, key};
 use yew::prelude::*;
 
 use super::client::{SearchHandle, use_search};
-use super::protocol::{SearchLimit, SearchReport, SearchRequest, SearchStats};
+use super::protocol::{SearchLimit, SearchReport, SearchRequest};
 use super::walkthrough::compose;
 use crate::ui::button::Button;
 use crate::ui::icon::Icon;
@@ -72,10 +72,8 @@ pub fn Consequences(props: &ConsequencesProps) -> Html {
 /// Describes the search's progress or result.
 fn describe_report(shared: &Shared, report: &SearchReport) -> AttrValue {
     let texts = &shared.texts;
-    let nothing_within = |depth: usize, stats: &SearchStats| {
-        let args = [("depth", depth.into()), ("states", stats.states.into())];
-        texts.with(key!("lookahead-nothing"), &args).into()
-    };
+    let nothing_within =
+        |depth: usize| texts.with(key!("lookahead-nothing"), &[("depth", depth.into())]).into();
     match report {
         SearchReport::Searching(stats) => {
             texts.with(key!("lookahead-goes-on"), &[("states", stats.states.into())]).into()
@@ -86,10 +84,10 @@ fn describe_report(shared: &Shared, report: &SearchReport) -> AttrValue {
                 [("property", Arg::from(name.unwrap_or_default())), ("events", (*events).into())];
             texts.with(key!("lookahead-harm"), &args).into()
         }
-        SearchReport::Nothing(stats) => nothing_within(stats.depth, stats),
+        SearchReport::Nothing(stats) => nothing_within(stats.depth),
         SearchReport::GaveUp(SearchLimit::States(_) | SearchLimit::Megabytes(_), stats) => {
             // The search stopped partway through its deepest level, so do not count that level.
-            nothing_within(stats.depth.saturating_sub(1), stats)
+            nothing_within(stats.depth.saturating_sub(1))
         }
         SearchReport::Failed => shared.text(key!("search-failed")),
     }

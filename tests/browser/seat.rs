@@ -260,7 +260,7 @@ fn a_harmless_answer_reports_the_search_bounds() {
     loop {
         let shown = search_result(&page);
         if pattern!("lookahead-nothing").is_in(&shown) {
-            return;
+            return fit::assert_fits(&page, "after a harmless reply", ".outlook-answer");
         }
         page.until("the search makes progress", |page| search_result(page) != shown);
     }

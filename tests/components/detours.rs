@@ -59,3 +59,11 @@ fn no_screen_shows_a_countdown_that_a_walkthrough_ignores() {
         }
     }
 }
+
+#[test]
+fn a_participant_stays_at_the_violation_while_the_presenter_shows_its_aftermath() {
+    let frames = frames(show_what_breaks(fresh(3), BreakableRule::UpToDateCheck));
+    let aftermath = frames.iter().position(|frame| frame.timeline().overwritten_entry().is_some());
+    let aftermath = aftermath.expect("the entry is overwritten");
+    assert_eq!(mirrored(&frames[aftermath]).cluster(), frames[aftermath - 1].cluster());
+}

@@ -6,14 +6,14 @@ use app_state::{
     Action, AppState, ClockAction, ClusterAction, LessonAction, Notice, RunAction, SeatAction,
     TravelAction, UiAction,
 };
-use cluster::Property;
-use raft::{BreakableRule, BrokenRules};
+use cluster::{Property, Violation};
+use raft::{BreakableRule, BrokenRules, EntryId, ServerId};
 use raft_workshop::narration::narration;
 use raft_workshop::search::protocol::SearchRequest;
 use raft_workshop::search::rules::protected_property;
 use raft_workshop::search::walkthrough::{compose, prepared, walkthrough};
 use search::{Outcome, Search};
-use test_support::cases::seeds;
+use test_support::cases::{has_fresh_seeds, seeds};
 use yew::prelude::*;
 
 use super::render::{self, Rendered, en};
@@ -31,10 +31,14 @@ fn script_without_all(rules: BrokenRules) -> String {
     if let Some(script) = prepared(rules) {
         return script.to_owned();
     }
-    let mut search =
-        Search::new(SearchRequest::without(rules).model()).expect("the model is valid");
+    searched(&SearchRequest::without(rules))
+}
+
+/// Returns the walkthrough of what the search form finds.
+fn searched(request: &SearchRequest) -> String {
+    let mut search = Search::new(request.model()).expect("the model is valid");
     let Some(Outcome::Found(found)) = search.advance(u64::MAX) else {
-        panic!("{rules:?} are needed")
+        panic!("{request:?} has a violation")
     };
     compose(&found.script, None)
 }
@@ -105,6 +109,47 @@ fn assert_shows_the_rule(rule: BreakableRule, without: &[AppState], with: &[AppS
     );
 }
 
+/// Returns the followers that still have an entry which their leader lacks.
+fn followers_with(entry: EntryId, state: &AppState) -> Vec<ServerId> {
+    let cluster = state.cluster();
+    let has_entry = |server: &ServerId| {
+        let log = &cluster.node(*server).expect("the server exists").persistent().log;
+        log.term_at(entry.index) == Some(entry.term)
+    };
+    let newest_term = cluster.nodes().iter().map(|node| node.persistent().current_term).max();
+    let leader = cluster.leaders().find(|leader| Some(leader.current_term()) == newest_term);
+    let leader = leader.filter(|leader| !has_entry(&leader.id()));
+    leader.iter().flat_map(|leader| leader.receivers().iter()).filter(has_entry).collect()
+}
+
+/// Checks that no part of a walkthrough ends before the entry that it loses is gone, and that this
+/// takes one press which the page describes. Returns the number of such presses.
+fn assert_shows_the_loss(frames: &[AppState]) -> usize {
+    let violation = frames.iter().find_map(|frame| frame.cluster().violation());
+    let Some(&Violation::LeaderLacks { id, .. }) = violation else { return 0 };
+    let is_same_part = |one: &AppState, next: &AppState| {
+        one.history().branch().id() == next.history().branch().id()
+    };
+    let mut presses = 0;
+    for part in frames.chunk_by(is_same_part) {
+        let last = &part[part.len() - 1];
+        assert_eq!(followers_with(id, last), [], "{}", sentences(last));
+        let [.., before, _] = part else { continue };
+        if followers_with(id, before).is_empty() {
+            continue;
+        }
+        presses += 1;
+        assert!(render(last).has("[data-narration=overwritten]"), "{}", sentences(last));
+        assert!(render::page(last).has(".logs .removed"), "{}", sentences(last));
+        assert_eq!(last.cluster().violation(), before.cluster().violation());
+        assert!(last.committed_index() < Some(id.index));
+        if last.cluster().violation().is_some() {
+            assert_eq!(last.saved(), before.saved(), "the run ends at the violation");
+        }
+    }
+    presses
+}
+
 /// With `--nocapture`, this prints the sentences of every frame.
 #[test]
 fn every_rule_has_a_walkthrough_of_its_failure_and_of_the_rule_at_work() {
@@ -127,6 +172,8 @@ fn every_rule_has_a_walkthrough_of_its_failure_and_of_the_rule_at_work() {
         let lacks_rule = |frame: &&AppState| frame.cluster().settings().raft.broken.contains(rule);
         let (without, with) = frames.split_at(frames.iter().take_while(lacks_rule).count());
         assert_shows_the_rule(rule, without, with);
+        let overwrites = assert_shows_the_loss(&frames);
+        assert!(rule != BreakableRule::CurrentTermCommit || overwrites == 2, "Figure 8");
         for pair in frames.windows(2) {
             let [before, after] = pair else { unreachable!("a window has two frames") };
             let is_cleanup = |event: &cluster::Event| {
@@ -153,6 +200,39 @@ fn every_rule_has_a_walkthrough_of_its_failure_and_of_the_rule_at_work() {
 }
 
 #[test]
+fn any_search_result_that_loses_an_entry_shows_it_go() {
+    let mut overwrites = 0;
+    for seed in seeds(0..6_u64) {
+        let random = BuildHasherDefault::<DefaultHasher>::default().hash_one(seed) as usize;
+        let other = BreakableRule::ALL[random % BreakableRule::ALL.len()];
+        let rules = [BreakableRule::UpToDateCheck, other].into_iter().collect();
+        let mut request = SearchRequest::without(rules);
+        request.servers = request.servers.max(3 + (random >> 8) % 2);
+        let script = searched(&request);
+        overwrites +=
+            assert_shows_the_loss(&frames(apply(fresh(5), [Action::play_script(&script)])));
+    }
+    assert!(overwrites > 0 || has_fresh_seeds());
+}
+
+#[test]
+fn the_loss_after_a_false_vote_is_shown_although_the_leader_is_cut_off() {
+    let schedule = "cluster 5\nhold\ntimeout S1\nsettle\npartition S1 S2 S3 | S4 S5\nrequest \"a\"\nsettle\n\
+        crash S1\npartition S2 | S3 S4 S5\ndeviate S3 granted\ntimeout S5\nsettle\n\
+        expect violated leader-completeness\n";
+    let frames = frames(apply(fresh(5), [Action::play_script(&compose(schedule, None))]));
+    assert_eq!(assert_shows_the_loss(&frames), 1);
+    let note = render(&frames[frames.len() - 1]).plain_text(".walkthrough-note");
+    let sentences = [
+        en!("walkthrough-returns", server = "S1"),
+        en!("walkthrough-heals"),
+        en!("walkthrough-writes", value = "b"),
+        en!("walkthrough-erased-write", leader = "S5", value = "a"),
+    ];
+    assert_eq!(note, sentences.join(" "));
+}
+
+#[test]
 fn a_refused_step_is_the_caption() {
     let script = script_without(BreakableRule::CommitBeforeChange);
     let mut frames = frames(apply(fresh(5), [Action::play_script(&script)]));
@@ -164,13 +244,17 @@ fn a_refused_step_is_the_caption() {
     assert!(!render(frame).plain_text(".walkthrough-note").contains(&reason));
 }
 
-fn voting_twice() -> Vec<AppState> {
-    frames(apply(with_leader(5).0, [Action::play_script(&script_without(BreakableRule::VoteOnce))]))
-}
-
 #[test]
 fn a_walkthrough_survives_a_reload_and_still_leads_back() {
-    let frames = voting_twice();
+    for rule in [BreakableRule::VoteOnce, BreakableRule::UpToDateCheck] {
+        assert_survives_reloads(&frames(apply(
+            with_leader(5).0,
+            [Action::play_script(&script_without(rule))],
+        )));
+    }
+}
+
+fn assert_survives_reloads(frames: &[AppState]) {
     for (nth, frame) in frames.iter().enumerate() {
         let (restored, _) = AppState::restored(&frame.stored()).expect("the session is valid");
         let restored = restored
@@ -220,8 +304,8 @@ fn controls(state: &AppState) -> Vec<Action> {
 
 #[test]
 fn no_control_derails_a_walkthrough() {
-    use BreakableRule::{JointConsensus, RandomTimeouts, SessionDedup, VoteOnce};
-    for rule in [VoteOnce, JointConsensus, RandomTimeouts, SessionDedup] {
+    use BreakableRule::{JointConsensus, RandomTimeouts, SessionDedup, UpToDateCheck, VoteOnce};
+    for rule in [VoteOnce, JointConsensus, RandomTimeouts, SessionDedup, UpToDateCheck] {
         let frames = frames(apply(fresh(5), [Action::play_script(&script_without(rule))]));
         let ending = sentences(&frames[frames.len() - 1]);
         for seed in seeds(0..25_u64) {

@@ -12,7 +12,7 @@ use lesson::{Answers, FROM_A_FILE, Lesson};
 use share::store::{StoredCheckpoint, StoredLesson};
 use share::{AttachedLesson, Attachments, Opened, Saved};
 
-use crate::action::UiAction;
+use crate::action::{ClockAction, UiAction};
 use crate::history::Cursor;
 use crate::lesson::MISSING_LINE;
 use crate::notice::Notice;
@@ -80,6 +80,10 @@ impl AppState {
 
     fn notified(self, outcome: Result<(), Notice>) -> Self {
         match outcome {
+            // Any action computes the aftermath, and this one does nothing else.
+            Ok(()) if self.timeline.overwritten_entry().is_some() => {
+                self.after(ClockAction::Tick(0))
+            }
             Ok(()) => self,
             Err(notice) => self.after(UiAction::Notify(notice)),
         }

@@ -52,7 +52,7 @@ pub use self::attachments::SourceOf;
 pub use self::frame_clock::{Frame, FrameClock};
 pub use self::history::{
     DeviatingReply, Goal, MAX_NAME_CHARS, MAX_RESTORED_MOMENTS, Preset, Program, RECENT_MOMENTS,
-    Timeline, decides, decisive_rules, elects_unopposed, goal_from,
+    Timeline, decides, decisive_rules, elects_unopposed, goal_from, overwriting_commands,
 };
 pub use self::lesson::{
     Completion, Forward, Lessons, Reading, Record, Records, parse_track_parameter,

@@ -102,6 +102,9 @@ impl AppState {
             let known = servers.map(|server| server.volatile().commit_index).max();
             return reading.committed_on_previous_page().max(known);
         }
+        if let Some(lost) = self.timeline.overwritten_entry() {
+            return Some(lost.index - 1);
+        }
         let may_show = self.explains_entries() && self.seats.taken().is_empty();
         let safety = self.cluster().safety().filter(|_| may_show)?;
         Some(safety.committed_len() as Index)
@@ -123,7 +126,7 @@ impl AppState {
         let moments = self.spotlight.inspected().map_or(&[][..], |it| &it.moments);
         let end = self.narrated_timeline().map_or(self.position(), |seen| seen.position());
         let is_latest =
-            moments.first().is_some_and(|first| first.place + moments.len() as u64 == end);
+            moments.first().is_some_and(|first| first.place + moments.len() as u64 >= end);
         (self.position() - end) as usize + if is_latest { moments.len() } else { 1 }
     }
 

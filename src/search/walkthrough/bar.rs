@@ -8,7 +8,7 @@ use text::{Key, key};
 use yew::prelude::*;
 
 use super::launch::link_to;
-use super::notes::{conclusion, late_message, list, rule_note, surviving_state};
+use super::notes::{before_overwrite, conclusion, late_message, list, rule_note, surviving_state};
 use super::outline::{Frame, Outline};
 use crate::ui::button::Button;
 use crate::ui::clipboard::{copy, use_copy_status};
@@ -35,7 +35,8 @@ pub(super) fn Bar(BarProps { source, state }: &BarProps) -> Html {
     let frame = program.and_then(|program| outline.frame(program));
     let has_next = state.timeline().is_read_only() && !state.timeline().is_replay_over();
     let is_last = frame.is_some_and(|frame| frame.step == outline.last_step(frame));
-    let ending = frame.filter(|_| is_last && !outline.rules.is_empty());
+    let ending =
+        frame.filter(|frame| has_conclusion(&outline, *frame, state) && !outline.rules.is_empty());
     let classes = classes!(
         "walkthrough",
         frame.is_some_and(|frame| frame.is_difference).then_some("difference"),
@@ -61,6 +62,11 @@ pub(super) fn Bar(BarProps { source, state }: &BarProps) -> Html {
             <Details source={source.clone()} rules={outline.rules} />
         </section>
     }
+}
+
+/// Returns whether a frame shows a violation or ends its part.
+fn has_conclusion(outline: &Outline, frame: Frame, state: &AppState) -> bool {
+    frame.step == outline.last_step(frame) || state.cluster().violation().is_some()
 }
 
 /// Renders the name of the current part, and one dot for each of its steps.
@@ -93,13 +99,14 @@ fn heading(shared: &Shared, outline: &Outline, frame: Frame) -> Html {
 fn note(shared: &Shared, outline: &Outline, frame: Frame, state: &AppState) -> Html {
     let (texts, cluster) = (&*shared.texts, state.cluster());
     let about_rule = rule_note(texts, outline, frame);
-    let ending = (frame.step == outline.last_step(frame))
-        .then(|| conclusion(texts, outline, frame, cluster));
+    let ending =
+        has_conclusion(outline, frame, state).then(|| conclusion(texts, outline, frame, cluster));
     html! {
         <>
             if let Some(late) = late_message(texts, state) { { late }{ " " } }
             if let Some(about_rule) = about_rule { <span class="walkthrough-rule">{ about_rule }</span>{ " " } }
             if frame.step == 0 && outline.drops_messages { { texts.get(key!("walkthrough-drops")) } }
+            for cause in before_overwrite(texts, state, frame) { { cause }{ " " } }
             if let Some(ending) = ending { <b>{ ending }</b> }
             { surviving_state(texts, state).filter(|_| frame.has_rule && frame.is_difference) }
         </>

@@ -1,14 +1,18 @@
 //! Writes the script of a walkthrough.
 
-use app_state::Program;
-use cluster::{Cluster, Command, EventKind, Node, ServerEvent};
-use raft::{BreakableRule, BrokenRules, Effect};
-use script::Instruction;
+use app_state::{Program, overwriting_commands};
+use cluster::{Cluster, Command, EventKind, Node, Property, ServerEvent, Violation};
+use raft::{BreakableRule, BrokenRules, Effect, EntryId};
+use script::{Instruction, MessageOp, Selector};
 
 use super::schedule::{Played, Schedule, Step, commands, disabled_rules};
 
 /// The comment before the second part, whose first paragraph runs up to the step that differs.
 pub(super) const RULE_ACTS: &str = "# The same schedule with the rule, up to the first difference.";
+
+/// The comment above the step of the second part in which the entry is lost without harm.
+pub(super) const OVERWRITES: &str =
+    "# The new leader overwrites the entry, which is not committed.";
 
 /// Returns the walkthrough of a script from the model checker. If the script continues from an
 /// existing cluster instead of creating one, pass that cluster as `start`.
@@ -59,6 +63,24 @@ fn decisions(step: &Played) -> Vec<std::mem::Discriminant<Effect>> {
     effects.map(std::mem::discriminant).collect()
 }
 
+/// Returns the entry that a schedule loses although it is committed.
+fn lost_entry(failing: &Schedule) -> Option<EntryId> {
+    match *failing.play().pop()?.after.violation()? {
+        Violation::LeaderLacks { id, .. } => Some(id),
+        _ => None,
+    }
+}
+
+/// Returns the step in which the leader overwrites `entry` after a schedule, if it can.
+fn overwriting_step(schedule: &Schedule, entry: EntryId) -> Option<Step> {
+    let line = |command| match command {
+        Command::Deliver(id) => Instruction::Notes(MessageOp::Deliver, Selector::Number(id)),
+        command => Instruction::apply(command),
+    };
+    let commands = overwriting_commands(&schedule.play().pop()?.after, entry)?;
+    Some(commands.into_iter().map(line).collect())
+}
+
 /// Writes the script. `second_part` has the index of the first step that differs, and the schedule
 /// with the rules restored. `acting` are the rules that make that difference.
 fn write(
@@ -72,6 +94,12 @@ fn write(
     for (nth, step) in failing.steps.iter().enumerate() {
         let is_marked = second_part.is_some_and(|(difference, _)| difference == nth);
         paragraphs.push(paragraph(is_marked.then_some(mark.trim_end()), step));
+    }
+    let lost = lost_entry(failing);
+    let overwrite = |schedule| overwriting_step(schedule, lost?);
+    if overwrite(failing).is_some() {
+        let property = Property::LeaderCompleteness.name();
+        paragraphs.push(format!("{}\nexpect violated {property}\n", Program::AFTERMATH));
     }
     if let Some((difference, restored)) = second_part {
         let is_refused = restored.steps.len() <= difference;
@@ -87,6 +115,7 @@ fn write(
             &opening,
         ));
         paragraphs.extend(rest.iter().map(|step| paragraph(None, step)));
+        paragraphs.extend(overwrite(restored).map(|step| paragraph(Some(OVERWRITES), &step)));
     }
     paragraphs.join("\n")
 }

@@ -4,9 +4,11 @@ use std::rc::Rc;
 
 use app_state::AppState;
 use cluster::history::Moment;
-use cluster::{Cluster, EventKind, NetworkEvent, OperatorEvent, Property, Violation};
+use cluster::{
+    ClientEvent, Cluster, Event, EventKind, NetworkEvent, OperatorEvent, Property, Violation,
+};
 use raft::{BreakableRule, BrokenRules, EntryId};
-use text::{Texts, key};
+use text::{Arg, Texts, key};
 
 use super::outline::{Frame, Outline};
 
@@ -29,7 +31,7 @@ pub(super) fn rule_note(texts: &Texts, outline: &Outline, frame: Frame) -> Optio
     frame.is_difference.then(|| texts.with(key, &[("statement", statement.into())]))
 }
 
-/// Returns what the last frame of a part shows: what was lost, or what the rule has saved.
+/// Returns what a violation or the last frame of a part shows: what was lost, or what the rule has saved.
 pub(super) fn conclusion(
     texts: &Texts,
     outline: &Outline,
@@ -39,6 +41,9 @@ pub(super) fn conclusion(
     let is_about_liveness =
         outline.property.is_none() && outline.rules.contains(BreakableRule::RandomTimeouts);
     let key = match (cluster.violation(), outline.property) {
+        (Some(&Violation::LeaderLacks { id, .. }), _) if frame.is_overwrite => {
+            return loss(texts, id, cluster);
+        }
         (Some(violation), _) => return damage(texts, violation, cluster),
         _ if is_about_liveness && frame.has_rule && cluster.leader().is_some() => {
             key!("walkthrough-saved-liveness")
@@ -51,7 +56,7 @@ pub(super) fn conclusion(
         }
         _ if !frame.has_rule => key!("walkthrough-reached"),
         (None, Some(Property::ElectionSafety)) => key!("walkthrough-saved-election"),
-        (None, Some(Property::LeaderCompleteness)) if leader_lacks_entry(cluster) => {
+        (None, Some(Property::LeaderCompleteness)) if frame.is_overwrite => {
             key!("walkthrough-saved-uncommitted")
         }
         (None, Some(Property::LeaderCompleteness)) => key!("walkthrough-saved-entry"),
@@ -63,15 +68,33 @@ pub(super) fn conclusion(
     texts.get(key)
 }
 
-/// Returns whether the leader of the newest term lacks an entry that another server has.
-fn leader_lacks_entry(cluster: &Cluster) -> bool {
-    let Some(leader) = cluster.leader().and_then(|id| cluster.node(id)) else { return false };
-    let term = leader.persistent().current_term;
-    if cluster.nodes().iter().any(|node| node.persistent().current_term > term) {
-        return false;
+/// Says that the leader has erased a committed entry.
+fn loss(texts: &Texts, id: EntryId, cluster: &Cluster) -> String {
+    let leader = ("leader", cluster.leader().map_or_else(|| "".into(), Arg::from));
+    match value_of(cluster, id) {
+        Some(value) => {
+            texts.with(key!("walkthrough-erased-write"), &[leader, ("value", value.into())])
+        }
+        None => texts.with(key!("walkthrough-erased-entry"), &[leader, ("index", id.index.into())]),
     }
-    let mut last_entries = cluster.nodes().iter().map(|node| node.persistent().log.last());
-    last_entries.any(|last| leader.persistent().log.term_at(last.index) != Some(last.term))
+}
+
+/// Says what had to happen in the latest step before the leader could overwrite the entry.
+pub(super) fn before_overwrite(texts: &Texts, state: &AppState, frame: Frame) -> Vec<String> {
+    let line_start = state.timeline().line_start().filter(|_| frame.has_rule);
+    let start = line_start.unwrap_or(state.position());
+    let moments = state.past().iter().filter(|moment| frame.is_overwrite && moment.place >= start);
+    let sentence = |event: &Event| match &event.kind {
+        EventKind::Operator(OperatorEvent::Healed) => Some(texts.get(key!("walkthrough-heals"))),
+        EventKind::Operator(OperatorEvent::Restarted(server) | OperatorEvent::Resumed(server)) => {
+            Some(texts.with(key!("walkthrough-returns"), &[("server", (*server).into())]))
+        }
+        EventKind::Client(ClientEvent::Asked(_, value)) => {
+            Some(texts.with(key!("walkthrough-writes"), &[("value", Arg::of(value))]))
+        }
+        _ => None,
+    };
+    moments.flat_map(|moment| moment.events.iter()).filter_map(sentence).collect()
 }
 
 /// Says what a violation means for the users of the cluster.
@@ -120,10 +143,10 @@ fn damage(texts: &Texts, violation: &Violation, cluster: &Cluster) -> String {
     }
 }
 
-/// Returns the client's value in an entry, if any log still has that entry.
+/// Returns the client's value in a committed entry.
 fn value_of(cluster: &Cluster, id: EntryId) -> Option<String> {
-    let mut entries = cluster.nodes().iter().filter_map(|node| node.persistent().log.get(id.index));
-    Some(entries.find(|entry| entry.term == id.term)?.payload.value()?.to_string())
+    let payload = cluster.safety()?.committed().nth(id.index as usize - 1)?;
+    Some(payload.value()?.to_string())
 }
 
 /// Says so if the latest step delivered a message that a newer one had overtaken.

@@ -5,7 +5,7 @@ use cluster::Property;
 use raft::{BreakableRule, BrokenRules};
 use script::{Fact, Instruction, MessageOp, Statement};
 
-use super::compose::RULE_ACTS;
+use super::compose::{OVERWRITES, RULE_ACTS};
 use super::schedule::{disabled_rules, is_setup};
 
 /// The structure of a walkthrough.
@@ -34,6 +34,8 @@ pub(super) struct Frame {
     pub(super) has_rule: bool,
     /// Whether this step is the first in which the two parts differ.
     pub(super) is_difference: bool,
+    /// Whether the new leader overwrites the entry that it lacks in this step.
+    pub(super) is_overwrite: bool,
 }
 
 impl Outline {
@@ -61,6 +63,7 @@ impl Outline {
                 lines_run: frame.lines_run + paragraph.len(),
                 step: frame.step + 1,
                 is_difference: false,
+                is_overwrite: matches!(comment, Some(OVERWRITES | Program::AFTERMATH)),
                 ..frame
             };
             match (comment, marked) {

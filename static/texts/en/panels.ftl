@@ -380,9 +380,14 @@ walkthrough-drops = In this schedule, the network loses some messages.
 walkthrough-late = An old, delayed message from { $from } arrives.
 walkthrough-reached = The goal is reached.
 walkthrough-lost-election = Term { $term } has had two leaders: first { $first }, then { $second }. They could store different writes at the same index, and the logs would still seem to match.
-walkthrough-lost-write = The write “{ $value }” was committed, so it must never be lost. But the new leader { $leader } does not have it, and will erase it from the other logs.
-walkthrough-lost-entry = Entry { $index } was committed, so it must never be lost. But the new leader { $leader } does not have it, and will erase it from the other logs.
-walkthrough-lost-members = The servers disagree about who the members are. One majority committed entry { $index } from term { $term }, and a separate majority elected { $leader }, which does not have that entry and will erase it.
+walkthrough-lost-write = The write “{ $value }” was committed, so it must never be lost. But the new leader { $leader } does not have it.
+walkthrough-lost-entry = Entry { $index } was committed, so it must never be lost. But the new leader { $leader } does not have it.
+walkthrough-lost-members = The servers disagree about who the members are. One majority committed entry { $index } from term { $term }, and a separate majority elected { $leader }, which does not have that entry.
+walkthrough-heals = The network heals.
+walkthrough-returns = { $server } comes back.
+walkthrough-writes = A client writes “{ $value }”.
+walkthrough-erased-write = The committed write “{ $value }” is lost: { $leader } has erased it from its followers’ logs.
+walkthrough-erased-entry = The committed entry { $index } is lost: { $leader } has erased it from its followers’ logs.
 walkthrough-lost-state = { $first } and { $second } have executed different commands at index { $index }, so their copies of the data no longer agree.
 walkthrough-lost-once = The client meant one command, and { $server } executed it twice. Had it been a payment, the client would have paid twice.
 walkthrough-lost-read = A client was told that “{ $value }” is stored, but a server that has not applied it answers a later read. The write seems to have vanished.
@@ -390,7 +395,7 @@ walkthrough-lost-liveness = The servers time out together in every term, and eac
 walkthrough-saved = This time, safety holds.
 walkthrough-saved-election = This time, no term has two leaders.
 walkthrough-saved-entry = This time, no committed entry is lost.
-walkthrough-saved-uncommitted = This time, the entry that the new leader lacks was never committed. Raft promised nothing about it, so losing it does no harm.
+walkthrough-saved-uncommitted = This time, the overwritten entry was never committed. Raft promised nothing about it, so losing it does no harm.
 walkthrough-saved-state = This time, no two servers execute different commands.
 walkthrough-saved-once = This time, the command is executed only once.
 walkthrough-saved-read = This time, no server answers a read until it knows that its data is current.
@@ -400,10 +405,10 @@ walkthrough-saved-liveness = This time, one server timed out before the others, 
 
 lookahead-title = Can { $server }’s answer violate safety?
 lookahead-goes-on = Searching… States explored: { $states }.
-lookahead-nothing = No violation is reachable within { $depth } { $depth ->
+lookahead-nothing = Not from this position, within { $depth } { $depth ->
     [one] step
    *[other] steps
-  } (states explored: { $states }).
+  }. But Raft assumes honest servers: in another position, a single lie can violate safety.
 lookahead-harm = Yes: { $property } can be violated { $events } { $events ->
     [one] event
    *[other] events

@@ -1,6 +1,7 @@
 //! The recorded history of the simulation, and the point in that history that is currently on
 //! screen.
 
+mod aftermath;
 mod partition;
 mod played;
 mod program;
@@ -12,6 +13,7 @@ mod timeline;
 mod walkthrough;
 mod what_if;
 
+pub use self::aftermath::overwriting_commands;
 pub use self::partition::{Preset, elects_unopposed};
 pub(crate) use self::played::PlayedScript;
 pub use self::program::Program;

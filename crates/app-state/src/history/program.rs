@@ -36,6 +36,11 @@ impl Program {
     pub const RULE_REFUSES: &str =
         "# The same schedule with the rule, which refuses the next step.";
 
+    /// The comment above a walkthrough's step that runs no command, and shows the aftermath of the
+    /// violation before it.
+    pub const AFTERMATH: &str =
+        "# The run has stopped, but the page shows how the new leader overwrites the entry.";
+
     /// Parses a script.
     ///
     /// # Errors
@@ -75,16 +80,34 @@ impl Program {
 
     /// Returns the line of a walkthrough's first part that the restored rule refuses at this point.
     pub(super) fn refused_line(&self) -> Option<&Instruction> {
-        let has_comment = |paragraph: &[Statement], comment: &str| {
-            let above = Self::source_line(&self.source, paragraph[0].number - 1);
-            above.is_some_and(|line| line.starts_with(comment))
-        };
         let mut paragraphs =
             self.lines[..self.lines_run].chunk_by(|line, next| line.number + 1 == next.number);
-        paragraphs.next_back().filter(|latest| has_comment(latest, Self::RULE_REFUSES))?;
-        let marked = paragraphs.find(|paragraph| has_comment(paragraph, Self::RULE_WOULD_ACT))?;
+        paragraphs.next_back().filter(|latest| self.has_comment(&latest[0], Self::RULE_REFUSES))?;
+        let marked = paragraphs.find(|lines| self.has_comment(&lines[0], Self::RULE_WOULD_ACT))?;
         let mut instructions = marked.iter().map(|line| &line.command);
         instructions.rfind(|instruction| !matches!(instruction, Instruction::Expect(_)))
+    }
+
+    /// Returns whether the next step shows the [aftermath](Self::AFTERMATH).
+    pub(super) fn is_before_aftermath(&self) -> bool {
+        self.is_aftermath(self.next_line())
+    }
+
+    /// Returns whether the latest step shows the [aftermath](Self::AFTERMATH).
+    pub(super) fn has_reached_aftermath(&self) -> bool {
+        self.is_aftermath(self.lines[..self.lines_run].last())
+    }
+
+    fn is_aftermath(&self, line: Option<&Statement>) -> bool {
+        let is_check = |line: &&Statement| matches!(line.command, Instruction::Expect(_));
+        self.is_walkthrough()
+            && line.filter(is_check).is_some_and(|line| self.has_comment(line, Self::AFTERMATH))
+    }
+
+    /// Returns whether the source line above `line` starts with `comment`.
+    fn has_comment(&self, line: &Statement, comment: &str) -> bool {
+        let above = Self::source_line(&self.source, line.number - 1);
+        above.is_some_and(|above| above.starts_with(comment))
     }
 
     /// Returns the text of the source line with this one-based number.

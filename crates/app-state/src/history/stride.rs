@@ -40,6 +40,9 @@ impl Timeline {
     /// Reports on the latest stride as a whole, if it delivered or dropped several messages. The
     /// messages that a walkthrough clears away first are left out.
     pub(crate) fn batch_report(&self) -> Option<Report> {
+        if let Some(report) = self.overwrite_report() {
+            return Some(report);
+        }
         // A seek into a batch asks for one of its events.
         let is_inside =
             self.batch_at(self.position).is_some_and(|batch| batch.start < self.position);

@@ -89,7 +89,8 @@ impl PartialEq for DeviatingReply {
 /// All branches of the history, and the position on screen within the current branch.
 ///
 /// `cluster` is the state after `position` moments, except that its clock may have advanced and its
-/// mode may differ. `past` holds the moments just before `position`.
+/// mode may differ. `past` holds the moments just before `position`. Between actions, both may
+/// also include the aftermath of a violation, which is not part of the history.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Timeline {
     pub(super) history: Rc<History>,
@@ -212,7 +213,7 @@ impl Timeline {
     pub fn check_step(&self) -> Result<(), Refusal> {
         match self.recorded_next() {
             Some(_) => Ok(()),
-            None if self.script_starts_cluster() => Ok(()),
+            None if self.script_outlasts_violation() => Ok(()),
             None => self.cluster.check(&Command::Step),
         }
     }

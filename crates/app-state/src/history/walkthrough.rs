@@ -81,7 +81,7 @@ impl Timeline {
         let precedes = |line: &&PlayedLine| {
             line.program.source() == current.source()
                 && line.program.progress() < current.progress()
-                && starts_cluster_next(&line.program)
+                && outlasts_violation(&line.program)
         };
         self.history.branches().into_iter().rev().find_map(|branch| {
             let &PlayedLine { to, at, mode, .. } =
@@ -104,9 +104,9 @@ impl Timeline {
         matches!(command, Command::Drop(_)) && self.follows_walkthrough()
     }
 
-    /// Returns whether the script's next line starts a new cluster, which even a violation allows.
-    pub(super) fn script_starts_cluster(&self) -> bool {
-        self.program().is_some_and(starts_cluster_next)
+    /// Returns whether the script has a next step that even a violation allows.
+    pub(super) fn script_outlasts_violation(&self) -> bool {
+        self.program().is_some_and(outlasts_violation)
     }
 
     fn first_program(&self, branch: BranchId) -> Option<&Program> {
@@ -114,6 +114,8 @@ impl Timeline {
     }
 }
 
-fn starts_cluster_next(program: &Program) -> bool {
-    program.next_line().is_some_and(|line| matches!(line.command, Instruction::Cluster(_)))
+/// Returns whether a script's next step starts a new cluster or shows the aftermath of a violation.
+fn outlasts_violation(program: &Program) -> bool {
+    program.is_before_aftermath()
+        || program.next_line().is_some_and(|line| matches!(line.command, Instruction::Cluster(_)))
 }

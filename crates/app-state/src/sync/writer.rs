@@ -81,7 +81,7 @@ impl RunWriter {
             lesson: published_lesson(state).map(Box::new),
             waits: self.serialize_prompt(state, branch),
             checksum: if state.position() <= moments {
-                checksum(state.cluster())
+                checksum(state.timeline.recorded_cluster())
             } else {
                 String::new()
             },

@@ -23,6 +23,7 @@ impl AppState {
     /// [`Ui::notice`](crate::Ui::notice).
     #[must_use]
     pub fn after(mut self, action: impl Into<Action>) -> Self {
+        self.timeline.hide_aftermath();
         match action.into() {
             Action::Run(RunAction::Mirror(mirrored)) => self = Self::clone(&mirrored),
             action if self.room.is_standby() && action.needs_conductor() => {
@@ -30,6 +31,7 @@ impl AppState {
             }
             action => apply(&mut self, action),
         }
+        self.timeline.show_aftermath();
         // A story hides the narration, so the clock must not wait for it to be read.
         let is_running = self.is_playing() && !self.lessons.is_telling_story();
         // The previous sentence stays until a press has reached its stop.
@@ -202,6 +204,7 @@ fn reconcile(state: &mut AppState, was_command: bool) {
 
     state.ui.fit_to_servers(state.timeline.cluster().nodes().len());
     end_sharing(state);
+    state.timeline.forget_aftermath_from(state.position() + 1);
 
     state.seats.set_taken(state.seats.taken().intersection(state.cluster().servers()));
     // The prompt opens again if its message is delivered later.

@@ -38,7 +38,10 @@ pub(super) fn play(state: &mut AppState, mut line: LineReplay) -> Outcome {
         LineSource::Script(program, result) => {
             let start = if line.starts_new_run() { 0 } else { line.start().position };
             state.timeline.record_line(start, *program);
-            state.undo.record_move(from, UndoLabel::Line);
+            // An aftermath changes nothing in the run.
+            if state.timeline.overwritten_entry().is_none() {
+                state.undo.record_move(from, UndoLabel::Line);
+            }
             result.map_err(Notice::Script)
         }
         LineSource::Lesson(completed) => {

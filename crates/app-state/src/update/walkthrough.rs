@@ -91,6 +91,10 @@ pub(super) fn step_forward(state: &mut AppState) -> Outcome {
 
 /// Goes back one step. From the start of a walkthrough's second part, that is the end of its first.
 pub(super) fn step_back(state: &mut AppState) -> Outcome {
+    if state.timeline.overwritten_entry().is_some() {
+        state.timeline.forget_aftermath_from(state.position());
+        return Ok(());
+    }
     if state.playback.is_busy() || !state.timeline.is_at_start_of_part() {
         return travel::step_back(state);
     }

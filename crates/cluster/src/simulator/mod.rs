@@ -219,6 +219,23 @@ impl Cluster {
         Ok(())
     }
 
+    /// Executes a command without the safety checks, even after a violation. This shows what would
+    /// have happened next: the result is not part of a run, and keeps the checker's verdict.
+    ///
+    /// # Errors
+    /// Returns the reason the command was rejected, like [`Cluster::apply`].
+    #[doc(hidden)]
+    pub fn apply_unchecked(
+        &mut self,
+        command: &Command,
+        events: &mut Vec<Event>,
+    ) -> Result<(), Refusal> {
+        let checker = (self.safety.take(), self.violation.take());
+        let result = self.apply(command, events);
+        (self.safety, self.violation) = checker;
+        result
+    }
+
     /// Checks whether a command would be accepted, by applying it to a clone.
     ///
     /// # Errors
