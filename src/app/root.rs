@@ -35,6 +35,7 @@ use crate::status::safety::RuleRenderer;
 use crate::timeline::timeline;
 use crate::ui::browser;
 use crate::ui::draft::Draft;
+use crate::ui::field::{prevent_focus_on_click, return_to_refused_text};
 use crate::ui::file_drop;
 use crate::ui::fit::use_fit;
 use crate::ui::language;
@@ -123,7 +124,7 @@ pub fn App(props: &AppProps) -> Html {
                 data-room-role={room_role.map(RoomRole::name)}
                 ondragover={drop_handlers.ondragover} ondragleave={drop_handlers.ondragleave}
                 ondrop={drop_handlers.ondrop} onpointerover={hold_list_still}
-                onmousedown={browser::prevent_focus_on_click}>
+                onmousedown={prevent_focus_on_click} onpointerup={return_to_refused_text}>
                 if drop_handlers.is_dragging_over {
                     <p class="drop-here">{ shared.text(key!("share-drop")) }</p>
                 }

@@ -4,7 +4,7 @@
 use std::rc::Rc;
 
 use exam::{ExamPlan, PlanError, Task, Topic};
-use text::{Key, key};
+use text::{Key, Texts, key};
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
@@ -13,7 +13,9 @@ use super::question::ExamPage;
 use super::storage::link;
 use crate::ui::button::Button;
 use crate::ui::clipboard::{copy, select_all, use_copy_status};
+use crate::ui::field::on_enter;
 use crate::ui::link_address::{self, use_link_address};
+use crate::ui::number::{NumberUnit, read_whole};
 use crate::ui::shared::{Shared, use_shared};
 
 /// The values of [`ExamPlan::PARAMETERS`].
@@ -35,7 +37,7 @@ pub(super) fn ExamSetup(props: &ExamSetupProps) -> Html {
     let status = use_copy_status((*values).clone());
     let address = use_link_address();
     let (paper, print) = use_printing();
-    let plan = ExamPlan::parse(values.each_ref().map(String::as_str));
+    let plan = read_plan(&shared.texts, &values);
     let error = plan.as_ref().err().map(|error| AttrValue::from(describe(&shared, *error)));
     let button = |key: Key, class: Option<&'static str>, action: Callback<ExamPlan>| {
         let plan = plan.clone().ok();
@@ -48,6 +50,10 @@ pub(super) fn ExamSetup(props: &ExamSetupProps) -> Html {
             copy(status.clone(), link(&address, &plan), key!("share-not-copied"))
         })
     };
+    let onkeydown = {
+        let (plan, onstart) = (plan.clone(), props.onstart.clone());
+        on_enter(move |_| plan.clone().map(|plan| onstart.emit(plan)).is_ok())
+    };
     let onprint = |with_key: bool| {
         print.reform(move |plan: ExamPlan| html! { <ExamPaper {plan} {with_key} /> })
     };
@@ -59,9 +65,9 @@ pub(super) fn ExamSetup(props: &ExamSetupProps) -> Html {
                     <legend>{ shared.text(key!("exam-topics")) }</legend>
                     { for Topic::ALL.iter().map(|topic| checkbox(&shared, &values, *topic)) }
                 </fieldset>
-                <div class="exam-fields">
-                    { field(&shared, &values, 1, key!("exam-questions")) }
-                    { field(&shared, &values, 2, key!("exam-seed")) }
+                <div class="exam-fields" {onkeydown}>
+                    { field(&shared, &values, 1, key!("exam-questions"), matches!(plan, Err(PlanError::Questions(_)))) }
+                    { field(&shared, &values, 2, key!("exam-seed"), matches!(plan, Err(PlanError::Seed))) }
                 </div>
                 <p class="exam-wrong" role="alert">{ error.clone() }</p>
                 <div class="exam-answers">
@@ -83,6 +89,15 @@ pub(super) fn ExamSetup(props: &ExamSetupProps) -> Html {
             { paper }
         </ExamPage>
     }
+}
+
+/// Returns the plan that the form describes.
+fn read_plan(texts: &Texts, [topics, questions, seed]: &Values) -> Result<ExamPlan, PlanError> {
+    let digits = |typed| {
+        let number = read_whole(texts, typed, NumberUnit::Count);
+        number.map(|number| number.to_string()).unwrap_or_default()
+    };
+    ExamPlan::parse([topics, &digits(questions), &digits(seed)])
 }
 
 fn set(values: &UseStateHandle<Values>, nth: usize, value: String) {
@@ -110,13 +125,22 @@ fn checkbox(shared: &Shared, values: &UseStateHandle<Values>, topic: Topic) -> H
     }
 }
 
-fn field(shared: &Shared, values: &UseStateHandle<Values>, nth: usize, label: Key) -> Html {
+fn field(
+    shared: &Shared,
+    values: &UseStateHandle<Values>,
+    nth: usize,
+    label: Key,
+    is_invalid: bool,
+) -> Html {
     let (value, values) = (values[nth].clone(), values.clone());
     let oninput = move |event: InputEvent| {
         set(&values, nth, event.target_unchecked_into::<HtmlInputElement>().value());
     };
     html! {
-        <label>{ shared.text(label) }<input inputmode="numeric" autocomplete="off" {value} {oninput} /></label>
+        <label>
+            { shared.text(label) }
+            <input inputmode="numeric" autocomplete="off" aria-invalid={is_invalid.then_some("true")} {value} {oninput} />
+        </label>
     }
 }
 

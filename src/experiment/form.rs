@@ -8,9 +8,14 @@ use yew::prelude::*;
 use super::lab::{Failure, Lab};
 use super::{labels, session};
 use crate::ui::button::Button;
+use crate::ui::field::hand_back_keys;
+use crate::ui::focus;
 use crate::ui::repository::with_program_link;
 use crate::ui::select::use_select_value;
 use crate::ui::shared::{Shared, use_shared};
+
+/// The text fields that are hidden at first.
+const MORE_FIELDS: [Parameter; 3] = [Parameter::Disk, Parameter::Trials, Parameter::Seed];
 
 #[derive(Clone, PartialEq, Properties)]
 pub(super) struct FormProps {
@@ -25,9 +30,23 @@ pub(super) fn Form(props: &FormProps) -> Html {
     let shows_all = use_state_eq(|| false);
     let is_equal = lab.field(Parameter::Logs) == Logs::Equal.name();
     let logs = use_select_value(if is_equal { Logs::Equal } else { Logs::Unequal }.name());
-    let onsubmit = |event: SubmitEvent| {
-        event.prevent_default();
-        session::update(Lab::run_form);
+    let onsubmit = {
+        let texts = shared.texts.clone();
+        let hidden: &[Parameter] = if *shows_all { &[] } else { &MORE_FIELDS };
+        move |event: SubmitEvent| {
+            event.prevent_default();
+            let mut failure = None;
+            session::update(|lab| {
+                lab.run_form(&texts, hidden);
+                failure = lab.failure().cloned();
+            });
+            match failure {
+                Some(Failure::Setup(Error::Invalid(parameter))) => {
+                    focus::first(&format!(".experiment-form [name={}]", parameter.name()));
+                }
+                _ => hand_back_keys(),
+            }
+        }
     };
     let toggle = {
         let shows_all = shows_all.clone();
@@ -49,7 +68,7 @@ pub(super) fn Form(props: &FormProps) -> Html {
                 </div>
             </div>
             <div class="experiment-row" hidden={!*shows_all}>
-                { for [Parameter::Disk, Parameter::Trials, Parameter::Seed].map(field) }
+                { for MORE_FIELDS.map(field) }
                 { logs_field(&shared, logs) }
             </div>
             { status(&shared, lab) }

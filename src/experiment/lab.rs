@@ -5,9 +5,11 @@
 
 use std::rc::Rc;
 
-use experiment::{Error, Parameter, Published, Results, Setup};
+use experiment::{Error, Interval, Parameter, Published, Results, Setup};
+use text::Texts;
 
 use crate::search::protocol::TrialReport;
+use crate::ui::number::{NumberUnit, read_durations, read_whole};
 
 /// The maximum number of series. Adding one more removes the oldest.
 const MAX_SERIES: usize = 12;
@@ -99,13 +101,18 @@ impl Lab {
         (self.selected, self.failure) = (Some(setup), None);
     }
 
-    /// Runs the experiment with the settings in the form.
-    pub(super) fn run_form(&mut self) {
-        let parse_field = |setup: Setup, parameter| {
-            // Accept a decimal comma, which many languages use.
-            setup.with(parameter, &self.field(parameter).replace(',', "."))
+    /// Runs the experiment with the settings in the form. A `hidden` field with invalid text gets
+    /// its last valid value back.
+    pub(super) fn run_form(&mut self, texts: &Texts, hidden: &[Parameter]) {
+        let read_field = |setup: Setup, parameter| {
+            let value = read(texts, parameter, self.field(parameter));
+            let changed = value
+                .ok_or(Error::Invalid(parameter))
+                .and_then(|value| setup.with(parameter, &value));
+            if hidden.contains(&parameter) { changed.or(Ok(setup)) } else { changed }
         };
-        self.run(Parameter::ALL.into_iter().try_fold(Setup::FIGURE_16, parse_field));
+        let previous = self.selected.unwrap_or(Setup::FIGURE_16);
+        self.run(Parameter::ALL.into_iter().try_fold(previous, read_field));
     }
 
     /// Runs the experiment with the settings in a link's query string.
@@ -187,5 +194,22 @@ impl Lab {
 
     pub(super) fn clear(&mut self) {
         self.series.clear();
+    }
+}
+
+/// Converts the text of a field to the notation of [`Setup::with`].
+fn read(texts: &Texts, parameter: Parameter, typed: &str) -> Option<String> {
+    match parameter {
+        Parameter::Logs => Some(typed.to_owned()),
+        Parameter::Servers | Parameter::Trials | Parameter::Seed => {
+            read_whole(texts, typed, NumberUnit::Count).map(|number| number.to_string())
+        }
+        Parameter::Timeout | Parameter::Latency | Parameter::Disk => {
+            // What a link or the command line accepts means the same here.
+            let range = Interval::parse(typed).or_else(|| {
+                read_durations(texts, typed).map(|(min_us, max_us)| Interval { min_us, max_us })
+            });
+            range.map(|range| range.in_ms("-"))
+        }
     }
 }

@@ -158,3 +158,49 @@ pub(super) fn failure(texts: &Texts, failure: &Failure) -> String {
         &[("field", name.into()), ("min", (min / unit).into()), ("max", (max / unit).into())],
     )
 }
+
+#[cfg(test)]
+mod tests {
+    use test_support::cases::seeds;
+
+    use super::super::lab::Lab;
+    use super::*;
+    use crate::ui::number::tests::{in_both_widths, languages, random};
+
+    fn submit(
+        texts: &Texts,
+        parameter: Parameter,
+        typed: &str,
+        hidden: &[Parameter],
+    ) -> Option<Setup> {
+        let mut lab = Lab::default();
+        lab.set_field(parameter, typed.to_owned());
+        lab.run_form(texts, hidden);
+        lab.running().map(|series| series.setup)
+    }
+
+    #[test]
+    fn the_form_accepts_every_range_that_is_printed_in_any_language() {
+        let languages = languages();
+        for seed in seeds(0..200_u64) {
+            let min_us = random((seed, 0), 6);
+            let latency = Interval { min_us, max_us: min_us + random((seed, 1), 6) };
+            let labels = languages.iter().map(|writer| range(writer, latency));
+            for printed in labels.chain([latency.in_ms("-"), latency.to_string()]) {
+                for typed in in_both_widths(&printed) {
+                    for reader in &languages {
+                        let setup = submit(reader, Parameter::Latency, &typed, &[]);
+                        assert_eq!(setup.map(|setup| setup.latency), Some(latency), "{typed}");
+                    }
+                }
+            }
+        }
+    }
+
+    #[test]
+    fn only_a_visible_field_can_block_the_form() {
+        let submit = |hidden| submit(&Texts::english(), Parameter::Trials, "many", hidden);
+        assert_eq!(submit(&[]), None);
+        assert_eq!(submit(&[Parameter::Trials]), Some(Setup::FIGURE_16));
+    }
+}

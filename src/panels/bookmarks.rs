@@ -11,6 +11,7 @@ use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
 use crate::ui::button::Button;
+use crate::ui::field::{hand_back_keys, on_enter};
 use crate::ui::icon::Icon;
 use crate::ui::kept_text::{KeptText, use_kept_input};
 use crate::ui::shared::use_shared;
@@ -51,8 +52,8 @@ pub(super) fn Bookmarks(props: &BookmarksProps) -> Html {
             NEW_NAME.set("");
             if let Some(field) = field {
                 field.set_value("");
-                blur(&field);
             }
+            hand_back_keys();
         })
     };
     html! {
@@ -82,12 +83,6 @@ pub(super) fn Bookmarks(props: &BookmarksProps) -> Html {
     }
 }
 
-/// Removes focus from the field, so that Ctrl+Z undoes the bookmark rather than the typing.
-fn blur(field: &HtmlInputElement) {
-    // On failure the field just keeps focus.
-    let _ = field.blur();
-}
-
 /// Returns the lowest number that is not yet used as a name.
 fn next_number(bookmarks: &[Bookmark]) -> String {
     let is_free = |name: &String| bookmarks.iter().all(|bookmark| *bookmark.name != **name);
@@ -110,13 +105,12 @@ fn BookmarkRow(props: &BookmarkRowProps) -> Html {
         Callback::from(move |event: Event| {
             let field: HtmlInputElement = event.target_unchecked_into();
             shared.dispatch(BranchAction::RenameBookmark(position, field.value()));
-            blur(&field);
         })
     };
     html! {
         <li class="bookmark">
             <input class="bookmark-name" type="text" autocomplete="off" value={name.to_string()}
-                maxlength={MAX_NAME_CHARS.to_string()} {onchange}
+                maxlength={MAX_NAME_CHARS.to_string()} {onchange} onkeydown={on_enter(|_| true)}
                 aria-label={shared.texts.with(key!("bookmark-rename"), &[("time", explain::time(&shared.texts, at).into())])} />
             <span class="bookmark-time">{ explain::time(&shared.texts, at) }</span>
             <Button compact=true icon={Icon::Deliver}

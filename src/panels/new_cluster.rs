@@ -13,6 +13,8 @@ use yew::prelude::*;
 use super::parameter::Parameter;
 use crate::ui::browser;
 use crate::ui::button::Button;
+use crate::ui::field::keep_keys;
+use crate::ui::number::{NumberUnit, read_whole};
 use crate::ui::shared::use_shared;
 
 /// The smallest cluster that the form offers, because a smaller one cannot tolerate a failure.
@@ -64,6 +66,13 @@ impl NewClusterField {
         }
     }
 
+    fn unit(self) -> NumberUnit {
+        match self {
+            Self::Servers | Self::Seed => NumberUnit::Count,
+            Self::Parameter(parameter) => parameter.unit(),
+        }
+    }
+
     fn range(self) -> (u64, u64) {
         match self {
             Self::Servers => (MIN_SERVERS as u64, MAX_SERVERS as u64),
@@ -109,26 +118,27 @@ fn NewForm(props: &NewFormProps) -> Html {
         Callback::from(move |event: SubmitEvent| {
             event.prevent_default();
             let text = |node: &NodeRef| node.cast::<HtmlInputElement>().map(|it| it.value());
-            let texts: Vec<String> =
+            let typed: Vec<String> =
                 fields.iter().map(|node| text(node).unwrap_or_default()).collect();
-            match parse_settings(&texts, current) {
+            match parse_settings(&shared.texts, &typed, current) {
                 Ok(settings) => shared.dispatch(RunAction::NewCluster(settings)),
                 Err(invalid) => {
-                    submitted.set(texts);
+                    submitted.set(typed);
                     error.set(Some(invalid));
+                    let nth = NewClusterField::all().position(|field| field == invalid.field());
+                    keep_keys(&fields[nth.unwrap_or_default()]);
                 }
             }
         })
     };
     let field = |((field, node), value): ((NewClusterField, &NodeRef), &String)| {
-        let (min, max) = field.range();
         let invalid = error.filter(|invalid| invalid.field() == field);
         html! {
             <>
                 <label class="field">
                     <span>{ shared.text(field.key()) }</span>
-                    <input ref={node.clone()} type="number" value={value.clone()}
-                        min={min.to_string()} max={max.to_string()} required=true
+                    <input ref={node.clone()} type="text" inputmode="numeric" autocomplete="off"
+                        value={value.clone()} required=true
                         aria-invalid={invalid.map(|_| "true")} />
                 </label>
                 if let Some(invalid) = invalid {
@@ -184,11 +194,16 @@ impl FieldError {
 }
 
 /// Parses the fields into settings and validates the result.
-fn parse_settings(texts: &[String], current: Settings) -> Result<Settings, FieldError> {
+fn parse_settings(
+    texts: &Texts,
+    typed: &[String],
+    current: Settings,
+) -> Result<Settings, FieldError> {
     let mut settings = current;
-    for (field, text) in NewClusterField::all().zip(texts) {
+    for (field, text) in NewClusterField::all().zip(typed) {
         let (min, max) = field.range();
-        let parsed = text.trim().parse().ok().filter(|number| (min..=max).contains(number));
+        let parsed =
+            read_whole(texts, text, field.unit()).filter(|number| (min..=max).contains(number));
         settings = field.set(settings, parsed.ok_or(FieldError::Number(field))?);
     }
     settings.validate().map_err(FieldError::Settings)?;
@@ -229,7 +244,8 @@ mod tests {
             None if field == NewClusterField::Seed => "1".to_owned(),
             None => field.value(&Settings::default()).to_string(),
         };
-        parse_settings(&NewClusterField::all().map(text).collect::<Vec<_>>(), Settings::default())
+        let typed: Vec<_> = NewClusterField::all().map(text).collect();
+        parse_settings(&Texts::english(), &typed, Settings::default())
     }
 
     #[test]
@@ -239,7 +255,7 @@ mod tests {
             let (min, max) = field.range();
             let outside =
                 [i128::from(min) - 1, i128::from(max) + 1].map(|number| number.to_string());
-            let malformed = ["", "abc", "3.5", "99999999999999999999999"];
+            let malformed = ["", "abc", "3.5", "3,5", "99999999999999999999999"];
             for text in outside.iter().map(String::as_str).chain(malformed) {
                 let error = submit(&[(field, text)]).expect_err(text);
                 assert!(error.field() == field, "{text}");
@@ -248,6 +264,18 @@ mod tests {
                 assert_eq!(error.message(&texts), texts.with(key!("new-error"), &args));
             }
         }
+    }
+
+    #[test]
+    fn each_field_takes_its_own_unit() {
+        let [timeout, loss] =
+            [Parameter::TimeoutMax, Parameter::Loss].map(NewClusterField::Parameter);
+        let typed = [(NewClusterField::Servers, "７"), (timeout, "1,5 с"), (loss, "10 %")];
+        let settings = submit(&typed).ok().expect("the fields are valid");
+        assert_eq!(
+            (settings.servers, settings.raft.election_timeout_max_us, settings.loss_percent),
+            (7, 1_500_000, 10)
+        );
     }
 
     #[test]
@@ -273,14 +301,16 @@ mod tests {
     #[test]
     fn every_accepted_combination_of_extremes_takes_a_step() {
         let fields: Vec<_> = NewClusterField::all().collect();
-        let mut accepted = 0;
+        let (texts, mut accepted) = (Texts::english(), 0);
         for maximums in 0..1_u32 << fields.len() {
             let extreme = |(nth, field): (usize, &NewClusterField)| {
                 let (min, max) = field.range();
                 if maximums >> nth & 1 == 1 { max } else { min }.to_string()
             };
             let values: Vec<String> = fields.iter().enumerate().map(extreme).collect();
-            let Ok(settings) = parse_settings(&values, Settings::default()) else { continue };
+            let Ok(settings) = parse_settings(&texts, &values, Settings::default()) else {
+                continue;
+            };
             let state = AppState::new(settings).expect("the form has validated the settings");
             let state = state.after(ClockAction::Animate(false)).after(ClockAction::Tick(20_000));
             let steps = state.cluster().steps();

@@ -4,6 +4,8 @@ use cluster::{MAX_LATENCY_US, Settings};
 use raft::{MAX_TIMER_US, MIN_PERIOD_US};
 use text::{Key, key};
 
+use crate::ui::number::NumberUnit;
+
 const US_PER_MS: u64 = 1_000;
 
 /// A numeric setting. A duration is in milliseconds, and the loss is a percentage.
@@ -44,6 +46,10 @@ impl Parameter {
             Self::LatencyMax => key!("new-latency-max"),
             Self::Loss => key!("new-loss"),
         }
+    }
+
+    pub(super) fn unit(self) -> NumberUnit {
+        if self == Self::Loss { NumberUnit::Percent } else { NumberUnit::Milliseconds }
     }
 
     /// Returns the smallest and the largest value that the simulator accepts.

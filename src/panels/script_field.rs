@@ -9,6 +9,7 @@ use yew::prelude::*;
 
 use crate::status::notice::notice_text;
 use crate::ui::button::Button;
+use crate::ui::field::keep_keys;
 use crate::ui::kept_text::KeptText;
 use crate::ui::shared::use_shared;
 
@@ -80,6 +81,7 @@ pub(super) fn ScriptField(props: &ScriptFieldProps) -> Html {
                 Err(cause) => {
                     let line = Program::source_line(&text, cause.line).unwrap_or_default();
                     error.set(Some((Notice::Script(cause), line.to_owned())));
+                    keep_keys(&node);
                 }
             }
         })

@@ -10,7 +10,9 @@ use yew::prelude::*;
 use super::faults::FaultSwitch;
 use super::setting::Setting;
 use super::sliders::Sliders;
+use crate::ui::field::on_enter;
 use crate::ui::names::switch_action;
+use crate::ui::number::{NumberUnit, read_whole};
 use crate::ui::shared::{Shared, use_shared};
 
 #[derive(Clone, PartialEq, Properties)]
@@ -32,8 +34,8 @@ pub(super) fn SettingList(props: &SettingsProps) -> Html {
         let value = switch.value(&props.settings);
         let (first, ..) = switch.range();
         let next = if value.is_some() { None } else { Some(first) };
-        let invalid = error.as_ref().filter(|invalid| invalid.0 == switch);
         let number = value.filter(|_| switch.unit() != Unit::None);
+        let invalid = error.as_ref().filter(|invalid| invalid.0 == switch && number.is_some());
         html! {
             <Setting {name} {description} {id} on={value.is_some()} action={switch_action(switch)}
                 onclick={shared.callback(ClusterAction::Switch(switch, next))}>
@@ -94,14 +96,21 @@ fn range_error(shared: &Shared, switch: Switch) -> String {
     shared.texts.with(key!("new-error"), &args)
 }
 
-fn field(shared: &Shared, switch: Switch, value: String, error: &InvalidInput) -> Html {
+/// Returns the number in a switch's field, if it is valid.
+fn typed_value(shared: &Shared, switch: Switch, field: &HtmlInputElement) -> Option<u64> {
     let (_, min, max) = switch.range();
+    let is_duration = switch.unit() == Unit::Milliseconds;
+    let unit = if is_duration { NumberUnit::Milliseconds } else { NumberUnit::Count };
+    read_whole(&shared.texts, &field.value(), unit).filter(|number| (min..=max).contains(number))
+}
+
+fn field(shared: &Shared, switch: Switch, value: String, error: &InvalidInput) -> Html {
+    let is_invalid = error.as_ref().is_some_and(|invalid| invalid.0 == switch);
     let onchange = {
         let (shared, error) = (shared.clone(), error.clone());
         Callback::from(move |event: Event| {
             let field: HtmlInputElement = event.target_unchecked_into();
-            let typed = field.value().trim().parse().ok();
-            match typed.filter(|number| (min..=max).contains(number)) {
+            match typed_value(&shared, switch, &field) {
                 Some(number) => {
                     error.set(None);
                     shared.dispatch(ClusterAction::Switch(switch, Some(number)));
@@ -110,11 +119,16 @@ fn field(shared: &Shared, switch: Switch, value: String, error: &InvalidInput) -
             }
         })
     };
+    let onkeydown = {
+        let shared = shared.clone();
+        // Whether or not Enter leaves the field, `change` follows.
+        on_enter(move |field| typed_value(&shared, switch, field).is_some())
+    };
     html! {
         <label class="field">
             <span>{ shared.text(number_key(switch)) }</span>
-            <input type="number" {value} min={min.to_string()}
-                max={max.to_string()} required=true {onchange} />
+            <input type="text" inputmode="numeric" autocomplete="off" {value} required=true
+                aria-invalid={is_invalid.then_some("true")} {onchange} {onkeydown} />
         </label>
     }
 }

@@ -11,7 +11,6 @@ use presenter_protocol::message::{LessonPosition, PresenterCommand, ServerReport
 use presenter_protocol::timer::format_duration;
 use share::View;
 use text::{Key, Texts, key};
-use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
 use super::messages::messages;
@@ -19,8 +18,8 @@ use super::thumbnail::Thumbnail;
 use crate::in_flight::items::use_marked_row_in_view;
 use crate::lesson::duration::{plan_summary, progress_text};
 use crate::lesson::markdown::blocks;
-use crate::ui::browser;
 use crate::ui::button::Button;
+use crate::ui::field::{on_enter, prevent_focus_on_click};
 use crate::ui::icon::Icon;
 use crate::ui::speed::speed_buttons;
 
@@ -91,7 +90,7 @@ pub fn Dashboard(props: &DashboardProps) -> Html {
     let is_replaced = report.is_some_and(|report| report.is_replaced);
     use_marked_row_in_view(live.map_or(&[], |report| &report.rows), ());
     html! {
-        <div class="presenter" onmousedown={browser::prevent_focus_on_click}>
+        <div class="presenter" onmousedown={prevent_focus_on_click}>
             { header(props) }
             <p class="presenter-alarm" role="alert">
                 if !props.follower.is_connected() {
@@ -374,21 +373,15 @@ fn CommandLine(props: &CommandLineProps) -> Html {
     let syntax_error = use_state_eq(|| None::<String>);
     let onkeydown = {
         let (props, syntax_error) = (props.clone(), syntax_error.setter());
-        Callback::from(move |event: KeyboardEvent| {
-            if event.key() != "Enter" {
-                return;
+        on_enter(move |field| {
+            let error = script::check(&field.value()).err();
+            if error.is_none() {
+                props.oncommand.emit(PresenterCommand::Play(field.value()));
+                field.set_value("");
             }
-            let field: HtmlInputElement = event.target_unchecked_into();
-            match script::check(&field.value()) {
-                Ok(_) => {
-                    props.oncommand.emit(PresenterCommand::Play(field.value()));
-                    field.set_value("");
-                    syntax_error.set(None);
-                }
-                Err(error) => {
-                    syntax_error.set(Some(explain::sentence(&props.texts, &error.sentence)))
-                }
-            }
+            syntax_error
+                .set(error.as_ref().map(|error| explain::sentence(&props.texts, &error.sentence)));
+            error.is_none()
         })
     };
     html! {

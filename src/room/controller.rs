@@ -392,7 +392,8 @@ impl RoomState {
 
     /// Joins the room with this code. `name` is the participant's display name.
     pub fn join(&self, code: &str, name: &str) {
-        let code: String = code.chars().filter(|c| c.is_alphanumeric()).collect();
+        let code: String =
+            text::to_half_width(code).chars().filter(|c| c.is_alphanumeric()).collect();
         let code = code.to_uppercase();
         if let Some(client) = ended::stored(&code, false) {
             return self.tab.show_results(client);

@@ -3,7 +3,7 @@
 
 use search::GoalPreset;
 use text::{Key, key};
-use web_sys::HtmlTextAreaElement;
+use web_sys::{Element, HtmlTextAreaElement};
 use yew::prelude::*;
 
 use super::log_editor::LogEditor;
@@ -23,6 +23,9 @@ pub struct GoalFieldProps {
     pub error: Option<String>,
     /// The callback that receives the edited conditions.
     pub onchange: Callback<String>,
+    /// The callback that receives whether the editors are shown.
+    #[prop_or_default]
+    pub ontoggle: Callback<bool>,
 }
 
 /// Renders a button for each preset, and a collapsible section with the editors for a custom goal.
@@ -39,13 +42,16 @@ pub fn GoalField(props: &GoalFieldProps) -> Html {
         let field: HtmlTextAreaElement = event.target_unchecked_into();
         field.value()
     });
+    let ontoggle = props
+        .ontoggle
+        .reform(|event: Event| event.target_unchecked_into::<Element>().has_attribute("open"));
     html! {
         <>
             <div class="panel-row" role="group" aria-label={shared.text(key!("search-goals"))}>
                 { choice(key!("search-any-violation"), String::new()) }
                 { for GoalPreset::ALL.into_iter().map(preset) }
             </div>
-            <details class="search-custom">
+            <details class="search-custom" {ontoggle}>
                 <summary>{ shared.text(key!("search-custom")) }</summary>
                 <label>
                     { shared.text(key!("search-until")) }

@@ -41,28 +41,25 @@ pub fn SearchPanel(props: &SearchPanelProps) -> Html {
     // With fewer servers than this, disabling these rules cannot cause a violation.
     let min_servers = servers_for(props.disabled);
     let servers = (*chosen).max(min_servers);
-    let request = SearchRequest {
+    let mut request = SearchRequest {
         broken: props.disabled,
         leases: props.leases,
         servers,
         until: (*until).clone(),
         ..SearchRequest::default()
     };
+    let shows_editors = use_state_eq(|| false);
+    // Invalid conditions must not block the search while they are hidden.
+    if !*shows_editors && request.goal().is_err() {
+        request.until.clear();
+    }
     let error = request
         .goal()
         .err()
         .map(|error| quote_code(&shared.texts, &explain::sentence(&shared.texts, &error)));
     let SearchHandle { report, start, cancel } = use_search(&request);
     let is_searching = matches!(report, Some(SearchReport::Searching(_)));
-    let result = use_node_ref();
-    {
-        let result = result.clone();
-        use_effect_with((report.is_some(), is_searching), move |&(has_report, _)| {
-            if let Some(result) = result.cast::<Element>().filter(|_| has_report) {
-                scroll_into_view(&result);
-            }
-        });
-    }
+    let result = use_scroll_to_report(report.is_some(), is_searching);
     let choice = |count: usize| {
         let (chosen, until) = (chosen.clone(), until.clone());
         let onclick = move |_| {
@@ -82,7 +79,7 @@ pub fn SearchPanel(props: &SearchPanelProps) -> Html {
         <div class="search">
             <p class="panel-reason">{ shared.text(key!("search-help")) }</p>
             <GoalField servers={request.servers} until={request.until.clone()} error={error.clone()}
-                {onchange} />
+                {onchange} ontoggle={move |is_open| shows_editors.set(is_open)} />
             <div class="panel-row search-run">
                 { for (min_servers..=MAX_SEARCH_SERVERS).map(choice) }
                 if is_searching {
@@ -102,6 +99,20 @@ pub fn SearchPanel(props: &SearchPanelProps) -> Html {
             </div>
         </div>
     }
+}
+
+/// Returns the reference for the report's element, which is scrolled into view when a search starts
+/// or ends.
+#[hook]
+fn use_scroll_to_report(has_report: bool, is_searching: bool) -> NodeRef {
+    let node = use_node_ref();
+    let report = node.clone();
+    use_effect_with((has_report, is_searching), move |_| {
+        if let Some(report) = report.cast::<Element>().filter(|_| has_report) {
+            scroll_into_view(&report);
+        }
+    });
+    node
 }
 
 /// Scrolls the nearest ancestor whose content overflows until `element` is visible. If the element

@@ -13,7 +13,9 @@ use super::cards::{render_input, state_card};
 use super::cells::{cells, first_shown_index};
 use super::labels::{answer_text, question_text};
 use crate::ui::button::Button;
+use crate::ui::field::on_enter;
 use crate::ui::icon::Icon;
+use crate::ui::number::{NumberUnit, read_whole};
 use crate::ui::prose::prose;
 use crate::ui::shared::{Shared, use_shared};
 
@@ -70,8 +72,8 @@ fn QuestionRow(props: &QuestionRowProps) -> Html {
         <div class="seat-question" role="group" aria-labelledby={id.clone()}>
             <p {id}>{ prose(&label) }</p>
             <div class="panel-row">
-                if let (true, Some(Answer::Number(number))) = (question.choices.is_empty(), answer) {
-                    <Stepper nth={*nth} number={*number} {label} />
+                if question.choices.is_empty() {
+                    <Stepper nth={*nth} number={number_of(answer)} present={number_of(&question.present)} {label} />
                 }
                 { for question.choices.iter().map(choice) }
             </div>
@@ -106,10 +108,17 @@ fn Choice(props: &ChoiceProps) -> Html {
     }
 }
 
+fn number_of(answer: &Option<Answer>) -> Option<u64> {
+    if let Some(Answer::Number(number)) = answer { Some(*number) } else { None }
+}
+
 #[derive(Clone, PartialEq, Properties)]
 struct StepperProps {
     nth: usize,
-    number: u64,
+    /// The answer, or `None` while the field's text is not a number.
+    number: Option<u64>,
+    /// The value before the input.
+    present: Option<u64>,
     label: String,
 }
 
@@ -117,27 +126,40 @@ struct StepperProps {
 #[component]
 fn Stepper(props: &StepperProps) -> Html {
     let shared = use_shared();
-    let StepperProps { nth, number, label } = props;
-    let choose = |number: u64| shared.callback(SeatAction::Choose(*nth, Answer::Number(number)));
+    let StepperProps { nth, number, present, ref label } = *props;
+    let choose = |number: u64| shared.callback(SeatAction::Choose(nth, Answer::Number(number)));
     let name = |key: Key| shared.texts.with(key, &[("question", label.clone().into())]);
-    let at_start = (*number == 0).then(|| AttrValue::from("0"));
+    let current = number.or(present).unwrap_or_default();
+    let at_start = (number == Some(0)).then(|| AttrValue::from("0"));
+    let read = {
+        let texts = shared.texts.clone();
+        move |text: &str| read_whole(&texts, text, NumberUnit::Count)
+    };
+    let typed = use_state_eq(String::new);
+    // The text stays as it was typed until a button changes the answer.
+    let value = if read(&typed) == number { (*typed).clone() } else { current.to_string() };
+    let is_invalid = number.is_none() && !value.is_empty();
     let oninput = {
-        let (shared, nth) = (shared.clone(), *nth);
+        let (shared, read) = (shared.clone(), read.clone());
         Callback::from(move |event: InputEvent| {
-            let field: HtmlInputElement = event.target_unchecked_into();
-            if let Ok(number) = field.value().trim().parse() {
-                shared.dispatch(SeatAction::Choose(nth, Answer::Number(number)));
-            }
+            let text = event.target_unchecked_into::<HtmlInputElement>().value();
+            let choose = |number| SeatAction::Choose(nth, Answer::Number(number));
+            shared.dispatch(read(&text).map_or(SeatAction::Clear(nth), choose));
+            typed.set(text);
         })
     };
     html! {
-        <span class="seat-stepper">
-            <Button name={name(key!("seat-less"))} icon={Icon::Minus} compact=true reason={at_start}
-                onclick={choose(number.saturating_sub(1))} />
-            <input type="number" min="0" aria-label={label.clone()} value={number.to_string()}
-                {oninput} />
-            <Button name={name(key!("seat-more"))} icon={Icon::Plus} compact=true
-                onclick={choose(number.saturating_add(1))} />
-        </span>
+        <>
+            <span class="seat-stepper">
+                <Button name={name(key!("seat-less"))} icon={Icon::Minus} compact=true reason={at_start}
+                    onclick={choose(current.saturating_sub(1))} />
+                <input type="text" inputmode="numeric" autocomplete="off" aria-label={label.clone()} {value}
+                    aria-invalid={is_invalid.then_some("true")} {oninput}
+                    onkeydown={on_enter(move |field| read(&field.value()).is_some())} />
+                <Button name={name(key!("seat-more"))} icon={Icon::Plus} compact=true
+                    onclick={choose(current.saturating_add(1))} />
+            </span>
+            if is_invalid { <span class="mistake" role="alert">{ shared.text(key!("seat-not-number")) }</span> }
+        </>
     }
 }

@@ -23,8 +23,8 @@ use super::stage::log_table::TraceLogs;
 use super::stage::message_card::message_card;
 use super::stage::ring::TraceStage;
 use super::timeline::timeline;
-use crate::ui::browser::prevent_focus_on_click;
 use crate::ui::button::Button;
+use crate::ui::field::prevent_focus_on_click;
 use crate::ui::icon::Icon;
 use crate::ui::style::include_styles;
 

@@ -210,16 +210,6 @@ pub fn focused() -> Option<web_sys::HtmlElement> {
     focused.dyn_into().ok().filter(|focused: &web_sys::HtmlElement| focused.tag_name() != "BODY")
 }
 
-/// Prevents a button from taking the focus when it is clicked, so that a presenter can still use
-/// Space to start and pause playback. Keyboard navigation is unaffected.
-pub fn prevent_focus_on_click(event: web_sys::MouseEvent) {
-    let target = event.target().and_then(|target| target.dyn_into::<web_sys::Element>().ok());
-    let button = target.and_then(|target| target.closest("button, [role=slider]").ok().flatten());
-    if button.is_some() {
-        event.prevent_default();
-    }
-}
-
 /// Returns whether the primary input device is a touch screen. The stylesheets use the same media
 /// query.
 #[must_use]

@@ -11,6 +11,7 @@ use web_sys::{Element, HtmlElement};
 use yew::prelude::*;
 
 use super::browser;
+use super::keyboard::TEXT_FIELD;
 
 /// Returns the first element that matches `selector`.
 pub(crate) fn find(selector: &str) -> Option<HtmlElement> {
@@ -98,7 +99,8 @@ impl FocusTracker {
             _ => {}
         }
         if let Some(outside) = focused.clone().filter(|focused| !is_in_panel(focused)) {
-            self.opener = Some(outside);
+            // No panel opens from a text field, and returning to one would disable the shortcuts.
+            self.opener = Some(outside).filter(|outside| outside.matches(TEXT_FIELD) != Ok(true));
         }
         self.last = focused.or(self.last.take()).filter(|_| !uses_pointer());
     }

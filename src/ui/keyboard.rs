@@ -12,6 +12,10 @@ use super::browser;
 /// The local storage key for the switch that disables single-character shortcuts.
 const SWITCH_KEY: &str = "raft-workshop-character-keys";
 
+/// The selector of the elements that text is typed into.
+pub(super) const TEXT_FIELD: &str =
+    "textarea, input:not([type=checkbox], [type=radio], [type=range], [type=file])";
+
 thread_local! {
     /// The state of that switch in a browser that has no storage.
     static IS_SWITCHED_ON: Cell<bool> = const { Cell::new(true) };
@@ -50,9 +54,8 @@ pub(crate) fn ignore_compositions() {
 
 /// Returns whether the key was pressed in a text field.
 fn is_typing(event: &KeyboardEvent) -> bool {
-    let field = "textarea, input:not([type=checkbox], [type=radio], [type=range], [type=file])";
     let target = event.target().and_then(|target| target.dyn_into::<Element>().ok());
-    target.is_some_and(|it| it.matches(field) == Ok(true))
+    target.is_some_and(|it| it.matches(TEXT_FIELD) == Ok(true))
 }
 
 /// Returns the key of the shortcut that was pressed, or an empty string if the user has disabled

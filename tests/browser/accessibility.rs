@@ -111,7 +111,7 @@ fn check_all_states(screen: Screen) {
     page.click("Pause");
     check(&page, "after a crash and a partition");
     page.click_in_menu(t!("button-new"));
-    page.find("spinbutton", t!("new-loss")).clear();
+    page.find("textbox", t!("new-loss")).clear();
     page.click(t!("new-start"));
     check(&page, "with an error in the form");
 }

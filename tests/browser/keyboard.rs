@@ -114,6 +114,37 @@ fn a_workshop_can_be_run_by_keyboard() {
 }
 
 #[test]
+fn refused_text_keeps_the_focus_and_accepted_text_hands_the_keys_back() {
+    let page = Page::open("seed=42&speed=20");
+    page.wait_for_leader();
+    let space_plays = |plays: bool| {
+        page.press(&["Space"]);
+        page.wait_until("Space plays or pauses", |state| state.playing == plays);
+    };
+    page.press(&["w"]);
+    let servers = page.find("textbox", t!("new-servers"));
+    servers.type_text(",5");
+    page.click(t!("new-start"));
+    page.wait_for_focus(t!("new-servers")).clear();
+    servers.type_text("３");
+    page.press(&["Enter"]);
+    page.wait_until("a new cluster", |state| state.servers.len() == 3);
+    page.wait_for_leader();
+    space_plays(false);
+
+    page.press(&["b"]);
+    page.wait_for_focus(t!("bookmark-name")).type_text("here");
+    page.press(&["Enter"]);
+    page.button(t!("bookmark-go", name = "here"));
+    assert_eq!(page.count(".panel :focus:not(input)"), 1, "the place in the panel is kept");
+    space_plays(true);
+
+    page.find("textbox", t!("bookmark-name")).type_text("unsent");
+    page.click("Pause");
+    space_plays(true);
+}
+
+#[test]
 fn keys_select_deliver_drop_and_duplicate_messages() {
     let (page, before) = open_with_held_messages();
     let [first, second, third, fourth] = before.message_ids()[..] else { panic!("{before:?}") };

@@ -4,7 +4,7 @@ use crate::catalog::t;
 use crate::page::Page;
 
 fn fill(page: &Page, field: &str, text: &str) {
-    let field = page.find("spinbutton", field);
+    let field = page.find("textbox", field);
     field.clear();
     field.type_text(text);
 }
@@ -38,10 +38,8 @@ fn invalid_settings_are_rejected_with_a_message() {
         ),
     ];
     for (fields, error) in cases {
-        let before: Vec<_> = fields
-            .iter()
-            .map(|(field, _)| page.find("spinbutton", field).property("value"))
-            .collect();
+        let before: Vec<_> =
+            fields.iter().map(|(field, _)| page.find("textbox", field).property("value")).collect();
         for (field, text) in fields {
             fill(&page, field, text);
         }
@@ -50,7 +48,7 @@ fn invalid_settings_are_rejected_with_a_message() {
         assert_eq!(page.state().servers.len(), 5);
         for (field, text) in fields.iter().filter(|(_, text)| text.parse::<u64>().is_ok()) {
             assert_eq!(
-                page.find("spinbutton", field).property("value"),
+                page.find("textbox", field).property("value"),
                 *text,
                 "the field keeps its value"
             );

@@ -136,6 +136,7 @@ fn the_presenter_controls_the_audience_view_and_the_cluster() {
     page.click(t!("presenter-blank"));
     page.find("textbox", t!("presenter-command")).type_text("crash S1");
     page.press(&["Enter"]);
+    assert!(!page.find("textbox", t!("presenter-command")).has_focus(), "the keys are free again");
     page.until("the presenter window shows the crash", |page| {
         page.has("button", t!("server-restart"))
     });

@@ -166,7 +166,7 @@ fn the_new_cluster_form_starts_with_the_current_settings() {
     assert_eq!((values[0], &values[2..]), ("7", &["200", "400", "60", "3", "30", "5"][..]));
     assert!(values[1].parse::<u64>().is_ok_and(|seed| seed < 1_000_000), "a fresh seed");
     let servers = rendered.all("input")[0];
-    assert_eq!((servers.attr("min"), servers.attr("max")), (Some("3"), Some("9")));
+    assert_eq!(servers.attr("type"), Some("text"), "a number field would drop a typed comma");
     assert!(!rendered.has("[role=alert]"), "nothing is wrong yet");
     assert_eq!(name(rendered.one("button[type=submit]")), en!("new-start"));
 }

@@ -60,6 +60,14 @@ fn a_prompt_shows_the_message_the_server_and_the_questions() {
 }
 
 #[test]
+fn text_that_is_no_number_leaves_the_question_unanswered() {
+    let answers = [SeatAction::Choose(0, Answer::Response(SeatResponse::No)), SeatAction::Clear(1)];
+    let rendered = render(&apply(with_prompt(), answers));
+    assert_eq!(rendered.reason(en!("seat-answer")), Some(en!("seat-incomplete")));
+    assert!(rendered.has(".seat-stepper input"));
+}
+
+#[test]
 fn the_verdict_shows_what_raft_does_and_why() {
     let choose = |nth, answer| Action::Seat(SeatAction::Choose(nth, answer));
     let state = apply(

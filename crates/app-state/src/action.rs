@@ -353,6 +353,8 @@ pub enum SeatAction {
     TakeOnly(ServerSet),
     /// Selects the answer to one question of the prompt.
     Choose(usize, Answer),
+    /// Leaves one question of the prompt unanswered.
+    Clear(usize),
     /// Submits the answers.
     Answer,
     /// Submits the answers, and makes the server send the user's reply even if it is wrong.

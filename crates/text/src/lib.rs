@@ -38,4 +38,4 @@ pub use self::language::Language;
 pub use self::locale::Locale;
 pub use self::table::TableError;
 pub use self::texts::Texts;
-pub use self::width::{display_width, truncate};
+pub use self::width::{display_width, to_half_width, truncate};

@@ -1,4 +1,5 @@
-//! Estimates the display width of a string without measuring it in a browser.
+//! Estimates the display width of a string without measuring it in a browser, and converts
+//! full-width characters.
 
 /// The first character that we treat as full-width. Chinese characters and Chinese punctuation come
 /// after it.
@@ -25,6 +26,18 @@ pub fn truncate(text: &str, max: usize) -> String {
     };
     let prefix: String = text.chars().take_while(fits).collect();
     if prefix.is_empty() { prefix } else { format!("{}…", prefix.trim_end()) }
+}
+
+/// Replaces the full-width letters, digits, signs and spaces of a Chinese input method with ASCII.
+#[doc(hidden)]
+#[must_use]
+pub fn to_half_width(text: &str) -> String {
+    let narrow = |character: char| match character {
+        '\u{3000}' => ' ',
+        '！'..='～' => char::from(b'!' + (character as u32 - '！' as u32) as u8),
+        _ => character,
+    };
+    text.chars().map(narrow).collect()
 }
 
 fn width(c: char) -> usize {

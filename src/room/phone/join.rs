@@ -8,6 +8,7 @@ use super::frame::Frame;
 use crate::room::badge::Resume;
 use crate::room::controller::RoomState;
 use crate::ui::button::Button;
+use crate::ui::field::keep_keys;
 use crate::ui::shared::use_shared;
 
 /// Renders the fields for a name, which is optional, and for the code, which a link fills in.
@@ -21,6 +22,12 @@ pub(super) fn JoinScreen() -> Html {
         let text = text.setter();
         move |event: InputEvent| text.set(event.target_unchecked_into::<HtmlInputElement>().value())
     };
+    let code_field = use_node_ref();
+    use_effect_with((room.error(), code_field.clone()), |(error, field)| {
+        if error.is_some() {
+            keep_keys(field);
+        }
+    });
     // A second tap must not create a second participant.
     let is_joining = room.client().is_some() && !room.is_disconnected();
     let status = if is_joining { key!("room-joining") } else { key!("room-join-title") };
@@ -42,7 +49,7 @@ pub(super) fn JoinScreen() -> Html {
                         maxlength="40" dir="auto" autofocus=true />
                 </label>
                 <label>{ shared.text(key!("room-code")) }
-                    <input name="code" value={(*code).clone()} oninput={edit(&code)} autocomplete="off"
+                    <input name="code" ref={code_field} value={(*code).clone()} oninput={edit(&code)} autocomplete="off"
                         autocapitalize="characters" spellcheck="false" maxlength="12" required=true />
                 </label>
                 <button type="submit" class="button main" disabled={is_joining}>{ shared.text(key!("room-join")) }</button>

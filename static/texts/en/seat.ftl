@@ -84,6 +84,7 @@ seat-client-no-leader = Reply that the leader is unknown
 seat-less = Decrease: { $question }
 seat-more = Increase: { $question }
 seat-answer = Submit
+seat-not-number = Enter a whole number.
 seat-incomplete = Answer every question first.
 seat-show = Show the answer
 

@@ -82,6 +82,7 @@ seat-client-no-leader = Ответить, что лидер неизвестен
 seat-less = Уменьшить: { $question }
 seat-more = Увеличить: { $question }
 seat-answer = Ответить
+seat-not-number = Введите целое число.
 seat-incomplete = Сначала ответьте на все вопросы.
 seat-show = Показать ответ
 

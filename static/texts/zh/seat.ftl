@@ -82,6 +82,7 @@ seat-client-no-leader = 回复“领导者未知”
 seat-less = 减一：{ $question }
 seat-more = 加一：{ $question }
 seat-answer = 提交答案
+seat-not-number = 请输入整数。
 seat-incomplete = 请先回答所有问题。
 seat-show = 查看答案
 

@@ -283,7 +283,7 @@ fn selector(role: &str) -> &'static str {
         "tab" => "[role=tab]",
         "main" => "main",
         "searchbox" => "input[type=search]",
-        "textbox" | "spinbutton" => "input, textarea",
+        "textbox" => "input, textarea",
         "region" => "section, [role=region]",
         "checkbox" => "input[type=checkbox]",
         "article" => "article",

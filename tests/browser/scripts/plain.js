@@ -1,7 +1,7 @@
 // The role and accessible name of an element, where its markup determines them. Asking the browser is slow, because it
 // restyles the whole page each time. `accessibility.rs` checks these results against the browser's.
 const isExposed = (element) => !element.closest("[inert], [aria-hidden=true], body:has(> dialog:modal) > :not(dialog)");
-const ROLES = { button: "button", "input[type=number]": "spinbutton", "input[type=text]:not([list])": "textbox" };
+const ROLES = { button: "button", "input[type=text]:not([list])": "textbox" };
 const ownRole = (element) => ROLES[Object.keys(ROLES).find((kind) => element.matches(kind))];
 const plainRole = (element) => isExposed(element) && (element.role === "img" ? "image" : element.role ?? ownRole(element));
 // Returns the texts in a node that a screen reader announces.

@@ -295,7 +295,7 @@ impl Playback {
         self.activity = Activity::Prompting { prompt: Rc::new(prompt), resumes: self.resumes() };
     }
 
-    pub(crate) fn choose_answer(&mut self, question: usize, answer: Answer) {
+    pub(crate) fn choose_answer(&mut self, question: usize, answer: Option<Answer>) {
         if let Activity::Prompting { prompt, .. } = &mut self.activity {
             Rc::make_mut(prompt).choose(question, answer);
         }

@@ -51,9 +51,9 @@ impl Prompt {
         self.turn.message().is_some_and(|it| it.id == message)
     }
 
-    pub(crate) fn choose(&mut self, question: usize, answer: Answer) {
+    pub(crate) fn choose(&mut self, question: usize, answer: Option<Answer>) {
         if let Some(slot) = self.answers.get_mut(question) {
-            *slot = Some(answer);
+            *slot = answer;
         }
     }
 

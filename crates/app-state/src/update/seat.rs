@@ -24,7 +24,10 @@ pub(super) fn handle(state: &mut AppState, action: SeatAction) -> Outcome {
         SeatAction::Take(server) => set_seats(state, taken.with(server)),
         SeatAction::Leave(server) => set_seats(state, taken.without(server)),
         SeatAction::TakeOnly(servers) => set_seats(state, servers),
-        SeatAction::Choose(question, answer) => state.playback.choose_answer(question, answer),
+        SeatAction::Choose(question, answer) => {
+            state.playback.choose_answer(question, Some(answer))
+        }
+        SeatAction::Clear(question) => state.playback.choose_answer(question, None),
         SeatAction::Answer => return answer(state),
         SeatAction::AnswerUncorrected => return answer_uncorrected(state),
         SeatAction::Reveal => return reveal(state),

@@ -1,7 +1,7 @@
 //! Reduces text to word stems for the lesson search, because people rarely type the exact form
 //! that a lesson uses.
 
-use text::to_lowercase;
+use text::{to_half_width, to_lowercase};
 
 /// Common words that say nothing about a query's topic.
 const STOP_WORDS: &str = "a about after an and are as at be been before but by can could did do \
@@ -46,9 +46,14 @@ impl Word {
     }
 }
 
+/// Removes the differences in case, width and spelling that a search ignores.
+fn normalize(text: &str) -> String {
+    to_lowercase(&to_half_width(text)).replace('ё', "е")
+}
+
 /// Splits text into words.
 pub(super) fn words(text: &str) -> Vec<Word> {
-    let text = to_lowercase(text).replace('ё', "е");
+    let text = normalize(text);
     let mut words = Vec::new();
     let mut stop_word_end = 0;
     for (at, word) in split(&text) {
@@ -74,7 +79,7 @@ pub(super) struct Stems {
 
 impl Stems {
     pub(super) fn of(text: &str) -> Self {
-        let text = to_lowercase(text).replace('ё', "е");
+        let text = normalize(text);
         let mut stems = Self::default();
         split(&text).into_iter().for_each(|(_, word)| stems.push(stem(word)));
         stems

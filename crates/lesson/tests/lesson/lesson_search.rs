@@ -149,6 +149,17 @@ fn inflected_and_incomplete_words_match() {
 /// A title ranks above a mention in the text. A match in a question, a rule or the text leads to
 /// its page.
 #[test]
+fn full_width_characters_count_as_ascii() {
+    let index = index(&catalog("zh"));
+    for (wide, ascii) in
+        [("图８", "图8"), ("ｎｅｘｔＩｎｄｅｘ", "nextIndex"), ("ｎｏ－ｏｐ", "no-op")]
+    {
+        assert!(top_result(&index, ascii).is_some(), "{ascii}");
+        assert_eq!(top_result(&index, wide), top_result(&index, ascii), "{wide}");
+    }
+}
+
+#[test]
 fn the_best_match_comes_first() {
     let catalog = catalog("en");
     let index = index(&catalog);
