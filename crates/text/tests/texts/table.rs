@@ -55,6 +55,7 @@ fn the_first_paint_uses_no_deferred_text() {
         "history",
         "image",
         "link_address",
+        "number",
         "presenter",
         "projector",
         "script_bar",
