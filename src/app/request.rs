@@ -8,6 +8,7 @@ use yew::prelude::*;
 use crate::status::notice::NOTICE;
 use crate::ui::button::Button;
 use crate::ui::draft::use_draft;
+use crate::ui::field::{hand_back_keys, keep_keys};
 use crate::ui::shared::use_shared;
 
 /// What the field shows.
@@ -19,7 +20,7 @@ pub(super) struct Field {
     next_letter: String,
     /// Whether a notice is shown. Typing dismisses it.
     has_notice: bool,
-    /// Whether that notice refuses the text.
+    /// Whether that notice refuses the text. Leaving the field then dismisses it too.
     is_refused: bool,
 }
 
@@ -50,20 +51,23 @@ pub(super) fn Request(props: &RequestProps) -> Html {
     let node = use_node_ref();
     let Field { ref typed, ref next_letter, has_notice, is_refused } = props.field;
     let value = use_draft(shared.draft(), typed);
-    // A server's own button and the shortcut send the text too.
+    // A server's own button and the shortcut send the text too, so the focus follows the notice.
     use_effect_with((node.clone(), is_refused), |(node, is_refused)| {
         if *is_refused {
-            set_focus(node, true);
+            keep_keys(node);
         }
     });
+    let is_invalid = parse_typed_value(&value).is_err();
     let send = {
-        let (shared, node) = (shared.clone(), node.clone());
+        let shared = shared.clone();
         Callback::from(move |()| {
-            let text = node.cast::<HtmlInputElement>().map(|field| field.value());
-            set_focus(&node, parse_typed_value(&text.unwrap_or_default()).is_err());
+            if !is_invalid {
+                hand_back_keys();
+            }
             shared.dispatch(ClusterAction::Request(None));
         })
     };
+    let onblur = is_refused.then(|| shared.callback(UiAction::SetRequestValue(typed.clone())));
     let oninput = {
         let shared = shared.clone();
         Callback::from(move |event: InputEvent| {
@@ -76,32 +80,33 @@ pub(super) fn Request(props: &RequestProps) -> Html {
         })
     };
     let onkeydown = {
-        let (send, node) = (send.clone(), node.clone());
+        let send = send.clone();
         Callback::from(move |event: KeyboardEvent| match event.key().as_str() {
             "Enter" => send.emit(()),
-            "Escape" => set_focus(&node, false),
+            "Escape" => hand_back_keys(),
             _ => {}
         })
     };
     let style = format!("--request--length: {}", layout::text_length(&value));
-    let is_invalid = parse_typed_value(&value).is_err();
     html! {
-        <span class="request">
+        <span class="request" onmousedown={keep_focus_until_sent}>
             <input class="request-value" type="text" autocomplete="off" autocapitalize="off" spellcheck="false"
                 aria-label={shared.text(key!("request-value"))}
                 aria-invalid={is_invalid.then_some("true")}
                 aria-describedby={is_refused.then_some(NOTICE)}
                 ref={node} {style} {value} placeholder={next_letter.clone()}
-                {oninput} {onkeydown} />
+                {oninput} {onkeydown} {onblur} />
             <Button name={shared.text(key!("button-request"))} key_name="R" action="request"
                 reason={props.reason.clone()} onclick={send.reform(|_| ())} />
         </span>
     }
 }
 
-fn set_focus(field: &NodeRef, has_focus: bool) {
-    if let Some(field) = field.cast::<HtmlInputElement>() {
-        // Both fail only for an element that cannot take the focus.
-        let _ = if has_focus { field.focus() } else { field.blur() };
+/// Leaves the focus in the field while the button is pressed. On a phone, the toolbar would otherwise
+/// be rearranged before the release.
+fn keep_focus_until_sent(event: MouseEvent) {
+    if event.target_dyn_into::<HtmlInputElement>().is_none() {
+        event.prevent_default();
+        event.stop_propagation();
     }
 }
