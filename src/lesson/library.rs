@@ -36,10 +36,10 @@ pub struct Library {
 type LessonRequest = (String, Result<usize, String>);
 
 /// Returns the [`Library`]. The lessons are not fetched until the user needs them, that is, until
-/// the user opens the lesson list or the plan overview, or opens or resumes a lesson. In a shared
-/// room, they are also fetched when the presenter opens a lesson.
+/// the user opens the lesson list or the plan overview, or opens or resumes a lesson. They are also
+/// fetched when the tab's room needs them.
 #[hook]
-pub fn use_library(shared: &Shared, state: &AppState, room_has_lesson: bool) -> Library {
+pub fn use_library(shared: &Shared, state: &AppState, room_needs_them: bool) -> Library {
     let requested = use_state_eq(|| None::<LessonRequest>);
     let to_resume = state.lessons().lesson_to_resume().cloned();
     {
@@ -50,8 +50,8 @@ pub fn use_library(shared: &Shared, state: &AppState, room_has_lesson: bool) -> 
     }
     let is_reading = to_resume.is_some() || state.lessons().reading().is_some();
     let is_list_open = matches!(state.ui().panel(), Some(Panel::Lessons | Panel::Plan));
-    let is_wanted = is_list_open || requested.is_some() || is_reading || room_has_lesson;
-    let catalog = use_catalog(shared, is_wanted, room_has_lesson);
+    let is_wanted = is_list_open || requested.is_some() || is_reading || room_needs_them;
+    let catalog = use_catalog(shared, is_wanted, room_needs_them);
     let source = state.lessons().source_to_resume().cloned();
     let to_resume = to_resume.filter(|_| source.is_none());
     custom::use_resume(shared, source);

@@ -297,13 +297,10 @@ impl RoomState {
         self.tab.get().is_unsaved
     }
 
-    /// Returns whether the room shows a lesson, or results that may quote one.
+    /// Returns whether the room needs the lessons in this tab.
     #[must_use]
     pub fn needs_lessons(&self) -> bool {
-        let has_votes =
-            |client: Ref<'_, Client>| client.room().participants.values().any(|it| it.answered > 0);
-        self.has_active_lesson()
-            || (self.activity() == Some(Activity::Summary) && self.client().is_some_and(has_votes))
+        self.session().is_some_and(|session| session.needs_lessons())
     }
 
     /// Returns whether a lesson is open in any group.

@@ -94,6 +94,11 @@ impl Cues {
         Some(LeftPage { lesson, page: *page })
     }
 
+    /// Returns whether the presenter has chosen an order of lessons, or has left one to return to.
+    pub(super) fn has_plan(&self) -> bool {
+        self.left.is_some() || self.order.as_ref().is_some_and(|order| !order.is_empty())
+    }
+
     /// Returns the screen of a room in which this many games have been started.
     pub(super) fn screen(&self, rounds: usize) -> Screen {
         if self.screen.1 == rounds { self.screen.0 } else { Screen::Stage }

@@ -499,6 +499,17 @@ impl Session {
         self.cues.order.as_ref()
     }
 
+    /// Returns whether this tab needs the lessons: to show one, to start or continue the plan, or to
+    /// quote their questions in the results. A presenter can open the results at any time.
+    #[must_use]
+    pub fn needs_lessons(&self) -> bool {
+        let (room, is_presenter) = (self.client.room(), self.client.is_presenter());
+        let has_lesson = room.tables.iter().any(|group| group.shown.lesson.is_some());
+        let has_votes = room.participants.values().any(|participant| participant.answered > 0);
+        let has_results = has_votes && (is_presenter || self.activity() == Activity::Summary);
+        has_lesson || has_results || (is_presenter && self.cues.has_plan())
+    }
+
     /// Returns the room's custom lesson, once this tab has parsed it.
     #[must_use]
     pub fn custom_lesson(&self) -> Option<&Rc<Lesson>> {

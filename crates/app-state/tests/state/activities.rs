@@ -184,6 +184,30 @@ fn the_plan_continues_at_the_page_where_the_presenter_left_it() {
 }
 
 #[test]
+fn a_resumed_room_fetches_the_lessons_for_its_plan_and_its_results() {
+    let choose_plan = |class: &mut Class| {
+        class.with_session(0, |session| session.store_lesson_order("track=workshop"));
+    };
+    let leave_plan = |class: &mut Class| class.apply(0, LessonAction::Open(lesson("game-2"), 1));
+    // This lesson is not in the plan, so the room stores only the vote.
+    let score_vote = |class: &mut Class| {
+        class.apply(0, LessonAction::Open(lesson("two-leaders"), 1));
+        class.vote(1);
+        class.apply(0, LessonAction::Forward);
+    };
+    let histories: [fn(&mut Class); 3] = [choose_plan, leave_plan, score_vote];
+    for (nth, history) in histories.into_iter().enumerate() {
+        let mut class = Class::new(Track::Workshop, 1);
+        assert!(!class.tabs[0].session.needs_lessons());
+        history(&mut class);
+        class.apply(0, LessonAction::Leave);
+        class.resume(0);
+        assert!(class.tabs[0].session.needs_lessons(), "{nth}");
+        assert!(!class.tabs[1].session.needs_lessons(), "{nth}");
+    }
+}
+
+#[test]
 fn going_back_leads_to_the_discussion_of_a_game_that_was_played() {
     let mut class = playing();
     class.finish_game();
