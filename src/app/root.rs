@@ -326,7 +326,7 @@ fn main_section(
                 View::Logs => html! { <Logs ..LogsProps::of(state, true) /> },
             } }
             <NarrationStrip>
-                if !frozen.is_at_lesson_setup() { { narration(frozen) } }
+                if !frozen.withholds_caption() { { narration(frozen) } }
             </NarrationStrip>
             if state.ui().panel() == Some(OpenPanel::Plan) {
                 { part(Part::PlanOverview(AppState::clone(state))) }

@@ -10,6 +10,7 @@ use raft::Index;
 use crate::lesson::{Forward, Reading};
 use crate::playback::{Pace, PendingStep, StepDelivery, message_of};
 use crate::reading_timer::ReadingTimer;
+use crate::room::Uncaptioned;
 use crate::state::AppState;
 use crate::undo_label::UndoLabel;
 
@@ -230,12 +231,20 @@ impl AppState {
         })
     }
 
+    /// Returns whether the narration line stays empty. A participant's does whenever the presenter's
+    /// lesson shows none.
+    #[must_use]
+    pub fn withholds_caption(&self) -> bool {
+        let mirrors_story =
+            self.room.mirrors_lesson() && self.room.uncaptioned == Uncaptioned::Story;
+        self.is_at_lesson_setup() || (mirrors_story && self.ui.selected_entry().is_none())
+    }
+
     /// Returns whether the latest step did nothing but set up a lesson page. Such a step is not
     /// narrated, because that would distract from the lesson.
     #[must_use]
     pub fn is_at_lesson_setup(&self) -> bool {
-        let is_waiting = self.is_following_lesson()
-            && self.ui.selected_entry().is_none()
+        let is_waiting = self.ui.selected_entry().is_none()
             && !self.is_playing()
             && self.cluster().violation().is_none()
             && self.seats.verdict().is_none();
@@ -245,7 +254,10 @@ impl AppState {
                 && self.prompted_server().is_none();
             (reading.steps().0 == 0 || has_no_event) && !reading.is_replaying()
         };
-        is_waiting && self.lessons.reading().is_some_and(is_opening)
+        let is_own = self.is_following_lesson() && self.lessons.reading().is_some_and(is_opening);
+        let is_mirrored = self.room.mirrors_lesson()
+            && matches!(self.room.uncaptioned, Uncaptioned::Setup(end) if self.position() <= end);
+        is_waiting && (is_own || is_mirrored)
     }
 
     /// Returns the selected message if it can be delivered now.

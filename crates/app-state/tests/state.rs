@@ -24,6 +24,7 @@ mod state {
     mod next_message;
     mod pace;
     mod partitions;
+    mod phone_captions;
     mod plan;
     mod questions;
     mod random;

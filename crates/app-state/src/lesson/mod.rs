@@ -32,7 +32,7 @@ use share::store::StoredLesson;
 use self::attempt::Attempt;
 pub use self::reading::Reading;
 use self::reading::is_translation;
-pub(crate) use self::reading::{LessonPosition, Replay};
+pub(crate) use self::reading::{LessonPosition, Replay, strip_you_prefix};
 pub use self::records::{Completion, Record, Records};
 use crate::history::Timeline;
 use crate::notice::UrlParameterError;

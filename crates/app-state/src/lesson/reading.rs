@@ -433,7 +433,7 @@ impl Reading {
 }
 
 /// Strips the `you` prefix, which marks an instruction as the user's task.
-pub(super) fn strip_you_prefix(instruction: &Instruction) -> &Instruction {
+pub(crate) fn strip_you_prefix(instruction: &Instruction) -> &Instruction {
     match instruction {
         Instruction::You(inner) => inner,
         instruction => instruction,

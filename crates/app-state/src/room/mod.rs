@@ -27,8 +27,20 @@ pub struct RoomRole<A> {
     presenter: Option<(Micros, u64)>,
     /// Whether a lesson has produced the run up to that position.
     is_presenter_in_lesson: bool,
+    /// The part of that run for which the presenter's lesson shows no caption.
+    pub(crate) uncaptioned: Uncaptioned,
     standby: Option<Rc<Standby<A>>>,
     pub(crate) keys: RoomKeys,
+}
+
+/// The part of a mirrored run for which the presenter's lesson shows no caption.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub(crate) enum Uncaptioned {
+    Nothing,
+    /// The setup of the lesson's page, which ends at this position.
+    Setup(u64),
+    /// All of it, because the lesson is a story, which has only one voice.
+    Story,
 }
 
 /// The state that a presenter's tab keeps while another tab conducts the room.
@@ -54,6 +66,7 @@ impl<A> Default for RoomRole<A> {
         Self {
             presenter: None,
             is_presenter_in_lesson: false,
+            uncaptioned: Uncaptioned::Nothing,
             standby: None,
             keys: RoomKeys::default(),
         }

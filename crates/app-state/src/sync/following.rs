@@ -7,10 +7,12 @@
 
 use std::rc::Rc;
 
+use lesson::Lesson;
 use raft::ServerId;
 use room::{Client, ParticipantId, Room, RoomAction, RoomSeat};
 
 use super::follower::{Divergence, MirrorError, RunMirror};
+use super::mirror::mirror_captions;
 use super::polls::question_id;
 use crate::{Action, AppState, LessonAction, Reading, RunAction, Verdict};
 
@@ -18,9 +20,9 @@ use crate::{Action, AppState, LessonAction, Reading, RunAction, Verdict};
 #[derive(Default)]
 pub(super) struct Following {
     follower: RunMirror,
-    /// The sequence number of the last update that was mirrored, and the participant's seat at that
-    /// time.
-    mirrored: Option<(u64, Option<RoomSeat>)>,
+    /// The sequence number of the last update that was mirrored, the participant's seat at that
+    /// time, and whether the presenter's lesson had loaded.
+    mirrored: Option<(u64, Option<RoomSeat>, bool)>,
     /// The participant's graded answers that were most recently sent to the room.
     sent: Option<Rc<Verdict>>,
     /// Whether the participant is attempting the room's challenge.
@@ -53,8 +55,13 @@ impl Following {
     }
 
     /// Submits the participant's new answer if there is one, and otherwise mirrors the latest
-    /// update. Returns the action to apply to `state`.
-    pub(super) fn sync(&mut self, client: &mut Client, state: &AppState) -> Option<Action> {
+    /// update. Returns the action to apply to `state`. `custom` is the room's custom lesson.
+    pub(super) fn sync(
+        &mut self,
+        client: &mut Client,
+        state: &AppState,
+        custom: Option<&Rc<Lesson>>,
+    ) -> Option<Action> {
         let (you, room) = (client.participant_id()?, client.room());
         let is_attempting = is_attempting_challenge(room, state);
         if std::mem::replace(&mut self.is_attempting_challenge, is_attempting) && !is_attempting {
@@ -79,7 +86,11 @@ impl Following {
             client.submit(RoomAction::Answer { place, answers: serialize_answers(verdict) });
             return None;
         }
-        let update = Some((group.number, seat));
+        let lesson = group.shown.lesson.as_ref().and_then(|shown| {
+            let custom = custom.filter(|lesson| lesson.slug == shown.name);
+            custom.or_else(|| state.lessons.curriculum().catalog.get(&shown.name))
+        });
+        let update = Some((group.number, seat, lesson.is_some()));
         let is_exploring = self.mirrored.is_some() && state.room().presenter_time().is_none();
         // A vote in a lesson shows the servers of the presenter's run.
         let needs_run =
@@ -91,7 +102,10 @@ impl Following {
         self.mirrored = update;
         let server = seat.and_then(|seat| ServerId::new(seat.server.into()));
         let had_diverged = self.divergence().is_some();
-        let mirrored = self.follower.follow(state, group, server);
+        let mut mirrored = self.follower.follow(state, group, server);
+        if let Ok(mirrored) = &mut mirrored {
+            mirror_captions(mirrored, &group.shown, lesson.map(Rc::as_ref));
+        }
         self.error = mirrored.as_ref().err().cloned();
         if self.divergence().is_some() && !had_diverged {
             client.submit(RoomAction::Differ);

@@ -268,7 +268,10 @@ impl Session {
             (false, _) => self.await_room(state, is_reconnecting).into_iter().collect(),
             (true, true) => self.present(state, now),
             (true, false) if self.activity().replaces_stage() => Vec::new(),
-            (true, false) => self.following.sync(&mut self.client, state).into_iter().collect(),
+            (true, false) => {
+                let custom = self.presenting.custom_lesson().get();
+                self.following.sync(&mut self.client, state, custom).into_iter().collect()
+            }
         };
         self.replace_absent(now.ms);
         // The keys depend on the state, so update them once the other actions have been applied.
