@@ -29,14 +29,17 @@ impl Reading {
         if self.is_explained() {
             targets.extend(self.current_page().explanation_targets());
         }
-        let opening = self.opening_cluster()?;
-        let newest = opening.network().envelopes().last()?.id;
-        let is_subject = |it: &&Rc<Envelope>| {
-            (it.id > newest && !cluster.is_routine(it))
-                || targets.iter().any(|target| names(target, it))
+        let in_flight = cluster.network().envelopes();
+        let is_named = |message: &Rc<Envelope>| targets.iter().any(|target| names(target, message));
+        let newest = self.opening_cluster()?.network().envelopes().last().map(|message| message.id);
+        if newest.is_none() && !in_flight.iter().any(is_named) {
+            return None;
+        }
+        let is_subject = |message: &&Rc<Envelope>| {
+            is_named(message) || (Some(message.id) > newest && !cluster.is_routine(message))
         };
         let subject: Vec<_> =
-            cluster.network().envelopes().iter().filter(is_subject).map(|it| it.id).collect();
+            in_flight.iter().filter(is_subject).map(|message| message.id).collect();
         ((!subject.is_empty() || self.has_open_question()) && !self.is_on_detour())
             .then_some(subject)
     }

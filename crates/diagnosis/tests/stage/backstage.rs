@@ -7,7 +7,7 @@ use app_state::{
 };
 use cluster::{Cluster, Command, EventKind, Loss, NetworkEvent, Node, OperatorEvent, Settings};
 use diagnosis::Milestone;
-use lesson::{Catalog, Curriculum, Track};
+use lesson::{Catalog, Curriculum, Target, Track};
 use script::switches::Switch;
 use script::{Instruction, Setting};
 use test_support::cases::seeds;
@@ -232,6 +232,19 @@ fn a_page_keeps_the_log_columns_that_its_text_relies_on_in_every_language() {
         let text = format!("{:?} {:?}", page.body, page.explanation());
         let needs_state = ["state machine", "applies"].iter().any(|word| text.contains(word));
         require(!(shows_progress && needs_state), "the state column is hidden")
+    });
+}
+
+#[test]
+fn a_message_that_an_explanation_names_is_a_subject_of_its_page() {
+    check_pages(|page| {
+        let end = &page[page.len() - 1];
+        let targets = reading(end).lesson().pages[reading(end).page()].explanation_targets();
+        let subject = reading(end).subject_messages(end.cluster()).unwrap_or_default();
+        end.cluster().network().envelopes().iter().try_for_each(|message| {
+            let is_named = targets.contains(&Target::Notes(message.from, message.to, None));
+            require(!is_named || subject.contains(&message.id), "a named message recedes")
+        })
     });
 }
 
