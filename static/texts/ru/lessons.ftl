@@ -115,12 +115,12 @@ lesson-goal-shown = Кнопка «Следующий шаг» покажет р
 lesson-trying = Цель пока не достигнута.
 lesson-trying-again = Чтобы начать заново, вернитесь к уроку.
 lesson-goal-reached = Решено. Шагов: { $taken }, достаточно { $enough }.
-limits-some = Осталось: { $acts }.
+limits-some = Ограничения: { $acts }.
 limits-only = Разрешены только: { $acts }.
 limits-exceeded = Превышен лимит: { $act }. Отмените лишние действия или начните заново.
 limits-left = { $left ->
-        [0] { $act } — нельзя
-       *[other] { $act } × { $left }
+        [0] { $act } запрещены
+       *[other] { $act } — ещё { $left }
     }
 limit-timeout = таймауты
 limit-heartbeat = heartbeat-сообщения
