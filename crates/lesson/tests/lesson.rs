@@ -3,6 +3,7 @@
 mod lesson {
     mod support;
 
+    mod choices;
     mod course;
     mod lesson_search;
     mod lessons;

@@ -13,6 +13,8 @@ use lesson::{
 use script::{Instruction, Runner, Statement};
 use text::Locale;
 
+use super::support::inline_text;
+
 /// The maximum number of sentences on a page.
 const MAX_SENTENCES: usize = 3;
 
@@ -241,15 +243,6 @@ fn text_of(block: &Block) -> String {
             lines.collect::<Vec<_>>().join(" ")
         }
     }
-}
-
-fn inline_text(line: &[Inline]) -> String {
-    let part = |part: &Inline| match part {
-        Inline::Text(text) | Inline::Code(text) => text.clone(),
-        Inline::Strong(line) | Inline::Emphasis(line) | Inline::Link(_, line) => inline_text(line),
-        Inline::Break => " ".to_owned(),
-    };
-    line.iter().map(part).collect()
 }
 
 /// Runs script lines and returns whether all of them succeed.

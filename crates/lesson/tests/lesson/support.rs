@@ -1,9 +1,9 @@
-//! Loads the built-in course.
+//! Loads the built-in course, and reads its text.
 
 use std::fs;
 use std::path::Path;
 
-use lesson::{Catalog, Glossary, Redirects, read};
+use lesson::{Catalog, Glossary, Inline, Redirects, read};
 
 /// Returns the lessons, the glossary and the redirects of a language.
 pub(crate) fn catalog(lang: &str) -> Catalog {
@@ -19,4 +19,14 @@ pub(crate) fn catalog(lang: &str) -> Catalog {
     Catalog::new(files.map(|file| lesson(&file.expect("the folder can be read").path())))
         .with_glossary(glossary.expect("the glossary is valid"))
         .with_redirects(redirects.expect("the redirects are valid"))
+}
+
+/// Returns a line without its formatting.
+pub(crate) fn inline_text(line: &[Inline]) -> String {
+    let part = |part: &Inline| match part {
+        Inline::Text(text) | Inline::Code(text) => text.clone(),
+        Inline::Strong(line) | Inline::Emphasis(line) | Inline::Link(_, line) => inline_text(line),
+        Inline::Break => " ".to_owned(),
+    };
+    line.iter().map(part).collect()
 }
