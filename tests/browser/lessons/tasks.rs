@@ -26,6 +26,7 @@ for (let clicks = 0; clicks < 60; clicks++) {
   await drawn();
   const [task, explanation] = [one(".lesson-task"), one("[data-explanation]")];
   if (one(".lesson-away")) return "a click leaves the lesson";
+  if (one(".app").dataset.page !== `${number}`) return "the page turns before its explanation";
   const proceed = one(".seat-answers ~ .seat-buttons .main");
   if (proceed?.checkVisibility()) {
     proceed.click();

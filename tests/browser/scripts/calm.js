@@ -27,6 +27,23 @@ window.nextFrame = (go) => lag().then(() => frame((at) => (move(at), go(at))));
 window.wantsFrame = () => moves.length > 0;
 // Runs a frame that is `ms` later, without drawing it. Timers still follow the wall clock.
 window.skip = (ms) => move(undefined, ms);
+// The page defers work with a timeout of 0. Yew does so after every 16 ms, so a busy machine needs more of them.
+const deferredTasks = new Set();
+const [startTimer, stopTimer] = [setTimeout, clearTimeout];
+window.setTimeout = (run, ms, ...rest) => {
+  if (ms !== 0) return startTimer(run, ms, ...rest);
+  const timer = startTimer(() => {
+    deferredTasks.delete(timer);
+    run(...rest);
+  });
+  deferredTasks.add(timer);
+  return timer;
+};
+window.clearTimeout = (timer) => {
+  deferredTasks.delete(timer);
+  stopTimer(timer);
+};
+window.hasDeferredWork = () => deferredTasks.size > 0;
 // CSS animations and transitions end at once.
 const still = new CSSStyleSheet();
 still.replaceSync("* { animation-duration: 0s !important; transition-duration: 0s !important; }");
