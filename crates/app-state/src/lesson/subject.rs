@@ -26,20 +26,23 @@ impl Reading {
     pub fn subject_messages(&self, cluster: &Cluster) -> Option<Vec<EnvelopeId>> {
         let mut targets = self.text_targets();
         targets.extend(self.requested_action().map(Target::of_command).unwrap_or_default());
+        let mut explains_message = false;
         if self.is_explained() {
-            targets.extend(self.current_page().explanation_targets());
+            let explained = self.current_page().explanation_targets();
+            explains_message = explained.iter().any(|target| matches!(target, Target::Notes(..)));
+            targets.extend(explained);
         }
-        let in_flight = cluster.network().envelopes();
-        let is_named = |message: &Rc<Envelope>| targets.iter().any(|target| names(target, message));
         let newest = self.opening_cluster()?.network().envelopes().last().map(|message| message.id);
-        if newest.is_none() && !in_flight.iter().any(is_named) {
+        // Without older messages, the usual weights serve until the explanation points at one.
+        if newest.is_none() && !explains_message {
             return None;
         }
-        let is_subject = |message: &&Rc<Envelope>| {
-            is_named(message) || (Some(message.id) > newest && !cluster.is_routine(message))
+        let is_subject = |it: &&Rc<Envelope>| {
+            (Some(it.id) > newest && !cluster.is_routine(it))
+                || targets.iter().any(|target| names(target, it))
         };
         let subject: Vec<_> =
-            in_flight.iter().filter(is_subject).map(|message| message.id).collect();
+            cluster.network().envelopes().iter().filter(is_subject).map(|it| it.id).collect();
         ((!subject.is_empty() || self.has_open_question()) && !self.is_on_detour())
             .then_some(subject)
     }
