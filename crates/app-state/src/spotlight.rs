@@ -26,8 +26,8 @@ pub(crate) enum Caption {
 pub(crate) struct Spotlight {
     /// The step, or `None` if the narration summarizes the cluster.
     report: Option<Rc<Report>>,
-    /// The report together with later steps that repeat it, such as a second server's timeout. It waits
-    /// until the report has been read, so that the words do not change while they are being read.
+    /// A report on later steps of the same kind, such as a second server's timeout. It waits until the
+    /// report has been read, so that the words do not change while they are being read.
     extended: Option<Rc<Report>>,
     /// The summary that takes the place of a report. It is followed only at the Auto speed.
     summary: Option<Outlook>,
@@ -145,10 +145,12 @@ impl Spotlight {
             return;
         }
         let is_vacant = self.report.take_if(|report| !report.holds(&new.after)).is_some();
-        if is_vacant {
-            self.extended = None;
-        }
-        if self.admits(&new, is_command, is_vacant) {
+        let waiting =
+            self.extended.take_if(|_| is_vacant).filter(|report| report.holds(&new.after));
+        if let Some(waiting) = waiting.filter(|_| !is_command && !new.is_urgent()) {
+            // A candidate that gives way to a rival leaves the caption to that rival.
+            self.show(Rc::unwrap_or_clone(waiting), false);
+        } else if self.admits(&new, is_command, is_vacant) {
             self.explained.add(&new);
             let is_action = is_command && message_of(&new.moment).is_none();
             self.show(new, is_action);
@@ -162,8 +164,7 @@ impl Spotlight {
         if !new.is_notable() || self.explained.covers(new) {
             return false;
         }
-        // Commands, turning points and new refusals are always shown.
-        if is_command || new.needs_reading() {
+        if is_command || new.is_urgent() {
             return true;
         }
         // A minor step does not interrupt the reader.
@@ -183,8 +184,14 @@ impl Spotlight {
         let Some(shown) = self.report.as_ref().filter(|_| !self.is_read && !self.is_action) else {
             return false;
         };
-        let Some(merged) = self.extended.as_ref().unwrap_or(shown).merged(new) else {
-            return false;
+        let merged = self.extended.as_ref().unwrap_or(shown).merged(new);
+        let Some(merged) = merged.filter(|_| new.is_urgent()) else {
+            let is_covered = shown.covers_timeout(new);
+            if is_covered && (new.is_urgent() || (self.extended.is_none() && !new.is_distraction()))
+            {
+                self.extended = Some(Rc::new(new.clone()));
+            }
+            return is_covered;
         };
         self.explained.add(new);
         let is_simultaneous = shown.after.now() == new.after.now();

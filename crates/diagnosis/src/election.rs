@@ -1,7 +1,7 @@
 //! Counts a candidate's votes, and detects a split vote (§5.2).
 
 use cluster::{Cluster, Node};
-use raft::{BreakableRule, Role, Server, ServerId, ServerSet, Term};
+use raft::{BreakableRule, EntryId, Role, Server, ServerId, ServerSet, Term};
 
 use crate::quorum::{Count, reaches_majority};
 use crate::reach::{attainable_votes, may_win, reached, received_votes, servers_where};
@@ -126,6 +126,25 @@ pub(crate) fn is_decided(cluster: &Cluster, candidate: ServerId, term: Term) -> 
     undecided.intersection(voters).is_empty()
         || cluster.leaders().any(|leader| leader.current_term() == term)
         || SplitVote::of(cluster).is_some_and(|split| split.term == term)
+}
+
+/// Returns whether a log that ends with `last` is longer than that of one of the `voters`, and yet less
+/// up to date, because the last entry's term counts first (§5.4.1).
+#[must_use]
+pub fn is_longer_but_older(cluster: &Cluster, last: EntryId, voters: ServerSet) -> bool {
+    let mut ends = voters.iter().filter_map(|id| Some(cluster.node(id)?.persistent().log.last()));
+    ends.any(|end| end.index < last.index && end.term > last.term)
+}
+
+/// Returns whether a candidate's defeat is worth reading about. While a rival may win, it is only if
+/// the loser's log is the longer one.
+pub(crate) fn is_notable_defeat(cluster: &Cluster, loser: ServerId) -> bool {
+    let loses_with_longer_log = |server: &Server| {
+        let denials = server.role().as_candidate().map(|role| role.refusals).unwrap_or_default();
+        is_longer_but_older(cluster, server.persistent().log.last(), denials)
+    };
+    cluster.node(loser).and_then(Node::up).is_some_and(loses_with_longer_log)
+        || !candidates(cluster).any(|rival| may_win(cluster, rival))
 }
 
 fn can_still_vote(voter: &Node, term: Term) -> bool {

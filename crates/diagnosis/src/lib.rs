@@ -35,7 +35,7 @@ mod timing;
 mod turning_point;
 
 pub use durability::{Commitment, Durability, Prospect, Survivor};
-pub use election::{SplitVote, Votes, held_voters};
+pub use election::{SplitVote, Votes, held_voters, is_longer_but_older};
 pub use explained::Explained;
 pub use heartbeats::{
     expects_timeout, features_heartbeat, is_idle, is_last_heartbeat, starts_idle_round,

@@ -197,6 +197,18 @@ impl Outcome {
         merged
     }
 
+    /// Returns whether this is a RequestVote that is denied because of the candidate's log, or the
+    /// reply to one.
+    pub(crate) fn denies_vote_for_log(&self) -> bool {
+        use OutcomeKind::{Denied, Refused};
+        let message = message_of(&self.moment).map(|envelope| &envelope.message);
+        matches!(message, Some(Message::RequestVote(_) | Message::RequestVoteReply(_)))
+            && matches!(
+                self.kind,
+                Refused(Reason::LogBehind { .. }) | Denied(Some(Reason::LogBehind { .. }))
+            )
+    }
+
     /// Extends an append to the entries that its server appended just before them in an earlier step.
     /// Returns whether it did.
     fn continue_append(&mut self, earlier: &Self) -> bool {

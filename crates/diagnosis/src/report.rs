@@ -8,7 +8,7 @@ use cluster::{
 };
 use raft::{Effect, Server, ServerId, ServerSet};
 
-use crate::election::is_ignored;
+use crate::election::{is_ignored, is_notable_defeat};
 use crate::milestone::Milestone;
 use crate::outcome::{Outcome, OutcomeKind, is_uneventful};
 use crate::outlook::{Isolation, Obstacle, Outlook};
@@ -123,10 +123,35 @@ impl Report {
         self.needs_reading() || !is_uneventful(&self.moment.events)
     }
 
-    /// Returns whether the report must be shown even while the clock runs.
+    /// Returns whether the report has a turning point, or a refusal that needs its reason.
     #[must_use]
     pub fn needs_reading(&self) -> bool {
         !self.turning_points.is_empty() || self.outcomes.iter().any(|it| it.kind.needs_explaining())
+    }
+
+    /// Returns whether the report must be shown even while the clock runs. The votes that a round of
+    /// requests is denied, like those that it is granted, share the caption of its result.
+    #[must_use]
+    pub fn is_urgent(&self) -> bool {
+        let is_urgent_point = |point: &TurningPoint| match *point {
+            TurningPoint::Defeated(id, _) => is_notable_defeat(&self.after, id),
+            _ => true,
+        };
+        let is_urgent_refusal =
+            |outcome: &Outcome| outcome.kind.needs_explaining() && !outcome.denies_vote_for_log();
+        self.turning_points.iter().any(is_urgent_point)
+            || self.outcomes.iter().any(is_urgent_refusal)
+    }
+
+    /// Returns whether this report and a later one both start an election, and can share this one's
+    /// caption. They can if the later candidate has no chance, or times out before this one's requests
+    /// can arrive.
+    #[must_use]
+    pub fn covers_timeout(&self, later: &Self) -> bool {
+        let first_arrival = self.after.now() + self.after.settings().latency_min_us;
+        [self, later].iter().all(|report| report.milestone() == Some(Milestone::Timeout))
+            && (!later.is_urgent() || later.after.now() < first_arrival)
+            && self.holds(&later.after)
     }
 
     /// Returns the number of sentences that it takes to narrate the report.
@@ -199,7 +224,7 @@ impl Report {
             }
             let moment = Rc::new(Moment { place, before, events: events.into() });
             let later = Self::new(&moment, &Rc::new(after));
-            if later.needs_reading() || !self.holds(&later.after) {
+            if later.is_urgent() || !self.holds(&later.after) {
                 return false;
             }
             before = later.after;
