@@ -1,6 +1,8 @@
 //! The narration line under the drawing of the cluster. It describes the event in the spotlight, or
 //! summarizes the cluster if there is none.
 
+pub(crate) mod waiting;
+
 use std::rc::Rc;
 
 use app_state::{AppState, UndoLabel};

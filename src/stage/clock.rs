@@ -9,6 +9,7 @@ use yew::prelude::*;
 use super::frames::Frames;
 use super::paint::Painter;
 use crate::narration::reading_ms;
+use crate::narration::waiting::WaitingLine;
 use crate::ui::latest::use_latest;
 use crate::ui::shared::{Shared, Store};
 
@@ -34,10 +35,12 @@ pub fn use_painter(
             let frame_painter = Painter::clone(&painter);
             let reading = ReadingTimer::new(move |state| reading_ms(&texts.borrow(), state));
             let mut frame_clock = FrameClock::new(reading);
+            let mut waiting_line = WaitingLine::default();
             let frames = Frames::new(move |at| {
                 let state = latest.borrow().clone();
                 let mut frame = frame_clock.frame(&state, clock.get(), at);
                 clock.set(frame.clock);
+                waiting_line.show(frame.wait_ms);
                 frame.actions.drain(..).for_each(|action| shared.advance(action));
                 if !state.is_rendered() {
                     frame_painter.catch_up(state.cluster());

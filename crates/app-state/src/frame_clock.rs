@@ -4,7 +4,7 @@ use cluster::{ClientEvent, Event, EventKind, ReadEvent};
 use raft::Micros;
 
 use crate::action::ClockAction;
-use crate::playback::{PendingStep, StepAnimation, StepDelivery};
+use crate::playback::{PendingStep, StepAnimation, StepDelivery, flight_slowdown};
 use crate::reading_timer::ReadingTimer;
 use crate::state::AppState;
 
@@ -30,6 +30,12 @@ const LEAP: (f64, f64) = (12.0, 1500.0);
 /// as a message is in flight, so it follows the speed in the same way.
 const BEAT_MS: f64 = 10.0;
 
+/// The fraction of a message's usual speed below which the picture seems to stand still.
+const STILL_SPEED: f64 = 0.2;
+
+/// The longest standstill that needs no sign of waiting, in real milliseconds.
+const MAX_STILL_MS: f64 = 2_000.0;
+
 /// The contents of one animation frame.
 #[derive(Clone, PartialEq, Debug, Default)]
 pub struct Frame {
@@ -41,6 +47,9 @@ pub struct Frame {
     pub deliveries: Vec<StepDelivery>,
     /// The progress of that step, from 0 to 1.
     pub progress: f64,
+    /// The real duration of a long standstill in which the clock waits for the caption to be read, in
+    /// milliseconds. It is the same in every frame of that standstill.
+    pub wait_ms: Option<u32>,
     /// The actions that are due.
     pub actions: Vec<ClockAction>,
 }
@@ -107,16 +116,20 @@ impl FrameClock {
         let paced_ms = elapsed_ms * state.playback.speed().auto_rate();
         let is_reading = state.playback.is_auto() && state.spotlight.unread().is_some();
         let awaits_request = self.awaits_request(state, at_ms);
-        match state.playback.animation() {
-            Some(animation) if animation.is_beat() && state.is_playing() && is_reading => {}
+        let is_still = match state.playback.animation() {
+            Some(animation) if animation.is_beat() && state.is_playing() && is_reading => true,
             Some(animation) => return self.animate(state, animation, at_ms, frame),
-            None if state.is_playing() && awaits_request => {}
+            None if state.is_playing() && awaits_request => false,
             None if state.is_playing() => self.play(state, clock.max(now), paced_ms, &mut frame),
             None => return frame,
-        }
+        };
         if state.finishes_reading(&mut self.reading, paced_ms) {
             frame.actions.insert(0, ClockAction::FinishReading);
         }
+        // The first frame after a pause takes no time, and ends any wait from before the pause.
+        let wait_ms = self.reading.wait_ms(is_reading && is_still && paced_ms > 0.0);
+        let real_wait_ms = wait_ms.map(|ms| ms / state.playback.speed().auto_rate());
+        frame.wait_ms = real_wait_ms.filter(|ms| *ms > MAX_STILL_MS).map(|ms| ms as u32);
         frame
     }
 
@@ -132,8 +145,9 @@ impl FrameClock {
         at_ms - drawn_at < REQUEST_MS
     }
 
-    /// Advances the virtual clock to account for `paced_ms` of real time.
-    fn play(&mut self, state: &AppState, clock: f64, paced_ms: f64, frame: &mut Frame) {
+    /// Advances the virtual clock to account for `paced_ms` of real time. Returns whether that is so
+    /// little that the picture seems to stand still.
+    fn play(&mut self, state: &AppState, clock: f64, paced_ms: f64, frame: &mut Frame) -> bool {
         let now = frame.clock;
         let due = state.timeline.due().map_or(f64::MAX, |at| at as f64);
         // An overdue event means that the previous frame could not run all of its events. In that
@@ -153,6 +167,9 @@ impl FrameClock {
         if due <= frame.clock {
             frame.actions.push(ClockAction::Tick(frame.clock as Micros));
         }
+        let usual_span =
+            paced_ms * 1_000.0 / f64::from(flight_slowdown(state.cluster().settings()));
+        frame.clock - start < STILL_SPEED * usual_span
     }
 
     /// Animates a single step. The clock advances to the time of the step and, if the step delivers

@@ -23,6 +23,8 @@ pub struct ReadingTimer {
     deadline: Option<Micros>,
     /// How far we have looked for the deadline. That takes a simulation, so we look far and seldom.
     horizon: f64,
+    /// The reading time that remained when the picture stopped for this caption.
+    wait_ms: Option<f64>,
 }
 
 impl Default for ReadingTimer {
@@ -50,6 +52,7 @@ impl ReadingTimer {
             remaining_ms: 0.0,
             deadline: None,
             horizon: 0.0,
+            wait_ms: None,
         }
     }
 
@@ -88,6 +91,13 @@ impl ReadingTimer {
         (now < deadline && self.remaining_ms > 0.0).then(|| (deadline - now) / self.remaining_ms)
     }
 
+    /// Returns for how long in all the picture stands still until the caption has been read, or `None`
+    /// unless `is_still`.
+    pub(crate) fn wait_ms(&mut self, is_still: bool) -> Option<f64> {
+        self.wait_ms = is_still.then(|| self.wait_ms.unwrap_or(self.remaining_ms));
+        self.wait_ms
+    }
+
     /// Restarts the stopwatch if a new period of reading time has begun.
     fn follow(&mut self, state: &AppState) {
         let spotlight = &state.spotlight;
@@ -98,6 +108,6 @@ impl ReadingTimer {
         let needed_ms = if spotlight.is_read() { 0 } else { (self.reading_ms)(state) };
         self.timed = Some(spotlight.clone());
         self.remaining_ms = needed_ms.max(READING_MS).into();
-        (self.deadline, self.horizon) = (None, 0.0);
+        (self.deadline, self.horizon, self.wait_ms) = (None, 0.0, None);
     }
 }

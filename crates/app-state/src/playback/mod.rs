@@ -18,6 +18,7 @@ use raft::Micros;
 pub use self::delivery::StepDelivery;
 pub(crate) use self::delivery::message_of;
 pub use self::pace::Pace;
+pub(crate) use self::pace::flight_slowdown;
 pub use self::speed::{SPEEDS, Speed};
 use crate::seat::Prompt;
 

@@ -4,7 +4,7 @@
 //! The pace only controls how fast virtual time passes on screen. It cannot affect the outcome of
 //! the simulation.
 
-use cluster::{Cluster, Envelope, Next};
+use cluster::{Cluster, Envelope, Next, Settings};
 use raft::{Message, Micros, ServerId};
 
 /// How long a message with average latency takes to arrive, in microseconds of real time.
@@ -31,8 +31,7 @@ impl Pace {
     #[must_use]
     pub fn auto(cluster: &Cluster, may_skip: bool) -> Self {
         let settings = cluster.settings();
-        let ratio = |real: Micros, span: Micros| (real / span.max(1)).clamp(1, 1_000) as u32;
-        let normal = ratio(FLIGHT_US, settings.latency_min_us.midpoint(settings.latency_max_us));
+        let normal = flight_slowdown(settings);
         let during_election =
             ratio(ELECTION_TIMEOUT_US, settings.raft.election_timeout_max_us).min(normal);
         let double_speed = normal.div_ceil(2);
@@ -72,6 +71,16 @@ impl Pace {
             ratio(MAX_IDLE_US, wait).min(during_election)
         })
     }
+}
+
+/// Returns the slowdown at which the Auto setting shows a message in flight.
+pub(crate) fn flight_slowdown(settings: &Settings) -> u32 {
+    ratio(FLIGHT_US, settings.latency_min_us.midpoint(settings.latency_max_us))
+}
+
+/// Returns the slowdown at which a span of virtual time lasts for a `real` time.
+fn ratio(real: Micros, span: Micros) -> u32 {
+    (real / span.max(1)).clamp(1, 1_000) as u32
 }
 
 /// Returns whether a message is worth slowing down for. Routine ones are not, except for the first
