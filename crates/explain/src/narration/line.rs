@@ -17,6 +17,10 @@ use crate::protocol::step::explain_step_with_state;
 /// The time that it takes to read a word, in milliseconds. That is 240 words a minute.
 const WORD_MS: u32 = 250;
 
+/// The time that it takes to read a character of a Russian word, or the space after it, in milliseconds.
+/// That is 18 characters a second.
+const RUSSIAN_CHARACTER_MS: u32 = 56;
+
 /// The contents of the narration line.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Narration {
@@ -32,15 +36,8 @@ impl Narration {
     /// Returns the real time that it takes to read the line, in milliseconds.
     #[must_use]
     pub fn reading_ms(&self) -> u32 {
-        let extra_ms = |character| match character {
-            // Russian words are longer than English ones.
-            'А'..='я' => WORD_MS / 25,
-            // Chinese words have about two characters, and no spaces between them.
-            '\u{4e00}'..='\u{9fff}' => WORD_MS / 2,
-            _ => 0,
-        };
         let words = self.headline.split_whitespace().chain(self.reason.split_whitespace());
-        words.map(|word| WORD_MS + word.chars().map(extra_ms).sum::<u32>()).sum()
+        words.map(word_ms).sum()
     }
 
     /// Splits a line of text at the end of its headline.
@@ -48,6 +45,16 @@ impl Narration {
         let (headline, reason) = Explanation::new(text).headline_and_reason();
         Self { headline, reason, milestone }
     }
+}
+
+/// Returns the time that it takes to read the text between two spaces, in milliseconds.
+fn word_ms(word: &str) -> u32 {
+    if word.chars().any(|character| matches!(character, 'А'..='я')) {
+        return (word.chars().count() as u32 + 1) * RUSSIAN_CHARACTER_MS;
+    }
+    // Chinese words have about two characters, and no spaces between them.
+    let chinese = word.chars().filter(|character| matches!(character, '\u{4e00}'..='\u{9fff}'));
+    WORD_MS + chinese.count() as u32 * WORD_MS / 2
 }
 
 /// Narrates a step or a batch: its turning points, and then its outcomes. To keep the line short, a
