@@ -152,19 +152,13 @@ event-rejects-campaigns =
         [several] { $server } deny { $from } their votes: each already voted for itself in term { $term }, as every candidate does.
        *[single] { $server } denies { $from } its vote: it already voted for itself in term { $term }, as every candidate does.
     }
-event-rejects-shorter =
-    { $subjects ->
-        [several] { $server } deny { $from } their votes: no server votes for a log that is less up to date than its own.
-       *[single] { $server } denies { $from } its vote: its own log is more up to date. With equal last terms, the length decides ({ $ours } > { $theirs }).
-    }
-event-rejects-older =
-    { $subjects ->
-        [several] { $server } deny { $from } their votes: no server votes for a log that is less up to date than its own.
-       *[single] { $server } denies { $from } its vote: { $theirs ->
-            [0] no server votes for a log that is less up to date than its own, and { $from }’s is empty
-           *[other] its own log is more up to date. The last entry’s term ({ $ours } > { $theirs }) counts before the length
-        }.
-    }
+event-rejects-shorter = { $server } denies { $from } its vote: its own log is more up to date. With equal last terms, the length decides ({ $ours } > { $theirs }).
+event-rejects-older = { $server } denies { $from } its vote: { $theirs ->
+        [0] no server votes for a log that is less up to date than its own, and { $from }’s is empty
+       *[other] its own log is more up to date. The last entry’s term ({ $ours } > { $theirs }) counts before the length
+    }.
+event-rejects-outdated = { $server } deny { $from } their votes: no server votes for a log that is less up to date than its own.
+event-term-first = The last entry’s term counts before the length.
 event-whose-vote = { $subjects ->
         [several] the votes of { $voter }
        *[single] { $voter }’s vote
@@ -273,6 +267,7 @@ event-writes =
         [0] : a leader sends each follower whatever its log lacks.
        *[other] : the logs match up to index { $before }, and a leader sends whatever follows.
     }
+event-writes-rest = { $server } appends “{ $values }” at { event-range }: it skips the request’s entries up to index { $before }, which it already stores.
 event-holds-already =
     { $server } keeps its log as it is: it already stores { $count ->
         [1] this entry
@@ -346,6 +341,11 @@ event-commits =
 event-commits-misled = { $server } commits { event-applies }: after { $follower }’s reply, it wrongly believes that a majority stores the log that far.
 event-commits-joint = { $server } commits { event-applies }: with { $follower }, majorities of both C-old and C-new store the log that far.
 event-commits-older = { $server } commits { event-applies }: with { $follower }, a majority stores index { $last } from the current term { $term }, which also commits earlier entries.
+event-commits-own =
+    { $server } commits { event-applies }: with { $follower }, a majority stores { $count ->
+        [1] it
+       *[other] them
+    }. { $server } now also knows that the earlier entries are committed.
 event-commits-alone = { $server } commits { event-applies }: its own copy completes a majority.
 event-holds-back =
     { $server } does not commit index { $id }: { $held ->

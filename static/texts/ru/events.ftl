@@ -60,14 +60,14 @@ figure-broken = { $condition } (правило отключено)
 
 ## Elections
 
-event-campaigns = { $server } начинает выборы в терме { $term }: весь таймаут он не слышал лидера.
+event-campaigns = { $server } начинает выборы в терме { $term }: таймаут истёк, а лидера не слышно.
 event-campaigns-untimed = { $server } начинает выборы в терме { $term } по таймауту: голосует за себя и запрашивает голоса.
 event-campaigns-again = { $server } повторяет выборы в терме { $term }: таймаут истёк, а победитель неизвестен.
 event-campaigns-alone = { $server } избран лидером терма { $term }: его собственный голос — уже большинство.
 event-retry-votes = { $server } повторяет RequestVote: нет ответа от { $silent }.
 event-retry-pre-votes = { $server } повторяет PreVote: нет ответа от { $silent }.
 event-retry-nobody = { $server } ничего не отправляет повторно.
-event-asks-first = { $server } начинает pre-vote для терма { $term }: весь таймаут он не слышал лидера.
+event-asks-first = { $server } начинает pre-vote для терма { $term }: таймаут истёк, а лидера не слышно.
 event-asks-first-untimed = { $server } начинает pre-vote для терма { $term } по таймауту: он не повысит терм, пока не узнает, что может победить.
 event-asks-first-again = { $server } повторяет pre-vote для терма { $term }: за время таймаута он не набрал большинства.
 event-pre-votes =
@@ -136,19 +136,13 @@ event-rejects-campaigns =
         [several] { $server } отказывают { $from } в голосе: в терме { $term } каждый уже голосовал за себя, как любой кандидат.
        *[single] { $server } отказывает { $from } в голосе: в терме { $term } он уже голосовал за себя, как любой кандидат.
     }
-event-rejects-shorter =
-    { $subjects ->
-        [several] { $server } отказывают { $from } в голосе: никто не голосует за журнал менее актуальный, чем свой.
-       *[single] { $server } отказывает { $from } в голосе: его собственный журнал актуальнее. При равных последних термах решает длина ({ $ours } > { $theirs }).
-    }
-event-rejects-older =
-    { $subjects ->
-        [several] { $server } отказывают { $from } в голосе: никто не голосует за журнал менее актуальный, чем свой.
-       *[single] { $server } отказывает { $from } в голосе: { $theirs ->
-            [0] никто не голосует за журнал менее актуальный, чем свой, а журнал { $from } пуст
-           *[other] его собственный журнал актуальнее. Терм последней записи ({ $ours } > { $theirs }) важнее длины
-        }.
-    }
+event-rejects-shorter = { $server } отказывает { $from } в голосе: его собственный журнал актуальнее. При равных последних термах решает длина ({ $ours } > { $theirs }).
+event-rejects-older = { $server } отказывает { $from } в голосе: { $theirs ->
+        [0] никто не голосует за журнал менее актуальный, чем свой, а журнал { $from } пуст
+       *[other] его собственный журнал актуальнее. Терм последней записи ({ $ours } > { $theirs }) важнее длины
+    }.
+event-rejects-outdated = { $server } отказывают { $from } в голосе: никто не голосует за журнал менее актуальный, чем свой.
+event-term-first = Терм последней записи важнее длины.
 event-whose-vote = { $subjects ->
         [several] голоса
        *[single] голос
@@ -178,10 +172,10 @@ event-steps-down =
         [leader] Лидер { $server }
         [candidate] Кандидат { $server }
        *[other] { $server }
-    } становится фолловером: любой сервер уступает более высокому терму { $term } из { $via ->
-        [reply] ответа
-       *[request] запроса
-    } { $from }.
+    } становится фолловером: так делает любой сервер, увидев более высокий терм ({ $term } в { $via ->
+        [reply] ответе
+       *[request] запросе
+    } { $from }).
 event-follows =
     { $server } { $subjects ->
         [several] признают
@@ -215,9 +209,9 @@ event-hears =
     }
 event-hears-last = { $server } получает последнее сообщение от { $leader }: оно уже было в пути. Больше { $leader } не сбросит его таймер выборов.
 event-retry-entries = { $server } повторно отправляет записи: нет подтверждения от { $silent }.
-event-takes = { $server } добавляет «{ $values }» по индексу { $index }: клиент ждёт, пока запись подтвердит { $quorum ->
-        [joint] большинство и в C-old, и в C-new
-       *[single] большинство
+event-takes = { $server } добавляет «{ $values }» по индексу { $index }: клиент ждёт подтверждения от { $quorum ->
+        [joint] большинства и в C-old, и в C-new
+       *[single] большинства
     }.
 event-takes-alone = { $server } добавляет команду клиента «{ $values }» по индексу { $index }.
 event-sends-on = { $server } перенаправляет клиента с «{ $values }» к { $leader }, последнему известному лидеру: команды принимает только лидер.
@@ -254,6 +248,7 @@ event-writes =
         [0] : лидер всегда шлёт каждому фолловеру всё, чего нет в его журнале.
        *[other] : журналы совпадают до индекса { $before }, а лидер всегда шлёт всё, что идёт дальше.
     }
+event-writes-rest = { $server } добавляет «{ $values }» как { event-range }: записи до индекса { $before } у него уже есть, их повтор в запросе он пропускает.
 event-holds-already =
     { $server } оставляет журнал как есть: { $count ->
         [1] эта запись
@@ -327,6 +322,7 @@ event-commits =
 event-commits-misled = { $server } фиксирует { event-applies }: после ответа { $follower } он ошибочно считает, что копии есть у большинства.
 event-commits-joint = { $server } фиксирует { event-applies }: с учётом { $follower } набралось большинство и в C-old, и в C-new.
 event-commits-older = { $server } фиксирует { event-applies }: с учётом { $follower } большинство хранит запись { $last } текущего терма { $term }, а с ней фиксируются и предыдущие.
+event-commits-own = { $server } фиксирует { event-applies }: с учётом { $follower } большинство хранит журнал до этого места. Теперь { $server } знает, что и прежние записи зафиксированы.
 event-commits-alone = { $server } фиксирует { event-applies }: с его собственной копией набирается большинство.
 event-holds-back =
     { $server } не фиксирует запись { $id }: её хранит { $held ->
@@ -357,7 +353,7 @@ event-read-sent-on = { $server } перенаправляет читающего
 event-read-no-leader = { $server } отклоняет чтение: лидер ему неизвестен, клиенту нужно повторить запрос.
 event-reads-here = { $server } обслуживает чтение как фолловер: он запрашивает у { $leader } индекс чтения.
 event-reads-unanswered = { $server } не отвечает на запрос на чтение.
-event-read-answered = { $server } возвращает { event-result }: большинство подтвердило его лидерство, значит, записей нового лидера он не пропустил.
+event-read-answered = { $server } возвращает { event-result }: большинство подтвердило его лидерство, значит, записей более нового лидера он не пропустил.
 event-read-unanswered = Клиент не получает от { $server } ответа на чтение.
 event-index-asked = { $server } получает от { $follower } запрос индекса чтения: прежде чем ответить, он подтверждает лидерство.
 event-index-asked-early = { $server } откладывает запрос индекса чтения от { $follower }: сначала он должен зафиксировать запись своего терма.
@@ -370,7 +366,7 @@ event-confirms =
         [several] { $server } подтверждают, что { $leader } всё ещё их лидер.
        *[single] { $server } подтверждает, что { $leader } всё ещё его лидер.
     }
-event-confirmed = { $server } получает подтверждение от { $follower }: чтение ждёт, пока лидерство подтвердит большинство.
+event-confirmed = { $server } получает подтверждение от { $follower }: чтение ждёт, пока большинство не подтвердит его лидерство.
 
 ## Membership changes (§6), snapshots (§7) and leadership transfer
 
@@ -575,7 +571,7 @@ event-splitting =
 event-splitting-pre-vote = Подготовлено разделение голосов в терме { $term }: сначала { $servers } нужно пройти предварительное голосование.
 event-vote-split = Терм { $term } закончился без лидера: никто не набрал большинства. Благодаря случайным таймаутам повтор маловероятен.
 event-vote-split-again = Терм { $term } закончился без лидера: никто не набрал большинства. Случайные таймауты отключены, и голоса могут разделиться снова.
-event-violated = Безопасность нарушена: { $violation }
+event-violated = Безопасность нарушена. { $violation }
 
 ## Behavior that Raft forbids: what a server did (`behavior-`), and why it must not (`why-`)
 

@@ -33,7 +33,7 @@ narration-split-vote =
         [vote] даже с голосом { $voter } за { $server } никто
         [denial] после отказа { $voter } кандидату { $server } никто
        *[none] никто
-    } не наберёт { $cause ->
+    } не наберёт в этом терме { $cause ->
         [rivals] { narration-needed }
         [unreachable] { narration-needed }, пока нет связи с { $servers }
        *[held] { narration-needed }, пока запросы к { $servers } задержаны
@@ -74,7 +74,7 @@ narration-outdated = { $server } всё ещё считает себя лиде�
 narration-two-leaders = { $server } — лидер терма { $term }. Не зная этого, { $other } считает себя лидером терма { $old }.
 narration-still-leads = { $other } всё ещё считает себя лидером терма { $old }.
 narration-write-survived = Запись «{ $value }» сохранилась: победить может только тот, у кого она есть.
-narration-no-op = Необязательная пустая запись (∅) зафиксирует и прежние.
+narration-no-op = Он добавляет необязательную пустую запись (∅), чтобы зафиксировать прежние.
 narration-waits-for-disk = Ответ ждёт записи на диск: всё подтверждённое должно пережить сбой.
 narration-lacks-write = Значит, у него нет и зафиксированной записи «{ $value }».
 narration-survived-committed = Запись «{ $value }» осталась зафиксированной: её сохранило большинство. Лидер { $server } отметит это только со своей следующей записью.
@@ -87,7 +87,7 @@ narration-short-timeout = Таймаут выборов слишком мал д
 narration-stall-loss = Сообщения не доходят: сеть теряет их все.
 narration-stall-read = Лидер { $server } пока не может ответить на чтение: сначала нужно зафиксировать запись своего терма.
 narration-stall-earlier-term = Лидер { $server } не может считать запись { $index } зафиксированной: сначала нужно зафиксировать запись своего терма.
-narration-stall-old-leader = Запрос застрял у прежнего лидера { $other }: большинство доступно только { $server }.
+narration-stall-old-leader = Запрос застрял у прежнего лидера { $other }: связь с большинством есть только у { $server }.
 narration-stall-paused = { $server } — лидер терма { $term }. Запрос застрял у { $other }: он приостановлен.
 narration-stall-follower = Чтение застряло у { $other }: у него нет двусторонней связи с лидером { $server }.
 narration-stall-joining = { $other } не может догнать журнал: лидер { $server } не получает от него ответов.
@@ -103,7 +103,7 @@ narration-remedy-add = Добавьте { $server } снова.
 narration-remedy-wipe = Сотрите его диск.
 narration-remedy-loss = Уменьшите долю потерь.
 narration-timeouts = { $servers } начинают выборы в терме { $term }: { $cause ->
-        [timer] весь таймаут они не слышали лидера
+        [timer] таймаут истёк, а лидера не слышно
        *[message] каждый голосует за себя и запрашивает голоса
     }.
 narration-pre-votes = { $servers } начинают pre-vote для терма { $term }: pre-vote не меняет термы серверов.

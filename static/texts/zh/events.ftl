@@ -62,7 +62,7 @@ figure-broken = { $condition }（规则已关闭）
 
 event-campaigns = { $server } 超时，发起任期 { $term } 的选举：它没有收到领导者的消息。
 event-campaigns-untimed = { $server } 超时，发起任期 { $term } 的选举：它投票给自己并请求投票。
-event-campaigns-again = { $server } 超时，在任期 { $term } 重新竞选：它没有得知任何胜者。
+event-campaigns-again = { $server } 超时，在任期 { $term } 重新竞选：它没有收到有人当选的消息。
 event-campaigns-alone = { $server } 当选任期 { $term } 的领导者：它自己的一票就是多数。
 event-retry-votes = { $server } 重发 RequestVote：尚未收到 { $silent } 的回复。
 event-retry-pre-votes = { $server } 重发 PreVote：尚未收到 { $silent } 的回复。
@@ -112,19 +112,13 @@ event-rejects-begun = { $server } 拒绝 { $from } 的预投票：任期 { $ours
 event-rejects-behind = { $server } 拒绝 { $from } 的预投票：请求中的日志不够新。
 event-rejects-voted = { $server } 拒绝投票给 { $from }：在任期 { $term } 已经投给了 { $other }，而每个任期只能投一票。
 event-rejects-campaigns = { $server } 拒绝投票给 { $from }：候选人总是投给自己，任期 { $term } 的票已经用掉。
-event-rejects-shorter =
-    { $subjects ->
-        [several] { $server } 拒绝投票给 { $from }：服务器不会投给日志比自己旧的候选人。
-       *[single] { $server } 拒绝投票给 { $from }：它的日志比对方的新。最后任期相同时比较长度（{ $ours } > { $theirs }）。
-    }
-event-rejects-older =
-    { $subjects ->
-        [several] { $server } 拒绝投票给 { $from }：服务器不会投给日志比自己旧的候选人。
-       *[single] { $server } 拒绝投票给 { $from }：{ $theirs ->
-            [0] 服务器不会投给日志比自己旧的候选人，而 { $from } 的日志为空
-           *[other] 它的日志比对方的新。先比较最后条目的任期（{ $ours } > { $theirs }），再比较长度
-        }。
-    }
+event-rejects-shorter = { $server } 拒绝投票给 { $from }：它的日志比对方的新。最后任期相同时比较长度（{ $ours } > { $theirs }）。
+event-rejects-older = { $server } 拒绝投票给 { $from }：{ $theirs ->
+        [0] 服务器不会投给日志比自己旧的候选人，而 { $from } 的日志为空
+       *[other] 它的日志比对方的新。先比较最后条目的任期（{ $ours } > { $theirs }），再比较长度
+    }。
+event-rejects-outdated = { $server } 拒绝投票给 { $from }：服务器不会投给日志比自己旧的候选人。
+event-term-first = 先比较最后条目的任期，再比较长度。
 event-whose-vote = { $voter } 的选票
 event-counts = { $server } 收到 { event-whose-vote }：现有 { $votes } 票，需要 { $majority } 票。
 event-counts-joint = { $server } 收到 { event-whose-vote }：C-old 中有 { $votes } 票（需要 { $majority }），C-new 中有 { $newvotes } 票（需要 { $newmajority }）。
@@ -210,6 +204,7 @@ event-writes =
         [0] ：跟随者的日志缺什么，领导者就发送什么。
        *[other] ：日志到索引 { $before } 为止都一致，领导者总是发送其后的条目。
     }
+event-writes-rest = { $server } 在{ event-range } 追加“{ $values }”：请求中到索引 { $before } 为止的条目它已存有，因此跳过。
 event-holds-already = { $server } 保持日志不变：它已经存有这些条目，而只有冲突才会删除条目。
 event-keeps-extra = { $server } 跟随 { $leader }，但保留多出的 { $count } 个条目：只有与新条目冲突时才会截断日志。
 event-removes = { $server } 用{ $values }覆盖{ event-range }：它自己任期 { $term } 的条目与领导者 { $leader } 的日志冲突。
@@ -254,6 +249,7 @@ event-commits = { $server } 提交{ event-applies }：{ $follower } 的回复确
 event-commits-misled = { $server } 提交{ event-applies }：收到 { $follower } 的回复后，它误以为多数派已完成复制。
 event-commits-joint = { $server } 提交{ event-applies }：加上 { $follower }，C-old 和 C-new 的多数派都已完成复制。
 event-commits-older = { $server } 提交{ event-applies }：加上 { $follower }，多数派已存有当前任期 { $term } 的索引 { $last }，之前的条目随之提交。
+event-commits-own = { $server } 提交{ event-applies }：加上 { $follower }，多数派已存有。{ $server } 由此也得知之前的条目已经提交。
 event-commits-alone = { $server } 提交{ event-applies }：算上它自己的副本已达到多数。
 event-holds-back =
     { $server } 不提交索引 { $id }：{ $held ->
@@ -483,7 +479,7 @@ event-cut-both = { $from } 与 { $to } 之间的链路被双向切断。
 event-healed = 网络已恢复：所有链路都已畅通。
 event-link-healed = 从 { $from } 到 { $to } 的链路已恢复。
 event-splitting =
-    在任期 { $term } 强制制造选票瓜分：{ $servers } { $count ->
+    在任期 { $term } 人为制造选票瓜分：{ $servers } { $count ->
         [1] 超时
        *[other] 同时超时
     }，{ $delays ->

@@ -10,7 +10,7 @@ narration-rejoined = 原领导者 { $server } 现在跟随 { $leader }：它采�
        *[unchanged] 任期 { $term }
     }。
 narration-partitioned = 网络发生分区：只有多数派才能选出领导者或提交。
-narration-splitting = 强制制造选票瓜分：模拟器同时触发超时，并{ $delays ->
+narration-splitting = 人为制造选票瓜分：模拟器同时触发超时，并{ $delays ->
         [held] 暂扣发给 { $held } 的请求
        *[ordered] 安排请求的顺序
     }。

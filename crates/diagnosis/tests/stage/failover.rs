@@ -1,7 +1,7 @@
 //! A committed write looks safe, whenever the presenter crashes the leader.
 
 use app_state::{AppState, ClockAction, ClusterAction};
-use cluster::Settings;
+use cluster::{Command, Settings};
 use diagnosis::Outlook;
 use raft::BreakableRule;
 use test_support::cases::seeds;
@@ -43,13 +43,46 @@ fn the_mark_stays_and_the_narration_says_that_the_write_survived() {
             assert!(audience.state.committed_index() >= mark, "seed {seed}");
         }
         assert!(line.contains("The write “a” survived"), "seed {seed}: {line}");
+        let leader = audience.state.cluster().leader().expect("there is a leader");
         for _ in 0..60 {
             let line = watch(&mut audience);
             let casts_doubt = line.contains("earlier term")
                 || line.contains("own term")
                 || line.contains("not commit");
             assert!(!casts_doubt || line.starts_with("“a” survived"), "seed {seed}: {line}");
+            assert!(!line.starts_with(&format!("{leader} commits “a")), "seed {seed}: {line}");
         }
+        assert_eq!(audience.press(ClusterAction::Request(None)), Ok(()));
+        let commit = (0..200)
+            .map(|_| watch(&mut audience))
+            .find(|line| line.starts_with(&format!("{leader} commits")));
+        assert!(
+            commit.as_ref().is_some_and(|line| line.contains("commits “b” at")),
+            "seed {seed}: {commit:?}"
+        );
+    }
+}
+
+#[test]
+fn a_restored_rule_leaves_the_caption_of_a_restart_as_it_was() {
+    let texts = Texts::english();
+    let restart_caption = |toggled: &[BreakableRule]| {
+        let state = AppState::new(Settings::default()).expect("the settings are valid");
+        let mut state = state.after(ClockAction::Animate(false)).after(ClockAction::Tick(400_000));
+        let leader = state.cluster().leader().expect("there is a leader");
+        for rule in toggled {
+            state = state.after(ClusterAction::ToggleRule(*rule));
+        }
+        let state = state.after(ClusterAction::CrashLeader);
+        Audience::new(&texts, state.after(ClusterAction::Execute(Command::Restart(leader)))).line()
+    };
+    let usual = restart_caption(&[]);
+    for rule in BreakableRule::ALL {
+        assert_eq!(restart_caption(&[rule, rule]), usual, "{rule:?}");
+    }
+    // The usual caption says what servers persist.
+    for rule in [BreakableRule::PersistVote, BreakableRule::PersistLog] {
+        assert_ne!(restart_caption(&[rule]), usual);
     }
 }
 

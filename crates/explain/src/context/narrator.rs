@@ -3,12 +3,12 @@
 //! that one server did in response to one input.
 
 use cluster::{Cluster, Deviation, Envelope, Node, Origin};
-use diagnosis::{Outcome, OutcomeKind};
+use diagnosis::{Outcome, OutcomeKind, committed_term, is_longer_but_older};
 use raft::{EntryId, Micros, Payload, Role, RoleKind, ServerId, ServerSet};
 use text::{Arg, Key, Texts, key};
 
 use super::reaction::{Cause, Reaction};
-use crate::format::{index_and_term, servers};
+use crate::format::{index_and_term, join_sentences, servers};
 
 /// The context in which a step is explained.
 pub(crate) struct Narrator<'a> {
@@ -34,6 +34,11 @@ impl<'a> Narrator<'a> {
         self.earlier_commits
             .filter(|(leader, _)| *leader == server)
             .map_or(&[], |(_, entries)| entries)
+    }
+
+    /// Returns whether an entry was committed before this step, whether or not any server knew that.
+    pub(crate) fn was_committed(&self, id: EntryId) -> bool {
+        self.before.is_some_and(|before| committed_term(before, id.index) == Some(id.term))
     }
 
     /// Returns the entries that a sentence about a follower's append covers, including those from
@@ -153,6 +158,15 @@ impl<'a> Narrator<'a> {
     pub(crate) fn had_counted_vote(&self, candidate: ServerId, voter: ServerId) -> bool {
         let role = self.node(candidate).and_then(Node::server).map(|server| server.role());
         role.and_then(Role::as_candidate).is_some_and(|role| role.votes.contains(voter))
+    }
+
+    /// Adds to a sentence about denied votes that the last term counts first, if the candidate's log,
+    /// which ends with `last`, is longer than that of one of the `voters`.
+    pub(crate) fn with_log_order(&self, text: String, last: EntryId, voters: ServerSet) -> String {
+        match self.before.is_some_and(|before| is_longer_but_older(before, last, voters)) {
+            true => join_sentences(self.texts, text, self.texts.get(key!("event-term-first"))),
+            false => text,
+        }
     }
 
     /// Returns whether the entries that conflict with this message are certainly uncommitted.

@@ -2,7 +2,7 @@
 
 use cluster::history::Moment;
 use cluster::{Cluster, EventKind, ServerEvent, Violation};
-use diagnosis::{Report, Survivor, TurningPoint, message_of};
+use diagnosis::{Report, Survivor, TurningPoint, committed_term, message_of};
 use raft::{BreakableRule, Effect, EntryId, Payload, RoleKind, Rule, ServerId, ServerSet, Term};
 use text::{Texts, key};
 
@@ -174,7 +174,8 @@ fn step_line(texts: &Texts, report: &Report, id: ServerId, rules: &[Rule]) -> Op
         let narrator = Narrator { earlier_commits, ..Narrator::new(texts, Some(&moment.before)) };
         if let Some(line) = explain(narrator, &moment.events).into_iter().find(is_wanted) {
             found = Some(line);
-            applied.extend(applied_in(moment));
+            let is_new = |id: EntryId| committed_term(&moment.before, id.index) != Some(id.term);
+            applied.extend(applied_in(moment).filter(|(id, _)| is_new(*id)));
         }
     }
     found

@@ -22,7 +22,8 @@ fn commit_args(
     (from, to): (Index, Index),
 ) -> Vec<(&'static str, Arg)> {
     let earlier = narrator.applied_earlier(reaction.server);
-    let mut applied: Vec<_> = earlier.iter().chain(&reaction.effects.applied).collect();
+    let latest = reaction.effects.applied.iter().filter(|(id, _)| id.index > from);
+    let mut applied: Vec<_> = earlier.iter().chain(latest).collect();
     let runs = applied.chunk_by(|a, b| a.0.index + 1 == b.0.index);
     let mut ranges: Vec<_> = runs.map(|it| (it[0].0.index, it[it.len() - 1].0.index)).collect();
     if ranges.len() > MAX_RANGES || applied.iter().all(|(_, payload)| *payload == Payload::NoOp) {
@@ -75,9 +76,10 @@ pub(crate) fn leader_commit(
     follower: Option<ServerId>,
 ) -> Option<Explanation> {
     let (rule, effects) = (Rule::AdvanceCommitIndex, &reaction.effects);
-    let mut args = commit_args(narrator, reaction, effects.commit?);
+    let (known, to) = effects.commit?;
     let violations = narrator.commit_violations(reaction);
     if !violations.is_empty() {
+        let args = commit_args(narrator, reaction, (known, to));
         return Some(narrator.explain_violations(
             rule,
             key!("behavior-commits"),
@@ -85,15 +87,21 @@ pub(crate) fn leader_commit(
             violations,
         ));
     }
-    let earlier = narrator.applied_earlier(reaction.server);
-    let applied = earlier.iter().chain(&effects.applied).map(|(id, _)| id.term);
-    let mut terms = applied.chain(effects.skipped.iter().map(|(id, _)| id.term));
+    let applied = effects.applied.iter().map(|(id, _)| *id);
+    let entries = applied.chain(effects.skipped.iter().map(|(id, _)| *id));
+    // A new leader's `commitIndex` also passes the entries that its predecessor has committed.
+    let inherited = entries.clone().filter(|id| id.index < to && narrator.was_committed(*id));
+    let from = inherited.map(|id| id.index).max().unwrap_or(known);
+    let mut args = commit_args(narrator, reaction, (from, to));
+    let earlier = narrator.applied_earlier(reaction.server).iter().map(|(id, _)| *id);
+    let mut terms = earlier.chain(entries.filter(|id| id.index > from)).map(|id| id.term);
     let term = terms.clone().max().unwrap_or(0);
     let key = match follower {
         None => key!("event-commits-alone"),
         Some(_) if is_misled(narrator, reaction) => key!("event-commits-misled"),
         Some(_) if narrator.was_joint(reaction.server) => key!("event-commits-joint"),
         Some(_) if terms.any(|it| it < term) => key!("event-commits-older"),
+        Some(_) if from > known => key!("event-commits-own"),
         Some(_) => key!("event-commits"),
     };
     args.push(("term", term.into()));

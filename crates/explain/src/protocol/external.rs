@@ -7,7 +7,7 @@ use cluster::{
 };
 use diagnosis::Side;
 use diagnosis::held_voters;
-use raft::{BreakableRule, Micros, Rule, ServerId, ServerSet, Term};
+use raft::{BreakableRule, Micros, Persistent, Rule, ServerId, ServerSet, Term};
 use script::switches::{Switch, Unit};
 use text::{Key, key};
 
@@ -202,9 +202,18 @@ fn restarted(narrator: &Narrator<'_>, server: ServerId) -> Option<Explanation> {
         }
     };
     let text = join_sentences(narrator.texts, started, commit);
-    let is_usual = persistent.snapshot.is_none() && narrator.before?.is_within_fault_model();
+    let is_usual = persistent.snapshot.is_none() && keeps_data(narrator.before?, persistent);
     let brief = is_usual.then(|| narrator.texts.with(key!("narration-restarted"), &args));
     Some(Explanation { brief, ..Explanation::for_rule(Rule::Start, text).about(server).notable() })
+}
+
+/// Returns whether servers persist what they must, and this `state` may not be that of a wiped disk.
+fn keeps_data(cluster: &Cluster, state: &Persistent) -> bool {
+    let settings = cluster.settings();
+    let rules = [BreakableRule::PersistVote, BreakableRule::PersistLog];
+    !rules.into_iter().any(|rule| settings.raft.broken.contains(rule))
+        && settings.disk_lies.is_empty()
+        && (state.current_term > 0 || cluster.is_within_fault_model())
 }
 
 fn settings_changed(narrator: &Narrator<'_>, settings: &Settings) -> Explanation {

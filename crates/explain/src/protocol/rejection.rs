@@ -2,7 +2,7 @@
 //! sentence or as a label on the reply.
 
 use cluster::{Envelope, Node};
-use raft::{Message, Reason, Rule, ServerId, Term};
+use raft::{EntryId, Message, Reason, Rule, ServerId, Term};
 use text::{Arg, Key, Texts, key};
 
 use crate::context::narrator::Narrator;
@@ -87,16 +87,7 @@ pub(crate) fn sentence(
         Reason::AlreadyVoted(other) => {
             format(key!("event-rejects-voted"), &[("other", other.into())])
         }
-        Reason::LogBehind { .. } if matches!(envelope.message, Message::PreVote(_)) => {
-            format(key!("event-rejects-behind"), &[])
-        }
-        Reason::LogBehind { theirs, ours } => {
-            let (key, theirs, ours) = match theirs.term == ours.term {
-                true => (key!("event-rejects-shorter"), theirs.index, ours.index),
-                false => (key!("event-rejects-older"), theirs.term, ours.term),
-            };
-            format(key, &[("theirs", theirs.into()), ("ours", ours.into())])
-        }
+        Reason::LogBehind { theirs, ours } => log_behind(narrator, envelope, (theirs, ours)),
         Reason::PrevEntryMissing { prev, ours } => format(
             key!("event-rejects-gap"),
             &[("prev", prev.index.into()), ("ours", ours.index.into())],
@@ -133,6 +124,29 @@ pub(crate) fn sentence(
         Reason::NoSuchRead(_) => format(key!("event-late-read"), &[]),
     };
     Explanation::for_rule(rule(reason), text).section(section(reason))
+}
+
+/// Explains that a server denies a vote or a pre-vote because of the last entries of the candidate's log
+/// and of its own.
+fn log_behind(
+    narrator: &Narrator<'_>,
+    request: &Envelope,
+    (theirs, ours): (EntryId, EntryId),
+) -> String {
+    let voters = narrator.group.map(|group| group.receivers).unwrap_or_default().with(request.to);
+    let names = [("server", Arg::from(request.to)), ("from", request.from.into())];
+    let is_pre_vote = matches!(request.message, Message::PreVote(_));
+    if is_pre_vote || voters.len() > 1 {
+        let key =
+            if is_pre_vote { key!("event-rejects-behind") } else { key!("event-rejects-outdated") };
+        return narrator.with_log_order(narrator.for_receivers(key, &names), theirs, voters);
+    }
+    let (key, theirs, ours) = match theirs.term == ours.term {
+        true => (key!("event-rejects-shorter"), theirs.index, ours.index),
+        false => (key!("event-rejects-older"), theirs.term, ours.term),
+    };
+    let ends = [("theirs", theirs.into()), ("ours", ours.into())];
+    narrator.texts.with(key, &[names, ends].concat())
 }
 
 /// Returns whether a follower has yet to answer the read with this ID.

@@ -238,7 +238,8 @@ fn appended_entries(
     let appended = &narrator.appended(reaction);
     let index_of = |entry: Option<&(EntryId, Payload)>| entry.map_or(0, |(id, _)| id.index);
     let first = index_of(appended.first());
-    let before = match narrator.skipped_consistency_check(reaction.server, prev) {
+    let skipped_check = narrator.skipped_consistency_check(reaction.server, prev);
+    let before = match skipped_check {
         // The logs do not match at `prev`, so the sentence must not claim that they do. A separate
         // sentence reports the skipped check.
         Some(_) => "unchecked".into(),
@@ -255,7 +256,11 @@ fn appended_entries(
     let has_configuration = appended.iter().any(|(_, payload)| payload.members().is_some());
     let brief = has_configuration
         .then(|| narrator.for_receivers(key!("narration-stores-configuration"), &args));
-    let text = narrator.for_receivers(key!("event-writes"), &args);
+    let is_single = narrator.group.is_none_or(|group| group.steps == 1);
+    let text = match is_single && first > prev.index + 1 && skipped_check.is_none() {
+        true => narrator.texts.with(key!("event-writes-rest"), &args),
+        false => narrator.for_receivers(key!("event-writes"), &args),
+    };
     Explanation { brief, ..Explanation::for_rule(Rule::AppendEntries, text).notable() }
 }
 
