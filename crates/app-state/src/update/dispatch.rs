@@ -40,7 +40,12 @@ impl AppState {
             let is_in_lesson = self.narrates_lesson_step();
             let narrated = self.narrated_timeline();
             let timeline = narrated.as_ref().unwrap_or(&self.timeline);
-            self.spotlight.follow(timeline, is_running, is_in_lesson);
+            // Nor does it give way to an older one, while a lesson's step has no result yet.
+            let left_out = timeline.position()..self.position();
+            let shown = self.spotlight.report().map(|report| report.moment.place);
+            if !(is_pressing && shown.is_some_and(|place| left_out.contains(&place))) {
+                self.spotlight.follow(timeline, is_running, is_in_lesson);
+            }
         }
         if is_running && self.playback.is_auto() {
             self.spotlight.follow_summary(self.timeline.cluster());

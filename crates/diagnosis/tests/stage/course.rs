@@ -5,7 +5,7 @@ use std::fmt::Write;
 use std::rc::Rc;
 use std::{env, fs};
 
-use app_state::{AppState, ClockAction, Forward, LessonAction, Reading};
+use app_state::{AppState, ClockAction, Forward, FrameClock, LessonAction, Reading};
 use cluster::{Node, Settings};
 use diagnosis::Summary;
 use expect_test::expect_file;
@@ -130,5 +130,29 @@ fn the_course_matches_its_snapshot() {
     }
     if only.is_none() {
         expect_file!["course.txt"].assert_eq(&snapshot);
+    }
+}
+
+#[test]
+fn no_caption_returns_while_a_step_plays() {
+    for lesson in lessons("en", |_| true) {
+        let animated = presented().after(ClockAction::Animate(true));
+        let mut state = animated.after(LessonAction::Open(lesson, 0));
+        let (mut frames, mut clock, mut at_ms) = (FrameClock::default(), 0.0, 0.0);
+        let narrated = |state: &AppState| state.report().map(|report| report.moment.place);
+        while state.forward() != Some(Forward::End) {
+            let (page, before) = (reading(&state).page(), narrated(&state));
+            if state.is_moving() && state.forward() == Some(Forward::Skip) {
+                at_ms += 100.0;
+                let frame = frames.frame(&state, clock, at_ms);
+                clock = frame.clock;
+                state = frame.actions.into_iter().fold(state, AppState::after);
+            } else {
+                state = state.after(LessonAction::Forward);
+            }
+            let is_older = narrated(&state).is_some_and(|place| Some(place) < before);
+            let is_on_page = reading(&state).page() == page;
+            assert!(!(is_older && is_on_page), "{}: {}", place(&state), caption(&state));
+        }
     }
 }
