@@ -17,6 +17,7 @@ mod stage {
     mod legibility;
     mod motion;
     mod navigation;
+    mod pace;
     mod presenter;
     mod presses;
     mod promises;

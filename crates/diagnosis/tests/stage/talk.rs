@@ -2,6 +2,7 @@
 //! snapshots: they are what an audience sees.
 
 use std::fmt::Write;
+use std::ops::RangeInclusive;
 use std::rc::Rc;
 
 use app_state::{
@@ -10,14 +11,15 @@ use app_state::{
 use cluster::{Cluster, Command, Envelope, Settings};
 use diagnosis::message_of;
 use expect_test::expect_file;
+use explain::Narration;
 use layout::{Flight, Form, LabeledMessage, Layout, Scene, Space, Traffic};
-use raft::{Message, Micros, ServerSet};
-use test_support::cases::seeds;
-use text::Texts;
+use raft::{Message, Micros, ServerSet, Term};
+use test_support::cases::{has_fresh_seeds, seeds};
+use text::{Locale, Texts};
 
 use super::presses::{caption, cards, drawn};
 
-const FRAME_MS: u32 = 20;
+pub const FRAME_MS: u32 = 20;
 
 /// The stage on a 1920×1080 screen.
 const PROJECTOR: Space = Space { width: 1286.0, height: 814.0, rem: 20.0, is_touch: false };
@@ -29,6 +31,9 @@ const LINGER_US: Micros = 130_000;
 
 /// The fastest reading that a caption may demand.
 const MAX_WORDS_A_MINUTE: u32 = 250;
+
+/// The speeds at which a Russian caption is timed. Names and numbers are slower to read than words.
+const RUSSIAN_CHARACTERS_A_SECOND: RangeInclusive<f64> = 15.0..=19.0;
 
 /// A part of the talk: its title, and the control that begins it.
 type Part = (&'static str, fn(&Cluster) -> Option<ClusterAction>);
@@ -63,6 +68,10 @@ fn is_settled(cluster: &Cluster) -> bool {
     cards(&later) == cards(cluster)
 }
 
+fn newest_term(cluster: &Cluster) -> Term {
+    cluster.nodes().iter().map(|node| node.persistent().current_term).max().unwrap_or(0)
+}
+
 fn kind(envelope: &Envelope) -> &'static str {
     match &envelope.message {
         Message::RequestVote(_) => "ask",
@@ -90,24 +99,29 @@ fn describe(state: &AppState, flights: &[Flight]) -> String {
     format!("{step:<12} | {:<16} | {}", shown.join(", "), caption(state).trim_end())
 }
 
-fn reading_ms(state: &AppState) -> u32 {
-    let line = TEXTS.with(|texts| match state.report() {
+fn narration(texts: &Texts, state: &AppState) -> Narration {
+    match state.report() {
         Some(report) => explain::narrate_step(texts, &report),
         None => explain::narrate_state(texts, state.cluster()),
-    });
-    line.reading_ms()
+    }
+}
+
+fn reading_ms(state: &AppState) -> u32 {
+    TEXTS.with(|texts| narration(texts, state)).reading_ms()
 }
 
 /// The page with its frame loop.
-struct Page {
-    state: AppState,
+pub struct Page {
+    pub state: AppState,
     frames: FrameClock,
-    clock: f64,
+    pub clock: f64,
     real_ms: u32,
+    /// The duration of the sign of waiting in the latest frame.
+    pub wait_ms: Option<u32>,
 }
 
 impl Page {
-    fn open(servers: usize, seed: u64) -> Self {
+    pub fn open(servers: usize, seed: u64) -> Self {
         let settings = Settings { servers, seed, ..Settings::default() };
         let state = AppState::new(settings).expect("the settings are valid");
         let state = state.after(ClockAction::Animate(true));
@@ -116,6 +130,7 @@ impl Page {
             frames: FrameClock::new(ReadingTimer::new(reading_ms)),
             clock: 0.0,
             real_ms: 0,
+            wait_ms: None,
         }
     }
 
@@ -127,10 +142,11 @@ impl Page {
     }
 
     /// Runs one frame, in which the clock does not pass `limit`. Returns whether an action was due.
-    fn frame(&mut self, limit: Micros) -> bool {
+    pub fn frame(&mut self, limit: Micros) -> bool {
         self.real_ms += FRAME_MS;
         let mut frame = self.frames.frame(&self.state, self.clock, self.real_ms.into());
         self.clock = frame.clock.min(limit as f64);
+        self.wait_ms = frame.wait_ms;
         if frame.clock >= limit as f64 {
             frame.actions.retain(|action| !matches!(action, ClockAction::Tick(_)));
             frame.actions.push(ClockAction::Tick(limit));
@@ -204,18 +220,22 @@ struct Played {
     captions: Vec<Shown>,
     /// The real time from the click to the last change of a server's card.
     conclusion_ms: u32,
+    /// The number of terms that began.
+    terms: Term,
 }
 
 /// Plays the talk.
 fn play(servers: usize, seed: u64) -> Vec<Played> {
     let (mut page, mut traffic) = (Page::open(servers, seed), Traffic::default());
     let play_part = |part: Part| {
+        let previous_term = newest_term(page.state.cluster());
         page.begin(part);
         let mut settled = Cluster::clone(page.state.cluster());
         while !is_settled(&settled) {
             settled.apply(&Command::Step, &mut Vec::new()).expect("a timer is running");
         }
         let end = settled.now() + LINGER_US;
+        let terms = newest_term(&settled) - previous_term;
         let (mut captions, mut current) = (Vec::new(), String::new());
         let (mut conclusion_ms, mut has_changed) = (0, true);
         while page.state.cluster().now() < end {
@@ -237,7 +257,7 @@ fn play(servers: usize, seed: u64) -> Vec<Played> {
             }
             has_changed = page.frame(end);
         }
-        Played { title: part.0, captions, conclusion_ms }
+        Played { title: part.0, captions, conclusion_ms, terms }
     };
     PARTS.into_iter().map(play_part).collect()
 }
@@ -245,7 +265,7 @@ fn play(servers: usize, seed: u64) -> Vec<Played> {
 fn playing(servers: usize, seed: u64) -> String {
     let mut text = format!("# {servers} servers, seed {seed}: time | message | cards | caption\n");
     let seconds = |ms: u32| f64::from(ms) / 1_000.0;
-    for Played { title, captions, conclusion_ms } in play(servers, seed) {
+    for Played { title, captions, conclusion_ms, .. } in play(servers, seed) {
         let _ = writeln!(text, "\n## {title}, concluded after {:.1} s", seconds(conclusion_ms));
         for Shown { state, traffic, ms } in captions {
             let _ =
@@ -266,6 +286,8 @@ fn the_usual_talk_matches_its_snapshots() {
 
 #[test]
 fn every_caption_of_a_playing_talk_stays_long_enough_to_be_read() {
+    let russian = Locale::all().find(|locale| locale.code() == "ru").expect("Russian exists");
+    let russian = Texts::from_ftl("ru", russian.catalog()).expect("the catalog is valid");
     for (seed, servers) in seeds(1..=7).zip(3..=9) {
         for Played { title, mut captions, .. } in play(servers, seed) {
             // The presenter ends the last caption of each part.
@@ -277,6 +299,13 @@ fn every_caption_of_a_playing_talk_stays_long_enough_to_be_read() {
                     ms >= READING_MS && words * 60_000 <= MAX_WORDS_A_MINUTE * ms,
                     "{servers} servers, seed {seed}, {title}, {ms} ms: {line}"
                 );
+                let line = narration(&russian, &state);
+                let characters = line.headline.chars().count() + 1 + line.reason.chars().count();
+                let per_second = characters as f64 * 1_000.0 / f64::from(line.reading_ms());
+                assert!(
+                    RUSSIAN_CHARACTERS_A_SECOND.contains(&per_second),
+                    "{per_second}: {line:?}"
+                );
             }
         }
     }
@@ -284,14 +313,33 @@ fn every_caption_of_a_playing_talk_stays_long_enough_to_be_read() {
 
 #[test]
 fn reading_does_not_make_the_talk_drag() {
-    // The real time that each of `PARTS` may take if nothing, such as a rival candidate, delays it.
-    const BUDGETS_MS: [u32; 10] =
-        [6_700, 0, 7_200, 6_700, 3_600, 6_700, 1_500, 6_700, 3_400, 17_800];
+    // For each of `PARTS`: the real time in the median talk and in the worst, and the terms that it begins.
+    const BUDGETS: [(u32, u32, Term); 10] = [
+        (7_700, 8_200, 1),
+        (0, 0, 0),
+        (7_200, 7_500, 0),
+        (6_700, 8_400, 1),
+        (3_600, 3_600, 0),
+        (6_700, 8_400, 1),
+        (1_800, 2_000, 0),
+        (6_700, 6_700, 0),
+        (5_400, 6_000, 0),
+        (17_800, 21_000, 2),
+    ];
+    // Any election may end in a split vote by chance, and then takes another term.
+    const EXTRA_TERM_MS: u32 = 11_000;
     let talks: Vec<_> =
         seeds(1..=7).zip(3..=9).map(|(seed, servers)| play(servers, seed)).collect();
-    for (nth, budget_ms) in BUDGETS_MS.into_iter().enumerate() {
-        let times: Vec<u32> = talks.iter().map(|talk| talk[nth].conclusion_ms).collect();
-        assert!(times.iter().any(|ms| *ms <= budget_ms), "{}: {times:?}", PARTS[nth].0);
+    for (nth, (median_ms, worst_ms, usual_terms)) in BUDGETS.into_iter().enumerate() {
+        let mut times: Vec<_> =
+            talks.iter().map(|talk| (talk[nth].conclusion_ms, talk[nth].terms)).collect();
+        times.sort_unstable();
+        let context = format!("{}, ms and terms: {times:?}", PARTS[nth].0);
+        assert!(times[times.len() / 2].0 <= median_ms || has_fresh_seeds(), "{context}");
+        for (ms, terms) in times {
+            let extra_terms = terms.saturating_sub(usual_terms) as u32;
+            assert!(ms <= worst_ms + extra_terms * EXTRA_TERM_MS, "{context}");
+        }
     }
 }
 
