@@ -248,7 +248,7 @@ fn a_request_is_replicated_committed_and_answered() {
             [§5.3 S1 learns that S3 stores its log up to index 1: that was committed already, without waiting for this reply.]
             §5.3 S2 appends “y” at index 2: the logs match up to index 1, and a leader sends whatever follows.
             §5.3 S2 commits “x” at index 1: a follower applies entries only after the leader announces their commit.
-            §5.3 S2 appends “z” at index 3: the logs match up to index 2, and a leader sends whatever follows.
+            §5.3 S2 appends “z” at index 3: it skips the request’s entries up to index 2, which it already stores.
             §5.3, §5.4.2 S1 commits “y” at index 2: S2’s reply confirms that a majority stores it.
             §5.3 S1 replies to the client: “y” is committed.
             §5.3, §5.4.2 S1 commits “z” at index 3: S2’s reply confirms that a majority stores it.
