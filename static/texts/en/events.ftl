@@ -267,7 +267,7 @@ event-writes =
         [0] : a leader sends each follower whatever its log lacks.
        *[other] : the logs match up to index { $before }, and a leader sends whatever follows.
     }
-event-writes-rest = { $server } appends “{ $values }” at { event-range }: it skips the request’s entries up to index { $before }, which it already stores.
+event-writes-rest = { $server } appends { $values } at { event-range }: it skips the request’s entries up to index { $before }, which it already stores.
 event-holds-already =
     { $server } keeps its log as it is: it already stores { $count ->
         [1] this entry

@@ -204,7 +204,7 @@ event-writes =
         [0] ：跟随者的日志缺什么，领导者就发送什么。
        *[other] ：日志到索引 { $before } 为止都一致，领导者总是发送其后的条目。
     }
-event-writes-rest = { $server } 在{ event-range } 追加“{ $values }”：请求中到索引 { $before } 为止的条目它已存有，因此跳过。
+event-writes-rest = { $server } 在{ event-range } 追加{ $values }：请求中到索引 { $before } 为止的条目它已存有，因此跳过。
 event-holds-already = { $server } 保持日志不变：它已经存有这些条目，而只有冲突才会删除条目。
 event-keeps-extra = { $server } 跟随 { $leader }，但保留多出的 { $count } 个条目：只有与新条目冲突时才会截断日志。
 event-removes = { $server } 用{ $values }覆盖{ event-range }：它自己任期 { $term } 的条目与领导者 { $leader } 的日志冲突。
