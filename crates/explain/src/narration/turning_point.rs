@@ -83,13 +83,10 @@ pub(super) fn turning_point_line(
         }
         TurningPoint::Overwritten { servers, index, old, new, was_committed } => {
             let committed = ("committed", if *was_committed { "yes" } else { "no" }.into());
-            let change = vec![
-                ("index", (*index).into()),
-                ("old", values(old).quoted(texts).into()),
-                ("new", values(new).quoted(texts).into()),
-                values(old).number_arg(),
-                committed,
-            ];
+            let (old, index) = (values(old), ("index", (*index).into()));
+            let new = ("new", values(new).quoted(texts).into());
+            let change =
+                vec![("old", old.quoted(texts).into()), old.number_arg(), new, index, committed];
             (key!("narration-overwrites"), [names(*servers), change].concat())
         }
         TurningPoint::Violation => return Some(Explanation::new(violation_text(texts, cluster))),
