@@ -145,8 +145,8 @@ impl FrameClock {
         at_ms - drawn_at < REQUEST_MS
     }
 
-    /// Advances the virtual clock to account for `paced_ms` of real time. Returns whether that is so
-    /// little that the picture seems to stand still.
+    /// Advances the virtual clock to account for `paced_ms` of real time. Returns whether the caption
+    /// slows it so much that the picture seems to stand still.
     fn play(&mut self, state: &AppState, clock: f64, paced_ms: f64, frame: &mut Frame) -> bool {
         let now = frame.clock;
         let due = state.timeline.due().map_or(f64::MAX, |at| at as f64);
@@ -167,9 +167,8 @@ impl FrameClock {
         if due <= frame.clock {
             frame.actions.push(ClockAction::Tick(frame.clock as Micros));
         }
-        let usual_span =
-            paced_ms * 1_000.0 / f64::from(flight_slowdown(state.cluster().settings()));
-        frame.clock - start < STILL_SPEED * usual_span
+        let usual_speed = 1_000.0 / f64::from(flight_slowdown(state.cluster().settings()));
+        self.reading.limits_to(start, STILL_SPEED * usual_speed)
     }
 
     /// Animates a single step. The clock advances to the time of the step and, if the step delivers

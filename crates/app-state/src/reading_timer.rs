@@ -91,6 +91,12 @@ impl ReadingTimer {
         (now < deadline && self.remaining_ms > 0.0).then(|| (deadline - now) / self.remaining_ms)
     }
 
+    /// Returns whether the clock must stay below `speed` from `now` until the caption has been read.
+    pub(crate) fn limits_to(&self, now: f64, speed: f64) -> bool {
+        let reach = now..now + speed * self.remaining_ms;
+        self.deadline.is_some_and(|deadline| reach.contains(&(deadline as f64)))
+    }
+
     /// Returns for how long in all the picture stands still until the caption has been read, or `None`
     /// unless `is_still`.
     pub(crate) fn wait_ms(&mut self, is_still: bool) -> Option<f64> {

@@ -128,22 +128,19 @@ pub(crate) fn is_decided(cluster: &Cluster, candidate: ServerId, term: Term) -> 
         || SplitVote::of(cluster).is_some_and(|split| split.term == term)
 }
 
-/// Returns whether a log that ends with `last` is longer than that of one of the `voters`, and yet less
+/// Returns whether a log that ends with `last` is longer than another server's, and yet less
 /// up to date, because the last entry's term counts first (§5.4.1).
 #[must_use]
-pub fn is_longer_but_older(cluster: &Cluster, last: EntryId, voters: ServerSet) -> bool {
-    let mut ends = voters.iter().filter_map(|id| Some(cluster.node(id)?.persistent().log.last()));
+pub fn is_longer_but_older(cluster: &Cluster, last: EntryId) -> bool {
+    let mut ends = cluster.nodes().iter().map(|node| node.persistent().log.last());
     ends.any(|end| end.index < last.index && end.term > last.term)
 }
 
 /// Returns whether a candidate's defeat is worth reading about. While a rival may win, it is only if
 /// the loser's log is the longer one.
 pub(crate) fn is_notable_defeat(cluster: &Cluster, loser: ServerId) -> bool {
-    let loses_with_longer_log = |server: &Server| {
-        let denials = server.role().as_candidate().map(|role| role.refusals).unwrap_or_default();
-        is_longer_but_older(cluster, server.persistent().log.last(), denials)
-    };
-    cluster.node(loser).and_then(Node::up).is_some_and(loses_with_longer_log)
+    let last = cluster.node(loser).map(|node| node.persistent().log.last());
+    last.is_some_and(|last| is_longer_but_older(cluster, last))
         || !candidates(cluster).any(|rival| may_win(cluster, rival))
 }
 

@@ -130,7 +130,7 @@ fn an_election_with_unequal_logs_neither_drags_nor_looks_frozen() {
 #[test]
 fn two_close_timeouts_share_a_caption_whatever_their_terms() {
     for (seed, servers) in seeds(1..=14).zip((3..=9).cycle()) {
-        let (lead, gap_us) = (seed % 3, 1 + seed * 7_919 % 9_000);
+        let (lead, gap_us) = (seed % 3, 1 + seed % 9_000 * 7_919 % 9_000);
         let script = format!(
             "cluster {servers}\nseed {seed}\nboot S1 term {lead}\ntimer S1 10ms\ntimer S2 {}us",
             10_000 + gap_us

@@ -161,9 +161,9 @@ impl<'a> Narrator<'a> {
     }
 
     /// Adds to a sentence about denied votes that the last term counts first, if the candidate's log,
-    /// which ends with `last`, is longer than that of one of the `voters`.
-    pub(crate) fn with_log_order(&self, text: String, last: EntryId, voters: ServerSet) -> String {
-        match self.before.is_some_and(|before| is_longer_but_older(before, last, voters)) {
+    /// which ends with `last`, is longer than one that is more up to date.
+    pub(crate) fn with_log_order(&self, text: String, last: EntryId) -> String {
+        match self.before.is_some_and(|before| is_longer_but_older(before, last)) {
             true => join_sentences(self.texts, text, self.texts.get(key!("event-term-first"))),
             false => text,
         }

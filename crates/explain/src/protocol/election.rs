@@ -1,7 +1,7 @@
 //! Explanations for elections: timeouts, vote requests and votes (§5.2, §5.4.1). A reaction is
 //! everything that one server did in response to one input.
 
-use cluster::{Envelope, Node};
+use cluster::Envelope;
 use raft::{BreakableRule, Message, Reason, RoleKind, Rule, Term};
 use text::key;
 
@@ -285,10 +285,7 @@ fn denial(narrator: &Narrator<'_>, reply: &Envelope, rule: Rule) -> Explanation 
     ];
     let mut text = narrator.for_senders("voter", key!("event-denied"), &args);
     if let Some(&Reason::LogBehind { theirs, .. }) = reply.reason.as_deref() {
-        let candidate = narrator.node(reply.to).and_then(Node::server);
-        let campaign = candidate.and_then(|server| server.role().as_campaigning());
-        let earlier_denials = campaign.map(|role| role.refusals).unwrap_or_default();
-        text = narrator.with_log_order(text, theirs, earlier_denials.with(reply.from));
+        text = narrator.with_log_order(text, theirs);
     }
     Explanation::for_rule(rule, text)
 }

@@ -133,13 +133,13 @@ fn log_behind(
     request: &Envelope,
     (theirs, ours): (EntryId, EntryId),
 ) -> String {
-    let voters = narrator.group.map(|group| group.receivers).unwrap_or_default().with(request.to);
+    let is_plural = narrator.group.is_some_and(|group| group.receivers.len() > 1);
     let names = [("server", Arg::from(request.to)), ("from", request.from.into())];
     let is_pre_vote = matches!(request.message, Message::PreVote(_));
-    if is_pre_vote || voters.len() > 1 {
+    if is_pre_vote || is_plural {
         let key =
             if is_pre_vote { key!("event-rejects-behind") } else { key!("event-rejects-outdated") };
-        return narrator.with_log_order(narrator.for_receivers(key, &names), theirs, voters);
+        return narrator.with_log_order(narrator.for_receivers(key, &names), theirs);
     }
     let (key, theirs, ours) = match theirs.term == ours.term {
         true => (key!("event-rejects-shorter"), theirs.index, ours.index),
