@@ -149,7 +149,9 @@ impl Report {
     #[must_use]
     pub fn covers_timeout(&self, later: &Self) -> bool {
         let first_arrival = self.after.now() + self.after.settings().latency_min_us;
-        [self, later].iter().all(|report| report.milestone() == Some(Milestone::Timeout))
+        self.milestone() == Some(Milestone::Timeout)
+            && starts_election(&later.moment)
+            && matches!(later.milestone(), Some(Milestone::Timeout | Milestone::SplitVote))
             && (!later.is_urgent() || later.after.now() < first_arrival)
             && self.holds(&later.after)
     }

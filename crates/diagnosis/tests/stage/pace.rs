@@ -129,10 +129,12 @@ fn an_election_with_unequal_logs_neither_drags_nor_looks_frozen() {
 
 #[test]
 fn two_close_timeouts_share_a_caption_whatever_their_terms() {
-    for (seed, servers) in seeds(1..=14).zip((3..=9).cycle()) {
-        let (lead, gap_us) = (seed % 3, 1 + seed % 9_000 * 7_919 % 9_000);
+    let runs = seeds(1..=7).zip(3..=9);
+    for ((seed, servers), lead) in runs.flat_map(|run| [(run, 0), (run, 1)]) {
+        let gap_us = 1 + seed % 9_000 * 7_919 % 9_000;
+        // With three servers and equal terms, the second timeout already splits the vote.
         let script = format!(
-            "cluster {servers}\nseed {seed}\nboot S1 term {lead}\ntimer S1 10ms\ntimer S2 {}us",
+            "cluster {servers}\nseed {seed}\nboot S1 term {lead}\ncrash S{servers}\ntimer S1 10ms\ntimer S2 {}us",
             10_000 + gap_us
         );
         let mut page = arranged(&script);
@@ -147,6 +149,12 @@ fn two_close_timeouts_share_a_caption_whatever_their_terms() {
                 !is_candidate || (is_moving && line.starts_with("S1 times out")),
                 "{script}: {line}"
             );
+        }
+        if (servers, lead) == (3, 0) {
+            while !caption(&page.state).contains("Split vote") {
+                assert!(page.clock < 160_000.0, "{script}: {}", caption(&page.state));
+                page.frame(Micros::MAX);
+            }
         }
     }
 }
