@@ -95,7 +95,7 @@ fn every_cell_describes_its_whole_entry() {
         let expected = en!("logs-entry", value = value, term = term, known = known);
         assert_eq!(title(&rendered, server, 1), Some(expected));
     }
-    assert_eq!(rendered.all_texts("[data-log-row=S3] .entry.committed > *"), ["lo…", "2"]);
+    assert_eq!(rendered.all_texts("[data-log-row=S3] .entry.committed > *"), [long, "2"]);
 }
 
 #[test]
@@ -144,7 +144,7 @@ fn the_logs_view_shows_each_followers_progress_as_known_to_its_own_leader() {
     ];
     assert_eq!(rendered.all_texts("th.log-extra"), titles);
     assert_eq!(extra("S2"), ["0", "", "0", "2", "3"]);
-    assert_eq!(extra("S3"), ["1", "…ue-16", "1", "–", "–"]);
+    assert_eq!(extra("S3"), ["1", "longest-value-16", "1", "–", "–"]);
     assert_eq!(extra("S5"), ["–", en!("state-crashed"), "–", "1", "2"]);
 }
 
@@ -152,14 +152,14 @@ fn the_logs_view_shows_each_followers_progress_as_known_to_its_own_leader() {
 fn only_the_end_of_a_long_log_is_rendered() {
     for length in [60, 1_000] {
         let sim =
-            TestCluster::booted(&[length, 50].map(|it| persistent_state(1, None, &vec![1; it])));
+            TestCluster::booted(&[length, 57].map(|it| persistent_state(1, None, &vec![1; it])));
         for is_large in [false, true] {
             let rendered = render(&sim, is_large);
             let columns = rendered.all("th.log-index").len();
             assert!((6..50).contains(&columns), "{columns}");
             let (rows, marks) = match length {
                 60 => (2, vec![]),
-                _ => (1, vec![en!("logs-ends", index = 50_u64)]),
+                _ => (1, vec![en!("logs-ends", index = 57_u64)]),
             };
             assert_eq!(rendered.all("td[data-index]").len(), rows * columns);
             assert_eq!(rendered.all_texts(".log-ended"), marks);

@@ -32,7 +32,7 @@ fn a_value_is_plain_text_wherever_it_is_shown() {
     assert_eq!(entry(&rendered), Some(expected_log.as_str()));
     let described = en!("logs-entry", value = VALUE, term = 1_u64, known = "uncommitted");
     assert_eq!(rendered.attr("td[title]", "title"), Some(described));
-    assert_eq!(rendered.all_texts("[data-note] .entry b"), ["<u…"; 2]);
+    assert_eq!(rendered.all_texts("[data-note] .entry b"), [VALUE; 2]);
     assert!(name(rendered.all("[data-note]")[0]).contains(VALUE));
     for selector in [".client-pending", ".client-traffic", "[data-narration]", ".why"] {
         assert!(rendered.plain_text(selector).contains(VALUE), "{selector}");
