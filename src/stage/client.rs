@@ -17,7 +17,7 @@ use crate::ui::shared::use_shared;
 pub(super) const MAX_LISTED: usize = 2;
 
 /// The number of characters of a read's result that fit in the label.
-const MAX_RESULT_LENGTH: usize = 13;
+const MAX_RESULT_LENGTH: usize = 18;
 
 /// Properties of [`Client`].
 #[derive(Clone, PartialEq, Properties)]

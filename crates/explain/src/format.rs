@@ -3,14 +3,9 @@
 use cluster::Envelope;
 use raft::{
     AppendEntries, AppendEntriesReply, EntryId, Message, Micros, Payload, PreVoteReply,
-    RequestVoteReply, ServerId, ServerSet, Tallies, Tally, Value,
+    RequestVoteReply, ServerId, ServerSet, Tallies, Tally,
 };
 use text::{Arg, Texts, key};
-
-use crate::values::Values;
-
-/// The maximum number of characters that a list of entry values can take up in a sentence.
-pub(super) const MAX_VALUE_CHARS: usize = 40;
 
 /// Joins items into a list, such as `S1, S2 and S3`.
 pub(super) fn list(texts: &Texts, items: impl IntoIterator<Item = String>) -> String {
@@ -39,13 +34,6 @@ pub(super) fn join_sentences(texts: &Texts, first: String, second: String) -> St
     texts.with(key!("event-both"), &[("first", first.into()), ("second", second.into())])
 }
 
-/// Lists as many of the entries' payloads as fit in a sentence.
-pub(super) fn entry_values<'a>(
-    entries: impl IntoIterator<Item = &'a (EntryId, Payload)>,
-) -> Values {
-    Values::of_entries(entries.into_iter().map(|(_, payload)| payload), MAX_VALUE_CHARS)
-}
-
 /// Formats an entry's payload. A configuration is shown as `C-old,new` or `C-new`, as in the paper,
 /// because listing its members would take up the whole line.
 pub(super) fn payload(payload: &Payload) -> String {
@@ -66,12 +54,6 @@ pub(super) fn tallies(tallies: &Tallies) -> [(&'static str, Arg); 4] {
         ("newvotes", part(1).have.into()),
         ("newmajority", part(1).needed.into()),
     ]
-}
-
-/// Lists as many client values as fit in a sentence.
-pub(super) fn values(values: &[Value]) -> Values {
-    let values: Vec<Payload> = values.iter().copied().map(Payload::Value).collect();
-    Values::of_entries(&values, MAX_VALUE_CHARS)
 }
 
 /// Formats a duration in milliseconds, without trailing zeros.

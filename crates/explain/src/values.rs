@@ -5,13 +5,16 @@ use std::fmt;
 
 use cluster::history::Moment;
 use cluster::{Cluster, EventKind, Node, ServerEvent};
-use raft::{Effect, Payload, ServerId, StateMachine, Value};
+use raft::{Effect, EntryId, Payload, ServerId, StateMachine, Value};
 use text::{Arg, Texts, key};
 
 use crate::format::{list, payload};
 
 /// The maximum number of commands in the summary of a state machine. Older commands are left out.
 const MAX_SUMMARIZED: usize = 100;
+
+/// The maximum number of characters that a list of entry values can take up in a sentence.
+const MAX_VALUE_CHARS: usize = 40;
 
 /// The maximum number of characters of a read's result.
 const MAX_RESULT_CHARS: usize = 24;
@@ -179,6 +182,19 @@ impl Values {
         let is_plural = self.separator.is_none() && self.labels.len() + self.later > 1;
         ("quotes", if is_plural { "several" } else { "single" }.into())
     }
+}
+
+/// Lists as many of the entries' payloads as fit in a sentence.
+pub(crate) fn entry_values<'a>(
+    entries: impl IntoIterator<Item = &'a (EntryId, Payload)>,
+) -> Values {
+    Values::of_entries(entries.into_iter().map(|(_, payload)| payload), MAX_VALUE_CHARS)
+}
+
+/// Lists as many client values as fit in a sentence.
+pub(crate) fn values(values: &[Value]) -> Values {
+    let values: Vec<Payload> = values.iter().copied().map(Payload::Value).collect();
+    Values::of_entries(&values, MAX_VALUE_CHARS)
 }
 
 /// Returns whether a value is one Latin or Cyrillic letter. Digits and Chinese characters would

@@ -238,9 +238,12 @@ fn a_commit_names_the_terms_indexes_and_values_of_the_log() {
                 payload.members().map(|it| if it.is_joint() { "C-old,new" } else { "C-new" });
             Some(members.map_or(payload.to_string(), str::to_owned))
         };
-        let Some(place) = between(rest, "” at index", &[':', '.']) else { return true };
+        let Some((values, _)) = rest.split_once(" at index") else { return true };
+        let Some(place) = between(rest, " at index", &[':', '.']) else { return true };
         let labels: Option<Vec<_>> = indexes(place).into_iter().map(label).collect();
-        let values = rest.split('”').next().unwrap_or_default();
+        // Words have their own quotation marks, and letters share one pair.
+        let values = values.replace("”, “", " ").replace("” and “", " ").replace("” and ", " +");
+        let values = values.trim_end_matches(" more").trim_end_matches('”');
         let (listed, omitted) =
             values.split_once(" +").map_or((values, 0), |it| (it.0, indexes(it.1)[0] as usize));
         let newest =

@@ -8,7 +8,8 @@ use crate::context::disabled_rules::has_entry;
 use crate::context::narrator::Narrator;
 use crate::context::reaction::Reaction;
 use crate::explanation::Explanation;
-use crate::format::{entry_values, list};
+use crate::format::list;
+use crate::values::entry_values;
 
 /// The number of separate index ranges that fit in a sentence.
 const MAX_RANGES: usize = 3;

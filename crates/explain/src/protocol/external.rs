@@ -15,7 +15,8 @@ use super::{disk, timing};
 use crate::context::narrator::Narrator;
 use crate::errors::commands;
 use crate::explanation::Explanation;
-use crate::format::{join_sentences, message_args, ms, server_or_nobody, servers, values};
+use crate::format::{join_sentences, message_args, ms, server_or_nobody, servers};
+use crate::values::values;
 
 /// Explains an external event. `step` holds all the events of the simulation step, including
 /// `event`. Returns `None` if the event is covered by the explanation of a server's response.

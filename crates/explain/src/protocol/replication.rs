@@ -13,7 +13,8 @@ use super::{commit, rejection};
 use crate::context::narrator::Narrator;
 use crate::context::reaction::{ProgressUpdate, Reaction};
 use crate::explanation::Explanation;
-use crate::format::{entry_values, join_sentences, servers, values};
+use crate::format::{join_sentences, servers};
+use crate::values::{entry_values, values};
 
 /// Explains a leader's heartbeat.
 pub(crate) fn heartbeat(narrator: &Narrator<'_>, reaction: &Reaction<'_>) -> Explanation {

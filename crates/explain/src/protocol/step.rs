@@ -13,6 +13,7 @@ use crate::context::narrator::Narrator;
 use crate::context::reaction::{self, Cause, Reaction, StepPart};
 use crate::explanation::Explanation;
 use crate::format::{self, join_sentences};
+use crate::values::values;
 
 /// Explains the events of one step, using one to three sentences for each server.
 #[must_use]
@@ -165,7 +166,7 @@ impl Narrator<'_> {
         let requests = effects.unanswered.iter().filter(is_for_this_server);
         let unanswered: Vec<_> = requests.map(|(_, value)| *value).collect();
         if !unanswered.is_empty() {
-            let values = format::values(&unanswered);
+            let values = values(&unanswered);
             let server = ("server", reaction.server.into());
             let args = [server, values.arg(self.texts), values.number_arg()];
             lines
