@@ -40,6 +40,12 @@ pub(crate) fn may_still_reply(cluster: &Cluster, callee: ServerId, caller: Serve
     is_in_flight(callee, caller, true) || (can_reply && has_request())
 }
 
+/// Returns the server that answers a read in this event.
+pub(crate) fn read_answered_by(event: &Event) -> Option<ServerId> {
+    let EventKind::Client(ClientEvent::Read(_, server, read)) = &event.kind else { return None };
+    matches!(read, ReadEvent::Answered(_) | ReadEvent::Stale(_)).then_some(*server)
+}
+
 /// Returns whether a server that is cut off still answers a read within an election timeout. That
 /// depends on messages in flight and pending disk writes, so this simulates a copy of the cluster.
 pub(crate) fn answers_read_soon(cluster: &Cluster, server: ServerId) -> bool {
@@ -47,7 +53,7 @@ pub(crate) fn answers_read_soon(cluster: &Cluster, server: ServerId) -> bool {
     // This is refused if the messages are already flowing.
     let _ = copy.apply(&Command::Flow, &mut events);
     let end = cluster.now() + cluster.settings().raft.election_timeout_max_us;
-    let is_answer = |event: &Event| matches!(event.kind, EventKind::Client(ClientEvent::Read(_, by, ReadEvent::Answered(_) | ReadEvent::Stale(_))) if by == server);
+    let is_answer = |event: &Event| read_answered_by(event) == Some(server);
     for _ in 0..MAX_STEPS_AHEAD {
         events.clear();
         if copy.now() > end || copy.apply(&Command::Step, &mut events).is_err() {

@@ -13,7 +13,7 @@ use crate::milestone::Milestone;
 use crate::outcome::{Outcome, OutcomeKind, is_uneventful};
 use crate::outlook::{Isolation, Obstacle, Outlook};
 use crate::quorum::reaches_majority;
-use crate::reach::{answers_read_soon, commit_index};
+use crate::reach::{answers_read_soon, commit_index, read_answered_by};
 use crate::timing::{ShortTimeout, SlowHeartbeat};
 use crate::turning_point::{TurningPoint, server_events};
 
@@ -141,6 +141,7 @@ impl Report {
             |outcome: &Outcome| outcome.kind.needs_explaining() && !outcome.denies_vote_for_log();
         self.turning_points.iter().any(is_urgent_point)
             || self.outcomes.iter().any(is_urgent_refusal)
+            || self.moment.events.iter().any(|event| read_answered_by(event).is_some())
     }
 
     /// Returns whether this report and a later one both start an election, and can share this one's

@@ -159,6 +159,28 @@ fn two_close_timeouts_share_a_caption_whatever_their_terms() {
     }
 }
 
+#[test]
+fn the_caption_gives_the_result_of_a_read_as_soon_as_the_client_has_it() {
+    for (seed, servers) in seeds(1..=7).zip(3..=9) {
+        let mut page = Page::open(servers, seed);
+        while page.state.cluster().leader().is_none() {
+            page.state = run_for(page.state, 50_000);
+        }
+        let request = Command::Request(None, test_support::typed_value(seed as usize));
+        page.state = run_for(execute(page.state, request), 100_000 + seed % 50 * 1_000);
+        page.state = page.state.after(ClusterAction::Read(None));
+        page.clock = page.state.cluster().now() as f64;
+        while page.state.cluster().clients().last_read().is_none() {
+            page.frame(Micros::MAX);
+        }
+        assert!(
+            caption(&page.state).contains(" returns “"),
+            "seed {seed}: {}",
+            caption(&page.state)
+        );
+    }
+}
+
 /// Returns a paused page at the end of a script.
 fn arranged(script: &str) -> Page {
     let mut page = Page::open(3, 1);
