@@ -108,3 +108,26 @@ fn a_short_timeout_is_blamed_instead_of_split_votes() {
         }
     }
 }
+
+#[test]
+fn a_write_is_called_lost_only_while_every_rule_protects_its_rival() {
+    let calls_write_lost = |disabled: Option<BreakableRule>| {
+        let run = |state: AppState, span_us| {
+            let end = state.cluster().now() + span_us;
+            state.after(ClockAction::Tick(end))
+        };
+        let state = AppState::new(Settings::default()).expect("the settings are valid");
+        let state = run(state.after(ClockAction::Animate(false)), 400_000);
+        let state = state.after(ClusterAction::SplitPreset(app_state::Preset::LeaderInMinority));
+        let state = run(state.after(ClusterAction::Request(None)), 1_000_000);
+        let mut state = run(state.after(ClusterAction::Request(None)), 100_000);
+        state = disabled.into_iter().map(ClusterAction::ToggleRule).fold(state, AppState::after);
+        state = run(state.after(ClusterAction::Execute(Command::Heal)), 100_000);
+        let latest = layout::latest_client_activity(state.past(), state.cluster());
+        matches!(latest.map(|activity| activity.message), Some(layout::ClientRpc::Lost(_)))
+    };
+    assert!(calls_write_lost(None));
+    for rule in BreakableRule::ALL {
+        assert!(!calls_write_lost(Some(rule)), "{rule:?}");
+    }
+}

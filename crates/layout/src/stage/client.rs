@@ -104,6 +104,8 @@ pub fn latest_client_activity(
     if lost.is_some() && newest_term(cluster) > newest_term(&moment.before) {
         return None;
     }
+    // Outside Raft's fault model, the write may yet replace the committed entry.
+    let lost = lost.filter(|_| cluster.is_within_fault_model());
     Some(ClientActivity {
         key: (event.step, nth),
         server,
