@@ -69,11 +69,19 @@ pub(super) fn ServerLog(props: &ServerLogProps) -> Html {
     }
 }
 
-/// Returns as much of the end of a state machine's summary as fits into its column. The stylesheet
-/// cuts a last value that is too long by itself.
+/// Returns the latest values of a state machine that fit into its column. If even the last one is too
+/// long, it is cut like an entry.
 fn ending(summary: &Values, columns: &Columns) -> String {
     let fits = |text: &str| state_width(text, columns.has_words) <= columns.state_width;
-    summary.clone().ending(fits).plain()
+    let mut text = summary.clone().ending(fits).plain();
+    let last = text.trim_start_matches('…').to_owned();
+    for length in (1..layout::text_length(&last)).rev() {
+        if fits(&text) {
+            break;
+        }
+        text = layout::shortened(last.clone(), length);
+    }
+    text
 }
 
 /// Renders a server's role and term. The Logs view hides the server cards, so this element also

@@ -19,13 +19,15 @@ const MAX_VALUE_CHARS: usize = 40;
 /// The maximum number of characters of a read's result.
 const MAX_RESULT_CHARS: usize = 24;
 
-/// Values in the order in which they are written.
+/// Several values, oldest first.
 #[derive(Clone, PartialEq, Eq, Default)]
 pub struct Values {
     labels: Vec<String>,
     /// What goes between labels that cannot be mistaken for one value, such as letters or
     /// assignments. Without it, each label is set apart by a comma and its own quotation marks.
     separator: Option<&'static str>,
+    /// Whether the labels are assignments, which are written in the order of their variables.
+    are_assignments: bool,
     /// Whether earlier values were left out.
     has_earlier: bool,
     /// The number of later values that were left out.
@@ -55,7 +57,7 @@ impl Values {
         let fitting = (1..=labels.len()).rev().find(|&count| length(count) <= max_chars);
         let later = labels.len().saturating_sub(fitting.unwrap_or(1));
         labels.truncate(labels.len() - later);
-        Self { labels, separator: are_letters.then_some(" "), has_earlier: false, later }
+        Self { labels, separator: are_letters.then_some(" "), later, ..Self::default() }
     }
 
     /// Summarizes a state machine. If all commands are assignments such as `x=3`, the summary has
@@ -66,21 +68,18 @@ impl Values {
         Self::summary(state.values().skip(skipped).collect())
     }
 
-    fn summary(mut commands: Vec<&Value>) -> Self {
-        fn variable(command: &Value) -> Option<&str> {
-            command.as_str().split_once('=').map(|(name, _)| name)
+    fn summary(commands: Vec<&Value>) -> Self {
+        let are_assignments = commands.iter().all(|command| variable(command.as_str()).is_some());
+        let are_letters = commands.iter().copied().all(is_letter);
+        let mut labels: Vec<String> = Vec::new();
+        for command in commands {
+            if are_assignments {
+                labels.retain(|earlier| variable(earlier) != variable(command.as_str()));
+            }
+            labels.push(command.to_string());
         }
-        let separator = if commands.iter().all(|command| variable(command).is_some()) {
-            // The newest value of each variable comes first, and is kept.
-            commands.reverse();
-            diagnosis::sort_by_key(&mut commands, |command| variable(command));
-            commands.dedup_by_key(|command| variable(command));
-            Some(" ")
-        } else {
-            commands.iter().copied().all(is_letter).then_some("")
-        };
-        let labels = commands.iter().map(ToString::to_string).collect();
-        Self { labels, separator, has_earlier: false, later: 0 }
+        let separator = if are_assignments { Some(" ") } else { are_letters.then_some("") };
+        Self { labels, separator, are_assignments, ..Self::default() }
     }
 
     /// Returns the state that `server` returned as `text` to a read in this moment.
@@ -152,7 +151,11 @@ impl Values {
     #[must_use]
     pub fn plain(&self) -> String {
         let earlier = if self.has_earlier { "…" } else { "" };
-        let labels = self.labels.join(self.separator.unwrap_or(", "));
+        let mut labels: Vec<&str> = self.labels.iter().map(String::as_str).collect();
+        if self.are_assignments {
+            diagnosis::sort_by_key(&mut labels, |label| variable(label));
+        }
+        let labels = labels.join(self.separator.unwrap_or(", "));
         match self.later {
             0 => format!("{earlier}{labels}"),
             later => format!("{earlier}{labels} +{later}"),
@@ -203,6 +206,11 @@ fn is_letter(value: &Value) -> bool {
     let mut characters = value.as_str().chars();
     let first = characters.next();
     characters.next().is_none() && matches!(first, Some('a'..='z' | 'A'..='Z' | 'Ё'..='ё'))
+}
+
+/// Returns the variable of an assignment such as `x=3`.
+fn variable(command: &str) -> Option<&str> {
+    command.split_once('=').map(|(name, _)| name)
 }
 
 fn state_of(node: Option<&Node>) -> impl Iterator<Item = &Value> {

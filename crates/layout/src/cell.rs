@@ -72,7 +72,8 @@ fn char_length(character: char) -> usize {
 
 /// Replaces the middle of a long value with an ellipsis. Similar values, such as `counter=10` and
 /// `counter=20`, mostly differ at their end.
-fn shortened(value: String, max_length: usize) -> String {
+#[must_use]
+pub fn shortened(value: String, max_length: usize) -> String {
     let mut characters: Vec<char> = value.chars().collect();
     let length = |characters: &[char]| characters.iter().copied().map(char_length).sum::<usize>();
     if length(&characters) <= max_length {

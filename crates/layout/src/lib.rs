@@ -15,7 +15,7 @@ mod roles;
 mod stage;
 pub mod timeline;
 
-pub use cell::{CellText, USUAL_LENGTH, short_value, text_length, value_width};
+pub use cell::{CellText, USUAL_LENGTH, short_value, shortened, text_length, value_width};
 pub use diagnosis::Votes;
 pub use geometry::{Point, Rect, Size, Space};
 pub use logs::{CellStatus, Column, LogEntry, LogRow, LogWindow, Logs};

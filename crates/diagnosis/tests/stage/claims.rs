@@ -436,7 +436,7 @@ pub fn client(state: &AppState, claim: &ClientRpc) -> Checked {
             let mut columns = clusters.flat_map(|cluster| cluster.nodes()).map(Logs::machine);
             let result = result.plain();
             let agrees = |column: String| match result.strip_prefix('…') {
-                Some(ending) => column.ends_with(ending),
+                Some(ending) => ending.split(' ').all(|value| column.contains(value)),
                 None => column == result,
             };
             require!(columns.any(|column| agrees(column.plain())), claim);

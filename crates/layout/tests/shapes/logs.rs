@@ -352,3 +352,20 @@ fn a_value_is_cut_only_beyond_the_length_and_keeps_both_of_its_ends() {
         }
     }
 }
+
+#[test]
+fn a_shortened_state_keeps_the_latest_write() {
+    for count in 1..=8 {
+        let mut sim = with_leader(1);
+        let writes: Vec<String> =
+            (0..count).map(|nth| format!("{}={nth}", ["m", "z", "a"][nth % 3])).collect();
+        for write in &writes {
+            sim.apply(request(write));
+        }
+        let state = table(&sim, 8).rows[0].machine.clone();
+        for room in 0..12 {
+            let shown = state.clone().ending(|text| text.len() <= room).plain();
+            assert!(shown.contains(&writes[count - 1]), "{shown} after {writes:?}");
+        }
+    }
+}
