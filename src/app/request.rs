@@ -83,7 +83,11 @@ pub(super) fn Request(props: &RequestProps) -> Html {
         let send = send.clone();
         Callback::from(move |event: KeyboardEvent| match event.key().as_str() {
             "Enter" => send.emit(()),
-            "Escape" => hand_back_keys(),
+            "Escape" => {
+                // The key would also close a panel or end the projector view.
+                event.prevent_default();
+                hand_back_keys();
+            }
             _ => {}
         })
     };
