@@ -121,9 +121,9 @@ fn a_read_returns_the_committed_value() {
     };
     page.click("Pause");
     page.click("Client request");
-    step_until(t!("client-answered", server = leader, value = "“a”"));
+    step_until(t!("client-answered", server = leader, value = "a"));
     page.click(t!("button-read"));
-    step_until(t!("client-read-answered", server = leader, value = "a"));
+    step_until(t!("client-read-answered", server = leader, value = "“a”"));
 }
 
 #[test]

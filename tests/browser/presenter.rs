@@ -228,9 +228,9 @@ fn the_projector_view_is_full_screen_with_a_larger_stage_and_fewer_buttons() {
         projected[0] >= normal[0] && projected[1] > normal[1] * 1.05,
         "{normal:?} → {projected:?}"
     );
-    assert_eq!(page.texts(".actions :is(button, input)").len(), 10);
+    assert_eq!(page.texts(".actions :is(button, input)").len(), 11);
     page.press(&["0"]);
-    assert_eq!(page.texts(".actions :is(button, input)").len(), 9, "Auto needs no button");
+    assert_eq!(page.texts(".actions :is(button, input)").len(), 10, "Auto needs no button");
     page.click(t!("present-exit"));
     page.until("the page has left full screen", |page| !is_full_screen(page));
 }
