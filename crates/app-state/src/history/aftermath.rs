@@ -2,7 +2,7 @@
 //! entry that it lacks.
 //!
 //! A violation stops the run, so the history never contains these steps. A walkthrough shows them
-//! as one more step at the same position, and they are computed anew after every action.
+//! as one more step at the same position, and they are recomputed after every action.
 
 use std::rc::Rc;
 
