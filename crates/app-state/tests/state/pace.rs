@@ -244,9 +244,10 @@ fn every_turning_point_is_narrated_for_its_reading_time() {
             let (start, end) = (player.app.0.position(), player.app.cluster().now() + 600_000);
             // For each step, how long it was narrated, alone or as part of a shared sentence.
             let (mut shown_us, mut shared_with) = (BTreeMap::new(), BTreeMap::new());
+            // A caption that has waited for this one appears in the frame after its reading time.
             let is_unread = |player: &Player, shown_us: &BTreeMap<u64, Micros>| {
                 player.app.0.report().is_some_and(|report| {
-                    shown_us[&report.moment.place] < Micros::from(READING_MS) * 1_000
+                    shown_us[&report.moment.place] < Micros::from(READING_MS) * 1_000 + FRAME_US
                 })
             };
             while player.app.cluster().now() < end || is_unread(&player, &shown_us) {
@@ -259,14 +260,28 @@ fn every_turning_point_is_narrated_for_its_reading_time() {
             let branch = player.app.0.history().branch();
             for moment in branch.moments(start..player.app.0.position()) {
                 let report = Report::new(&moment, &branch.seek(moment.place + 1));
-                if !report.turning_points.is_empty() {
-                    let shown = &shared_with[&moment.place];
+                // A defeat is left out while a rival may still win.
+                if !report.turning_points.is_empty() && report.is_urgent() {
+                    let mut shown = &*shared_with[&moment.place];
+                    // A close timeout shares the first one's caption. A split vote follows that.
+                    if shown.moment.place != moment.place && shown.covers_timeout(&report) {
+                        if report.milestone() != Some(diagnosis::Milestone::SplitVote) {
+                            continue;
+                        }
+                        shown = &report;
+                    }
                     // A step that only repeats the caption for another server may be left out.
                     let is_repeat = shown
                         .merged(&report)
                         .is_some_and(|merged| merged.sentences() == shown.sentences());
-                    assert!(is_repeat || report.servers.difference(shown.servers).is_empty());
-                    let is_read = shown_us[&shown.moment.place] >= Micros::from(READING_MS) * 1_000;
+                    assert!(
+                        is_repeat || report.servers.difference(shown.servers).is_empty(),
+                        "{servers} servers, seed {seed}: {:?} passes under {:?}",
+                        report.turning_points,
+                        shown.turning_points
+                    );
+                    let read_us = shown_us.get(&shown.moment.place).copied().unwrap_or(0);
+                    let is_read = read_us >= Micros::from(READING_MS) * 1_000;
                     assert!(is_read, "{servers} servers, seed {seed}: {:?}", report.turning_points);
                 }
             }
