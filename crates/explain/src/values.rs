@@ -52,7 +52,9 @@ impl Values {
         let length = |count: usize| {
             let listed: usize = labels[..count].iter().map(|label| label.chars().count() + 1).sum();
             let later = labels.len() - count;
-            listed - 1 + if later > 0 { format!(" +{later}").len() } else { 0 }
+            // Each word takes quotation marks and a comma. Two are exempt, so that a pair stays whole.
+            let marks = if are_letters { 0 } else { 3 * count.saturating_sub(2) };
+            listed + marks - 1 + if later > 0 { format!(" +{later}").len() } else { 0 }
         };
         let fitting = (1..=labels.len()).rev().find(|&count| length(count) <= max_chars);
         let later = labels.len().saturating_sub(fitting.unwrap_or(1));
