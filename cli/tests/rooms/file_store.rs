@@ -396,6 +396,26 @@ fn a_stored_room_keeps_its_votes_and_its_stage_after_a_lesson() {
     assert_eq!(totals(&room, &play), [(2, 1, 2, 2), (1, 2, 1, 2)]);
 }
 
+/// The store has one revealed vote, two answers from a seat and values in three languages.
+#[test]
+fn a_stored_room_keeps_its_typed_values_and_its_seats_answers() {
+    let host = host_with_store(include_bytes!("fixtures/format-2-typed-values.rooms"));
+    let (room, journal) = room_and_journal(&host, "5NP975", "3942159e3f3ca68e7acd00158e02f4d5");
+    let scores: Vec<_> = room.participants.values().map(|one| (&*one.name, one.right)).collect();
+    assert_eq!(scores, [("Player 1", 2), ("玩家 2", 1)]);
+    assert_eq!((room.number, &room.poll, room.locked), (337, &None, false));
+    assert_eq!((journal.posts().len(), journal.scored().len()), (5, 3));
+    let (run, shown) = (&room.tables[0].run, &room.tables[0].shown);
+    assert_eq!((run.acts.len(), shown.place, &*shown.checksum), (13, 221, "7e418e10bbcfb69c"));
+    for (action, value) in run.acts.iter().skip(10).zip(["aput_k_7", "да_нет", "你好_世界"])
+    {
+        assert!(format!("{action:?}").contains(value), "{action:?}");
+    }
+    let mut play = RolePlay::default();
+    play.catch_up(&journal);
+    assert_eq!(totals(&room, &play), [(1, 1, 2, 3), (2, 2, 1, 1)]);
+}
+
 #[test]
 fn a_store_in_a_newer_format_is_rejected_and_left_alone() {
     let dir = TempDir::new("format-3");

@@ -118,17 +118,30 @@ fn rules_6_files_and_links_keep_their_outcomes() {
     assert_outcomes_kept("rules-6-0.1.4", ["1-sliders", "2-script", "3-rule-story"]);
     assert_outcomes_kept("rules-6-0.1.5", ["1-old-leader", "2-script", "3-idle-steps"]);
     assert_outcomes_kept("rules-6-0.1.6", ["1-staged-lesson", "2-script", "3-left-lesson"]);
+    assert_outcomes_kept("rules-6-0.1.7", ["1-typed-values", "2-script", "3-figure-8"]);
 }
 
-#[test]
-fn the_storage_of_0_1_6_keeps_its_lesson_and_its_answers() {
-    let storage = &parse(&fixture("rules-6-0.1.6/storage.json"))["localStorage"];
+/// Opens a release's browser storage, and checks the outcome of its current branch.
+fn checked_session(release: &str) -> Stored {
+    let storage = &parse(&fixture(&format!("{release}/storage.json")))["localStorage"];
     let opened = store::open(text(&storage["raft-workshop-session"])).expect("the session opens");
     assert_eq!(opened.warnings, []);
     let session = opened.stored;
     let current = session.branches.iter().find(|branch| branch.id == session.here);
     let outcome = servers_of(&end_of(&current.expect("the current branch exists").run));
-    assert_eq!(outcome, text(&parse(&fixture("rules-6-0.1.6/expected.json"))["storage.json"]));
+    let expected = parse(&fixture(&format!("{release}/expected.json")));
+    assert_eq!(outcome, text(&expected["storage.json"]));
+    session
+}
+
+#[test]
+fn the_storage_of_0_1_7_keeps_its_typed_values() {
+    assert_eq!(checked_session("rules-6-0.1.7").branches.len(), 2);
+}
+
+#[test]
+fn the_storage_of_0_1_6_keeps_its_lesson_and_its_answers() {
+    let session = checked_session("rules-6-0.1.6");
     let lesson = session.reading.expect("a lesson is open");
     let page = lesson.turns.last().map(|checkpoint| checkpoint.page);
     assert_eq!((&*lesson.slug, page), ("random-timeouts", Some(2)));
