@@ -281,6 +281,7 @@ trace-value-names = `{ $field }` is { $actual }, but a list of servers is expect
 trace-value-entries = `{ $field }` is { $actual }, but a list of terms or of entries with a term is expected; the value is ignored
 trace-value-next-index = `{ $field }` is { $actual }, but an index for each peer is expected; the value is ignored
 trace-value-role = `{ $field }` is { $actual } instead of follower, candidate or leader; roles are inferred from the events where possible
+trace-server-guessed = `server` is missing, so this event is attributed to server `{ $name }`, a guess from the file’s name. A wrong guess can cause a false violation
 trace-value-missing = `{ $field }` is missing or unusable, so this event is only partly checked
 trace-line-skipped = this line looks like a step but was skipped: { $reason }
 trace-line-cut = the last line is cut off and was skipped

@@ -262,6 +262,7 @@ trace-value-names = `{ $field }` равно { $actual }, а ожидается �
 trace-value-entries = `{ $field }` равно { $actual }, а ожидается список термов или записей с термом; значение пропущено
 trace-value-next-index = `{ $field }` равно { $actual }, а ожидается индекс для каждого сервера; значение пропущено
 trace-value-role = `{ $field }` равно { $actual } вместо follower, candidate или leader; роли по возможности выводятся из событий
+trace-server-guessed = поле `server` отсутствует, поэтому событие отнесено к серверу `{ $name }` по имени файла. Если это не так, возможны ложные нарушения
 trace-value-missing = поле `{ $field }` отсутствует или непригодно, поэтому событие проверено лишь частично
 trace-line-skipped = строка похожа на шаг, но пропущена: { $reason }
 trace-line-cut = последняя строка оборвана и пропущена

@@ -258,6 +258,7 @@ trace-value-names = `{ $field }` 是 { $actual }，但应为服务器列表；�
 trace-value-entries = `{ $field }` 是 { $actual }，但应为任期列表或带任期的条目列表；该值已忽略
 trace-value-next-index = `{ $field }` 是 { $actual }，但应为每台服务器各给一个索引；该值已忽略
 trace-value-role = `{ $field }` 是 { $actual }，而不是 follower、candidate 或 leader；角色将尽量根据事件推断
+trace-server-guessed = 缺少 `server`，因此根据文件名推测该事件属于服务器 `{ $name }`。推测有误时可能出现误报
 trace-value-missing = `{ $field }` 缺失或不可用，因此该事件只检查了一部分
 trace-line-skipped = 这一行看起来是一个步骤，但已跳过：{ $reason }
 trace-line-cut = 最后一行不完整，已跳过

@@ -123,7 +123,7 @@ impl TraceSummary {
 #[derive(Clone, Debug, Default)]
 pub struct TraceChecker {
     servers: BTreeMap<String, Box<KnownServer>>,
-    cluster: ClusterKnowledge,
+    pub(super) cluster: ClusterKnowledge,
     summary: TraceSummary,
     pub(super) stalls: Stalls,
     pub(super) operator_view: OperatorView,
@@ -221,6 +221,7 @@ impl TraceChecker {
             appends_command: metadata.appends_command,
             has_unusable_message: metadata.notices.iter().any(Notice::is_unusable_message),
             is_leader_guessed: metadata.is_leader_guessed,
+            is_server_unconfirmed: metadata.is_server_unconfirmed,
             known_leader: metadata.known_leader.clone(),
             system: metadata.system,
             simultaneous: metadata.simultaneous.clone(),
@@ -240,8 +241,8 @@ impl TraceChecker {
     }
 
     fn locate_violations(&mut self, observation: &Observation) -> Vec<(Position, TraceViolation)> {
-        let Observation { server, event, .. } = observation;
-        self.cluster.register(server, event);
+        let Observation { server, event, state } = observation;
+        self.cluster.register(server, event, state);
         if matches!(event, ObservedEvent::Noted { .. }) {
             self.summary.has_clocks = true;
             return Vec::new();

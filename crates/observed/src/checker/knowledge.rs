@@ -88,6 +88,8 @@ pub(crate) struct SenderLog {
 pub(crate) struct ClusterKnowledge {
     /// The names of all servers seen so far.
     pub(crate) names: BTreeSet<String>,
+    /// The same names, without those that are only guessed from a file's name.
+    pub(crate) voters: BTreeSet<String>,
     /// The leader of each term.
     pub(crate) leaders: BTreeMap<u64, String>,
     /// For each term whose leader was first named by another server, that server.
@@ -143,6 +145,7 @@ pub(crate) struct KnownLine {
     pub(crate) has_unusable_message: bool,
     pub(crate) known_leader: Option<(u64, String)>,
     pub(crate) is_leader_guessed: bool,
+    pub(crate) is_server_unconfirmed: bool,
     /// The system whose application log the line comes from.
     pub(crate) system: Option<System>,
     /// The servers that have lines with the same time, which have not been checked yet.
@@ -360,12 +363,12 @@ impl ObservedStep<'_> {
     }
 
     /// Returns the voting servers: one set, or two during joint consensus. If the trace reports no
-    /// membership, every server seen so far counts as a voter.
+    /// membership, every server named so far counts as a voter.
     pub(crate) fn members(&self) -> &[BTreeSet<String>] {
         let reported = [&self.after.members, &self.before.last_known.members]
             .into_iter()
             .find(|it| !it.is_empty());
-        reported.map_or_else(|| std::slice::from_ref(&self.cluster.names), |members| &members[..])
+        reported.map_or_else(|| std::slice::from_ref(&self.cluster.voters), |members| &members[..])
     }
 
     /// Returns whether the server went from candidate to leader within one term.
@@ -395,7 +398,10 @@ impl ObservedStep<'_> {
         self.members().iter().all(|members| {
             let agrees =
                 |name: &&String| *name == self.server || others.clone().any(|it| it == *name);
-            members.iter().filter(agrees).count() * 2 > members.len()
+            // A server whose name is a guess has its own vote, whichever member it is.
+            let is_unlisted =
+                self.cluster.line.is_server_unconfirmed && !members.contains(self.server);
+            (members.iter().filter(agrees).count() + usize::from(is_unlisted)) * 2 > members.len()
         })
     }
 }
@@ -612,10 +618,17 @@ impl KnownServer {
 }
 
 impl ClusterKnowledge {
-    pub(crate) fn register(&mut self, server: &str, event: &ObservedEvent) {
+    pub(crate) fn register(&mut self, server: &str, event: &ObservedEvent, state: &ObservedState) {
+        if self.voters.len() < self.names.len() {
+            let named = state.voted_for.iter().flatten().chain(state.members.iter().flatten());
+            self.voters.extend(named.filter(|name| self.names.contains(*name)).cloned());
+        }
         let mut add_name = |name: &str| {
-            if !self.names.contains(name) {
+            if !self.voters.contains(name) {
                 self.names.insert(name.to_owned());
+                if name != server || !self.line.is_server_unconfirmed {
+                    self.voters.insert(name.to_owned());
+                }
             }
         };
         add_name(server);

@@ -214,9 +214,8 @@ impl TraceReport {
     /// and fields that those others lack, in the notation of [`RaftRule::needs`].
     #[must_use]
     pub fn missing_for(&self, name: &str) -> Option<&'static str> {
-        let guessed_server = TraceReason::guessed_server();
         let may_lose_step = |warning: &TraceWarning| {
-            warning.kind == UNREADABLE_LINE || warning.reason == guessed_server
+            warning.kind == UNREADABLE_LINE || warning.reason.is_guessed_server()
         };
         let has_lost_steps = self.warnings.iter().any(may_lose_step);
         let missing = self.coverage.missing_for(name).or(has_lost_steps.then_some("server, event"));

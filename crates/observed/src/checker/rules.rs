@@ -595,7 +595,8 @@ fn majority_commits(step: &ObservedStep) -> Option<TraceReason> {
     if step.is_majority(peers().filter(has_acked).filter(may_store)) {
         return None;
     }
-    let is_known = peers().all(|name| step.peer_has_entry(name, commit).is_some());
+    let is_known = !step.cluster.line.is_server_unconfirmed
+        && peers().all(|name| step.peer_has_entry(name, commit).is_some());
     let stale_ack = step.received().filter(|it| {
         matches!(it.rpc, ObservedRpc::AppendEntriesReply { success: true, .. })
             && it.term < step.term()

@@ -174,7 +174,8 @@ impl Session {
                 self.report.remarks.extend(summary.map(|remark| (Some(run), remark)));
             }
             // A test that passes has made all the progress that it expects.
-            let stalls = checker.stalls.finish().into_iter().filter(|_| has_passed != Some(true));
+            let stalls = checker.stalls.finish(&checker.cluster.voters);
+            let stalls = stalls.into_iter().filter(|_| has_passed != Some(true));
             for (kind, at, reason) in checker.operator_view.warnings().chain(stalls) {
                 let warning = TraceWarning::new(kind, Some(at.location), reason);
                 let subject = format!("{run} {}", at.event_index);
@@ -199,6 +200,10 @@ impl Session {
             Notice::UnknownEvent(name) => return list(&mut self.report.unknown_events, name),
             Notice::Unusable(field, reason) => {
                 ("unusable-value", (*field).to_owned(), reason.clone())
+            }
+            Notice::GuessedServer(name) => {
+                let reason = TraceReason::new(key!("trace-server-guessed"));
+                ("unusable-value", format!("server {name}"), reason.with("name", name.as_str()))
             }
             Notice::FieldsNotFound(names, reason) => {
                 ("unusable-value", names.clone(), reason.clone())

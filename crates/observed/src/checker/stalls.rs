@@ -96,7 +96,8 @@ impl Stalls {
     }
 
     /// Ends the run and returns its stalls.
-    pub(super) fn finish(mut self) -> Vec<RunWarning> {
+    pub(super) fn finish(mut self, voters: &BTreeSet<String>) -> Vec<RunWarning> {
+        self.terms.retain(|server, _| voters.contains(server));
         let rejections =
             self.rejections.iter().filter_map(|(name, it)| it.stall(name, MIN_ROUNDS_AT_END));
         let commits =

@@ -87,6 +87,8 @@ pub(crate) struct LineMetadata {
     pub(crate) known_leader: Option<(u64, String)>,
     /// Whether the follower may have named that leader without having heard from one.
     pub(crate) is_leader_guessed: bool,
+    /// Whether the line's server is a guess from the file's name, and may not exist.
+    pub(crate) is_server_unconfirmed: bool,
     /// The byte offset in the line at which this step ends. More steps may follow on the same line.
     pub(crate) consumed: Option<usize>,
     /// Whether this line counts toward the number of lines read. Blank lines do not count, and
@@ -154,6 +156,8 @@ pub(crate) enum Notice {
     UnknownEvent(String),
     /// A field whose value is missing or unusable.
     Unusable(&'static str, TraceReason),
+    /// The server that a line without one is assumed to come from, in a file with several servers.
+    GuessedServer(String),
     /// The names of fields that the tracing code could not find.
     FieldsNotFound(String, TraceReason),
     /// A line that looks like a step but cannot be parsed.

@@ -77,6 +77,8 @@ pub(super) struct NativeFormat {
     /// Whether the start of the file has steps of a server other than the default one. The default
     /// is then only a guess, and a null `server` does not get it.
     has_other_servers: bool,
+    /// Whether a step at the start of the file names the default server, which then exists.
+    is_default_named: bool,
     /// The role that each unrecognized `role` value, such as `2`, stands for. We learn this from
     /// events that imply a role.
     role_codes: BTreeMap<String, ObservedRole>,
@@ -94,7 +96,13 @@ impl TraceFormat for NativeFormat {
             name.rsplit(|it: char| !it.is_ascii_digit()).find_map(|it| it.parse::<u64>().ok());
         let number = number.filter(|_| is_numbered).map(|number| number.to_string());
         let server = number.unwrap_or_else(|| name.to_owned());
-        self.has_other_servers = names_other_server(&server, sample);
+        let lines = sample.iter().filter(|line| is_raft_step(line)).take(SAMPLED_STEPS);
+        for step in lines.filter_map(|line| first_object(line)) {
+            let named = |field| step.json(field).and_then(self::name);
+            self.has_other_servers |= named("server").is_some_and(|other| other != server);
+            self.is_default_named |=
+                NAME_FIELDS.into_iter().filter_map(named).any(|peer| peer == server);
+        }
         self.default_server = Some(server);
     }
 
@@ -135,13 +143,6 @@ impl TraceFormat for NativeFormat {
 fn first_object(line: &str) -> Option<Fields> {
     let (fields, _) = Fields::parse(&line[object_starts(line).next()?..]).ok()?;
     Some(fields)
-}
-
-/// Returns whether one of the first steps belongs to a server other than `server`.
-fn names_other_server(server: &str, sample: &[String]) -> bool {
-    let lines = sample.iter().filter(|line| is_raft_step(line)).take(SAMPLED_STEPS);
-    let mut servers = lines.filter_map(|line| name(first_object(line)?.json("server")?));
-    servers.any(|other| other != server)
 }
 
 /// Returns whether a damaged line seems to be part of the trace.
@@ -194,7 +195,8 @@ impl NativeFormat {
             Step { fields, server: &name, kind, snapshot: None, notices: RefCell::default() };
         step.snapshot = step.snapshot_step();
         if server.is_none() && self.has_other_servers {
-            step.notice(Notice::Unusable("server", TraceReason::guessed_server()));
+            step.notice(Notice::GuessedServer(name.clone()));
+            metadata.is_server_unconfirmed = !self.is_default_named;
         }
         if kind.is_empty() {
             step.notice(Notice::UnknownEvent(event.clone()));

@@ -34,9 +34,9 @@ pub struct TraceError {
 }
 
 impl TraceReason {
-    /// Returns the reason for the warning about a step whose server is a guess.
-    pub(crate) fn guessed_server() -> Self {
-        Self::new(key!("trace-value-missing")).with("field", "server")
+    /// Returns whether this is the warning about a step whose server is a guess.
+    pub(crate) fn is_guessed_server(&self) -> bool {
+        self.key == key!("trace-server-guessed")
     }
 
     pub(crate) fn new(key: Key) -> Self {

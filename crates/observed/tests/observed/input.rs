@@ -339,3 +339,92 @@ fn a_line_without_a_server_takes_the_file_name_until_a_line_names_another() {
         }
     }
 }
+
+/// Returns the lines in which a candidate asks the servers from 2 on, and leads with `votes` votes,
+/// including its own. `author` is the lines' `server` field.
+fn election(author: &str, servers: usize, votes: usize) -> String {
+    let request = r#""message":{"type":"RequestVote","term":1}"#;
+    let mut steps = vec![r#""event":"candidate","term":1"#.to_owned()];
+    steps.extend((2..=servers).map(|voter| format!(r#""event":"send","to":{voter},{request}"#)));
+    for voter in 2..=servers {
+        let reply = json!({ "type": "RequestVoteReply", "term": 1, "voteGranted": voter <= votes });
+        steps.push(format!(r#""event":"receive","from":{voter},"message":{reply}"#));
+    }
+    steps.push(r#""event":"leader","term":1"#.to_owned());
+    steps.iter().map(|step| format!("{{{author}{step}}}\n")).collect()
+}
+
+/// Returns every size of a cluster with every number of votes.
+fn tallies() -> impl Iterator<Item = (usize, usize)> {
+    (2..=6).flat_map(|servers| (1..=servers).map(move |votes| (servers, votes)))
+}
+
+fn assert_majority(files: &[(&str, &str)], is_majority: bool) -> String {
+    let bytes: Vec<_> = files.iter().map(|(name, text)| (*name, text.as_bytes())).collect();
+    let (outcome, findings) = check(TraceReader::default(), &bytes);
+    assert_eq!(outcome.summary.breaches, usize::from(!is_majority), "{files:?}\n{findings}");
+    assert_eq!(findings.contains("without a majority"), !is_majority, "{files:?}\n{findings}");
+    findings
+}
+
+#[test]
+fn a_guessed_server_is_a_voter_only_if_a_line_names_it() {
+    let first_lines = [
+        r#"{"event":"restart"}"#,
+        r#"{"event":"init","term":0}"#,
+        r#"{"event":"receive","from":2,"term":0,"message":{"type":"RequestVote","term":0}}"#,
+    ];
+    let mentions = [
+        r#"{"server":7,"event":"restart"}"#,
+        r#"{"server":2,"event":"state","term":5,"votedFor":7}"#,
+        r#"{"server":1,"event":"send","to":7,"message":{"type":"AppendEntries","term":1}}"#,
+    ];
+    for ((servers, votes), first) in
+        tallies().flat_map(|tally| first_lines.map(|line| (tally, line)))
+    {
+        let trace = format!("{first}\n{}", election(r#""server":1,"#, servers, votes));
+        for (file, guess) in [("run.jsonl", "run"), ("run7", "7"), ("run2", "2"), ("", "-")] {
+            let findings = assert_majority(&[(file, &trace)], 2 * votes > servers);
+            assert!(findings.contains(&format!("server `{guess}`")), "{findings}");
+        }
+        for mention in mentions {
+            assert_majority(&[("run7", &format!("{trace}{mention}"))], 2 * votes > servers + 1);
+        }
+    }
+}
+
+#[test]
+fn a_line_far_into_the_file_confirms_a_guess() {
+    let start = format!(
+        "{{\"event\":\"restart\"}}\n{}",
+        "{\"server\":2,\"event\":\"state\",\"term\":0}\n".repeat(300)
+    );
+    let election = election(r#""server":1,"#, 3, 2);
+    for (fields, is_named) in [
+        (r#""server":2"#, false),
+        (r#""server":7"#, true),
+        (r#""server":3,"votedFor":7"#, true),
+        (r#""server":3,"members":[1,2,3,7]"#, true),
+    ] {
+        let trace = format!("{start}{{\"event\":\"state\",\"term\":0,{fields}}}\n{election}");
+        assert_majority(&[("run7", &trace)], !is_named);
+    }
+}
+
+#[test]
+fn a_guessed_candidate_keeps_its_own_vote() {
+    for (servers, votes) in tallies() {
+        let trace = election("", servers, votes) + r#"{"server":2,"event":"restart"}"#;
+        assert_majority(&[("run", &trace)], 2 * votes > servers - 1);
+    }
+}
+
+#[test]
+fn the_name_of_one_servers_file_is_a_voter_although_no_line_names_it() {
+    for (servers, votes) in tallies() {
+        let files =
+            [("idle", r#"{"event":"restart","term":0}"#), ("node1", &election("", servers, votes))];
+        let findings = assert_majority(&files, 2 * votes > servers + 1);
+        assert!(!findings.contains("`server`"), "{findings}");
+    }
+}
