@@ -39,6 +39,8 @@ pub(crate) struct Inputs {
     /// The proposed membership, or `None` if the user has not edited it.
     members: Option<ServerSet>,
     typed_value: String,
+    /// The value that a lesson's task has put into the request field.
+    suggested_value: Option<String>,
     /// The number of requests that were sent with a default value (a, b, c and so on).
     letters_used: usize,
 }
@@ -219,6 +221,19 @@ impl Ui {
         self.inputs_mut().typed_value = value;
     }
 
+    pub(crate) fn suggested_value(&self) -> Option<&str> {
+        self.inputs.suggested_value.as_deref()
+    }
+
+    /// Fills the request field for a lesson's task. `None` removes the previous task's value, unless
+    /// the user has changed it.
+    pub(crate) fn suggest_value(&mut self, value: Option<String>) {
+        if value.is_some() || self.suggested_value() == Some(self.typed_value()) {
+            self.set_typed_value(value.clone().unwrap_or_default());
+        }
+        self.inputs_mut().suggested_value = value;
+    }
+
     /// Returns the value of the next client request.
     pub(crate) fn request_value(&self) -> Result<Value, Notice> {
         let letter = || Value::new(&self.next_letter()).map_err(Notice::Value);
@@ -315,11 +330,13 @@ impl Ui {
                 now.clone_from(before);
             }
         }
-        let Inputs { view, sides, members, typed_value, letters_used } = self.inputs_mut();
+        let Inputs { view, sides, members, typed_value, suggested_value, letters_used } =
+            self.inputs_mut();
         revert(view, &before.view, &after.view);
         revert(sides, &before.sides, &after.sides);
         revert(members, &before.members, &after.members);
         revert(typed_value, &before.typed_value, &after.typed_value);
+        revert(suggested_value, &before.suggested_value, &after.suggested_value);
         revert(letters_used, &before.letters_used, &after.letters_used);
     }
 

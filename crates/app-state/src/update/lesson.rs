@@ -271,6 +271,10 @@ pub(super) fn adapt_ui(
         clear_previous_page(state);
     }
     let now = state.lessons.open_reading();
+    let requested = now.and_then(Reading::requested_value);
+    if requested.as_deref() != state.ui.suggested_value() {
+        state.ui.suggest_value(requested);
+    }
     let (old_panel, new_panel) =
         (before.and_then(Reading::task_panel), now.and_then(Reading::task_panel));
     if old_panel != new_panel {

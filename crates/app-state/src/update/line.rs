@@ -164,9 +164,7 @@ pub(super) fn can_resume(state: &AppState, line: &LineReplay) -> bool {
 /// Prepares the UI for the user's next step in the lesson: fills in the value for the client
 /// request, and selects the relevant server.
 pub(super) fn prepare_for_user(state: &mut AppState) {
-    if let Some(value) = state.lessons.reading().and_then(Reading::requested_value) {
-        state.ui.set_typed_value(value);
-    }
+    state.ui.suggest_value(state.lessons.open_reading().and_then(Reading::requested_value));
     focus_mentioned_server(state);
 }
 

@@ -5,11 +5,12 @@ use std::fmt::Write;
 use std::rc::Rc;
 use std::{env, fs};
 
-use app_state::{AppState, ClockAction, Forward, FrameClock, LessonAction, Reading};
-use cluster::{Node, Settings};
+use app_state::{AppState, ClockAction, Forward, FrameClock, LessonAction, Reading, UiAction};
+use cluster::{Command, Node, Settings};
 use diagnosis::Summary;
 use expect_test::expect_file;
 use lesson::Lesson;
+use script::Instruction;
 use text::Texts;
 
 thread_local!(static TEXTS: Texts = Texts::english());
@@ -155,4 +156,39 @@ fn no_caption_returns_while_a_step_plays() {
             assert!(!(is_older && is_on_page), "{}: {}", place(&state), caption(&state));
         }
     }
+}
+
+#[test]
+fn the_request_field_has_a_lessons_value_only_while_its_task_asks_for_it() {
+    let mut tasks = 0;
+    let typed = |state: &AppState| state.ui().typed_value().to_owned();
+    for lesson in lessons("en", |_| true) {
+        let states = presses(&lesson);
+        for (state, next) in states.iter().zip(&states[1..]) {
+            let value = typed(state);
+            if value.is_empty() {
+                continue;
+            }
+            tasks += 1;
+            // A task stays hidden while its page's question is open.
+            let task = reading(state).requested_action().or(reading(next).requested_action());
+            let request = |command: &Command| matches!(command, Command::Request(_, sent) if sent.as_str() == value);
+            let is_requested = matches!(task, Some(Instruction::Apply { commands, .. }) if commands.iter().any(request));
+            assert!(is_requested, "{}: {value}", place(state));
+            assert_eq!(
+                typed(&next.clone().after(LessonAction::Backward)),
+                value,
+                "{}",
+                place(state)
+            );
+            let left = state.clone().after(LessonAction::Leave);
+            assert_eq!(typed(&left), "", "{}", place(state));
+            assert_eq!(typed(&left.after(LessonAction::Return)), value, "{}", place(state));
+            let edited = state.clone().after(UiAction::SetRequestValue("mine".to_owned()));
+            assert_eq!(typed(&edited.after(LessonAction::Leave)), "mine", "{}", place(state));
+        }
+        let at_end = presented().after(LessonAction::Open(lesson.clone(), usize::MAX));
+        assert_eq!(typed(&at_end), "", "{}", lesson.slug);
+    }
+    assert!(tasks >= 27, "{tasks}");
 }
