@@ -55,7 +55,7 @@ pub struct SplitVote {
     pub count: Count,
     /// The voters who could break the tie, if the simulator did not hold their requests.
     pub held: ServerSet,
-    /// The voters who are stopped or cut off, and whose votes no rival has.
+    /// The voters who are stopped or cut off, if their votes could give a rival a majority.
     pub unreachable: ServerSet,
 }
 
@@ -97,9 +97,14 @@ impl SplitVote {
             && cluster.safety().is_none_or(|safety| safety.leader_of(term).is_none())
             && in_term().all(has_lost);
         let count = Count::new(cluster, candidate.configuration(), received_votes(candidate));
-        let present = in_term().filter(|rival| rivals.contains(rival.id()));
-        let counted = present.map(received_votes).fold(group, ServerSet::union);
-        let unreachable = candidate.configuration().voters().difference(counted);
+        let present = || in_term().filter(|rival| rivals.contains(rival.id()));
+        let counted = present().map(received_votes).fold(group, ServerSet::union);
+        let absent = candidate.configuration().voters().difference(counted);
+        let could_decide = present().any(|rival| {
+            let votes = received_votes(rival).union(absent);
+            Count::new(cluster, rival.configuration(), votes).is_majority()
+        });
+        let unreachable = if could_decide { absent } else { ServerSet::default() };
         is_split.then_some(Self { term, candidates: rivals, count, held, unreachable })
     }
 }

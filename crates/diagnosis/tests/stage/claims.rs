@@ -278,6 +278,13 @@ fn split_vote(cluster: &Cluster, claim: &SplitVote) -> Checked {
     };
     require!(claim.candidates.len() > 1, claim);
     require!(claim.candidates.iter().all(|id| votes(cluster, id).is_some()), claim);
+    let wins_with_unreachable = |server: &raft::Server| {
+        let received = server.role().as_candidate().map(|role| role.votes).unwrap_or_default();
+        let rules = cluster.settings().raft.broken;
+        server.configuration().has_quorum(received.union(claim.unreachable), rules)
+    };
+    let mut rivals = claim.candidates.iter().filter_map(|id| cluster.node(id)?.up());
+    require!(claim.unreachable.is_empty() || rivals.any(wins_with_unreachable), claim);
     let changes = |now: &mut Cluster, _: &[_]| {
         let gains = |id| votes(now, id).is_some_and(|it| Some(it) != votes(cluster, id));
         now.safety().is_some_and(|it| it.leader_of(claim.term).is_some())
