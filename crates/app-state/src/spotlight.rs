@@ -141,6 +141,9 @@ impl Spotlight {
     fn offer(&mut self, new: Report, is_command: bool) {
         if is_command {
             self.explained = Explained::default();
+        } else if self.explained.is_first_denial(&new) {
+            self.explained.add(&new);
+            return self.show(new, false);
         } else if self.extend(&new) {
             return;
         }

@@ -4,7 +4,7 @@ use std::mem::{Discriminant, discriminant};
 
 use raft::{Index, Reason, ServerId};
 
-use crate::outcome::{Outcome, OutcomeKind};
+use crate::outcome::{Outcome, OutcomeKind, message_of};
 use crate::report::Report;
 use crate::turning_point::TurningPoint;
 
@@ -27,6 +27,17 @@ impl Explained {
         topics(report).all(|topic| topic.is_some_and(|it| self.0.contains(&it)))
     }
 
+    /// Returns whether a report is the first to say that a candidate is denied a vote because of its
+    /// log (§5.4.1). That no longer matters once the election has a winner, or if the cluster is stuck.
+    #[must_use]
+    pub fn is_first_denial(&self, report: &Report) -> bool {
+        let denials = report.outcomes.iter().filter(|outcome| outcome.denies_vote_for_log());
+        let term = message_of(&report.moment).map(|envelope| envelope.message.term());
+        denials.filter_map(topic_of).any(|topic| !self.0.contains(&topic))
+            && report.after.leaders().all(|leader| Some(leader.current_term()) < term)
+            && !report.is_distraction()
+    }
+
     /// Records that a report is shown. After an election, every refusal is news again.
     pub fn add(&mut self, report: &Report) {
         if report.turning_points.iter().any(|it| matches!(it, TurningPoint::Elected(..))) {
@@ -46,14 +57,15 @@ fn topics(report: &Report) -> impl Iterator<Item = Option<Topic>> {
         TurningPoint::Defeated(id, _) => Some(Topic::Defeat(id)),
         _ => None,
     };
-    let of_outcome = |outcome: &Outcome| {
-        let (callers, reason) = match outcome.kind {
-            OutcomeKind::Refused(reason) => (outcome.senders, reason),
-            OutcomeKind::Denied(reason) => (outcome.receivers, reason?),
-            OutcomeKind::SkippedDuplicate(index) => return index.map(Topic::Duplicate),
-            _ => return None,
-        };
-        Some(Topic::Request(callers.iter().next()?, discriminant(&reason)))
+    report.turning_points.iter().map(of_point).chain(report.outcomes.iter().map(topic_of))
+}
+
+fn topic_of(outcome: &Outcome) -> Option<Topic> {
+    let (callers, reason) = match outcome.kind {
+        OutcomeKind::Refused(reason) => (outcome.senders, reason),
+        OutcomeKind::Denied(reason) => (outcome.receivers, reason?),
+        OutcomeKind::SkippedDuplicate(index) => return index.map(Topic::Duplicate),
+        _ => return None,
     };
-    report.turning_points.iter().map(of_point).chain(report.outcomes.iter().map(of_outcome))
+    Some(Topic::Request(callers.iter().next()?, discriminant(&reason)))
 }

@@ -129,8 +129,8 @@ impl Report {
         !self.turning_points.is_empty() || self.outcomes.iter().any(|it| it.kind.needs_explaining())
     }
 
-    /// Returns whether the report must be shown even while the clock runs. The votes that a round of
-    /// requests is denied, like those that it is granted, share the caption of its result.
+    /// Returns whether the report must be shown even while the clock runs. That leaves out the votes
+    /// denied to an outdated candidate, of which only [the first](crate::Explained::is_first_denial) must.
     #[must_use]
     pub fn is_urgent(&self) -> bool {
         let is_urgent_point = |point: &TurningPoint| match *point {
@@ -238,11 +238,12 @@ impl Report {
     /// Returns whether the report still matches the screen after later steps have led to `now`.
     ///
     /// The sentence about an ordinary step may mention anything on its server's card, so any change
-    /// to that card ends it.
+    /// to that card ends it. Only a denial because of the log outlasts a vote for another candidate.
     #[must_use]
     pub fn holds(&self, now: &Cluster) -> bool {
         let counts_votes = server_events(&self.moment)
             .any(|(_, event)| matches!(event.effect, Effect::VoteCounted { .. }));
+        let is_about_log = matches!(&self.outcomes[..], [only] if only.denies_vote_for_log());
         let card = |cluster: &Cluster, id: ServerId| {
             let (node, role) = cluster.node(id).map(|it| (it, it.server().map(|it| it.role())))?;
             let votes = role.and_then(|it| it.as_campaigning()).filter(|_| counts_votes);
@@ -251,7 +252,7 @@ impl Report {
             Some((
                 role,
                 state.current_term,
-                state.voted_for,
+                state.voted_for.filter(|_| !is_about_log),
                 state.log.last(),
                 commit_index(Some(node)),
             ))

@@ -259,6 +259,7 @@ fn a_candidate_with_a_short_log_loses_with_the_same_words_however_it_is_played()
         S2, S4 and S5 append “a” at index 1: a leader sends each follower whatever its log lacks.
         S1 commits “a” at index 1: S2’s reply confirms that a majority stores it.
         S3 times out and starts an election for term 2: it votes for itself and requests votes.
+        S5 denies S3 its vote: no server votes for a log that is less up to date than its own, and S3’s is empty.
         S3 loses the election for term 2. S3 gets no vote from S5: S3’s log is less up to date.
     "#]]);
 }

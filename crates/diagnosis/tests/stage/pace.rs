@@ -64,16 +64,19 @@ fn with_unequal_logs(servers: usize, seed: u64) -> Page {
     page
 }
 
-/// Returns whether a vote is denied because of the candidate's log before the next leader is elected.
-fn denies_for_log(cluster: &Cluster) -> bool {
+/// Returns the candidates that are denied a vote because of their log before the next leader is elected.
+fn outdated_candidates(cluster: &Cluster) -> ServerSet {
     let (mut later, mut events) = (cluster.clone(), Vec::new());
     while later.leader().is_none() {
         later.apply(&Command::Step, &mut events).expect("a timer is running");
     }
-    events.iter().any(|event| {
-        matches!(&event.kind, EventKind::Network(NetworkEvent::Sent(reply))
-            if matches!(reply.reason.as_deref(), Some(Reason::LogBehind { .. })))
-    })
+    let denied = events.iter().filter_map(|event| match &event.kind {
+        EventKind::Network(NetworkEvent::Sent(reply)) => {
+            matches!(reply.reason.as_deref(), Some(Reason::LogBehind { .. })).then_some(reply.to)
+        }
+        _ => None,
+    });
+    denied.collect()
 }
 
 /// Returns pages whose next election has a vote that is denied because of the candidate's log.
@@ -82,18 +85,21 @@ fn contested_elections() -> impl Iterator<Item = (String, Page)> {
     let pages = runs.map(|(seed, servers)| {
         (format!("{servers} servers, seed {seed}"), with_unequal_logs(servers, seed))
     });
-    pages.filter(|(_, page)| denies_for_log(page.state.cluster()))
+    pages.filter(|(_, page)| !outdated_candidates(page.state.cluster()).is_empty())
 }
 
 /// Plays until there is a leader, and checks that every long standstill has the sign of waiting. Returns
-/// the real time for each term from the first timeout on, and the number of such standstills.
+/// the real time for each term from the first timeout on, and the number of such standstills. The time
+/// leaves out the one caption that each outdated candidate gets.
 fn play_election(mut page: Page, context: &str) -> (u32, usize) {
     let (mut terms, mut election_ms) = (BTreeSet::new(), 0);
     let (mut still_ms, mut waited_ms, mut standstills) = (0, 0, 0);
     while page.state.cluster().leader().is_none() {
         let candidates = page.state.cluster().nodes().iter().filter(|node| node.is_candidate());
         terms.extend(candidates.map(|node| node.persistent().current_term));
-        election_ms += if terms.is_empty() { 0 } else { FRAME_MS };
+        let line = caption(&page.state);
+        let is_denial = line.contains("its vote: ") && line.contains("up to date");
+        election_ms += if terms.is_empty() || is_denial { 0 } else { FRAME_MS };
         let (clock, wait_ms) = (page.clock, page.wait_ms);
         page.frame(Micros::MAX);
         let is_unexplained = page.clock - clock < STILL_FRAME_US && page.wait_ms.is_none();
@@ -125,6 +131,64 @@ fn an_election_with_unequal_logs_neither_drags_nor_looks_frozen() {
     }
     let slow = times.iter().filter(|ms| **ms > 2 * USUAL_ELECTION_MS).count();
     assert!((slow == 0 && standstills > 0) || has_fresh_seeds(), "{times:?}, {standstills}");
+}
+
+/// Plays until `is_over`, and returns each caption with the real time for which it was shown.
+fn captions_until(page: &mut Page, is_over: impl Fn(&Page) -> bool) -> Vec<(String, u32)> {
+    let mut lines = vec![caption(&page.state)];
+    while !is_over(page) {
+        page.frame(Micros::MAX);
+        lines.push(caption(&page.state));
+    }
+    let runs = lines.chunk_by(PartialEq::eq);
+    runs.map(|same| (same[0].clone(), same.len() as u32 * FRAME_MS)).collect()
+}
+
+#[test]
+fn play_says_once_why_each_outdated_candidate_is_denied_and_then_names_the_winner() {
+    for (context, mut page) in contested_elections().take(28) {
+        let outdated = outdated_candidates(page.state.cluster());
+        let captions = captions_until(&mut page, |page| page.state.cluster().leader().is_some());
+        for candidate in outdated.iter() {
+            let is_denial = |(line, _): &&(String, u32)| {
+                line.contains(&format!("denies {candidate} its vote"))
+                    && line.contains("up to date")
+            };
+            let denials: Vec<_> = captions.iter().filter(is_denial).collect();
+            assert!(matches!(denials[..], [(_, 2_500..)]), "{context}, {candidate}: {captions:#?}");
+        }
+        let end = page.clock + 30_000.0;
+        let later = captions_until(&mut page, |page| page.clock > end);
+        assert!(later[0].0.contains("is elected") && later[0].1 >= 2_500, "{context}: {later:#?}");
+        assert!(!later.iter().any(|(line, _)| line.contains("denies")), "{context}: {later:#?}");
+    }
+}
+
+#[test]
+fn a_denial_does_not_replace_the_summary_of_a_stuck_cluster() {
+    for (seed, servers) in seeds(1..=6).zip(4..=9) {
+        let mut script =
+            format!("cluster {servers}\nseed {seed}\nboot S2 term 1 log a@1\nboot S1 term 1\n");
+        script.extend((3..=servers).map(|id| format!("crash S{id}\n")));
+        let mut page = arranged(&(script + "timer S1 10ms"));
+        page.state = page.state.after(ClockAction::SetPlaying(true));
+        let captions = captions_until(&mut page, |page| page.clock > 400_000.0);
+        assert!(!captions.iter().any(|(line, _)| line.contains("denies")), "{captions:#?}");
+    }
+}
+
+#[test]
+fn a_split_vote_blames_stopped_servers_only_if_they_could_have_decided_it() {
+    for (servers, stopped) in
+        (3..=9).flat_map(|all| (1..=(all - 1) / 2).map(move |down| (all, down)))
+    {
+        let mut script = format!("cluster {servers}\n");
+        script.extend((1..=stopped).map(|id| format!("crash S{id}\n")));
+        script.extend((stopped + 1..=servers).map(|id| format!("timeout S{id}\n")));
+        let line = caption(&arranged(&script).state);
+        assert!(line.contains("Split vote"), "{script}: {line}");
+        assert_eq!(line.contains("unreachable"), 2 * (1 + stopped) > servers, "{script}: {line}");
+    }
 }
 
 #[test]
