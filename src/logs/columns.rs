@@ -1,10 +1,13 @@
 //! Divides the width of the log table among its columns. The sizes must match `logs.css`.
 
+use std::rc::Rc;
+
 use cluster::Cluster;
-use layout::{CellText, USUAL_LENGTH, value_width};
-use raft::{Entry, Index, MAX_VALUE_BYTES};
+use layout::{LogWindow, USUAL_LENGTH};
+use raft::{Index, MAX_VALUE_BYTES};
 
 use super::detail::{Detail, STATE_MACHINE_REM};
+use super::measure::{GAP_REM, LogSize, MAX_COLUMNS, SMALL_EM, ValueSize};
 
 /// The lengths to which values can be cut. A value of the usual length stays whole for as long as
 /// [`MIN_SHOWN`] entries fit.
@@ -14,38 +17,20 @@ const LENGTHS: [usize; 3] = [MAX_VALUE_BYTES, 12, USUAL_LENGTH];
 const MIN_LENGTH: usize = 5;
 
 /// The number of latest entries for which longer values are cut.
-const RECENT: Index = 3;
+const RECENT: usize = 3;
 
 /// The minimum number of entry columns if there is room, even if the logs are shorter. The spare
 /// column for the next entry is not counted.
-const MIN_COLUMNS: f64 = 5.0;
+const MIN_COLUMNS: usize = 5;
 
 /// The minimum number of entry columns in any case.
-const MIN_SHOWN: Index = 2;
+const MIN_SHOWN: usize = 2;
 
-/// The maximum number of entry columns.
-const MAX_COLUMNS: Index = 40;
+/// The width at which a letter has room for an overwritten one beside it, in rem.
+const ROOMY_LETTER_REM: f64 = 2.6;
 
 /// The width from which the Logs view shows all of a server's state, in rem.
 const FULL_DETAIL_REM: f64 = 60.0;
-
-/// The space between two entries, in rem.
-const GAP_REM: f64 = 0.14;
-
-/// The width of a digit, in em.
-const DIGIT_EM: f64 = 0.53;
-
-/// The font size of a term, and of a value with several characters, in em.
-const SMALL_EM: f64 = 0.8;
-
-/// The width that a badge around a term or a configuration adds to an entry, in em.
-const BADGE_EM: f64 = 0.35;
-
-/// The font size of the state machine column if it has words, in rem.
-const WORD_STATE_REM: f64 = 0.86;
-
-/// The width of an entry's two borders, in em.
-const BORDER_EM: f64 = 0.24;
 
 /// Where a table is shown.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -58,55 +43,17 @@ pub(super) enum Placement {
     LogsView,
 }
 
-/// The room that a cluster's logs need.
-#[derive(Clone, Copy, PartialEq, Debug)]
-pub struct LogSize {
-    /// The last index of the longest log.
-    longest: Index,
-    /// The length to which values are cut.
-    max_length: usize,
-    /// The width of the widest entry, in em.
-    entry: f64,
-    /// The width that the widest value needs in the state machine column, in rem. It is `None` if
-    /// all values are letters.
-    word: Option<f64>,
-}
-
-impl LogSize {
-    /// Measures the entries near the end of the logs, and near the index `first` that the user has
-    /// scrolled to.
-    pub(super) fn new(cluster: &Cluster, first: Option<Index>, max_length: usize) -> Self {
-        let longest = layout::Logs::longest(cluster);
-        let starts = first.into_iter().chain([longest.saturating_sub(MAX_COLUMNS)]);
-        let indexes = starts.flat_map(|start| start..=longest.min(start + MAX_COLUMNS));
-        let logs = || cluster.nodes().iter().map(|node| &node.persistent().log);
-        let (mut widest, mut word) = (1.0, None);
-        for entry in indexes.flat_map(|index| logs().filter_map(move |log| log.get(index))) {
-            let cell = CellText::new(&entry.payload, max_length);
-            widest = content_width(entry, &cell).max(widest);
-            if cell.has_term_badge {
-                word = Some(state_width(&format!("…{}", cell.text), true).max(word.unwrap_or(0.0)));
-            }
-        }
-        Self { longest, max_length, entry: widest + BORDER_EM, word }
-    }
-
-    /// Returns the width of a column at this font size, in rem.
-    fn column_width(self, font: f64) -> f64 {
-        // An index may be followed by the sign for a conflict.
-        (self.entry * font).max((digits(self.longest + 1) + 0.9) * DIGIT_EM) + GAP_REM
-    }
-}
-
 /// The columns of a table.
-#[derive(Clone, Copy, PartialEq, Debug)]
+#[derive(Clone, PartialEq, Debug)]
 pub(super) struct Columns {
     /// The columns to the right of the entries.
     pub(super) detail: Detail,
-    /// The number of entry columns.
-    pub(super) count: usize,
+    /// The index of the first entry column.
+    first: Index,
+    /// The width of each entry column, in rem.
+    pub(super) widths: Vec<f64>,
     /// The number of entry columns that would fit at the smallest font size.
-    capacity: Index,
+    capacity: usize,
     /// The largest font size at which every entry fits into its column, in rem.
     pub(super) font: f64,
     /// The length to which values are cut.
@@ -117,19 +64,42 @@ pub(super) struct Columns {
     pub(super) has_words: bool,
 }
 
-impl Columns {
-    /// Fits a cluster's logs into `width` rem, and cuts values only if the recent entries would not
-    /// fit otherwise. `first` is the index that the user has scrolled to.
-    pub(super) fn fit(
-        cluster: &Cluster,
-        first: Option<Index>,
-        opening: Option<LogSize>,
-        width: f64,
-        placement: Placement,
-    ) -> Self {
+/// A cluster's logs and the room for them.
+pub(super) struct Table {
+    pub(super) cluster: Rc<Cluster>,
+    /// The cluster before the changes that the table marks.
+    pub(super) before: Rc<Cluster>,
+    /// The logs with which a lesson page about the followers' progress has opened. The table keeps the
+    /// columns that fit them.
+    pub(super) opening: Option<LogSize>,
+    /// The width in rem.
+    pub(super) width: f64,
+    pub(super) placement: Placement,
+}
+
+impl Table {
+    /// Returns the visible indexes and their columns. `first` is the index that the user has scrolled to.
+    pub(super) fn view(&self, first: Option<Index>) -> (LogWindow, Columns) {
+        let at_end = self.fit(None);
+        let (latest, longest) = (at_end.first, layout::Logs::longest(&self.cluster));
+        let end = latest + at_end.widths.len() as Index - 1;
+        let shown =
+            if first.is_some_and(|first| first < latest) { self.fit(first) } else { at_end };
+        let columns = shown.widths.len() as Index;
+        (LogWindow { first: shown.first, columns, longest, latest, end }, shown)
+    }
+
+    /// Returns the start of the page before the one that starts at `first`. The two overlap.
+    pub(super) fn page_before(&self, first: Index) -> Option<Index> {
+        let overlaps = |start: &Index| start + self.fit(Some(*start)).widths.len() as Index > first;
+        (1..first).rev().take_while(overlaps).last()
+    }
+
+    /// Fits the columns, and cuts values only if the recent entries would not fit otherwise.
+    fn fit(&self, first: Option<Index>) -> Columns {
         let cut_to =
-            |length| Self::new(LogSize::new(cluster, first, length), opening, width, placement);
-        let recent = layout::Logs::longest(cluster).clamp(MIN_SHOWN, RECENT);
+            |length| self.divide(&LogSize::new(&self.cluster, &self.before, first, length), first);
+        let recent = (layout::Logs::longest(&self.cluster) as usize).clamp(MIN_SHOWN, RECENT);
         let mut best = cut_to(LENGTHS[0]);
         for length in LENGTHS.into_iter().skip(1) {
             let shorter = (best.capacity < recent).then(|| cut_to(length));
@@ -138,130 +108,281 @@ impl Columns {
         if best.capacity < MIN_SHOWN { cut_to(MIN_LENGTH) } else { best }
     }
 
-    /// Fits the columns into `width` rem. If space is tight, the table shows fewer entries. A lesson
-    /// page about the followers' progress keeps the columns that fit its `opening` logs.
-    fn new(size: LogSize, opening: Option<LogSize>, width: f64, placement: Placement) -> Self {
-        let longest = size.longest.max(opening.unwrap_or(size).longest);
-        let is_large = placement == Placement::LogsView;
-        let is_roomy = is_large && width > FULL_DETAIL_REM * 0.75;
-        let (min_font, max_font) = if is_roomy { (1.3, 4.0) } else { (1.05, f64::INFINITY) };
-        let (entry, narrowest) = (size.entry, size.column_width(min_font));
+    /// Returns the smallest and the largest font size of the entries, in rem.
+    fn fonts(&self) -> (f64, f64) {
+        let is_roomy = self.placement == Placement::LogsView && self.width > FULL_DETAIL_REM * 0.75;
+        if is_roomy { (1.3, 4.0) } else { (1.05, f64::INFINITY) }
+    }
+
+    /// Returns the columns to the right of the entries, and the width that they leave for the entries.
+    fn detail(&self) -> (Detail, f64) {
+        let is_large = self.placement == Placement::LogsView;
         let padding_and_names = if is_large { 8.8 } else { 3.6 };
-        let room = |detail: Detail| width - padding_and_names - detail.width();
-        let needed = |logs: LogSize| logs.longest as f64 * logs.column_width(min_font);
-        let detail = match opening {
-            _ if is_large && width > FULL_DETAIL_REM => Detail::Full,
+        let room = |detail: Detail| self.width - padding_and_names - detail.width();
+        let needed = |logs: &LogSize| logs.width(&logs.ending_at(logs.longest), self.fonts().0);
+        let detail = match &self.opening {
+            _ if is_large && self.width > FULL_DETAIL_REM => Detail::Full,
             None => Detail::StateMachine,
             Some(logs) if room(Detail::Progress) >= needed(logs) => Detail::Progress,
             Some(_) => Detail::Next,
         };
-        let room = room(detail);
-        let capacity = (room / narrowest) as Index;
-        let shown = longest.min(capacity).max(MIN_SHOWN) as f64;
+        (detail, room(detail))
+    }
+
+    /// Returns how many of these columns fit. The state machine's last word may take the room that
+    /// the narrower ones save, compared with the widest.
+    fn capacity(&self, size: &LogSize, values: &[ValueSize]) -> usize {
+        let ((detail, room), (font, _)) = (self.detail(), self.fonts());
+        let fits = |count: &usize| {
+            let shown = &values[..*count];
+            let widest = shown.iter().copied().fold(size.last_applied, ValueSize::max);
+            let word = if detail.has_state_machine() { widest.state } else { 0.0 };
+            let with_word = size.width(shown, font) + (word - STATE_MACHINE_REM).max(0.0);
+            with_word.min(*count as f64 * size.column_width(widest, font)) <= room
+        };
+        (1..=values.len()).take_while(fits).count()
+    }
+
+    /// Returns the first index and the capacity of a table that is scrolled to `first`, or else shows
+    /// the end of the logs. If all entries fit, no spare column displaces one.
+    fn place(&self, size: &LogSize, first: Option<Index>) -> (Index, usize) {
+        let start = first.unwrap_or(1);
+        let capacity = self.capacity(size, &size.starting_at(start));
+        if first.is_some() || capacity.max(MIN_SHOWN) as Index >= size.longest {
+            return (start, capacity);
+        }
+        let up_to = |last: Index| self.capacity(size, &size.ending_at(last));
+        let has_spare = up_to(size.longest + 1) as Index >= LogWindow::SPARE_FROM_COLUMNS;
+        let last = size.longest + Index::from(has_spare);
+        let capacity = up_to(last);
+        (last + 1 - capacity.max(MIN_SHOWN) as Index, capacity)
+    }
+
+    /// Divides the width among the columns.
+    fn divide(&self, size: &LogSize, first: Option<Index>) -> Columns {
+        let ((detail, room), (min_font, max_font)) = (self.detail(), self.fonts());
+        let (first, capacity) = self.place(size, first);
+        let last_word = size.words.last().map_or(0, |(index, _)| *index);
+        let longest =
+            size.longest.max(last_word).max(self.opening.as_ref().unwrap_or(size).longest);
+        let longest = longest.min(MAX_COLUMNS) as usize;
+        let values = size.starting_at(first);
+        let shown = &values[..longest.min(capacity).max(MIN_SHOWN)];
         // The empty columns yield their room: first for the state machine's last word, then for
-        // words that are as large as letters, and then for the rest of the state machine.
-        let legible = size.word.map_or(narrowest, |_| size.column_width(min_font / SMALL_EM));
-        let word = size.word.filter(|_| detail.has_state_machine()).unwrap_or(0.0);
-        let beside = |column: f64| STATE_MACHINE_REM + room - shown * column;
-        let (last_word, all_words) =
-            (word.min(beside(narrowest)), (word * shown).min(beside(legible)));
-        let state_width = last_word.max(all_words).max(STATE_MACHINE_REM);
+        // roomy letters and words that are as large as them, and then for the rest of the state machine.
+        let narrow = |value| size.column_width(value, min_font);
+        let roomy = |value| size.column_width(value, min_font / SMALL_EM).max(ROOMY_LETTER_REM);
+        let words = shown.iter().filter(|value| value.is_word()).count();
+        let legible: Width = if words > 0 { &roomy } else { &narrow };
+        let widest = shown.iter().copied().fold(size.last_applied, ValueSize::max);
+        let word = if detail.has_state_machine() { widest.state } else { 0.0 };
+        let beside = |width: Width| STATE_MACHINE_REM + room - total(shown, width);
+        let (one_word, all_words) =
+            (word.min(beside(&narrow)), (word * words as f64).min(beside(legible)));
+        let state_width = one_word.max(all_words).max(STATE_MACHINE_REM);
         let room = room - (state_width - STATE_MACHINE_REM);
         // On a projector, the larger labels take the width of the spare column, and not of the entries.
-        let spare = if placement == Placement::ProjectedSide { 0.0 } else { 1.0 };
-        let wanted = (MIN_COLUMNS.max(longest as f64) + spare).max(room / (entry * max_font));
-        let count = wanted.min(room / legible).floor().max(shown).min(MAX_COLUMNS as f64);
-        let font = (room / count - GAP_REM) / entry;
-        Self {
+        let spare = usize::from(self.placement != Placement::ProjectedSide);
+        let at_max_font = fitting(&values, room, &|value| value.entry * max_font);
+        let wanted = (MIN_COLUMNS.max(longest) + spare).max(at_max_font).min(capacity);
+        let values = &values[..wanted.min(fitting(&values, room, legible)).max(shown.len())];
+        // Each column grows by the same fraction of the way from its narrow width to its roomy one.
+        let growth = |value| (roomy(value) - narrow(value)).max(f64::EPSILON);
+        let fraction = (room - total(values, &narrow)) / total(values, &growth);
+        let width = |value: &ValueSize| narrow(*value) + fraction * growth(*value);
+        let fonts = values.iter().map(|value| (width(value) - GAP_REM) / value.entry);
+        Columns {
             detail,
-            count: count as usize,
+            first,
+            widths: values.iter().map(width).collect(),
             capacity,
-            font,
+            font: fonts.fold(f64::INFINITY, f64::min),
             max_length: size.max_length,
-            has_words: size.word.is_some(),
+            has_words: !size.words.is_empty() || widest.is_word(),
             state_width,
         }
     }
 }
 
-/// Returns the width that the state machine column needs for a summary, in rem.
-pub(super) fn state_width(summary: &str, has_words: bool) -> f64 {
-    let font = if has_words { WORD_STATE_REM } else { 1.0 };
-    // The summary is not bold.
-    value_width(summary) * 0.93 * font + 0.1
+/// A function that returns the width of a value's column, in rem.
+type Width<'a> = &'a dyn Fn(ValueSize) -> f64;
+
+fn total(values: &[ValueSize], width: Width) -> f64 {
+    values.iter().copied().map(width).sum()
 }
 
-fn content_width(entry: &Entry, cell: &CellText) -> f64 {
-    let size = if cell.is_long() { SMALL_EM } else { 1.0 };
-    let has_badge = cell.has_term_badge || entry.payload.members().is_some();
-    let badge = if has_badge { BADGE_EM } else { 0.0 };
-    value_width(&cell.text) * size + badge + digits(entry.term) * DIGIT_EM * SMALL_EM
-}
-
-fn digits(number: u64) -> f64 {
-    f64::from(number.max(1).ilog10() + 1)
+/// Returns how many of the first values fit into `room`.
+fn fitting(values: &[ValueSize], mut room: f64, width: Width) -> usize {
+    let overflows = |value: &ValueSize| {
+        room -= width(*value);
+        room < 0.0
+    };
+    values.iter().position(overflows).unwrap_or(values.len())
 }
 
 #[cfg(test)]
 mod tests {
+    use cluster::Command;
+    use raft::Value;
     use test_support::cases::seeds;
     use test_support::harness::TestCluster;
-    use test_support::{TYPED_VALUES, typed_value};
+    use test_support::{typed_value, value};
 
     use super::*;
+    use crate::ui::number::tests::random;
 
-    /// Returns a cluster with up to 12 typed values, and a laptop's or a projector's table for it.
-    fn random_table(seed: u64) -> (Cluster, f64, Columns) {
+    /// The table's width in the projector view at 1920×1080.
+    const PROJECTED_REM: f64 = 26.25;
+
+    /// Returns a cluster whose leader has appended these values.
+    fn with_log(values: &[Value]) -> Rc<Cluster> {
         let mut sim = TestCluster::in_hold_mode(1);
         sim.elect_manually(1);
-        let stride = 1 + seed / 12 % 7;
-        for nth in 0..=seed % 12 {
-            let nth = (seed / 5 + nth * stride) % TYPED_VALUES.len() as u64;
-            sim.apply(cluster::Command::Request(None, typed_value(nth as usize)));
+        for value in values {
+            sim.apply(Command::Request(None, *value));
         }
-        let width = 23.5 + (seed % 53) as f64 / 4.0;
-        let placement = if width < 27.0 { Placement::ProjectedSide } else { Placement::Side };
-        let columns = Columns::fit(&sim.cluster, None, None, width, placement);
-        (sim.cluster, width, columns)
+        Rc::new(sim.cluster)
+    }
+
+    fn table_of(values: &[Value], width: f64) -> Table {
+        let cluster = with_log(values);
+        let placement = match width {
+            ..27.0 => Placement::ProjectedSide,
+            ..40.0 => Placement::Side,
+            _ => Placement::LogsView,
+        };
+        Table { before: cluster.clone(), cluster, opening: None, width, placement }
+    }
+
+    /// Returns a log with any share of typed values, and the width of a table for it.
+    fn random_log(seed: u64) -> (Vec<Value>, f64) {
+        let pick = |nth: u8| match random((seed, nth), 9) {
+            number if number % 6 <= seed % 6 => typed_value(random((seed, 100 + nth), 9) as usize),
+            _ => value("a"),
+        };
+        let length = if seed.is_multiple_of(7) { seed % 61 } else { seed % 13 };
+        let rem_per_step = if seed.is_multiple_of(5) { 1.0 } else { 0.25 };
+        ((0..=length as u8).map(pick).collect(), 23.5 + (seed % 53) as f64 * rem_per_step)
     }
 
     #[test]
     fn typed_values_are_whole_and_legible_and_no_empty_column_displaces_them() {
         let (mut was_cut, mut was_scrolled) = (false, false);
         for seed in seeds(0..600_u64) {
-            let (cluster, width, columns) = random_table(seed);
-            let longest = layout::Logs::longest(&cluster);
-            let count = columns.count as Index;
-            let context = format!("seed {seed}: {longest} entries in {width} rem: {columns:?}");
+            let (log, width) = random_log(seed);
+            let table = table_of(&log, width);
+            let (window, columns) = table.view(None);
+            let context = format!("seed {seed}: {log:?} in {width} rem: {columns:?}");
             assert!(columns.max_length >= USUAL_LENGTH && columns.font >= 1.049, "{context}");
-            let size = LogSize::new(&cluster, None, columns.max_length);
+            let measure = |length| LogSize::new(&table.cluster, &table.before, None, length);
+            let size = measure(columns.max_length);
+            for (index, width) in window.indexes().zip(&columns.widths) {
+                assert!(size.at(index).entry * columns.font + GAP_REM <= width + 1e-6, "{context}");
+            }
             let others = 3.6 + columns.detail.width() - STATE_MACHINE_REM + columns.state_width;
-            let entries = count as f64 * (size.entry * columns.font + GAP_REM);
-            assert!(others + entries <= width + 1e-6, "{context}");
-            assert!(count >= longest.min(columns.capacity), "{context}");
+            assert!(others + columns.widths.iter().sum::<f64>() <= width + 1e-6, "{context}");
+            assert!(window.indexes().contains(&window.longest), "{context}");
+            // Columns that are all as wide as the widest would show no more entries, and leave no
+            // more room for the state machine's last word.
+            let widest = |first| {
+                (first..=window.longest)
+                    .map(|index| size.at(index))
+                    .reduce(ValueSize::max)
+                    .expect("the log has an entry")
+            };
+            let equal_width = size.column_width(widest(1), table.fonts().0);
+            let equal_count = ((table.detail().1 / equal_width) as Index).min(window.longest);
+            assert!(window.columns >= equal_count.min(MAX_COLUMNS), "{context}");
+            let own_width = size.column_width(widest(window.first), table.fonts().0);
+            let is_full = (window.columns + 1) as f64 * own_width > table.detail().1;
+            let has_gained = window.columns as f64 * own_width > table.detail().1;
+            let shows_word = columns.state_width >= widest(window.first).state - 1e-6;
+            assert!(shows_word || (is_full && !has_gained), "{context}");
             if columns.max_length < MAX_VALUE_BYTES {
-                let whole = LogSize::new(&cluster, None, MAX_VALUE_BYTES);
-                let uncut = Columns::new(whole, None, width, Placement::Side);
-                assert!(uncut.capacity < longest.clamp(2, 3).min(columns.capacity), "{context}");
+                let uncut = table.divide(&measure(MAX_VALUE_BYTES), None);
+                assert!(uncut.capacity < log.len().clamp(2, 3).min(columns.capacity), "{context}");
                 was_cut = true;
             }
-            was_scrolled |= count < longest;
+            was_scrolled |= window.earlier() > 0;
         }
         assert!(was_cut && was_scrolled);
     }
 
     #[test]
-    fn a_page_keeps_its_progress_columns_while_the_logs_change() {
-        let opening = LogSize { longest: 11, max_length: 8, entry: 1.5, word: None };
-        for width in (20_u8..60).map(f64::from) {
-            let detail = |size| Columns::new(size, Some(opening), width, Placement::Side).detail;
-            for longest in 0..20 {
-                assert_eq!(
-                    detail(LogSize { longest, entry: 1.2, ..opening }),
-                    detail(opening),
-                    "{width} rem"
-                );
+    fn words_outside_the_window_take_no_room_in_it() {
+        for seed in seeds(0..150_u64) {
+            let (mut log, width) = random_log(seed);
+            let width = width.min(39.0);
+            log.extend([value("a"); 20]);
+            let (window, columns) = table_of(&log, width).view(None);
+            let is_word = |value: &Value| value.as_str().chars().count() > 1;
+            log.iter_mut().filter(|typed| is_word(typed)).for_each(|typed| *typed = value("a"));
+            let (plain_window, plain) = table_of(&log, width).view(None);
+            assert_eq!((window, &columns.widths), (plain_window, &plain.widths), "seed {seed}");
+            assert!(plain.widths.iter().all(|width| *width == plain.widths[0]), "seed {seed}");
+            assert_eq!(window, LogWindow::new(None, plain.widths.len(), window.longest));
+        }
+    }
+
+    #[test]
+    fn a_word_and_four_letters_fit_on_a_projector() {
+        for word in ["SET_x_5", "withdraw", "WITHDRAW", "你好世界"] {
+            for position in 0..5 {
+                let mut log = ["a", "b", "c", "d"].map(value).to_vec();
+                log.insert(position, value(word));
+                let (window, columns) = table_of(&log, PROJECTED_REM).view(None);
+                assert_eq!(window.indexes(), 1..=5, "{log:?}");
+                let needed = crate::logs::measure::state_width(&format!("…{word}"), true);
+                assert!(columns.state_width >= needed, "{log:?}");
             }
+        }
+    }
+
+    #[test]
+    fn a_struck_out_word_keeps_its_room() {
+        for position in 0..3 {
+            let mut log = [value("a"); 3];
+            log[position] = value("withdraw");
+            let table =
+                Table { before: with_log(&log), ..table_of(&[value("b"); 2], PROJECTED_REM) };
+            let widths = table.view(None).1.widths;
+            assert!(widths[position] > 3.0 + widths[(position + 1) % 3], "{widths:?}");
+        }
+    }
+
+    #[test]
+    fn paging_skips_no_index_and_scrolling_keeps_the_range() {
+        for seed in seeds(0..150_u64) {
+            let (log, width) = random_log(seed);
+            let table = table_of(&log, width);
+            let latest = table.view(None).0.first;
+            for first in 1..=latest {
+                let (window, columns) = table.view(Some(first));
+                let context = format!("seed {seed}: {window:?}");
+                assert!(window.latest == latest && columns.font >= 1.049, "{context}");
+                let next = table.view(window.moved(window.page())).0;
+                assert!(window.indexes().contains(&next.first), "{context}");
+                assert!(next.first > first || first == latest, "{context}");
+                if first > 1 {
+                    let previous = table.view(table.page_before(first)).0;
+                    assert!(
+                        previous.first < first && previous.indexes().contains(&first),
+                        "{context}"
+                    );
+                }
+            }
+        }
+    }
+
+    #[test]
+    fn a_page_keeps_its_progress_columns_while_the_logs_change() {
+        let opening = Some(LogSize::at_opening(&with_log(&[value("w"); 11])));
+        for width in (20_u8..60).map(f64::from) {
+            let detail = |length| {
+                let table = table_of(&vec![value("a"); length], width);
+                Table { opening: opening.clone(), ..table }.view(None).1.detail
+            };
+            assert!((0..20).all(|length| detail(length) == detail(11)), "{width} rem");
         }
     }
 }

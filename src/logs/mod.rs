@@ -5,6 +5,7 @@
 mod columns;
 mod detail;
 mod legend;
+mod measure;
 mod row;
 pub mod table;
 mod window;
@@ -15,15 +16,15 @@ use std::rc::Rc;
 use app_state::{AppState, Reading};
 use cluster::Cluster;
 use cluster::history::Moment;
-use layout::{LogRow, LogWindow};
+use layout::LogRow;
 use raft::{EntryId, Index};
 use text::key;
 use yew::prelude::*;
 
-pub use self::columns::LogSize;
-use self::columns::{Columns, Placement};
+use self::columns::{Placement, Table};
+pub use self::measure::LogSize;
 use self::row::ServerLog;
-use self::window::{Bar, Scroller};
+use self::window::{Bar, Scroller, paging};
 use crate::ui::presenter::PresenterState;
 use crate::ui::shared::use_shared;
 use crate::ui::space::use_space;
@@ -64,7 +65,7 @@ impl LogsProps {
         let reading = state.lessons().open_reading();
         let about_progress = reading.filter(|reading| reading.is_about_follower_progress());
         let opening = about_progress.and_then(Reading::opening_cluster);
-        let opening_size = opening.map(|cluster| LogSize::new(cluster, None, layout::USUAL_LENGTH));
+        let opening_size = opening.map(LogSize::at_opening);
         let selected = state.durability().map(|it| it.entry);
         // The copies of a selected entry are the only marks.
         let stopped = selected.map(|_| 0).or((!state.is_playing()).then(|| state.marked_steps()));
@@ -93,14 +94,13 @@ pub fn Logs(props: &LogsProps) -> Html {
         explains_entries,
         committed,
         is_large,
-        opening_size,
+        ref opening_size,
     } = *props;
     let node = use_node_ref();
     let space = use_space(&node);
     let first_index = use_state_eq(|| None::<Index>);
     let scroll_to =
         use_callback(first_index.setter(), |first: Option<Index>, setter| setter.set(first));
-    let longest = layout::Logs::longest(cluster);
     // Rounding keeps the same columns on screens that differ only in their resolution.
     let width = (space.width / space.rem.max(1.0) * 4.0).round() / 4.0;
     let presenter = use_context::<Option<PresenterState>>().flatten();
@@ -109,41 +109,44 @@ pub fn Logs(props: &LogsProps) -> Html {
         Some(presenter) if presenter.is_projected => Placement::ProjectedSide,
         _ => Placement::Side,
     };
-    let columns = Columns::fit(cluster, *first_index, opening_size, width, placement);
+    let before = layout::Logs::before_changes(cluster, past, stopped).unwrap_or(cluster).clone();
+    let table =
+        Table { cluster: cluster.clone(), before, opening: opening_size.clone(), width, placement };
+    let (window, columns) = table.view(*first_index);
+    let page_before = Callback::from(move |first| table.page_before(first));
     let style = format!("--logs--font: {:.2}rem", columns.font);
-    // If all entries fit, start at index 1, even if that hides the empty column after the logs.
-    let first = first_index.or((longest <= columns.count as Index).then_some(1));
-    let window = LogWindow::new(first, columns.count, longest);
     let logs = layout::Logs::new(cluster, window, past, stopped);
     let row = |row: &Rc<LogRow>| {
-        html! { <ServerLog key={row.server.id.number()} row={row.clone()} {columns} has_status={is_large}
+        html! { <ServerLog key={row.server.id.number()} row={row.clone()} columns={columns.clone()} has_status={is_large}
         {selected} {explains_entries} /> }
     };
     let rows = logs.rows.iter().map(row).collect();
     let headers = columns.detail.headers(columns.state_width);
-    let table = table::table(&shared.texts, &logs.columns, committed, &headers, rows);
+    let table =
+        table::table(&shared.texts, &logs.columns, &columns.widths, committed, &headers, rows);
     let next_entry = logs.entry_before(selected);
-    let table = html! { <Scroller {window} scroll_to={scroll_to.clone()} {next_entry}>{ table }</Scroller> };
+    let table = html! { <Scroller {window} scroll_to={scroll_to.clone()} page_before={page_before.clone()} {next_entry}>{ table }</Scroller> };
     let legend = legend::legend(&shared.texts, &logs, committed);
     let label = shared.text(key!("logs-title"));
     if is_large {
         return html! {
             <main class="logs large" ref={node} aria-label={label} {style}>
-                <Bar {window} {legend} cluster={cluster.clone()} {scroll_to} />
+                <Bar {window} {legend} cluster={cluster.clone()} {scroll_to} {page_before} />
                 { table }
             </main>
         };
     }
-    let page = |count: Index, key, by: i64| {
-        let (to, text) = (window.moved(by), shared.texts.with(key, &[("count", count.into())]));
-        html! { if count > 0 { <button type="button" onclick={scroll_to.reform(move |_| to)}>{ text }</button> } }
+    let [to_earlier, to_later] = paging(window, &page_before, &scroll_to);
+    let page = |count: Index, key, onclick: Callback<MouseEvent>| {
+        let text = shared.texts.with(key, &[("count", count.into())]);
+        html! { if count > 0 { <button type="button" {onclick}>{ text }</button> } }
     };
     html! {
-        <section class={classes!("logs", (longest == 0).then_some("empty"))} {style} ref={node} aria-label={label.clone()}>
+        <section class={classes!("logs", (window.longest == 0).then_some("empty"))} {style} ref={node} aria-label={label.clone()}>
             <div class="logs-top">
                 <h2>{ label }</h2>
-                { page(window.earlier(), key!("logs-earlier"), -window.page()) }
-                { page(window.later(), key!("logs-later"), window.page()) }
+                { page(window.earlier(), key!("logs-earlier"), to_earlier) }
+                { page(window.later(), key!("logs-later"), to_later) }
                 { legend }
             </div>
             { table }

@@ -10,8 +10,9 @@ use raft::{EntryId, Index, Payload, RoleKind, Term};
 use text::{Texts, key};
 use yew::prelude::*;
 
-use super::columns::{Columns, state_width};
+use super::columns::Columns;
 use super::detail::STATE_MACHINE;
+use super::measure::state_width;
 use super::table::{cell, clickable_cell, gap};
 use crate::stage::card::{label, status};
 use crate::stage::entry::{payload_entry, short_value};
@@ -110,7 +111,7 @@ fn render_cell(shared: &Shared, props: &ServerLogProps, index: Index, status: Ce
         }
         CellStatus::Snapshot(_) => {
             let is_first = props.row.cells.first().is_some_and(|(first, _)| *first == index);
-            let content = if is_first { snapshot_bar(texts, &props.row) } else { Html::default() };
+            let content = if is_first { snapshot_bar(texts, props) } else { Html::default() };
             cell(index, Some(texts.get(key!("logs-in-snapshot"))), content)
         }
         CellStatus::Entry(LogEntry {
@@ -154,9 +155,11 @@ fn render_cell(shared: &Shared, props: &ServerLogProps, index: Index, status: Ce
 }
 
 /// Renders one labeled bar that reaches across all visible indexes in a server's snapshot.
-fn snapshot_bar(texts: &Texts, row: &LogRow) -> Html {
+fn snapshot_bar(texts: &Texts, props: &ServerLogProps) -> Html {
+    let (row, widths) = (&props.row, &props.columns.widths);
     let last = row.server.log.start();
-    let span = row.cells.iter().filter(|(index, _)| *index <= last.index).count();
+    let count = row.cells.iter().filter(|(index, _)| *index <= last.index).count();
+    let span: f64 = widths.iter().take(count).map(|width| width / widths[0]).sum();
     html! {
         <span class="entry compacted" aria-hidden="true" style={format!("--logs--span: {span}")}>
             <b>{ texts.get(key!("logs-snapshot")) }</b>

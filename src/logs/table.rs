@@ -6,18 +6,24 @@ use text::{Key, Texts, key};
 use yew::prelude::*;
 
 /// Renders a table with one column per log index, followed by one column for each title and width
-/// (in rem) in `extra`. The columns up to the index `committed` are marked.
+/// (in rem) in `extra`. The columns up to the index `committed` are marked. `widths` has the widths
+/// of the index columns in rem, and may be empty if they are equal.
 pub fn table(
     texts: &Texts,
     columns: &[Column],
+    widths: &[f64],
     committed: Index,
     extra: &[(Key, f64)],
     rows: Html,
 ) -> Html {
-    let column = |column: &Column| {
+    // The narrowest columns share the remaining width, which absorbs any rounding.
+    let narrowest = widths.iter().copied().fold(f64::INFINITY, f64::min);
+    let column = |(nth, column): (usize, &Column)| {
+        let width = widths.get(nth).filter(|width| **width > narrowest);
+        let style = width.map(|width| format!("width: {width:.2}rem"));
         let is_committed = column.index <= committed;
         html! {
-            <th key={column.index} scope="col" class={classes!("log-index", column.conflict.then_some("conflict"), is_committed.then_some("cluster-committed"))}>
+            <th key={column.index} scope="col" {style} class={classes!("log-index", column.conflict.then_some("conflict"), is_committed.then_some("cluster-committed"))}>
                 { column.index }
                 if column.conflict {
                     <span aria-hidden="true">{ "≠" }</span>
@@ -44,7 +50,7 @@ pub fn table(
             <thead>
                 <tr>
                     <th scope="col" class="log-name">{ texts.get(key!("logs-index")) }</th>
-                    { columns.iter().map(column).collect::<Html>() }
+                    { columns.iter().enumerate().map(column).collect::<Html>() }
                     { extra.collect::<Html>() }
                 </tr>
             </thead>

@@ -21,11 +21,29 @@ const PIXELS_PER_COLUMN: f64 = 40.0;
 /// The maximum number of indexes that the overview samples from each log.
 const OVERVIEW_SAMPLES: Index = 120;
 
+/// A function from the first index of a page to that of the previous page, if there is one. Pages differ
+/// in their number of columns.
+type PageBefore = Callback<Index, Option<Index>>;
+
+/// Returns the callbacks that scroll to the previous page and to the next one.
+pub(super) fn paging(
+    window: LogWindow,
+    page_before: &PageBefore,
+    scroll_to: &Callback<Option<Index>>,
+) -> [Callback<MouseEvent>; 2] {
+    let page_before = page_before.clone();
+    [
+        scroll_to.reform(move |_| page_before.emit(window.first)),
+        scroll_to.reform(move |_| window.moved(window.page())),
+    ]
+}
+
 #[derive(Clone, PartialEq, Properties)]
 pub(super) struct BarProps {
     pub(super) window: LogWindow,
     pub(super) legend: Html,
     pub(super) cluster: Rc<Cluster>,
+    pub(super) page_before: PageBefore,
     pub(super) scroll_to: Callback<Option<Index>>,
 }
 
@@ -33,14 +51,13 @@ pub(super) struct BarProps {
 #[component]
 pub(super) fn Bar(props: &BarProps) -> Html {
     let shared = use_shared();
-    let BarProps { window, legend, cluster, scroll_to } = props;
+    let BarProps { window, legend, cluster, page_before, scroll_to } = props;
+    let [to_earlier, to_later] = paging(*window, page_before, scroll_to);
     let conflicts = layout::Logs::conflicts(cluster);
-    let page = |key: Key, count: Index, none_key: Key, by: i64| {
-        let to = window.moved(by);
+    let page = |key: Key, count: Index, none_key: Key, onclick: Callback<MouseEvent>| {
         let reason = (count == 0).then(|| shared.text(none_key));
         html! {
-            <Button name={shared.texts.with(key, &[("count", count.into())])} {reason}
-                onclick={scroll_to.reform(move |_| to)} />
+            <Button name={shared.texts.with(key, &[("count", count.into())])} {reason} {onclick} />
         }
     };
     let conflict = conflicts.map(|(index, _)| {
@@ -54,9 +71,9 @@ pub(super) fn Bar(props: &BarProps) -> Html {
                 <h2>{ shared.text(key!("logs-title")) }</h2>
                 { legend.clone() }
             } else {
-                { page(key!("logs-earlier"), window.earlier(), key!("logs-none-earlier"), -window.page()) }
+                { page(key!("logs-earlier"), window.earlier(), key!("logs-none-earlier"), to_earlier) }
                 { overview(&shared, props, conflicts) }
-                { page(key!("logs-later"), window.later(), key!("logs-none-later"), window.page()) }
+                { page(key!("logs-later"), window.later(), key!("logs-none-later"), to_later) }
                 <Button name={shared.text(key!("logs-latest"))} pressed={window.is_at_end()}
                     onclick={scroll_to.reform(|_| None)} />
             }
@@ -91,7 +108,7 @@ fn overview(shared: &Shared, props: &BarProps, conflicts: Option<(Index, Index)>
         // This fails only for an element that cannot be focused.
         let _ = slider.blur();
     });
-    let total = window.latest() + window.columns - 1;
+    let total = window.end;
     let strip = |node: &Node| miniature(&node.persistent().log, total);
     let percent = |index: Index| 100.0 * index as f64 / total as f64;
     let part = conflicts.map(|(first, last)| {
@@ -110,7 +127,7 @@ fn overview(shared: &Shared, props: &BarProps, conflicts: Option<(Index, Index)>
             style={format!("--logs--part: {:.2}%", percent(window.columns))}>
             { cluster.nodes().iter().map(strip).collect::<Html>() }
             { part }
-            <input type="range" min="1" max={window.latest().to_string()} {oninput} {onpointerup}
+            <input type="range" min="1" max={window.latest.to_string()} {oninput} {onpointerup}
                 value={window.first.to_string()}
                 aria-label={shared.text(key!("logs-window"))}
                 aria-valuetext={shared.texts.with(key!("logs-part"), &args)} />
@@ -124,6 +141,7 @@ pub(super) struct ScrollerProps {
     pub(super) next_entry: Option<raft::EntryId>,
     pub(super) window: LogWindow,
     pub(super) scroll_to: Callback<Option<Index>>,
+    pub(super) page_before: PageBefore,
     pub(super) children: Html,
 }
 
@@ -137,7 +155,7 @@ pub(super) fn Scroller(props: &ScrollerProps) -> Html {
     let scroll_to = {
         let (window, scroll_to) = (window.clone(), props.scroll_to.clone());
         move |first: Option<Index>| {
-            let latest = window.borrow().latest();
+            let latest = window.borrow().latest;
             window.borrow_mut().first = first.unwrap_or(latest);
             scroll_to.emit(first);
         }
@@ -159,11 +177,12 @@ pub(super) fn Scroller(props: &ScrollerProps) -> Html {
         }
     };
     let select_next = shared.callback(app_state::UiAction::SelectEntry(props.next_entry));
+    let page_before = props.page_before.clone();
     let onkeydown = Callback::from(move |event: KeyboardEvent| {
         if event.key() == "Enter" {
             select_next.emit(());
         }
-        let first = first_index_after_key(*window.borrow(), &event.key());
+        let first = first_index_after_key(*window.borrow(), &page_before, &event.key());
         if let Some(first) = first {
             event.prevent_default();
             event.stop_propagation();
@@ -207,11 +226,15 @@ pub(super) fn Scroller(props: &ScrollerProps) -> Html {
 
 /// Returns the index at which the window should start after a key press. `Some(None)` means that
 /// the window follows the end of the logs, and `None` means that the key does not scroll.
-fn first_index_after_key(window: LogWindow, key: &str) -> Option<Option<Index>> {
+fn first_index_after_key(
+    window: LogWindow,
+    page_before: &PageBefore,
+    key: &str,
+) -> Option<Option<Index>> {
     match key {
         "ArrowLeft" => Some(window.moved(-1)),
         "ArrowRight" => Some(window.moved(1)),
-        "PageUp" => Some(window.moved(-window.page())),
+        "PageUp" => Some(page_before.emit(window.first).or(window.moved(0))),
         "PageDown" => Some(window.moved(window.page())),
         "Home" => Some(window.moved(i64::MIN)),
         "End" => Some(None),

@@ -18,9 +18,6 @@ const RECENT_US: Micros = 25_000;
 /// steps.
 const RECENT_STEPS: usize = 16;
 
-/// The number of columns from which a window that shows the end of the logs has an empty one.
-const SPARE_FROM_COLUMNS: Index = 6;
-
 /// The visible range of log indexes.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct LogWindow {
@@ -30,30 +27,32 @@ pub struct LogWindow {
     pub columns: Index,
     /// The last index of the longest log.
     pub longest: Index,
+    /// The index at which the window starts when it is scrolled to the end of the logs.
+    pub latest: Index,
+    /// The index at which it then ends.
+    pub end: Index,
 }
 
 impl LogWindow {
+    /// The number of columns from which a window that shows the end of the logs has an empty one.
+    pub const SPARE_FROM_COLUMNS: Index = 6;
+
     /// Creates a window that starts at `requested`. If `requested` is `None`, the window shows the
     /// end of the logs. It cannot scroll further than one index past the longest log, which is
     /// where the next entry will go. A narrow window uses all of its columns for entries.
     #[must_use]
     pub fn new(requested: Option<Index>, columns: usize, longest: Index) -> Self {
-        let window = Self { first: 1, columns: columns.max(1) as Index, longest };
+        let columns = columns.max(1) as Index;
+        let spare = Index::from(columns >= Self::SPARE_FROM_COLUMNS);
+        let latest = (longest + spare + 1).saturating_sub(columns).max(1);
         let first = requested.map_or(Index::MAX, |requested| requested.max(1));
-        Self { first: first.min(window.latest()), ..window }
-    }
-
-    /// Returns the index at which the window starts when it is scrolled to the end of the logs.
-    #[must_use]
-    pub fn latest(self) -> Index {
-        let spare = Index::from(self.columns >= SPARE_FROM_COLUMNS);
-        (self.longest + spare + 1).saturating_sub(self.columns).max(1)
+        Self { first: first.min(latest), columns, longest, latest, end: latest + columns - 1 }
     }
 
     /// Returns whether the window shows the end of the logs.
     #[must_use]
     pub fn is_at_end(self) -> bool {
-        self.first == self.latest()
+        self.first == self.latest
     }
 
     /// Returns the visible indexes.
@@ -79,7 +78,7 @@ impl LogWindow {
     #[must_use]
     pub fn moved(self, by: i64) -> Option<Index> {
         let first = self.first.saturating_add_signed(by).max(1);
-        (first < self.latest()).then_some(first)
+        (first < self.latest).then_some(first)
     }
 
     /// Returns the first visible index of a window centered on `index`. Returns `None` if that
@@ -87,7 +86,7 @@ impl LogWindow {
     #[must_use]
     pub fn around(self, index: Index) -> Option<Index> {
         let first = index.saturating_sub(self.columns / 2).max(1);
-        (first < self.latest()).then_some(first)
+        (first < self.latest).then_some(first)
     }
 
     /// Returns the number of columns to scroll per page. Consecutive pages overlap by one column.
@@ -179,13 +178,7 @@ impl Logs {
         past: &VecDeque<Rc<Moment>>,
         stopped: Option<usize>,
     ) -> Self {
-        let is_recent = |moment: &&Rc<Moment>| {
-            let age = |at| cluster.now().saturating_sub(at);
-            stopped.is_some()
-                || moment.events.first().is_some_and(|event| age(event.at) < RECENT_US)
-        };
-        let recent = past.iter().rev().take(stopped.unwrap_or(RECENT_STEPS));
-        let before = recent.take_while(is_recent).last().map_or(cluster, |moment| &moment.before);
+        let before = Self::before_changes(cluster, past, stopped).map_or(cluster, Rc::as_ref);
         let all_logs = AllLogs { cluster };
         let column = |index| Column { index, conflict: all_logs.is_conflict(index) };
         let columns: Vec<Column> = window.indexes().map(column).collect();
@@ -207,6 +200,22 @@ impl Logs {
         };
         let rows = cluster.nodes().iter().map(row).collect();
         Self { window, columns, rows }
+    }
+
+    /// Returns the cluster before the changes that [`Self::new`] highlights, if there are any.
+    #[must_use]
+    pub fn before_changes<'a>(
+        cluster: &Cluster,
+        past: &'a VecDeque<Rc<Moment>>,
+        stopped: Option<usize>,
+    ) -> Option<&'a Rc<Cluster>> {
+        let is_recent = |moment: &&Rc<Moment>| {
+            let age = |at| cluster.now().saturating_sub(at);
+            stopped.is_some()
+                || moment.events.first().is_some_and(|event| age(event.at) < RECENT_US)
+        };
+        let recent = past.iter().rev().take(stopped.unwrap_or(RECENT_STEPS));
+        recent.take_while(is_recent).last().map(|moment| &moment.before)
     }
 
     /// Returns the visible entry that comes before `entry`, or the last one if `entry` is `None`. Entries

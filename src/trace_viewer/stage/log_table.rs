@@ -57,7 +57,7 @@ pub(crate) fn TraceLogs(props: &TraceLogsProps) -> Html {
     let rows = names.iter().zip(&labels).map(|(name, label)| row(props, name, label, &indexes));
     html! {
         <div class="trace-logs" ref={node} tabindex="0" role="group" aria-label={texts.get(key!("logs-title"))}>
-            { table(texts, &columns.collect::<Vec<_>>(), 0, &[(key!("logs-commit"), 4.0)], rows.collect()) }
+            { table(texts, &columns.collect::<Vec<_>>(), &[], 0, &[(key!("logs-commit"), 4.0)], rows.collect()) }
             { page_button(key!("logs-earlier"), last - capacity, last - capacity) }
             { page_button(key!("logs-later"), count.saturating_sub(last), last + capacity) }
         </div>

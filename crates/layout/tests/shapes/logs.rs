@@ -101,10 +101,10 @@ fn a_window_never_scrolls_past_the_logs() {
     for requested in [0, 1, 17, 999, 1_001, Index::MAX] {
         for (columns, longest) in [(0, 0), (1, 1), (20, 5), (20, 1_000), (3, 10_000)] {
             let window = LogWindow::new(Some(requested), columns, longest);
-            assert!((1..=window.latest()).contains(&window.first), "{requested}: {window:?}");
+            assert!((1..=window.latest).contains(&window.first), "{requested}: {window:?}");
             for by in [i64::MIN, -1, 0, 1, window.page(), i64::MAX] {
-                let moved = window.moved(by).map_or(window.latest(), |first| first);
-                assert!((1..=window.latest()).contains(&moved), "{by}: {window:?}");
+                let moved = window.moved(by).map_or(window.latest, |first| first);
+                assert!((1..=window.latest).contains(&moved), "{by}: {window:?}");
             }
         }
     }
