@@ -145,6 +145,12 @@ fn assert_shows_the_loss(frames: &[AppState]) -> usize {
         assert!(last.committed_index() < Some(id.index));
         if last.cluster().violation().is_some() {
             assert_eq!(last.saved(), before.saved(), "the run ends at the violation");
+            let note = render(last).plain_text(".walkthrough-note");
+            for node in last.cluster().nodes() {
+                let has_copy = node.persistent().log.term_at(id.index) == Some(id.term);
+                let is_explained = note.contains(&node.id().to_string()) && !note.contains("lost");
+                assert!(!has_copy || is_explained, "{} has the entry: {note}", node.id());
+            }
         }
     }
     presses

@@ -5,9 +5,9 @@ use std::rc::Rc;
 use app_state::AppState;
 use cluster::history::Moment;
 use cluster::{
-    ClientEvent, Cluster, Event, EventKind, NetworkEvent, OperatorEvent, Property, Violation,
+    ClientEvent, Cluster, Event, EventKind, NetworkEvent, Node, OperatorEvent, Property, Violation,
 };
-use raft::{BreakableRule, BrokenRules, EntryId};
+use raft::{BreakableRule, BrokenRules, EntryId, ServerSet};
 use text::{Arg, Texts, key};
 
 use super::outline::{Frame, Outline};
@@ -68,15 +68,20 @@ pub(super) fn conclusion(
     texts.get(key)
 }
 
-/// Says that the leader has erased a committed entry.
+/// Says that the leader has erased a committed entry, and names the servers that still have it. Those
+/// are outside the leader's configuration.
 fn loss(texts: &Texts, id: EntryId, cluster: &Cluster) -> String {
     let leader = ("leader", cluster.leader().map_or_else(|| "".into(), Arg::from));
-    match value_of(cluster, id) {
-        Some(value) => {
-            texts.with(key!("walkthrough-erased-write"), &[leader, ("value", value.into())])
+    let has_entry = |node: &&Node| node.persistent().log.term_at(id.index) == Some(id.term);
+    let holders: ServerSet = cluster.nodes().iter().filter(has_entry).map(Node::id).collect();
+    let (key, subject) = match value_of(cluster, id) {
+        _ if !holders.is_empty() => {
+            (key!("walkthrough-erased-members"), ("index", id.index.into()))
         }
-        None => texts.with(key!("walkthrough-erased-entry"), &[leader, ("index", id.index.into())]),
-    }
+        Some(value) => (key!("walkthrough-erased-write"), ("value", value.into())),
+        None => (key!("walkthrough-erased-entry"), ("index", id.index.into())),
+    };
+    texts.with(key, &[leader, subject, ("servers", explain::servers(texts, holders).into())])
 }
 
 /// Says what had to happen in the latest step before the leader could overwrite the entry.

@@ -388,6 +388,7 @@ walkthrough-returns = { $server } comes back.
 walkthrough-writes = A client writes “{ $value }”.
 walkthrough-erased-write = The committed write “{ $value }” is lost: { $leader } has erased it from its followers’ logs.
 walkthrough-erased-entry = The committed entry { $index } is lost: { $leader } has erased it from its followers’ logs.
+walkthrough-erased-members = { $leader } has erased the committed entry { $index } from every log in its configuration. The entry remains only on { $servers }, outside that configuration.
 walkthrough-lost-state = { $first } and { $second } have executed different commands at index { $index }, so their copies of the data no longer agree.
 walkthrough-lost-once = The client meant one command, and { $server } executed it twice. Had it been a payment, the client would have paid twice.
 walkthrough-lost-read = A client was told that “{ $value }” is stored, but a server that has not applied it answers a later read. The write seems to have vanished.

@@ -332,6 +332,7 @@ walkthrough-returns = { $server } 恢复运行。
 walkthrough-writes = 客户端写入“{ $value }”。
 walkthrough-erased-write = 已提交的写入“{ $value }”丢失了：{ $leader } 把它从各跟随者的日志中抹去了。
 walkthrough-erased-entry = 已提交的条目 { $index } 丢失了：{ $leader } 把它从各跟随者的日志中抹去了。
+walkthrough-erased-members = { $leader } 已从其配置内的所有日志中抹去已提交的条目 { $index }。该条目只留在配置之外的 { $servers } 上。
 walkthrough-lost-state = { $first } 和 { $second } 在索引 { $index } 执行了不同的命令，它们的数据副本不再一致。
 walkthrough-lost-once = 客户端只想执行一次命令，{ $server } 却执行了两次。如果这是一笔付款，客户端就付了两次。
 walkthrough-lost-read = 客户端已被告知“{ $value }”保存成功，之后的读取却由尚未应用它的服务器回答。这次写入仿佛消失了。
