@@ -3,7 +3,8 @@
 
 use crate::catalog::{pattern, t};
 use crate::layout::fit;
-use crate::page::{LAPTOP, Message, PHONE, Page, REDUCED_MOTION, State};
+use crate::page::{LAPTOP, Message, PHONE, PROJECTOR, Page, REDUCED_MOTION, State};
+use crate::share::drop_file;
 
 /// Enters hold mode, in which messages wait to be delivered by hand. This uses the keyboard
 /// shortcut, because a phone hides the Hold button at first.
@@ -198,6 +199,64 @@ fn all_questions_of_a_lesson_are_visible_at_once() {
                 page.script::<bool>("return !!document.querySelector('.seat-buttons')", &[])
             });
             assert_eq!(page.script::<Vec<String>>(HIDDEN, &[]), [""; 0], "{lang} at {screen:?}");
+        }
+    }
+}
+
+/// One message of every kind, to the leader S1 or the follower S2.
+const EVERY_MESSAGE: [&str; 12] = [
+    "S2->S1 AppendEntriesReply term 1 accepted match 3",
+    "S2->S1 InstallSnapshotReply term 1 last 3@1 received 2 done",
+    "S2->S1 AppendEntriesReply term 1 rejected at 3 conflict 2@1",
+    "S2->S1 ReadIndexReply term 1 round 1",
+    "S2->S1 RequestVoteReply term 1 granted",
+    "S2->S1 PreVoteReply term 1 granted",
+    "S3->S2 PreVote term 2 last 3@1",
+    "S3->S2 RequestVote term 1 last 3@1",
+    "S1->S2 ReadIndex term 1 round 1",
+    "S1->S2 AppendEntries term 1 entries withdraw@1 你好_世界@1 balance=10000000@1",
+    "S1->S2 InstallSnapshot term 1 last 2@1 members S1,S2,S3 values \"withdraw\" \"你好_世界\" done",
+    "S1->S2 TimeoutNow term 1",
+];
+
+/// A script that returns the texts that reach beyond their card, and the cards that leave the panel.
+const SPILLED: &str = "
+    const spills = (inner, outer) => inner.getBoundingClientRect().right > outer.getBoundingClientRect().right + 1;
+    const parts = [...document.querySelectorAll('.seat-pair *')];
+    const spilled = parts.filter((part) => spills(part, part.parentNode.closest('.seat-paper, .seat-pair')));
+    return spilled.map((part) => part.textContent);";
+
+#[test]
+fn no_card_of_a_seat_covers_the_other_on_a_projector() {
+    let mut script =
+        "cluster 3\nhold\ntimeout S1\nsettle\nrequest \"withdraw\"\nrequest \"你好_世界\"\n\
+        request \"balance=10000000\"\nsettle\n"
+            .to_owned();
+    script
+        .extend(EVERY_MESSAGE.map(|line| format!("forge {line}\ndeliver newest {}\n", &line[..6])));
+    for (lang, screen) in [("en", PROJECTOR), ("ru", fit::window(1024, 768)), ("zh", LAPTOP)] {
+        let page = Page::open_with(screen, REDUCED_MOTION, &format!("seed=1&lang={lang}"));
+        page.state();
+        drop_file(&page, &script);
+        page.until("the script is open", |page| page.count(".script-bar") == 1);
+        let step_until = |what: &str, is_reached: &dyn Fn() -> bool| {
+            page.until(what, |page| {
+                page.press(&["ArrowRight"]);
+                is_reached()
+            });
+        };
+        step_until("the values are committed", &|| page.state().server("S1").commit == 3);
+        for server in ["S1", "S2"] {
+            page.server_action(server, t!(lang => "seat-take", server = server)).click();
+        }
+        page.click(t!(lang => "button-present"));
+        page.button(t!(lang => "present-exit"));
+        for message in EVERY_MESSAGE {
+            let kind = message.split(' ').nth(1);
+            step_until(message, &|| {
+                page.texts(".seat-paper h3").first().map(String::as_str) == kind
+            });
+            assert_eq!(page.script::<Vec<String>>(SPILLED, &[]), [""; 0], "{lang}: {message}");
         }
     }
 }
