@@ -9,8 +9,14 @@ const move = (at, gap = at - (lastFrame ?? at)) => {
   [time, lastFrame] = [time + gap, at];
   moves.splice(0).forEach((it) => it(time));
 };
+// A frame defers new work, so none comes by itself while a test waits for that work to end.
+window.waitsForWork = 0;
+const scheduleFrame = () => {
+  clearTimeout(pause);
+  pause = setTimeout(() => frame((at) => (window.waitsForWork > 0 ? scheduleFrame() : move(at))), 200);
+};
 window.requestAnimationFrame = (it) => {
-  pause ??= setTimeout(() => frame(move), 200);
+  if (pause === undefined) scheduleFrame();
   return moves.push(it);
 };
 window.cancelAnimationFrame = (nth) => delete moves[nth - 1];
