@@ -17,7 +17,9 @@ use crate::codec::script_line;
 /// start. Second, if one command changed several settings, the runner emits a separate event for
 /// each setting.
 ///
-/// # Errors Fails if the script would exceed a limit of the language, if a command cannot be
+/// # Errors
+///
+/// Fails if the script would exceed a limit of the language, if a command cannot be
 /// written as a script line, or if the run cannot be replayed. The error includes the number of the
 /// script line that failed.
 pub fn to_script(run: &Run) -> Result<String, Error> {

@@ -61,7 +61,9 @@ fn is_wrapped_run(text: &str) -> bool {
 /// Reads a run from a file, replays it, and checks that the result matches what was recorded. The
 /// caller should show [`Opened::warning`] to the user.
 ///
-/// # Errors Returns the first error in the file, with its JSON path. Also fails if no release of
+/// # Errors
+///
+/// Returns the first error in the file, with its JSON path. Also fails if no release of
 /// this program could have recorded the run.
 pub fn open(bytes: &[u8]) -> Result<Opened, FileError> {
     JsonNode { path: String::new(), value: &parse(bytes)? }.opened()
@@ -90,7 +92,9 @@ fn parse(bytes: &[u8]) -> Result<Value, FileError> {
 
 /// Works like [`open`], but discards the warning.
 ///
-/// # Errors Fails in the same cases as [`open`], and also if the run cannot be replayed without
+/// # Errors
+///
+/// Fails in the same cases as [`open`], and also if the run cannot be replayed without
 /// skipping a command.
 pub fn from_json(bytes: &[u8]) -> Result<Saved, FileError> {
     open(bytes)?.into_complete().map_err(FileError::from_run_error)
