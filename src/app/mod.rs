@@ -16,6 +16,7 @@ use std::rc::Rc;
 
 use self::deferred::{Fetch, Scope, Source};
 use self::root::{App, AppProps};
+use crate::ui::field::watch_fields;
 use crate::ui::loading_screen::{self, FetchError};
 use crate::ui::{browser, keyboard, language};
 
@@ -26,6 +27,7 @@ const DEFERRED_FILE: &str = "page_deferred.wasm";
 pub fn run(fetch: Fetch) {
     loading_screen::report_panics();
     keyboard::ignore_compositions();
+    watch_fields();
     wasm_bindgen_futures::spawn_local(async move {
         // Wait for the translations, so that the page never appears briefly in the wrong language.
         let Some(initial) = language::load_initial_texts().await else {

@@ -8,8 +8,8 @@ use yew::prelude::*;
 use crate::status::notice::NOTICE;
 use crate::ui::button::Button;
 use crate::ui::draft::use_draft;
-use crate::ui::field::{hand_back_keys, keep_keys};
-use crate::ui::shared::use_shared;
+use crate::ui::field::{hand_back_keys, keep_keys, on_enter};
+use crate::ui::shared::{Shared, use_shared};
 
 /// What the field shows.
 #[derive(Clone, PartialEq)]
@@ -43,8 +43,7 @@ pub(super) struct RequestProps {
     pub(super) reason: Option<AttrValue>,
 }
 
-/// Renders the field and its button. Sending a valid text gives the keyboard back to the page's
-/// shortcuts, and an invalid one keeps it. The stylesheets never hide a field with invalid text.
+/// Renders the field and its button. The stylesheets never hide a field with invalid text.
 #[component]
 pub(super) fn Request(props: &RequestProps) -> Html {
     let shared = use_shared();
@@ -58,16 +57,13 @@ pub(super) fn Request(props: &RequestProps) -> Html {
         }
     });
     let is_invalid = parse_typed_value(&value).is_err();
-    let send = {
+    let onblur = is_refused.then(|| {
         let shared = shared.clone();
-        Callback::from(move |()| {
-            if !is_invalid {
-                hand_back_keys();
-            }
-            shared.dispatch(ClusterAction::Request(None));
+        Callback::from(move |event: FocusEvent| {
+            let field: HtmlInputElement = event.target_unchecked_into();
+            shared.dispatch(UiAction::SetRequestValue(field.value()));
         })
-    };
-    let onblur = is_refused.then(|| shared.callback(UiAction::SetRequestValue(typed.clone())));
+    });
     let oninput = {
         let shared = shared.clone();
         Callback::from(move |event: InputEvent| {
@@ -80,15 +76,15 @@ pub(super) fn Request(props: &RequestProps) -> Html {
         })
     };
     let onkeydown = {
-        let send = send.clone();
-        Callback::from(move |event: KeyboardEvent| match event.key().as_str() {
-            "Enter" => send.emit(()),
-            "Escape" => {
-                // The key would also close a panel or end the projector view.
-                event.prevent_default();
+        let shared = shared.clone();
+        on_enter(move |field| send(&shared, field))
+    };
+    let onclick = {
+        let (shared, node) = (shared.clone(), node.clone());
+        Callback::from(move |_: MouseEvent| {
+            if node.cast().is_some_and(|field| send(&shared, &field)) {
                 hand_back_keys();
             }
-            _ => {}
         })
     };
     let style = format!("--request--length: {}", layout::text_length(&value));
@@ -98,12 +94,23 @@ pub(super) fn Request(props: &RequestProps) -> Html {
                 aria-label={shared.text(key!("request-value"))}
                 aria-invalid={is_invalid.then_some("true")}
                 aria-describedby={is_refused.then_some(NOTICE)}
-                ref={node} {style} {value} placeholder={next_letter.clone()}
+                data-keeps-focus="" ref={node} {style} {value} placeholder={next_letter.clone()}
                 {oninput} {onkeydown} {onblur} />
             <Button name={shared.text(key!("button-request"))} key_name="R" action="request"
-                reason={props.reason.clone()} onclick={send.reform(|_| ())} />
+                reason={props.reason.clone()} {onclick} />
         </span>
     }
+}
+
+/// Sends the field's text, and returns whether it is valid.
+fn send(shared: &Shared, field: &HtmlInputElement) -> bool {
+    let is_valid = parse_typed_value(&field.value()).is_ok();
+    shared.dispatch(ClusterAction::Request(None));
+    // On a busy page, the next letter can arrive before the render that empties the field.
+    if let Some(text) = shared.draft().committed() {
+        field.set_value(&text);
+    }
+    is_valid
 }
 
 /// Leaves the focus in the field while the button is pressed. On a phone, the toolbar would otherwise

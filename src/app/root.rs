@@ -67,7 +67,11 @@ pub fn App(props: &AppProps) -> Html {
     let state = use_reducer_eq(|| Store::new(props.state.clone()));
     let clock = use_memo((), |()| Cell::new(state.cluster().now() as f64));
     let texts = use_state(|| props.texts.clone());
-    let draft = use_memo((), |()| Draft::default());
+    let draft = use_memo((), |()| {
+        let state = state.clone();
+        // A handle retains every state that is read through it, so read through a copy.
+        Draft::new(Box::new(move || state.clone().ui().typed_value().to_owned()))
+    });
     let (dispatcher, draft) = (state.dispatcher(), Draft::clone(&draft));
     let shared = Shared::new((*texts).clone(), dispatcher, clock.clone(), draft);
     let onlanguage = language::use_language_switch(&shared, texts.setter(), props.pending_language);

@@ -28,12 +28,12 @@ pub fn use_keys(
             let (shared, latest) = (shared.clone(), latest.clone());
             let onkey = move |event: &Event| {
                 let (state, screen, onscreen) = latest.borrow().clone();
-                if let Some(press) = keyboard::key_press(event, Window::Main)
+                if let Some(press) = keyboard::key_press(event, Window::Main, screen)
                     && press.is_clicker(screen) == is_for_clicker
                     && (is_for_clicker || !is_handled(event, &press))
                     && let Some(effect) = state.route_key(&press, screen)
                 {
-                    event.prevent_default();
+                    keyboard::take_key(event);
                     event.stop_propagation();
                     perform(effect, &shared, &onscreen);
                 }

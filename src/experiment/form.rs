@@ -8,7 +8,7 @@ use yew::prelude::*;
 use super::lab::{Failure, Lab};
 use super::{labels, session};
 use crate::ui::button::Button;
-use crate::ui::field::hand_back_keys;
+use crate::ui::field::finish_text;
 use crate::ui::focus;
 use crate::ui::repository::with_program_link;
 use crate::ui::select::use_select_value;
@@ -44,7 +44,7 @@ pub(super) fn Form(props: &FormProps) -> Html {
                 Some(Failure::Setup(Error::Invalid(parameter))) => {
                     focus::first(&format!(".experiment-form [name={}]", parameter.name()));
                 }
-                _ => hand_back_keys(),
+                _ => finish_text(),
             }
         }
     };
@@ -90,7 +90,7 @@ fn field(shared: &Shared, lab: &Lab, parameter: Parameter) -> Html {
             <span>{ shared.text(labels::field(parameter)) }</span>
             <input name={parameter.name()} value={lab.field(parameter).to_owned()} autocomplete="off"
                 inputmode={is_count.then_some("numeric")} aria-invalid={is_invalid.then_some("true")}
-                {oninput} />
+                data-keeps-focus="" {oninput} />
         </label>
     }
 }

@@ -15,6 +15,7 @@ use crate::ui::browser;
 use crate::ui::button::Button;
 use crate::ui::field::keep_keys;
 use crate::ui::number::{NumberUnit, read_whole};
+use crate::ui::number_keys::step_on_arrows;
 use crate::ui::shared::use_shared;
 
 /// The smallest cluster that the form offers, because a smaller one cannot tolerate a failure.
@@ -135,7 +136,7 @@ fn NewForm(props: &NewFormProps) -> Html {
         let invalid = error.filter(|invalid| invalid.field() == field);
         html! {
             <>
-                <label class="field">
+                <label class="field" onkeydown={step_on_arrows(&shared.texts, field.unit(), field.range())}>
                     <span>{ shared.text(field.key()) }</span>
                     <input ref={node.clone()} type="text" inputmode="numeric" autocomplete="off"
                         value={value.clone()} required=true

@@ -10,9 +10,10 @@ use yew::prelude::*;
 use super::faults::FaultSwitch;
 use super::setting::Setting;
 use super::sliders::Sliders;
-use crate::ui::field::on_enter;
+use crate::ui::field::{on_enter, unsent_text};
 use crate::ui::names::switch_action;
 use crate::ui::number::{NumberUnit, read_whole};
+use crate::ui::number_keys::step_on_arrows;
 use crate::ui::shared::{Shared, use_shared};
 
 #[derive(Clone, PartialEq, Properties)]
@@ -40,7 +41,8 @@ pub(super) fn SettingList(props: &SettingsProps) -> Html {
             <Setting {name} {description} {id} on={value.is_some()} action={switch_action(switch)}
                 onclick={shared.callback(ClusterAction::Switch(switch, next))}>
                 if let Some(number) = number {
-                    { field(&shared, switch, invalid.map_or(number.to_string(), |invalid| invalid.1.clone()), &error) }
+                    <NumberField {switch} error={error.clone()}
+                        value={invalid.map_or(number.to_string(), |invalid| invalid.1.clone())} />
                 }
                 <p class="mistake" role="alert">{ invalid.map(|_| range_error(&shared, switch)) }</p>
             </Setting>
@@ -96,15 +98,31 @@ fn range_error(shared: &Shared, switch: Switch) -> String {
     shared.texts.with(key!("new-error"), &args)
 }
 
+fn number_unit(switch: Switch) -> NumberUnit {
+    if switch.unit() == Unit::Milliseconds { NumberUnit::Milliseconds } else { NumberUnit::Count }
+}
+
 /// Returns the number in a switch's field, if it is valid.
 fn typed_value(shared: &Shared, switch: Switch, field: &HtmlInputElement) -> Option<u64> {
     let (_, min, max) = switch.range();
-    let is_duration = switch.unit() == Unit::Milliseconds;
-    let unit = if is_duration { NumberUnit::Milliseconds } else { NumberUnit::Count };
-    read_whole(&shared.texts, &field.value(), unit).filter(|number| (min..=max).contains(number))
+    let number = read_whole(&shared.texts, &field.value(), number_unit(switch));
+    number.filter(|number| (min..=max).contains(number))
 }
 
-fn field(shared: &Shared, switch: Switch, value: String, error: &InvalidInput) -> Html {
+#[derive(Clone, PartialEq, Properties)]
+struct NumberFieldProps {
+    switch: Switch,
+    value: String,
+    error: InvalidInput,
+}
+
+#[component]
+fn NumberField(props: &NumberFieldProps) -> Html {
+    let (shared, node) = (use_shared(), use_node_ref());
+    let NumberFieldProps { switch, ref value, ref error } = *props;
+    let (_, min, max) = switch.range();
+    // On a busy page, one number can be rendered while the next is already being typed.
+    let value = unsent_text(&node).unwrap_or_else(|| value.clone());
     let is_invalid = error.as_ref().is_some_and(|invalid| invalid.0 == switch);
     let onchange = {
         let (shared, error) = (shared.clone(), error.clone());
@@ -125,9 +143,9 @@ fn field(shared: &Shared, switch: Switch, value: String, error: &InvalidInput) -
         on_enter(move |field| typed_value(&shared, switch, field).is_some())
     };
     html! {
-        <label class="field">
+        <label class="field" onkeydown={step_on_arrows(&shared.texts, number_unit(switch), (min, max))}>
             <span>{ shared.text(number_key(switch)) }</span>
-            <input type="text" inputmode="numeric" autocomplete="off" {value} required=true
+            <input type="text" inputmode="numeric" autocomplete="off" {value} required=true ref={node} data-keeps-focus=""
                 aria-invalid={is_invalid.then_some("true")} {onchange} {onkeydown} />
         </label>
     }

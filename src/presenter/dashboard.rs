@@ -389,7 +389,7 @@ fn CommandLine(props: &CommandLineProps) -> Html {
             <input class="presenter-command" type="text" autocomplete="off" spellcheck="false"
                 aria-label={props.texts.get(key!("presenter-command"))}
                 aria-invalid={syntax_error.as_ref().map(|_| "true")}
-                placeholder="transfer S1 S2" {onkeydown} />
+                placeholder="transfer S1 S2" data-keeps-focus="" {onkeydown} />
             <span class="presenter-mistake" role="alert">{ (*syntax_error).clone() }</span>
         </span>
     }

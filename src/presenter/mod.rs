@@ -33,6 +33,7 @@ pub use self::stage::use_stage;
 use crate::lesson::Library;
 use crate::lesson::library::{self, FROM_A_FILE};
 use crate::ui::browser;
+use crate::ui::field::watch_fields;
 use crate::ui::keyboard;
 use crate::ui::language;
 use crate::ui::latest::use_latest;
@@ -46,6 +47,7 @@ const STYLE: &str = include_styles!("lesson.css", "presenter.css");
 pub fn run() {
     report_panics();
     keyboard::ignore_compositions();
+    watch_fields();
     spawn_local(async {
         // Wait for the translations, so that the window never appears briefly in the wrong
         // language.
@@ -182,10 +184,11 @@ fn use_keys(send: &Callback<PresenterCommand>) {
         let options = EventListenerOptions::enable_prevent_default();
         let listener = web_sys::window().map(|window| {
             EventListener::new_with_options(&window, "keydown", options, move |event| {
-                if let Some(press) = keyboard::key_press(event, Window::Presenter)
+                if let Some(press) =
+                    keyboard::key_press(event, Window::Presenter, Screen::Projected)
                     && press.shortcut(Screen::Projected).is_some()
                 {
-                    event.prevent_default();
+                    keyboard::take_key(event);
                     send.emit(PresenterCommand::Key(press));
                 }
             })

@@ -16,6 +16,7 @@ use crate::ui::button::Button;
 use crate::ui::field::on_enter;
 use crate::ui::icon::Icon;
 use crate::ui::number::{NumberUnit, read_whole};
+use crate::ui::number_keys::step_on_arrows;
 use crate::ui::prose::prose;
 use crate::ui::shared::{Shared, use_shared};
 
@@ -150,7 +151,7 @@ fn Stepper(props: &StepperProps) -> Html {
     };
     html! {
         <>
-            <span class="seat-stepper">
+            <span class="seat-stepper" onkeydown={step_on_arrows(&shared.texts, NumberUnit::Count, (0, u64::MAX))}>
                 <Button name={name(key!("seat-less"))} icon={Icon::Minus} compact=true reason={at_start}
                     onclick={choose(current.saturating_sub(1))} />
                 <input type="text" inputmode="numeric" autocomplete="off" aria-label={label.clone()} {value}

@@ -23,6 +23,7 @@ struct Typing {
     has_been_shown: bool,
     /// The handle that re-renders the field.
     field: Option<UseForceUpdateHandle>,
+    read_committed: Option<Box<dyn Fn() -> String>>,
 }
 
 impl PartialEq for Draft {
@@ -32,6 +33,17 @@ impl PartialEq for Draft {
 }
 
 impl Draft {
+    /// Creates an empty draft. `read_committed` returns the field's text in the latest app state.
+    pub(crate) fn new(read_committed: Box<dyn Fn() -> String>) -> Self {
+        let typing = Typing { read_committed: Some(read_committed), ..Typing::default() };
+        Self(Rc::new(RefCell::new(typing)))
+    }
+
+    /// Returns the field's text in the latest app state, which may not have been rendered yet.
+    pub(crate) fn committed(&self) -> Option<String> {
+        self.0.borrow().read_committed.as_ref().map(|read| read())
+    }
+
     /// Sets the field's text.
     pub fn set(&self, text: String) {
         self.0.borrow_mut().text = Some(text);
@@ -66,13 +78,6 @@ pub fn use_draft(draft: &Draft, committed: &str) -> String {
         use_effect_with((), move |()| {
             draft.0.borrow_mut().field = Some(field);
             move || draft.0.borrow_mut().field = None
-        });
-    }
-    {
-        let draft = draft.clone();
-        // If a lesson or an undo changes the committed value, discard the draft.
-        use_effect_with(committed.to_owned(), move |_| {
-            draft.take();
         });
     }
     let shown = draft.0.borrow().text.clone().unwrap_or_else(|| committed.to_owned());

@@ -1,15 +1,79 @@
-//! The keyboard's rule for every field that sends something: accepted text hands the keys back to
-//! the page's shortcuts, and refused text keeps the focus.
+//! Decides when a field that sends something keeps the focus, and when it hands the keys back to the
+//! page's shortcuts. Refused text always keeps the focus.
+//!
+//! A field with `data-keeps-focus` takes one text after another, so Enter does not leave it. While it
+//! is [idle](IdleField), the keys that control playback do. Enter leaves any other field.
 
+use app_state::keys::IdleField;
+use gloo_events::{EventListener, EventListenerOptions, EventListenerPhase};
 use js_sys::{Function, JSON};
 use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlElement, HtmlInputElement};
 use yew::prelude::*;
 
-use super::browser::{focused, property};
+use super::browser::{focused, has_touch_screen, property};
 
 /// The selector of the panels and dialogs.
 const DIALOG: &str = ".panel, .lessons, [role=dialog]";
+
+/// The attribute of a field that Enter does not leave.
+const KEEPS_FOCUS: &str = "data-keeps-focus";
+
+/// The class of such a field from Enter until the user edits it or enters it again.
+const SENT: &str = "sent";
+
+/// Installs the behavior that all fields with [`KEEPS_FOCUS`] share in this window.
+pub(crate) fn watch_fields() {
+    let Some(window) = web_sys::window() else { return };
+    let options = EventListenerOptions { phase: EventListenerPhase::Capture, passive: false };
+    for name in ["keydown", "input", "focusin", "mousedown"] {
+        EventListener::new_with_options(&window, name, options, on_field_event).forget();
+    }
+}
+
+fn on_field_event(event: &Event) {
+    let target = event.target_dyn_into::<Element>();
+    let Some(field) = target.filter(|field| field.has_attribute(KEEPS_FOCUS)) else { return };
+    let Some(press) = event.dyn_ref::<KeyboardEvent>() else {
+        // This fails only for an invalid class name.
+        let _ = field.class_list().remove_1(SENT);
+        return;
+    };
+    match press.key().as_str() {
+        "Escape" => hand_back_keys(),
+        "Enter" if press.repeat() => {}
+        _ => return,
+    }
+    // Escape would also close a panel or end the projector view, and a held Enter would send again.
+    event.prevent_default();
+    event.stop_propagation();
+}
+
+/// Returns why nothing is being typed in a field. An empty one is idle only if it has a placeholder,
+/// because the others are emptied in order to replace their number.
+pub(super) fn idle_state(field: &Element) -> Option<IdleField> {
+    if field.class_list().contains(SENT) {
+        return Some(IdleField::Sent);
+    }
+    let is_empty = field.matches(":placeholder-shown") == Ok(true);
+    (is_empty && field.has_attribute(KEEPS_FOCUS)).then_some(IdleField::Empty)
+}
+
+/// Returns a field's text if the user is editing it.
+pub(crate) fn unsent_text(field: &NodeRef) -> Option<String> {
+    let field = field.cast::<HtmlInputElement>()?;
+    (field.matches(":focus") == Ok(true) && !field.class_list().contains(SENT))
+        .then(|| field.value())
+}
+
+/// Keeps or releases the focus after Enter has sent the focused field's text. On a touch screen, it
+/// is always released, which closes the keyboard.
+pub(crate) fn finish_text() {
+    let kept = focused().filter(|field| field.has_attribute(KEEPS_FOCUS) && !has_touch_screen());
+    if kept.and_then(|field| field.class_list().add_1(SENT).ok()).is_none() {
+        hand_back_keys();
+    }
+}
 
 /// Takes the focus away from the field that has it, if any. In a panel or a dialog, the field's row
 /// gets it, so that Tab and a screen reader continue from there.
@@ -48,7 +112,7 @@ pub(crate) fn on_enter(
 ) -> Callback<KeyboardEvent> {
     Callback::from(move |event: KeyboardEvent| {
         if event.key() == "Enter" && send(&event.target_unchecked_into()) {
-            hand_back_keys();
+            finish_text();
         }
     })
 }

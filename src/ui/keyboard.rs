@@ -2,12 +2,12 @@
 
 use std::cell::Cell;
 
-use app_state::keys::{Claim, KeyPress, Window};
+use app_state::keys::{Claim, KeyPress, Screen, Window};
 use gloo_events::{EventListener, EventListenerOptions};
 use wasm_bindgen::JsCast;
 use web_sys::{Element, Event, KeyboardEvent};
 
-use super::browser;
+use super::{browser, field};
 
 /// The local storage key for the switch that disables single-character shortcuts.
 const SWITCH_KEY: &str = "raft-workshop-character-keys";
@@ -83,18 +83,31 @@ fn latin_key(event: &KeyboardEvent) -> String {
 }
 
 /// Describes a `keydown` event. Returns `None` if Alt is down, because such keys are the browser's.
-pub(crate) fn key_press(event: &Event, window: Window) -> Option<KeyPress> {
+pub(crate) fn key_press(event: &Event, window: Window, screen: Screen) -> Option<KeyPress> {
     let event = event.dyn_ref::<KeyboardEvent>().filter(|it| !it.alt_key())?;
     let key = shortcut_key(event);
     let target = event.target().and_then(|target| target.dyn_into::<Element>().ok());
-    Some(KeyPress {
-        claim: target.map_or(Claim::None, |target| claim(&target, &key, is_typing(event))),
+    let press = KeyPress {
+        claim: target.as_ref().map_or(Claim::None, |target| claim(target, &key, is_typing(event))),
         key,
         has_control: event.ctrl_key() || event.meta_key(),
         has_shift: event.shift_key(),
         is_repeat: event.repeat(),
         window,
-    })
+    };
+    // On a Russian layout, the key of the period types a letter, which may begin a value.
+    let types_letter = !event.key().is_ascii() && !press.has_control;
+    let idle = target.as_ref().and_then(field::idle_state).filter(|_| !types_letter);
+    let leaves_field = idle.is_some_and(|field| press.leaves(field, screen));
+    Some(if leaves_field { KeyPress { claim: Claim::None, ..press } } else { press })
+}
+
+/// Takes a key for its shortcut. If the focus is in an idle field, it leaves that field.
+pub(crate) fn take_key(event: &Event) {
+    event.prevent_default();
+    if browser::focused().is_some_and(|focused| field::idle_state(&focused).is_some()) {
+        field::hand_back_keys();
+    }
 }
 
 /// Returns the focused element's use for a key.

@@ -24,6 +24,7 @@ pub(crate) mod link_address;
 pub mod loading_screen;
 pub mod names;
 pub(crate) mod number;
+pub(crate) mod number_keys;
 pub mod presenter;
 pub(crate) mod prose;
 pub(crate) mod qr;

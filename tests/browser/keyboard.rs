@@ -127,7 +127,9 @@ fn refused_text_keeps_the_focus_and_accepted_text_hands_the_keys_back() {
     page.click(t!("new-start"));
     page.wait_for_focus(t!("new-servers")).clear();
     servers.type_text("３");
-    page.press(&["Enter"]);
+    page.press(&["ArrowUp"]);
+    assert_eq!(servers.property("value"), "4");
+    page.press(&["ArrowDown", "ArrowDown", "Enter"]);
     page.wait_until("a new cluster", |state| state.servers.len() == 3);
     page.wait_for_leader();
     space_plays(false);
@@ -142,6 +144,28 @@ fn refused_text_keeps_the_focus_and_accepted_text_hands_the_keys_back() {
     page.find("textbox", t!("bookmark-name")).type_text("unsent");
     page.click("Pause");
     space_plays(true);
+}
+
+#[test]
+fn a_setting_can_be_corrected_after_enter() {
+    let page = Page::open("seed=42&speed=20");
+    page.wait_for_leader();
+    page.press(&["Space", "s"]);
+    page.part("[data-action=setting-SnapshotAt]", "the switch").element().click();
+    let field = page.find("textbox", t!("setting-at-entries"));
+    field.clear();
+    field.type_text("6");
+    page.press(&["Enter"]);
+    let before = page.state();
+    page.press(&["Backspace", "ArrowLeft", "3", "Enter", "ArrowUp", "Escape"]);
+    assert!(field.property("value") == "4" && !field.has_focus());
+    assert_eq!(page.state().servers, before.servers, "no key has run a shortcut");
+    field.click();
+    page.press(&["Enter"]);
+    page.press_chord(&["Control", "z"]);
+    assert!(field.property("value") == "3" && !field.has_focus());
+    page.press_chord(&["Control", "z"]);
+    assert_eq!(field.property("value"), "6", "each number was applied once");
 }
 
 #[test]

@@ -136,7 +136,11 @@ fn the_presenter_controls_the_audience_view_and_the_cluster() {
     page.click(t!("presenter-blank"));
     page.find("textbox", t!("presenter-command")).type_text("crash S1");
     page.press(&["Enter"]);
-    assert!(!page.find("textbox", t!("presenter-command")).has_focus(), "the keys are free again");
+    let command_line = page.find("textbox", t!("presenter-command"));
+    page.press(&["c", "Enter", "ArrowLeft"]);
+    assert!(command_line.property("value") == "c" && command_line.has_focus());
+    page.press(&["Escape"]);
+    assert!(!command_line.has_focus(), "Escape leaves a refused command");
     page.until("the presenter window shows the crash", |page| {
         page.has("button", t!("server-restart"))
     });

@@ -1,7 +1,7 @@
 //! Tests submitting client requests from the page.
 
 use crate::catalog::{pattern, t};
-use crate::page::{Page, State};
+use crate::page::{PHONE, Page, State};
 
 /// Returns whether every server has exactly this log and has committed all of it.
 fn all_committed(state: &State, log: &str) -> bool {
@@ -36,8 +36,7 @@ fn a_typed_value_is_sent() {
     assert!(!field.has_focus(), "a click leaves the field");
     field.click();
     page.press(&["ж", "Enter"]);
-    assert!(!field.has_focus(), "Enter leaves the field");
-    field.click();
+    assert!(field.has_focus(), "Enter keeps the focus");
     page.press(&["Escape"]);
     assert!(!field.has_focus(), "Escape leaves the field");
     let log = format!("x=1@{term} ж@{term}");
@@ -45,6 +44,59 @@ fn a_typed_value_is_sent() {
     page.click("Client request");
     let log = format!("{log} a@{term}");
     page.wait_until("the default value is committed", |state| all_committed(state, &log));
+}
+
+/// Types values with Enter after each, all before the page can render, as on an overloaded machine.
+/// Enter is held a little too long.
+const TYPE_AT_ONCE: &str = "
+    for (const value of arguments) {
+        for (const letter of value) document.execCommand('insertText', false, letter);
+        for (const repeat of [false, true]) {
+            const press = new KeyboardEvent('keydown', { key: 'Enter', bubbles: true, repeat });
+            document.activeElement.dispatchEvent(press);
+        }
+    }";
+
+#[test]
+fn values_can_be_typed_in_a_row_and_the_clicker_still_works() {
+    let page = Page::open("seed=42&speed=5");
+    let leader = page.wait_for_leader();
+    page.click("Pause");
+    let log = || page.state().server(&leader.name).log.replace(&format!("@{}", leader.term), "");
+    let field = page.find("textbox", t!("request-value"));
+    field.click();
+    page.press(&["x", "=", "1", "Enter", "ArrowUp", "c", "2", "ArrowLeft", "Space", "Enter"]);
+    assert_eq!(log(), "x=1 c_2");
+    page.press(&["#", "Enter", "ArrowRight", "Backspace"]);
+    page.script::<()>(TYPE_AT_ONCE, &["pizza".into(), ".5".into()]);
+    assert_eq!(log(), "x=1 c_2 pizza .5");
+    page.press_chord(&["Control", "z"]);
+    assert_eq!((log().as_str(), field.has_focus()), ("x=1 c_2 pizza", false));
+
+    // Without a leader, the text stays in the field.
+    page.click("Crash leader");
+    for (key, has_text) in [("ArrowRight", true), ("PageDown", false), ("Space", true)] {
+        field.clear();
+        field.click();
+        if has_text {
+            page.press(&["y", "Enter"]);
+        }
+        let events = page.state().events;
+        page.press(&[key]);
+        page.wait_until(key, |state| state.events > events);
+        assert!(!field.has_focus(), "{key} leaves the field");
+    }
+}
+
+#[test]
+fn sending_closes_the_keyboard_of_a_touch_screen() {
+    let page = Page::open_on(PHONE, "seed=42&speed=5");
+    page.wait_for_leader();
+    page.show_all_controls();
+    let field = page.find("textbox", t!("request-value"));
+    field.type_text("x=1");
+    page.press(&["Enter"]);
+    assert!(field.property("value") == "" && !field.has_focus());
 }
 
 #[test]

@@ -60,7 +60,7 @@ impl Survey<'_> {
         if self.lang == "ru" {
             self.page.find("textbox", t!("ru" => "request-value")).type_text("ШИФРОВКА");
             self.check("a typed value");
-            self.page.press(&["Enter"]);
+            self.page.press(&["Enter", "Escape"]);
             assert_eq!(self.page.texts(".log-table .entry b"), ["ШИФРОВКА"]);
         } else {
             self.page.press(&["r"]);

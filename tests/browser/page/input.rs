@@ -98,6 +98,7 @@ fn key_code(key: &str) -> &str {
     match key {
         "Control" => "\u{e009}",
         "Shift" => "\u{e008}",
+        "Backspace" => "\u{e003}",
         "Tab" => "\u{e004}",
         "Enter" => "\u{e007}",
         "Delete" => "\u{e017}",

@@ -8,5 +8,5 @@ mod press;
 mod route;
 mod table;
 
-pub use self::press::{Claim, KeyPress, Screen, Window};
+pub use self::press::{Claim, IdleField, KeyPress, Screen, Window};
 pub use self::table::{Control, Effect, ScreenEffect};

@@ -31,6 +31,15 @@ pub enum Claim {
     Required,
 }
 
+/// A text field that has the focus, but in which nothing is being typed.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum IdleField {
+    /// It has no text.
+    Empty,
+    /// Enter has sent its text, and there has been no edit since.
+    Sent,
+}
+
 /// One of the two windows.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default, Serialize, Deserialize)]
 pub enum Window {
@@ -55,12 +64,29 @@ pub enum Screen {
 }
 
 impl KeyPress {
+    /// Returns whether this key leaves an idle field and acts as a shortcut.
+    #[must_use]
+    pub fn leaves(&self, field: IdleField, screen: Screen) -> bool {
+        match self.key.as_str() {
+            // In a field that the user has emptied, undo restores the text.
+            "z" | "Z" | "y" | "Y" => self.has_control && field == IdleField::Sent,
+            _ if self.has_control => false,
+            "ArrowLeft" | "ArrowRight" => !self.has_shift,
+            " " | "PageUp" | "PageDown" => true,
+            "." => self.is_presenting(screen),
+            _ => false,
+        }
+    }
+
+    fn is_presenting(&self, screen: Screen) -> bool {
+        self.window == Window::Presenter || matches!(screen, Screen::Projected | Screen::Blank)
+    }
+
     /// Returns whether this is a clicker's key during a presentation. It then takes precedence over
     /// the focused element, and over the key's usual shortcut.
     #[must_use]
     pub fn is_clicker(&self, screen: Screen) -> bool {
-        let is_presenting =
-            self.window == Window::Presenter || matches!(screen, Screen::Projected | Screen::Blank);
+        let is_presenting = self.is_presenting(screen);
         let is_on_clicker = match self.key.as_str() {
             "PageDown" | "PageUp" | "ArrowRight" | "ArrowLeft" | "b" | "B" | "." => true,
             // A browser enters full screen only for a key in the same window.

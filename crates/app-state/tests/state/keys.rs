@@ -1,6 +1,6 @@
 //! Tries every key under every panel, in both windows.
 
-use app_state::keys::{Claim, Control, Effect, KeyPress, Screen, ScreenEffect, Window};
+use app_state::keys::{Claim, Control, Effect, IdleField, KeyPress, Screen, ScreenEffect, Window};
 use app_state::{Action, AppState, ClockAction, LessonAction, Panel, UiAction};
 use test_support::s;
 
@@ -177,4 +177,38 @@ fn escape_closes_the_consequences_of_a_wrong_reply_before_it_leaves_the_projecto
     assert_ne!(app.0.route_key(&escape, Screen::Projected), exit);
     let (closed, _) = after(&app.0, &escape, Screen::Projected);
     assert_eq!(closed.route_key(&escape, Screen::Projected), exit);
+}
+
+#[test]
+fn only_playback_and_undo_leave_an_idle_field() {
+    let named = [
+        "ArrowLeft",
+        "ArrowRight",
+        "ArrowUp",
+        "ArrowDown",
+        "PageUp",
+        "PageDown",
+        "Enter",
+        "Backspace",
+        "Delete",
+        "Home",
+        "Process",
+    ];
+    let keys: Vec<_> = (' '..='~').map(String::from).chain(named.map(String::from)).collect();
+    for (window, screen, period) in [
+        (Window::Main, Screen::Page, ""),
+        (Window::Main, Screen::Projected, ".|"),
+        (Window::Main, Screen::Blank, ".|"),
+        (Window::Presenter, Screen::Page, ".|"),
+    ] {
+        for (field, undo) in [(IdleField::Empty, ""), (IdleField::Sent, "Y|Z|y|z")] {
+            let leaving = |has_control| {
+                let presses = keys.iter().map(|key| KeyPress { has_control, ..press(key, window) });
+                let leaving = presses.filter(|press| press.leaves(field, screen));
+                leaving.map(|press| press.key).collect::<Vec<_>>().join("|")
+            };
+            assert_eq!(leaving(false), format!(" |{period}ArrowLeft|ArrowRight|PageUp|PageDown"));
+            assert_eq!(leaving(true), undo);
+        }
+    }
 }
