@@ -29,7 +29,11 @@ fn quorums_signs_and_tags_do_not_cover_each_other_in_a_partition() {
     page.click(t!("members-apply"));
     // The preview's sign has the same place as the sign for fast-forwarding.
     for (keys, sign) in [(&["Escape"][..], ".quorums"), (&["n", "2"], ".quorums + .preview")] {
-        page.press(keys);
+        // A digit clicks a server's card, so the previous key must have been rendered.
+        for key in keys {
+            page.press(&[key]);
+            page.state();
+        }
         assert_eq!(page.count(sign), 1);
         let overlaps = || {
             page.state();
