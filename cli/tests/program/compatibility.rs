@@ -83,6 +83,9 @@ fn saved_runs_keep_their_elections_commits_and_replies() {
         "rules-6-0.1.7/1-typed-values",
         "rules-6-0.1.7/2-script",
         "rules-6-0.1.7/3-figure-8",
+        "rules-6-0.1.8/1-values-in-a-row",
+        "rules-6-0.1.8/2-script",
+        "rules-6-0.1.8/3-request-task",
     ] {
         let (events, stderr) = play(&fixture(&format!("{name}.json")));
         let lines = fs::read_to_string(fixture(&format!("{name}.story")));

@@ -416,6 +416,25 @@ fn a_stored_room_keeps_its_typed_values_and_its_seats_answers() {
     assert_eq!(totals(&room, &play), [(1, 1, 2, 3), (2, 2, 1, 1)]);
 }
 
+/// The store has one revealed vote, one answer from a seat, and two values that follow a lesson's.
+#[test]
+fn a_stored_room_keeps_the_values_that_follow_a_request_task() {
+    let host = host_with_store(include_bytes!("fixtures/format-2-request-task.rooms"));
+    let (room, journal) = room_and_journal(&host, "KNDDM9", "dcf9aad6a729d0de9f856f7b843416f5");
+    let names: Vec<_> = room.participants.values().map(|one| &*one.name).collect();
+    assert_eq!(names, ["Player 1", "Игрок 2"]);
+    assert_eq!((room.number, &room.poll, room.locked), (28, &None, false));
+    assert_eq!((journal.posts().len(), journal.scored().len()), (3, 2));
+    let (run, shown) = (&room.tables[0].run, &room.tables[0].shown);
+    assert_eq!((run.acts.len(), shown.place, &*shown.checksum), (13, 13, "c66bffd3754af34d"));
+    for (action, value) in run.acts.iter().skip(10).zip(["R", "x=5", "y_7"]) {
+        assert!(format!("{action:?}").contains(value), "{action:?}");
+    }
+    let mut play = RolePlay::default();
+    play.catch_up(&journal);
+    assert_eq!(totals(&room, &play), [(1, 1, 1, 1), (2, 2, 0, 2)]);
+}
+
 #[test]
 fn a_store_in_a_newer_format_is_rejected_and_left_alone() {
     let dir = TempDir::new("format-3");

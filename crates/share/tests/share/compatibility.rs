@@ -119,6 +119,7 @@ fn rules_6_files_and_links_keep_their_outcomes() {
     assert_outcomes_kept("rules-6-0.1.5", ["1-old-leader", "2-script", "3-idle-steps"]);
     assert_outcomes_kept("rules-6-0.1.6", ["1-staged-lesson", "2-script", "3-left-lesson"]);
     assert_outcomes_kept("rules-6-0.1.7", ["1-typed-values", "2-script", "3-figure-8"]);
+    assert_outcomes_kept("rules-6-0.1.8", ["1-values-in-a-row", "2-script", "3-request-task"]);
 }
 
 /// Opens a release's browser storage, and checks the outcome of its current branch.
@@ -132,6 +133,11 @@ fn checked_session(release: &str) -> Stored {
     let expected = parse(&fixture(&format!("{release}/expected.json")));
     assert_eq!(outcome, text(&expected["storage.json"]));
     session
+}
+
+#[test]
+fn the_storage_of_0_1_8_keeps_its_branches() {
+    assert_eq!(checked_session("rules-6-0.1.8").branches.len(), 2);
 }
 
 #[test]
