@@ -356,19 +356,38 @@ impl ObservedStep<'_> {
         // If the peer has moved on to a later term, it may have lost the entry since it replied.
         let log =
             known.previous_line.log.as_ref().filter(|_| known.last_known.term <= self.term())?;
-        Some(match self.after.log.as_ref().and_then(|own| own.term_at(index)) {
+        Some(self.is_entry_in(log, index))
+    }
+
+    /// Returns whether `log` has this leader's entry at `index`.
+    fn is_entry_in(&self, log: &ObservedLog, index: u64) -> bool {
+        match self.after.log.as_ref().and_then(|own| own.term_at(index)) {
             Some(term) => log.has(ObservedEntryId { term, index }),
             None => log.last_index() >= index,
-        })
+        }
+    }
+
+    /// Counts the servers that are only guessed from a file's name, and whose last reported log has
+    /// this leader's entry at `index`. A reported membership overrides a guess. So does a complete
+    /// record of the acknowledgments, which would have named the server.
+    pub(crate) fn guessed_replicas(&self, index: u64) -> usize {
+        if self.reported_members().is_some() || self.has_all_acks() {
+            return 0;
+        }
+        let guessed = self.cluster.names.difference(&self.cluster.voters);
+        let logs = guessed.filter_map(|name| self.others.get(name)?.last_known.log.as_ref());
+        logs.filter(|log| self.is_entry_in(log, index)).count()
     }
 
     /// Returns the voting servers: one set, or two during joint consensus. If the trace reports no
     /// membership, every server named so far counts as a voter.
     pub(crate) fn members(&self) -> &[BTreeSet<String>] {
-        let reported = [&self.after.members, &self.before.last_known.members]
-            .into_iter()
-            .find(|it| !it.is_empty());
-        reported.map_or_else(|| std::slice::from_ref(&self.cluster.voters), |members| &members[..])
+        self.reported_members().unwrap_or(std::slice::from_ref(&self.cluster.voters))
+    }
+
+    fn reported_members(&self) -> Option<&[BTreeSet<String>]> {
+        let reports = [&self.after.members[..], &self.before.last_known.members[..]];
+        reports.into_iter().find(|members| !members.is_empty())
     }
 
     /// Returns whether the server went from candidate to leader within one term.
@@ -395,13 +414,23 @@ impl ObservedStep<'_> {
     /// Returns whether `others` and this server form a majority. Joint consensus needs a majority
     /// of both configurations.
     pub(crate) fn is_majority<'a>(&self, others: impl Iterator<Item = &'a String> + Clone) -> bool {
+        self.is_majority_with(others, 0)
+    }
+
+    /// Returns whether they form a majority together with `guessed` further members.
+    pub(crate) fn is_majority_with<'a>(
+        &self,
+        others: impl Iterator<Item = &'a String> + Clone,
+        guessed: usize,
+    ) -> bool {
         self.members().iter().all(|members| {
             let agrees =
                 |name: &&String| *name == self.server || others.clone().any(|it| it == *name);
             // A server whose name is a guess has its own vote, whichever member it is.
             let is_unlisted =
                 self.cluster.line.is_server_unconfirmed && !members.contains(self.server);
-            (members.iter().filter(agrees).count() + usize::from(is_unlisted)) * 2 > members.len()
+            let count = members.iter().filter(agrees).count() + usize::from(is_unlisted);
+            (count + guessed) * 2 > members.len() + guessed
         })
     }
 }

@@ -592,7 +592,8 @@ fn majority_commits(step: &ObservedStep) -> Option<TraceReason> {
     let has_index = |name: &str| (commit..u64::MAX).contains(&acked(name));
     let may_store =
         |name: &&String| has_index(name) || step.peer_has_entry(name, commit) != Some(false);
-    if step.is_majority(peers().filter(has_acked).filter(may_store)) {
+    let guessed = step.guessed_replicas(commit);
+    if step.is_majority_with(peers().filter(has_acked).filter(may_store), guessed) {
         return None;
     }
     let is_known = !step.cluster.line.is_server_unconfirmed
@@ -610,8 +611,8 @@ fn majority_commits(step: &ObservedStep) -> Option<TraceReason> {
             let count =
                 peers().filter(may_store).count() + usize::from(members.contains(step.server));
             TraceReason::new(key!("trace-commits-minority"))
-                .with("count", count)
-                .with("all", members.len())
+                .with("count", count + guessed)
+                .with("all", members.len() + guessed)
         }
         _ => TraceReason::new(key!("trace-commits-alone")),
     };

@@ -428,3 +428,57 @@ fn the_name_of_one_servers_file_is_a_voter_although_no_line_names_it() {
         assert!(!findings.contains("`server`"), "{findings}");
     }
 }
+
+/// Returns the lines in which server 1 of `servers` commits an entry that `copies` of them store.
+/// `members` is a further field of the leader's lines.
+fn commit(servers: usize, copies: usize, members: &str) -> String {
+    let leader = format!(r#""server":1,"role":"leader","term":1,"log":[1]{members}"#);
+    let request = r#""event":"receive","from":1,"message":{"type":"AppendEntries","term":1}"#;
+    let mut steps = vec![format!(r#"{leader},"event":"state","commit":0"#)];
+    for follower in 2..=servers {
+        let log = if follower <= copies { "[1]" } else { "[]" };
+        steps.push(format!(r#""server":{follower},{request},"term":1,"log":{log}"#));
+    }
+    steps.push(format!(r#"{leader},"event":"commit","commit":1"#));
+    steps.iter().map(|step| format!("{{{step}}}\n")).collect()
+}
+
+#[test]
+fn a_guessed_server_counts_for_a_commit_only_if_its_log_has_the_entry() {
+    let states: [(&[&str], bool); 7] = [
+        (&[r#""term":1,"log":[1]"#], true),
+        (&[r#""term":2,"log":[1,2]"#], true),
+        (&[r#""term":1,"log":[1]"#, r#""term":1"#], true),
+        (&[r#""term":1,"log":[1]"#, r#""term":2,"log":[2]"#], false),
+        (&[r#""term":2,"log":[2]"#], false),
+        (&[r#""term":1,"log":[]"#], false),
+        (&[r#""term":1"#], false),
+    ];
+    for ((servers, copies), (lines, has_entry)) in
+        tallies().flat_map(|tally| states.map(|state| (tally, state)))
+    {
+        let guess: String =
+            lines.iter().map(|state| format!("{{\"event\":\"state\",{state}}}\n")).collect();
+        let members = format!(r#","members":{:?}"#, Vec::from_iter(1..=servers));
+        for (members, guessed) in [("", usize::from(has_entry)), (&*members, 0)] {
+            let trace = format!("{guess}{}", commit(servers, copies, members));
+            let (_, findings) = check(TraceReader::default(), &[("node7", trace.as_bytes())]);
+            let (count, all) = (copies + guessed, servers + guessed);
+            let is_reported = findings.contains("commits entry 1");
+            assert_eq!(is_reported, 2 * count <= all, "{trace}{findings}");
+            let has_counts = findings.contains(&format!("only {count} of {all} logs"));
+            assert_eq!(has_counts, is_reported, "{trace}{findings}");
+        }
+    }
+}
+
+#[test]
+fn a_guessed_server_does_not_replace_a_missing_acknowledgment() {
+    let trace = r#"{"event":"state","term":1,"log":[1]}
+{"server":1,"event":"candidate","term":1,"log":[]}
+{"server":1,"event":"leader","term":1,"log":[1],"commit":0}
+{"server":1,"event":"receive","from":2,"term":1,"message":{"type":"AppendEntriesReply","term":1,"success":false}}
+{"server":1,"event":"commit","term":1,"log":[1],"commit":1}"#;
+    let (_, findings) = check(TraceReader::default(), &[("node3", trace.as_bytes())]);
+    assert!(findings.contains("commits entry 1"), "{findings}");
+}
