@@ -120,6 +120,35 @@ fn a_failed_test_leads_the_verdict() {
 }
 
 #[test]
+fn a_term_that_falls_after_the_first_test_may_be_a_killed_servers() {
+    let step = |server: u8, event: &str, term: u8| {
+        format!("{{\"server\":{server},\"event\":\"{event}\",\"term\":{term}}}\n")
+    };
+    let falling_terms = [step(1, "candidate", 7), step(1, "candidate", 1)].concat().repeat(2);
+    let faults = [(&*falling_terms, true), (TWO_LEADERS, false)];
+    let headings = ["Test (3B): name ...\n", "=== RUN   TestName\nTest (3B): name ...\n"];
+    for (heading, (fault, is_term)) in
+        headings.iter().flat_map(|heading| faults.map(|fault| (heading, fault)))
+    {
+        for faulty_test in 0..3 {
+            let clean = step(1, "candidate", 6);
+            let test = |nth| {
+                let steps = if nth == faulty_test { fault } else { &clean };
+                format!("{heading}{steps}  ... Passed --\n")
+            };
+            let trace: String = (0..3).map(test).collect();
+            let [text, json] = ["text", "json"].map(|format| {
+                run_cli_with_input(&["check", "-", "--format", format], trace.as_bytes())
+            });
+            assert_eq!((text.code, json.code), (Some(1), Some(1)), "{trace}");
+            let notes = text.err.matches("a killed server of the previous test").count();
+            assert_eq!(notes, usize::from(is_term && faulty_test > 0), "{trace}");
+            assert!(!(text.out + &json.out + &json.err).contains("killed"), "{trace}");
+        }
+    }
+}
+
+#[test]
 fn an_operator_is_asked_for_more_logs_rather_than_for_fields() {
     let log = file(
         "short.log",

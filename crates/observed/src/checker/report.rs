@@ -144,6 +144,8 @@ pub struct TraceRun {
     pub(super) coverage: Coverage,
     #[serde(default)]
     pub(super) has_failed: bool,
+    #[serde(default)]
+    pub(super) follows_test: bool,
     /// Each server's name and last known state, if the test failed without a violation.
     #[serde(default)]
     pub(crate) final_states: Vec<(String, FinalState)>,
@@ -160,6 +162,12 @@ impl TraceRun {
     #[must_use]
     pub fn has_failed(&self) -> bool {
         self.has_failed
+    }
+
+    /// Returns whether another test precedes this run's test in its file.
+    #[must_use]
+    pub fn follows_test(&self) -> bool {
+        self.follows_test
     }
 
     /// Returns the run's test and group for display, or `None` if it has neither.

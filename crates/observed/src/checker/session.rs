@@ -97,8 +97,9 @@ impl Session {
             self.finish_runs();
         }
         let runs = &mut self.report.runs;
-        let (run, checker) = self.checkers.entry(key).or_insert_with_key(|(_, group)| {
-            runs.push(TraceRun { group: group.clone(), ..TraceRun::default() });
+        let (run, checker) = self.checkers.entry(key).or_insert_with_key(|(test, group)| {
+            let (group, follows_test) = (group.clone(), test.has_predecessor());
+            runs.push(TraceRun { group, follows_test, ..TraceRun::default() });
             (runs.len() - 1, TraceChecker::default())
         });
         if *run >= MAX_RUNS {

@@ -22,6 +22,14 @@ pub(crate) struct TestId {
     function: Option<Rc<str>>,
 }
 
+impl TestId {
+    /// Returns whether another test precedes this one in its file. A `=== RUN` line advances the
+    /// ordinal even before the first test.
+    pub(crate) fn has_predecessor(&self) -> bool {
+        self.ordinal > usize::from(self.function.is_some())
+    }
+}
+
 /// The phrases by which we recognize the tester's failure messages. The tester prints some of them
 /// with `log.Fatal`, which ends the program without a `--- FAIL` line.
 const FAILURES: [&str; 8] = [
