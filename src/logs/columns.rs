@@ -158,66 +158,125 @@ impl Table {
         (last + 1 - capacity.max(MIN_SHOWN) as Index, capacity)
     }
 
-    /// Divides the width among the columns.
+    /// Divides the width among the columns. Each step gets the room that the previous ones leave: first
+    /// the entries at their narrowest, then the state machine, and then the empty columns. The rest
+    /// widens all entry columns.
     fn divide(&self, size: &LogSize, first: Option<Index>) -> Columns {
-        let ((detail, room), (min_font, max_font)) = (self.detail(), self.fonts());
-        let (first, capacity) = self.place(size, first);
-        let last_word = size.words.last().map_or(0, |(index, _)| *index);
-        let longest =
-            size.longest.max(last_word).max(self.opening.as_ref().unwrap_or(size).longest);
-        let longest = longest.min(MAX_COLUMNS) as usize;
-        let values = size.starting_at(first);
-        let shown = &values[..longest.min(capacity).max(MIN_SHOWN)];
-        // The empty columns yield their room: first for the state machine's last word, then for
-        // roomy letters and words that are as large as them, and then for the rest of the state machine.
-        let narrow = |value| size.column_width(value, min_font);
-        let roomy = |value| size.column_width(value, min_font / SMALL_EM).max(ROOMY_LETTER_REM);
-        let words = shown.iter().filter(|value| value.is_word()).count();
-        let legible: Width = if words > 0 { &roomy } else { &narrow };
-        let widest = shown.iter().copied().fold(size.last_applied, ValueSize::max);
-        let word = if detail.has_state_machine() { widest.state } else { 0.0 };
-        let beside = |width: Width| STATE_MACHINE_REM + room - total(shown, width);
-        let (one_word, all_words) =
-            (word.min(beside(&narrow)), (word * words as f64).min(beside(legible)));
-        let state_width = one_word.max(all_words).max(STATE_MACHINE_REM);
-        let room = room - (state_width - STATE_MACHINE_REM);
-        // On a projector, the larger labels take the width of the spare column, and not of the entries.
-        let spare = usize::from(self.placement != Placement::ProjectedSide);
-        let at_max_font = fitting(&values, room, &|value| value.entry * max_font);
-        let wanted = (MIN_COLUMNS.max(longest) + spare).max(at_max_font).min(capacity);
-        let values = &values[..wanted.min(fitting(&values, room, legible)).max(shown.len())];
-        // Each column grows by the same fraction of the way from its narrow width to its roomy one.
-        let growth = |value| (roomy(value) - narrow(value)).max(f64::EPSILON);
-        let fraction = (room - total(values, &narrow)) / total(values, &growth);
-        let width = |value: &ValueSize| narrow(*value) + fraction * growth(*value);
-        let fonts = values.iter().map(|value| (width(value) - GAP_REM) / value.entry);
+        let (detail, room) = self.detail();
+        let (start, capacity) = self.place(size, first);
+        let candidates = self.candidates(size, start);
+        let log_length = self.log_length(size);
+        let required = &candidates[..log_length.min(capacity).max(MIN_SHOWN)];
+
+        let state_width = self.state_width(size, required);
+        let entry_room = room - (state_width - STATE_MACHINE_REM);
+
+        let wanted = self.wanted_columns(&candidates, log_length, entry_room).min(capacity);
+        let legible = fitting(&candidates, entry_room, legible_width(required));
+        let shown = &candidates[..wanted.min(legible).max(required.len())];
+
+        let widths = stretch(shown, entry_room);
         Columns {
             detail,
-            first,
-            widths: values.iter().map(width).collect(),
+            first: start,
+            font: largest_font(shown, &widths),
+            widths,
             capacity,
-            font: fonts.fold(f64::INFINITY, f64::min),
             max_length: size.max_length,
-            has_words: !size.words.is_empty() || widest.is_word(),
+            has_words: !size.words.is_empty() || widest_value(size, required).is_word(),
             state_width,
         }
     }
+
+    /// Returns the most columns that the table can have from the index `start` on.
+    fn candidates(&self, size: &LogSize, start: Index) -> Vec<Candidate> {
+        let (min_font, _) = self.fonts();
+        let measure = |value| Candidate {
+            value,
+            narrow: size.column_width(value, min_font),
+            roomy: size.column_width(value, min_font / SMALL_EM).max(ROOMY_LETTER_REM),
+        };
+        size.starting_at(start).into_iter().map(measure).collect()
+    }
+
+    /// Returns the number of columns that the logs need. That includes words that are struck out, and
+    /// the logs with which a lesson page has opened.
+    fn log_length(&self, size: &LogSize) -> usize {
+        let last_word = size.words.last().map_or(0, |(index, _)| *index);
+        let at_opening = self.opening.as_ref().unwrap_or(size).longest;
+        size.longest.max(last_word).max(at_opening).min(MAX_COLUMNS) as usize
+    }
+
+    /// Returns the width of the state machine column. Its last word may narrow the required columns
+    /// as far as possible, but its other words must leave them legible.
+    fn state_width(&self, size: &LogSize, required: &[Candidate]) -> f64 {
+        let (detail, room) = self.detail();
+        let word =
+            if detail.has_state_machine() { widest_value(size, required).state } else { 0.0 };
+        let word_count = required.iter().filter(|column| column.value.is_word()).count();
+        let beside_narrow = STATE_MACHINE_REM + room - total(required, |column| column.narrow);
+        let beside_legible = STATE_MACHINE_REM + room - total(required, legible_width(required));
+        let last_word = word.min(beside_narrow);
+        let all_words = (word * word_count as f64).min(beside_legible);
+        last_word.max(all_words).max(STATE_MACHINE_REM)
+    }
+
+    /// Returns the number of columns that the table should have, including the empty ones.
+    fn wanted_columns(&self, candidates: &[Candidate], log_length: usize, room: f64) -> usize {
+        // On a projector, the larger labels take the width of the spare column, and not of the entries.
+        let spare = usize::from(self.placement != Placement::ProjectedSide);
+        let (_, max_font) = self.fonts();
+        let at_max_font = fitting(candidates, room, |column| column.value.entry * max_font);
+        (MIN_COLUMNS.max(log_length) + spare).max(at_max_font)
+    }
 }
 
-/// A function that returns the width of a value's column, in rem.
-type Width<'a> = &'a dyn Fn(ValueSize) -> f64;
-
-fn total(values: &[ValueSize], width: Width) -> f64 {
-    values.iter().copied().map(width).sum()
+/// An entry column that the table may show.
+struct Candidate {
+    value: ValueSize,
+    /// Its width at the smallest font size, in rem.
+    narrow: f64,
+    /// The width at which a word is as large as a letter, and a letter is roomy, in rem.
+    roomy: f64,
 }
 
-/// Returns how many of the first values fit into `room`.
-fn fitting(values: &[ValueSize], mut room: f64, width: Width) -> usize {
-    let overflows = |value: &ValueSize| {
-        room -= width(*value);
+/// Returns the widest value that these columns or the state machines show.
+fn widest_value(size: &LogSize, columns: &[Candidate]) -> ValueSize {
+    columns.iter().map(|column| column.value).fold(size.last_applied, ValueSize::max)
+}
+
+/// Returns the function for a column's least legible width. Among words, that is the roomy one.
+fn legible_width(required: &[Candidate]) -> impl Fn(&Candidate) -> f64 {
+    let has_words = required.iter().any(|column| column.value.is_word());
+    move |column| if has_words { column.roomy } else { column.narrow }
+}
+
+fn total(columns: &[Candidate], width: impl Fn(&Candidate) -> f64) -> f64 {
+    columns.iter().map(width).sum()
+}
+
+/// Returns how many of the first columns fit into `room`.
+fn fitting(columns: &[Candidate], mut room: f64, width: impl Fn(&Candidate) -> f64) -> usize {
+    let overflows = |column: &Candidate| {
+        room -= width(column);
         room < 0.0
     };
-    values.iter().position(overflows).unwrap_or(values.len())
+    columns.iter().position(overflows).unwrap_or(columns.len())
+}
+
+/// Returns the widths that fill `room`. Each column grows by the same fraction of the way from its
+/// narrow width to its roomy one.
+fn stretch(columns: &[Candidate], room: f64) -> Vec<f64> {
+    let growth = |column: &Candidate| (column.roomy - column.narrow).max(f64::EPSILON);
+    let fraction = (room - total(columns, |column| column.narrow)) / total(columns, growth);
+    columns.iter().map(|column| column.narrow + fraction * growth(column)).collect()
+}
+
+/// Returns the largest font size at which every value fits into its width, in rem.
+fn largest_font(columns: &[Candidate], widths: &[f64]) -> f64 {
+    let fonts =
+        columns.iter().zip(widths).map(|(column, width)| (width - GAP_REM) / column.value.entry);
+    fonts.fold(f64::INFINITY, f64::min)
 }
 
 #[cfg(test)]
