@@ -95,6 +95,14 @@ impl Table {
         (1..first).rev().take_while(overlaps).last()
     }
 
+    /// Returns the start of the page that is centered on `index`, or `None` if that is the last page.
+    pub(super) fn page_around(&self, index: Index) -> Option<Index> {
+        let reaches =
+            |start: &Index| index - start <= self.fit(Some(*start)).widths.len() as Index / 2;
+        let start = (1..=index).rev().take_while(reaches).last();
+        start.filter(|start| *start < self.fit(None).first)
+    }
+
     /// Fits the columns, and cuts values only if the recent entries would not fit otherwise.
     fn fit(&self, first: Option<Index>) -> Columns {
         let cut_to =
@@ -431,6 +439,27 @@ mod tests {
                 }
             }
         }
+    }
+
+    #[test]
+    fn the_page_around_an_index_shows_it() {
+        let words_then_letters = [vec![value("withdraw"); 14], vec![value("a"); 24]].concat();
+        let logs = seeds(0..150_u64).map(random_log).chain([(words_then_letters, 75.0)]);
+        for (log, width) in logs {
+            let table = table_of(&log, width);
+            for index in 1..=table.view(None).0.longest {
+                let window = table.view(table.page_around(index)).0;
+                assert!(window.indexes().contains(&index), "{log:?} in {width} rem: {window:?}");
+            }
+        }
+    }
+
+    #[test]
+    fn the_page_around_an_index_is_centered_or_follows_the_end() {
+        let table = table_of(&[value("a"); 100], 75.0);
+        let window = table.view(table.page_around(50)).0;
+        assert_eq!(window.first + window.columns / 2, 50);
+        assert_eq!((table.page_around(1), table.page_around(100)), (Some(1), None));
     }
 
     #[test]

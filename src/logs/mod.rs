@@ -110,10 +110,13 @@ pub fn Logs(props: &LogsProps) -> Html {
         _ => Placement::Side,
     };
     let before = layout::Logs::before_changes(cluster, past, stopped).unwrap_or(cluster).clone();
-    let table =
-        Table { cluster: cluster.clone(), before, opening: opening_size.clone(), width, placement };
+    let opening = opening_size.clone();
+    let table = Rc::new(Table { cluster: cluster.clone(), before, opening, width, placement });
     let (window, columns) = table.view(*first_index);
-    let page_before = Callback::from(move |first| table.page_before(first));
+    let [page_before, page_around] = [Table::page_before, Table::page_around].map(|find_page| {
+        let table = table.clone();
+        Callback::from(move |index| find_page(&table, index))
+    });
     let style = format!("--logs--font: {:.2}rem", columns.font);
     let logs = layout::Logs::new(cluster, window, past, stopped);
     let row = |row: &Rc<LogRow>| {
@@ -131,7 +134,7 @@ pub fn Logs(props: &LogsProps) -> Html {
     if is_large {
         return html! {
             <main class="logs large" ref={node} aria-label={label} {style}>
-                <Bar {window} {legend} cluster={cluster.clone()} {scroll_to} {page_before} />
+                <Bar {window} {legend} cluster={cluster.clone()} {scroll_to} {page_before} {page_around} />
                 { table }
             </main>
         };

@@ -44,6 +44,8 @@ pub(super) struct BarProps {
     pub(super) legend: Html,
     pub(super) cluster: Rc<Cluster>,
     pub(super) page_before: PageBefore,
+    /// The function from an index to the start of the page that is centered on it.
+    pub(super) page_around: Callback<Index, Option<Index>>,
     pub(super) scroll_to: Callback<Option<Index>>,
 }
 
@@ -51,7 +53,7 @@ pub(super) struct BarProps {
 #[component]
 pub(super) fn Bar(props: &BarProps) -> Html {
     let shared = use_shared();
-    let BarProps { window, legend, cluster, page_before, scroll_to } = props;
+    let BarProps { window, legend, cluster, page_before, page_around, scroll_to } = props;
     let [to_earlier, to_later] = paging(*window, page_before, scroll_to);
     let conflicts = layout::Logs::conflicts(cluster);
     let page = |key: Key, count: Index, none_key: Key, onclick: Callback<MouseEvent>| {
@@ -61,9 +63,10 @@ pub(super) fn Bar(props: &BarProps) -> Html {
         }
     };
     let conflict = conflicts.map(|(index, _)| {
-        let to = window.around(index);
+        let page_around = page_around.clone();
         let name = shared.texts.with(key!("logs-to-conflict"), &[("index", index.into())]);
-        html! { <Button class="danger" {name} onclick={scroll_to.reform(move |_| to)} /> }
+        let onclick = scroll_to.reform(move |_| page_around.emit(index));
+        html! { <Button class="danger" {name} {onclick} /> }
     });
     html! {
         <div class="logs-bar">

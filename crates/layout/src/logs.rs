@@ -81,14 +81,6 @@ impl LogWindow {
         (first < self.latest).then_some(first)
     }
 
-    /// Returns the first visible index of a window centered on `index`. Returns `None` if that
-    /// window reaches the end of the logs and should follow it from then on.
-    #[must_use]
-    pub fn around(self, index: Index) -> Option<Index> {
-        let first = index.saturating_sub(self.columns / 2).max(1);
-        (first < self.latest).then_some(first)
-    }
-
     /// Returns the number of columns to scroll per page. Consecutive pages overlap by one column.
     #[must_use]
     pub fn page(self) -> i64 {

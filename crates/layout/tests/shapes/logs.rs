@@ -116,7 +116,6 @@ fn a_window_scrolled_to_the_end_follows_it() {
     assert_eq!(window.moved(1), Some(901));
     assert_eq!(window.moved(-window.page()), Some(881));
     assert_eq!(window.moved(82), None);
-    assert_eq!((window.around(450), window.around(1_000)), (Some(440), None));
     assert_eq!(LogWindow::new(None, 20, 1_001).first, 983, "the window follows the end");
 }
 
