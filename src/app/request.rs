@@ -8,7 +8,7 @@ use yew::prelude::*;
 use crate::status::notice::NOTICE;
 use crate::ui::button::Button;
 use crate::ui::draft::use_draft;
-use crate::ui::field::{hand_back_keys, keep_keys, on_enter};
+use crate::ui::field::{hand_back_keys, keep_keys, leave_request_field, on_enter};
 use crate::ui::shared::{Shared, use_shared};
 
 /// What the field shows.
@@ -22,16 +22,19 @@ pub(super) struct Field {
     has_notice: bool,
     /// Whether that notice refuses the text. Leaving the field then dismisses it too.
     is_refused: bool,
+    /// The open lesson's ID and page index.
+    lesson_page: Option<(String, usize)>,
 }
 
 impl Field {
     pub(super) fn of(state: &AppState) -> Self {
-        let ui = state.ui();
+        let (ui, reading) = (state.ui(), state.lessons().open_reading());
         Self {
             typed: ui.typed_value().to_owned(),
             next_letter: ui.next_letter(),
             has_notice: ui.notice().is_some(),
             is_refused: ui.notice().is_some_and(Notice::is_about_value),
+            lesson_page: reading.map(|reading| (reading.lesson().slug.clone(), reading.page())),
         }
     }
 }
@@ -48,7 +51,7 @@ pub(super) struct RequestProps {
 pub(super) fn Request(props: &RequestProps) -> Html {
     let shared = use_shared();
     let node = use_node_ref();
-    let Field { ref typed, ref next_letter, has_notice, is_refused } = props.field;
+    let Field { ref typed, ref next_letter, has_notice, is_refused, ref lesson_page } = props.field;
     let value = use_draft(shared.draft(), typed);
     // A server's own button and the shortcut send the text too, so the focus follows the notice.
     use_effect_with((node.clone(), is_refused), |(node, is_refused)| {
@@ -56,6 +59,8 @@ pub(super) fn Request(props: &RequestProps) -> Html {
             keep_keys(node);
         }
     });
+    // A new page may put its own value into the field, and the arrows must go on through the lesson.
+    use_effect_with(lesson_page.clone(), |_| leave_request_field());
     let is_invalid = parse_typed_value(&value).is_err();
     let onblur = is_refused.then(|| {
         let shared = shared.clone();

@@ -33,7 +33,7 @@ pub fn use_keys(
                     && (is_for_clicker || !is_handled(event, &press))
                     && let Some(effect) = state.route_key(&press, screen)
                 {
-                    keyboard::take_key(event);
+                    keyboard::take_key(event, &press);
                     event.stop_propagation();
                     perform(effect, &shared, &onscreen);
                 }

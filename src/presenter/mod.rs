@@ -188,7 +188,7 @@ fn use_keys(send: &Callback<PresenterCommand>) {
                     keyboard::key_press(event, Window::Presenter, Screen::Projected)
                     && press.shortcut(Screen::Projected).is_some()
                 {
-                    keyboard::take_key(event);
+                    keyboard::take_key(event, &press);
                     send.emit(PresenterCommand::Key(press));
                 }
             })

@@ -19,6 +19,7 @@ use super::report::{add_details, report};
 use crate::lesson::custom;
 use crate::lesson::library::{FROM_A_FILE, Library};
 use crate::ui::device::use_wake_lock;
+use crate::ui::field::hand_back_keys;
 use crate::ui::presenter::PresenterState;
 use crate::ui::shared::Shared;
 use crate::ui::{browser, key_effect};
@@ -131,6 +132,12 @@ pub fn use_stage(
     use_presented(shared, is_presented);
     use_wake_lock(presenter.is_projected);
     use_pause_while(shared, presenter.is_blank, state.is_playing());
+    use_effect_with(presenter.is_blank, |&is_blank| {
+        // A key would otherwise be typed unseen.
+        if is_blank {
+            hand_back_keys();
+        }
+    });
     presenter
 }
 

@@ -2,9 +2,11 @@
 //! page's shortcuts. Refused text always keeps the focus.
 //!
 //! A field with `data-keeps-focus` takes one text after another, so Enter does not leave it. While it
-//! is [idle](IdleField), the keys that control playback do. Enter leaves any other field.
+//! is [idle](IdleField), the keys that control playback act as shortcuts. Enter leaves any other field.
 
-use app_state::keys::IdleField;
+use std::cell::Cell;
+
+use app_state::keys::{IdleField, KeyPress};
 use gloo_events::{EventListener, EventListenerOptions, EventListenerPhase};
 use js_sys::{Function, JSON};
 use wasm_bindgen::JsCast;
@@ -19,24 +21,41 @@ const DIALOG: &str = ".panel, .lessons, [role=dialog]";
 /// The attribute of a field that Enter does not leave.
 const KEEPS_FOCUS: &str = "data-keeps-focus";
 
-/// The class of such a field from Enter until the user edits it or enters it again.
+/// The class of such a field from Enter or a shortcut until the user edits, clicks or leaves it.
 const SENT: &str = "sent";
+
+/// The selector of the field for a client request's value.
+const REQUEST_FIELD: &str = ".request-value";
+
+thread_local! {
+    /// Whether the latest pointer press came from a mouse. Some laptops report a coarse pointer even then.
+    static USES_MOUSE: Cell<bool> = const { Cell::new(false) };
+}
 
 /// Installs the behavior that all fields with [`KEEPS_FOCUS`] share in this window.
 pub(crate) fn watch_fields() {
     let Some(window) = web_sys::window() else { return };
     let options = EventListenerOptions { phase: EventListenerPhase::Capture, passive: false };
-    for name in ["keydown", "input", "focusin", "mousedown"] {
+    for name in ["keydown", "input", "focusout", "mousedown"] {
         EventListener::new_with_options(&window, name, options, on_field_event).forget();
     }
+    EventListener::new_with_options(&window, "pointerdown", options, record_pointer).forget();
+}
+
+fn record_pointer(event: &Event) {
+    USES_MOUSE.set(property(event, "pointerType").is_some_and(|kind| kind == "mouse"));
 }
 
 fn on_field_event(event: &Event) {
     let target = event.target_dyn_into::<Element>();
     let Some(field) = target.filter(|field| field.has_attribute(KEEPS_FOCUS)) else { return };
     let Some(press) = event.dyn_ref::<KeyboardEvent>() else {
-        // This fails only for an invalid class name.
-        let _ = field.class_list().remove_1(SENT);
+        // When the user switches to another window, the field stays the focused element of this one.
+        let is_window_switch = event.type_() == "focusout" && focused().as_deref() == Some(&field);
+        if !is_window_switch {
+            // This fails only for an invalid class name.
+            let _ = field.class_list().remove_1(SENT);
+        }
         return;
     };
     match press.key().as_str() {
@@ -67,10 +86,34 @@ pub(crate) fn unsent_text(field: &NodeRef) -> Option<String> {
 }
 
 /// Keeps or releases the focus after Enter has sent the focused field's text. On a touch screen, it
-/// is always released, which closes the keyboard.
+/// is released to close the keyboard, unless the user has a mouse.
 pub(crate) fn finish_text() {
-    let kept = focused().filter(|field| field.has_attribute(KEEPS_FOCUS) && !has_touch_screen());
+    let is_touch = has_touch_screen() && !USES_MOUSE.get();
+    keep_idle_or_leave(focused().filter(|field| field.has_attribute(KEEPS_FOCUS) && !is_touch));
+}
+
+/// Keeps or releases the focus of an idle field after a key has acted as a shortcut.
+pub(super) fn finish_shortcut(press: &KeyPress) {
+    if let Some(field) = focused().filter(|field| idle_state(field).is_some()) {
+        keep_idle_or_leave(press.keeps_focus(is_request_field(&field)).then_some(field));
+    }
+}
+
+/// Marks the field that keeps the focus as idle, whatever text the page puts into it. Without one,
+/// releases the focus.
+fn keep_idle_or_leave(kept: Option<HtmlElement>) {
     if kept.and_then(|field| field.class_list().add_1(SENT).ok()).is_none() {
+        hand_back_keys();
+    }
+}
+
+fn is_request_field(field: &HtmlElement) -> bool {
+    field.matches(REQUEST_FIELD) == Ok(true)
+}
+
+/// Takes the focus away from the request field, if it has it.
+pub(crate) fn leave_request_field() {
+    if focused().as_ref().is_some_and(is_request_field) {
         hand_back_keys();
     }
 }

@@ -98,16 +98,14 @@ pub(crate) fn key_press(event: &Event, window: Window, screen: Screen) -> Option
     // On a Russian layout, the key of the period types a letter, which may begin a value.
     let types_letter = !event.key().is_ascii() && !press.has_control;
     let idle = target.as_ref().and_then(field::idle_state).filter(|_| !types_letter);
-    let leaves_field = idle.is_some_and(|field| press.leaves(field, screen));
-    Some(if leaves_field { KeyPress { claim: Claim::None, ..press } } else { press })
+    let is_shortcut = idle.is_some_and(|field| press.passes_through(field, screen));
+    Some(if is_shortcut { KeyPress { claim: Claim::None, ..press } } else { press })
 }
 
-/// Takes a key for its shortcut. If the focus is in an idle field, it leaves that field.
-pub(crate) fn take_key(event: &Event) {
+/// Takes a key for its shortcut. If the focus is in an idle field, the key decides whether it stays.
+pub(crate) fn take_key(event: &Event, press: &KeyPress) {
     event.prevent_default();
-    if browser::focused().is_some_and(|focused| field::idle_state(&focused).is_some()) {
-        field::hand_back_keys();
-    }
+    field::finish_shortcut(press);
 }
 
 /// Returns the focused element's use for a key.

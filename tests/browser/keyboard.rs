@@ -163,9 +163,12 @@ fn a_setting_can_be_corrected_after_enter() {
     field.click();
     page.press(&["Enter"]);
     page.press_chord(&["Control", "z"]);
-    assert!(field.property("value") == "3" && !field.has_focus());
+    assert!(field.property("value") == "3" && field.has_focus());
     page.press_chord(&["Control", "z"]);
     assert_eq!(field.property("value"), "6", "each number was applied once");
+    page.press(&["Backspace", "5", "Enter", "Space"]);
+    assert!(field.property("value") == "5" && !field.has_focus(), "Space leaves a setting");
+    page.wait_until("the clock runs", |state| state.playing);
 }
 
 #[test]

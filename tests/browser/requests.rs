@@ -1,7 +1,9 @@
 //! Tests submitting client requests from the page.
 
+use test_support::cases::seeds;
+
 use crate::catalog::{pattern, t};
-use crate::page::{PHONE, Page, State};
+use crate::page::{LAPTOP, PHONE, Page, REDUCED_MOTION, State, TABLET};
 
 /// Returns whether every server has exactly this log and has committed all of it.
 fn all_committed(state: &State, log: &str) -> bool {
@@ -71,7 +73,9 @@ fn values_can_be_typed_in_a_row_and_the_clicker_still_works() {
     page.script::<()>(TYPE_AT_ONCE, &["pizza".into(), ".5".into()]);
     assert_eq!(log(), "x=1 c_2 pizza .5");
     page.press_chord(&["Control", "z"]);
-    assert_eq!((log().as_str(), field.has_focus()), ("x=1 c_2 pizza", false));
+    assert_eq!(log(), "x=1 c_2 pizza");
+    page.press(&["Backspace", "1", "Enter"]);
+    assert_eq!(log(), "x=1 c_2 pizza .1", "the restored text can be corrected");
 
     // Without a leader, the text stays in the field.
     page.click("Crash leader");
@@ -84,19 +88,146 @@ fn values_can_be_typed_in_a_row_and_the_clicker_still_works() {
         let events = page.state().events;
         page.press(&[key]);
         page.wait_until(key, |state| state.events > events);
-        assert!(!field.has_focus(), "{key} leaves the field");
+        assert_eq!(field.has_focus(), key != "PageDown", "after {key}");
+    }
+}
+
+/// Presses a key, or a chord such as `Control+z`.
+fn press(page: &Page, keys: &str) {
+    page.press_chord(&keys.split('+').collect::<Vec<_>>());
+}
+
+#[test]
+fn no_value_runs_as_shortcuts_after_any_steps_by_keyboard() {
+    const KEYS: [&str; 8] = [
+        "ArrowRight",
+        "ArrowRight",
+        "ArrowRight",
+        "ArrowLeft",
+        "Space",
+        "Control+z",
+        "Control+y",
+        "Enter",
+    ];
+    for (seed, is_presented) in seeds(0..2_u64).zip([false, true]) {
+        let page = Page::open_with(LAPTOP, REDUCED_MOTION, &format!("seed={seed}&speed=20"));
+        page.wait_for_leader();
+        page.click("Pause");
+        if is_presented {
+            page.click(t!("button-present"));
+        }
+        let field = page.find("textbox", t!("request-value"));
+        field.click();
+        let text = || field.property("value").as_str().unwrap_or_default().to_owned();
+        let (mut random, mut pressed) = (seed, Vec::new());
+        for _ in 0..6 {
+            let typed = text() + "c2";
+            page.press(&["c", "2"]);
+            assert_eq!(text(), typed, "seed {seed} after {pressed:?}");
+            page.press(&["Enter"]);
+            for _ in 0..4 {
+                // Knuth's linear congruential generator.
+                random = random.wrapping_mul(6_364_136_223_846_793_005).wrapping_add(1);
+                let key = KEYS[(random >> 33) as usize % KEYS.len()];
+                press(&page, key);
+                pressed.push(key);
+                assert!(field.has_focus(), "seed {seed} after {pressed:?}");
+            }
+        }
+        assert!(page.state().servers.iter().all(|server| server.alive == "up"));
     }
 }
 
 #[test]
-fn sending_closes_the_keyboard_of_a_touch_screen() {
-    let page = Page::open_on(PHONE, "seed=42&speed=5");
+fn a_field_stays_idle_while_another_window_has_the_focus() {
+    let page = Page::open("seed=42&speed=20");
     page.wait_for_leader();
-    page.show_all_controls();
+    page.click("Pause");
+    let before = page.state().servers;
     let field = page.find("textbox", t!("request-value"));
-    field.type_text("x=1");
+    field.click();
+    page.press(&["x", "Enter"]);
+    // A browser sends these events on a switch, and leaves the field as the document's active element.
+    let switch = "for (const name of ['focusout', 'focusin'])
+        document.activeElement.dispatchEvent(new FocusEvent(name, { bubbles: true }));";
+    page.script::<()>(switch, &[]);
+    press(&page, "Control+z");
+    assert_eq!((page.state().servers, field.property("value")), (before, "x".into()));
+
+    page.press(&["Tab"]);
+    press(&page, "Shift+Tab");
+    page.press(&["End", "ArrowLeft", "y"]);
+    assert_eq!(field.property("value"), "yx", "a field that was left is entered for editing");
+}
+
+#[test]
+fn a_new_lesson_page_takes_the_focus_out_of_the_field() {
+    let page = Page::open_with(LAPTOP, REDUCED_MOTION, "lesson=uses");
+    let field = page.find("textbox", t!("request-value"));
+    field.click();
     page.press(&["Enter"]);
-    assert!(field.property("value") == "" && !field.has_focus());
+    assert!(field.has_focus());
+    for number in [2, 3] {
+        page.until("the arrow turns the page", |page| {
+            page.press(&["ArrowRight"]);
+            page.lesson_position() == Some(("uses".to_owned(), number))
+        });
+        assert_eq!(page.count(".request-value:focus"), 0);
+    }
+}
+
+#[test]
+fn a_blank_screen_takes_the_focus_out_of_the_field() {
+    let page = Page::open("seed=42&speed=1000");
+    page.click(t!("button-present"));
+    let field = page.find("textbox", t!("request-value"));
+    field.type_text("x");
+    // Like a key in the presenter window, this one does not pass through the field.
+    let blank =
+        "document.body.dispatchEvent(new KeyboardEvent('keydown', { key: 'b', bubbles: true }));";
+    page.script::<()>(blank, &[]);
+    page.until("the screen is blank", |page| page.count(".room-blank") == 1 && !field.has_focus());
+    page.press(&["b"]);
+    assert_eq!((page.count(".room-blank"), field.property("value")), (0, "x".into()));
+}
+
+#[test]
+fn a_seats_prompt_takes_the_focus_out_of_the_field() {
+    let page = Page::open_with(LAPTOP, REDUCED_MOTION, "seed=42&speed=20");
+    let leader = page.wait_for_leader();
+    page.click("Pause");
+    let seat = if leader.name == "S3" { "S4" } else { "S3" };
+    page.server_action(seat, t!("seat-take", server = seat)).click();
+    let field = page.find("textbox", t!("request-value"));
+    field.click();
+    page.press(&["x", "Enter"]);
+    page.until("the seat is asked", |page| {
+        assert!(field.has_focus());
+        page.press(&["ArrowRight"]);
+        page.count(".seat-question") > 0
+    });
+    assert!(!field.has_focus());
+}
+
+#[test]
+fn sending_closes_the_keyboard_of_a_touch_screen_unless_a_mouse_is_in_use() {
+    for screen in [PHONE, TABLET] {
+        let page = Page::open_on(screen, "seed=42&speed=5");
+        page.wait_for_leader();
+        if screen == PHONE {
+            page.show_all_controls();
+        }
+        let field = page.find("textbox", t!("request-value"));
+        for is_mouse in [false, true, false] {
+            if is_mouse {
+                field.click()
+            } else {
+                field.tap()
+            }
+            page.press(&["x", "=", "1", "Enter"]);
+            assert_eq!((field.property("value"), field.has_focus()), ("".into(), is_mouse));
+        }
+    }
 }
 
 #[test]

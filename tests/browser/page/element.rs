@@ -159,9 +159,19 @@ impl<'a> Element<'a> {
     /// # Panics
     /// Panics if it is disabled, hidden or covered.
     pub fn click(&self) {
-        let target: Result<(f64, f64), String> = self.run(include_str!("../scripts/aim.js"), &[]);
-        let (x, y) = target.unwrap_or_else(|reason| panic!("{} {reason}", self.name));
+        let (x, y) = self.aim();
         self.page.click_at(x, y);
+    }
+
+    /// Taps the element's center with a finger.
+    pub fn tap(&self) {
+        let (x, y) = self.aim();
+        self.page.tap_at(x, y);
+    }
+
+    fn aim(&self) -> (f64, f64) {
+        let target: Result<(f64, f64), String> = self.run(include_str!("../scripts/aim.js"), &[]);
+        target.unwrap_or_else(|reason| panic!("{} {reason}", self.name))
     }
 
     /// Selects the option that starts with the given text. This clicks the option instead of typing

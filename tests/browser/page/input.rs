@@ -48,6 +48,16 @@ impl Page {
         ]);
     }
 
+    /// Taps a position with a finger.
+    pub fn tap_at(&self, x: f64, y: f64) {
+        for (kind, points) in [("touchStart", json!([{ "x": x, "y": y }])), ("touchEnd", json!([]))]
+        {
+            let touch = json!({ "type": kind, "touchPoints": points });
+            self.browser.devtools("Input.dispatchTouchEvent", touch);
+        }
+        self.has_pending_input.set(true);
+    }
+
     /// Moves the mouse to the middle of the first element that matches `selector`.
     pub fn point_at(&self, selector: &str) {
         let script = "const it = document.querySelector(arguments[0]).getBoundingClientRect();

@@ -36,7 +36,7 @@ pub enum Claim {
 pub enum IdleField {
     /// It has no text.
     Empty,
-    /// Enter has sent its text, and there has been no edit since.
+    /// Enter has sent its text or a shortcut has passed through it, and there has been no edit since.
     Sent,
 }
 
@@ -64,9 +64,9 @@ pub enum Screen {
 }
 
 impl KeyPress {
-    /// Returns whether this key leaves an idle field and acts as a shortcut.
+    /// Returns whether this key passes through an idle field and acts as a shortcut.
     #[must_use]
-    pub fn leaves(&self, field: IdleField, screen: Screen) -> bool {
+    pub fn passes_through(&self, field: IdleField, screen: Screen) -> bool {
         match self.key.as_str() {
             // In a field that the user has emptied, undo restores the text.
             "z" | "Z" | "y" | "Y" => self.has_control && field == IdleField::Sent,
@@ -76,6 +76,15 @@ impl KeyPress {
             "." => self.is_presenting(screen),
             _ => false,
         }
+    }
+
+    /// Returns whether an idle field keeps the focus when this key acts as a shortcut. After undo or
+    /// redo, the user may correct the text, and after a step they may type the next request. The Page
+    /// keys and the period always leave, because their user may walk away with a clicker.
+    #[must_use]
+    pub fn keeps_focus(&self, is_request_field: bool) -> bool {
+        let is_step = matches!(self.key.as_str(), " " | "ArrowLeft" | "ArrowRight");
+        self.has_control || (is_request_field && is_step)
     }
 
     fn is_presenting(&self, screen: Screen) -> bool {

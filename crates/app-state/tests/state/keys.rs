@@ -180,7 +180,7 @@ fn escape_closes_the_consequences_of_a_wrong_reply_before_it_leaves_the_projecto
 }
 
 #[test]
-fn only_playback_and_undo_leave_an_idle_field() {
+fn only_playback_and_undo_pass_through_an_idle_field() {
     let named = [
         "ArrowLeft",
         "ArrowRight",
@@ -202,13 +202,21 @@ fn only_playback_and_undo_leave_an_idle_field() {
         (Window::Presenter, Screen::Page, ".|"),
     ] {
         for (field, undo) in [(IdleField::Empty, ""), (IdleField::Sent, "Y|Z|y|z")] {
-            let leaving = |has_control| {
+            // Returns the shortcuts that keep the focus, and those that leave the field.
+            let shortcuts = |has_control, is_request_field| {
                 let presses = keys.iter().map(|key| KeyPress { has_control, ..press(key, window) });
-                let leaving = presses.filter(|press| press.leaves(field, screen));
-                leaving.map(|press| press.key).collect::<Vec<_>>().join("|")
+                let (keeping, leaving): (Vec<_>, Vec<_>) = presses
+                    .filter(|press| press.passes_through(field, screen))
+                    .partition(|press| press.keeps_focus(is_request_field));
+                [keeping, leaving].map(|presses| {
+                    presses.into_iter().map(|press| press.key).collect::<Vec<_>>().join("|")
+                })
             };
-            assert_eq!(leaving(false), format!(" |{period}ArrowLeft|ArrowRight|PageUp|PageDown"));
-            assert_eq!(leaving(true), undo);
+            let all = format!(" |{period}ArrowLeft|ArrowRight|PageUp|PageDown");
+            assert_eq!(shortcuts(false, false), ["", &all]);
+            let clicker = format!("{period}PageUp|PageDown");
+            assert_eq!(shortcuts(false, true), [" |ArrowLeft|ArrowRight", &clicker]);
+            assert_eq!([shortcuts(true, false), shortcuts(true, true)], [[undo, ""]; 2]);
         }
     }
 }
