@@ -91,7 +91,7 @@ pub fn App(props: &AppProps) -> Html {
     let background = BackgroundProps {
         state: AppState::clone(&state),
         current,
-        has_work: state.has_work(),
+        work_count: state.work_count(),
         embedded: props.embedded,
         onprovide,
     };

@@ -4,7 +4,7 @@
 //! on in any tab is also saved in local storage, so that it can be restored on a later visit.
 
 use std::cell::RefCell;
-use std::mem::{Discriminant, discriminant};
+use std::mem::{Discriminant, discriminant, replace};
 
 use app_state::{Action, AppState, Notice, RunAction, Speed, StorageError, UiAction};
 use gloo_events::EventListener;
@@ -129,8 +129,9 @@ struct Autosave {
     latest: Option<AppState>,
     /// Whether `latest` has unsaved changes.
     is_dirty: bool,
-    /// Whether `latest` may replace the saved state of an earlier visit.
-    has_work: bool,
+    /// The amount of the user's work in `latest`. With any, it may replace the saved state of an
+    /// earlier visit.
+    work_count: u64,
     saved_at_ms: f64,
     /// The kind of error that was reported last, which is not reported again.
     warned: Option<Discriminant<StorageError>>,
@@ -157,11 +158,12 @@ impl Autosave {
         let write = |storage: Option<Storage>| {
             storage.is_some_and(|storage| storage.set_item(SESSION_KEY, text).is_ok())
         };
-        let written = [write(session_storage()), self.has_work && write(local_storage())];
+        let has_work = self.work_count > 0;
+        let written = [write(session_storage()), has_work && write(local_storage())];
         if !written.contains(&true) {
             return Err(StorageError::NotSaved(Sentence::of(key!("store-no-room"))));
         }
-        if error.is_none() && self.has_work && !written[1] {
+        if error.is_none() && has_work && !written[1] {
             return Err(StorageError::OnlyInTab);
         }
         error.map_or(Ok(()), |sentence| Err(StorageError::PartlySaved(sentence)))
@@ -171,7 +173,7 @@ impl Autosave {
 /// Saves the state as it changes. Nothing is saved when the app is embedded in another page, so
 /// that a demo in a slide deck never overwrites the user's own work.
 #[hook]
-pub fn use_autosave(state: &AppState, shared: &Shared, has_work: bool, embedded: bool) {
+pub fn use_autosave(state: &AppState, shared: &Shared, work_count: u64, embedded: bool) {
     let autosave = use_memo((), |()| RefCell::new(Autosave::default()));
     {
         let (autosave, shared) = (autosave.clone(), shared.clone());
@@ -184,11 +186,12 @@ pub fn use_autosave(state: &AppState, shared: &Shared, has_work: bool, embedded:
             }
             let before = autosave.latest.replace(state.clone());
             autosave.is_dirty = !embedded;
-            autosave.has_work = has_work;
+            let has_new_work = replace(&mut autosave.work_count, work_count) != work_count;
             if state.timeline().is_scrubbing() {
                 return;
             }
             let is_due = !state.is_playing()
+                || has_new_work
                 || before.is_none_or(|before| user_acted(&before, state))
                 || now_ms() - autosave.saved_at_ms > INTERVAL_MS;
             if let Err(error) = if is_due { autosave.save() } else { Ok(()) }

@@ -23,7 +23,7 @@ const MAX_UNRENDERED_US: Micros = 100_000;
 pub struct Store {
     state: AppState,
     calm: AppState,
-    has_work: bool,
+    work_count: u64,
     /// The number of states that have needed a render.
     revision: u64,
     /// The virtual time of the last of them.
@@ -44,15 +44,15 @@ impl Store {
             calm: state.clone(),
             rendered_at: state.cluster().now(),
             state,
-            has_work: false,
+            work_count: 0,
             revision: 0,
         }
     }
 
-    /// Returns whether the user has done any [work](Action::is_work) since the page loaded.
+    /// Returns how many actions since the page loaded were the user's [work](Action::is_work).
     #[must_use]
-    pub fn has_work(&self) -> bool {
-        self.has_work
+    pub fn work_count(&self) -> u64 {
+        self.work_count
     }
 
     /// Returns the state for the parts of the page that do not show routine events, such as
@@ -108,7 +108,7 @@ impl Reducible for Store {
 
     fn reduce(self: Rc<Self>, action: Action) -> Rc<Self> {
         let is_tick = matches!(action, Action::Clock(ClockAction::Tick(_)));
-        let has_work = self.has_work || action.is_work(&self.state);
+        let work_count = self.work_count + u64::from(action.is_work(&self.state));
         let state = self.state.clone().after(action);
         if state == self.state {
             return self;
@@ -120,7 +120,7 @@ impl Reducible for Store {
             (self.revision + 1, state.cluster().now())
         };
         let calm = if stays_calm { &self.calm } else { &state };
-        Rc::new(Self { calm: calm.clone(), state, has_work, revision, rendered_at })
+        Rc::new(Self { calm: calm.clone(), state, work_count, revision, rendered_at })
     }
 }
 

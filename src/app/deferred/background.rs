@@ -47,8 +47,8 @@ pub struct BackgroundProps {
     pub state: AppState,
     /// The callback that returns the state after every dispatched action, even between two renders.
     pub current: Callback<(), AppState>,
-    /// Whether the user has done anything that is worth saving over an earlier session.
-    pub has_work: bool,
+    /// The number of the user's actions that are worth saving over an earlier session.
+    pub work_count: u64,
     /// Whether the page is embedded in another page.
     pub embedded: bool,
     /// The callback that receives the [`Provided`] values whenever they change.
@@ -79,7 +79,7 @@ const STYLE: &str = include_styles!(
 pub fn Background(props: &BackgroundProps) -> Html {
     let shared = use_shared();
     let (state, embedded) = (&props.state, props.embedded);
-    use_autosave(state, &shared, props.has_work, embedded);
+    use_autosave(state, &shared, props.work_count, embedded);
     use_links(&shared, state, embedded);
     use_focus_fallback();
     use_slide(&shared, state, embedded);
