@@ -2,6 +2,7 @@
 
 use crate::accessibility;
 use crate::catalog::{loader_text, t};
+use crate::engines::{Engine, crash};
 use crate::page::{LAPTOP, Page};
 
 /// Makes Yew panic when it next inserts a node, for as long as the URL has a seed.
@@ -53,4 +54,46 @@ fn a_panic_offers_a_reload_and_then_a_fresh_start() {
 fn the_presenter_window_reports_a_panic_too() {
     let prepare = |page: &Page| page.add_init_script(BREAK);
     wait_for_message(&Page::open_prepared(LAPTOP, prepare, "?presenter&seed=3"));
+}
+
+#[test]
+fn a_trap_in_the_projector_view_costs_one_click() {
+    crash::a_crash_in_the_projector_view(Engine::Chromium);
+}
+
+#[test]
+fn a_trap_in_a_rooms_lesson_costs_one_click() {
+    crash::a_crash_in_a_rooms_lesson(Engine::Chromium);
+}
+
+#[test]
+fn work_that_is_not_a_command_is_saved_at_once_while_the_clock_runs() {
+    let page = Page::open("seed=3&speed=1000");
+    page.press(&["b"]);
+    for name in ["first", "second"] {
+        page.find("textbox", t!("bookmark-name")).type_text(name);
+        page.press(&["Enter"]);
+        page.button(t!("bookmark-go", name = name));
+    }
+    assert!(page.state().playing);
+    page.script::<()>("opening.stop('simulated failure');", &[]);
+    page.reload();
+    page.browser_errors();
+    page.press(&["b"]);
+    page.button(t!("bookmark-go", name = "second"));
+}
+
+#[test]
+fn an_error_in_another_script_does_not_stop_the_page() {
+    let page = Page::open("seed=3&speed=10");
+    page.wait_for_leader();
+    let fail = "addEventListener('click', () => { throw new Error('from an extension'); });
+        Promise.reject(new Error('from an extension'));";
+    page.script::<()>(fail, &[]);
+    page.click("Crash leader");
+    page.wait_until("there is a new leader", |state| {
+        state.servers.iter().any(|server| server.alive == "crashed") && state.leader().is_some()
+    });
+    assert_eq!(page.count("dialog:modal"), 0);
+    assert!(page.browser_errors().iter().any(|error| error.contains("from an extension")));
 }

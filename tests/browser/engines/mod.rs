@@ -5,6 +5,7 @@
 //! sizes of elements. Set `RAFT_WORKSHOP_SCREENSHOTS` to a directory to save a screenshot at each
 //! checkpoint.
 
+pub mod crash;
 mod launch;
 pub mod scenarios;
 pub mod speaker;
@@ -32,7 +33,8 @@ in_each_engine![
     scenarios::a_room_on_a_phone,
     scenarios::the_single_file,
     scenarios::slides,
-    scenarios::the_report_of_a_crash,
+    crash::a_crash_in_the_projector_view,
+    crash::a_crash_in_a_rooms_lesson,
     speaker::a_custom_lesson_in_a_link_and_a_deck,
     speaker::copied_embed_code_plays_a_script,
 ];

@@ -284,19 +284,3 @@ pub fn slides(engine: Engine) {
     in_frame(&format!("{APP}.playing === 'false' && {APP}.events > 0"));
     go_forward_to(3);
 }
-
-pub fn the_report_of_a_crash(engine: Engine) {
-    let (window, _host) = open(engine, "seed=42");
-    window.script::<bool>(
-        "const rejection = new Event('unhandledrejection');
-         rejection.reason = new WebAssembly.RuntimeError('simulated failure');
-         return dispatchEvent(rejection);",
-    );
-    window.until("find('dialog').textContent.includes('simulated failure')");
-    let hidden_height: u32 = window.script(
-        "const report = find('dialog .opening-say');
-         return report.scrollHeight - report.clientHeight;",
-    );
-    assert!(hidden_height <= 1, "{hidden_height} px of the report are cut off");
-    assert!(window.rects("dialog .opening-say")[0].fits(PROJECTOR));
-}

@@ -15,7 +15,7 @@ use std::{
 
 use anyhow::{Context, Result, anyhow, ensure};
 
-use super::styles;
+use super::{guard, styles};
 use crate::{
     project, shell,
     tools::{self, Need, optimizer::Optimizer, toolbox::Toolbox},
@@ -49,7 +49,8 @@ const FEATURES: [&str; 6] = [
     "--enable-sign-ext",
 ];
 
-/// Compiles the inlined stylesheets, and then splits the page's module if Trunk builds a release.
+/// Compiles the inlined stylesheets, splits the page's module if Trunk builds a release, and adds the
+/// [`guard`] to the scripts.
 ///
 /// # Errors
 /// Fails if any argument is given, a tool cannot be installed, or the build output is not as
@@ -60,12 +61,21 @@ pub fn run(mut arguments: lexopt::Parser) -> Result<()> {
     }
     let page = project::page_dir();
     styles::compile_in(&page)?;
-    if env::var("TRUNK_PROFILE").is_ok_and(|profile| profile != "release") {
-        return Ok(());
+    let is_debug = env::var("TRUNK_PROFILE").is_ok_and(|profile| profile != "release");
+    if !is_debug {
+        split(&page)?;
     }
+    for name in [&hashed_name(&page, ".js")?, "presenter", "trace-viewer"] {
+        guard::append_to(&page.join(format!("{name}.js")))?;
+    }
+    Ok(())
+}
+
+/// Splits the page's module in the directory `page`, and shrinks all modules there.
+fn split(page: &Path) -> Result<()> {
     let toolbox = Toolbox::with(NEEDS)?;
-    let name = hashed_name(&page, "_bg.wasm")?;
-    rename_script(&page, &name)?;
+    let name = hashed_name(page, "_bg.wasm")?;
+    rename_script(page, &name)?;
     // The path is `PROFILE/BINARY.wasm`. The Cargo profile and the binary are both called `page`.
     // The profile is selected in `index.html`.
     let module = project::target_dir()?.join(tools::WASM_TARGET).join("page/page.wasm");
@@ -85,7 +95,7 @@ pub fn run(mut arguments: lexopt::Parser) -> Result<()> {
     let loader = loader.replace("page_", &format!("{name}_"));
     fs::write(page.join(format!("{name}.js")), with_loader(&script, &loader)?)?;
     let optimizer = Optimizer::find();
-    let others = other_modules(&page, &name)?;
+    let others = other_modules(page, &name)?;
     thread::scope(|scope| {
         let others = scope.spawn(|| others.iter().try_for_each(|it| optimizer.shrink(it, it, &[])));
         for (part, file) in MODULES {
