@@ -97,6 +97,8 @@ fn webkit(home: &TempDir) -> (Browser, Vec<HelperProcess>) {
     command.env("DISPLAY", format!(":{}", number.trim())).env("GDK_BACKEND", "x11");
     // The virtual display has neither a GPU nor an accessibility bus.
     command.env("WEBKIT_DISABLE_DMABUF_RENDERER", "1").env("NO_AT_BRIDGE", "1");
+    // A background compilation can corrupt the stack; see "The WebKit bug" in docs/contributing.md.
+    command.env("JSC_useConcurrentJIT", "false");
     let (driver, url) = start_driver(command, home);
     // The driver sometimes misses the end of a navigation, so the tests wait for it themselves.
     (Browser::connect(&url, json!({ "pageLoadStrategy": "none" })), vec![driver, display])
