@@ -86,6 +86,9 @@ fn saved_runs_keep_their_elections_commits_and_replies() {
         "rules-6-0.1.8/1-values-in-a-row",
         "rules-6-0.1.8/2-script",
         "rules-6-0.1.8/3-request-task",
+        "rules-6-0.1.9/1-values-between-steps",
+        "rules-6-0.1.9/2-script",
+        "rules-6-0.1.9/3-lesson-after-a-crash",
     ] {
         let (events, stderr) = play(&fixture(&format!("{name}.json")));
         let lines = fs::read_to_string(fixture(&format!("{name}.story")));

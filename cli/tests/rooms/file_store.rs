@@ -435,6 +435,25 @@ fn a_stored_room_keeps_the_values_that_follow_a_request_task() {
     assert_eq!(totals(&room, &play), [(1, 1, 1, 1), (2, 2, 0, 2)]);
 }
 
+/// The store has one revealed vote and two typed values. Two of its tabs were reloaded after a trap.
+#[test]
+fn a_stored_room_keeps_the_work_of_reloaded_tabs() {
+    let host = host_with_store(include_bytes!("fixtures/format-2-reloaded.rooms"));
+    let (room, journal) = room_and_journal(&host, "77CFMW", "26b11d34e7b88c12e949eddba2279402");
+    let names: Vec<_> = room.participants.values().map(|one| &*one.name).collect();
+    assert_eq!(names, ["Player 1", "玩家 2"]);
+    assert_eq!((room.number, &room.poll, room.locked), (20, &None, false));
+    assert_eq!((journal.posts().len(), journal.scored().len()), (3, 1));
+    let (run, shown) = (&room.tables[0].run, &room.tables[0].shown);
+    assert_eq!((run.acts.len(), shown.place, &*shown.checksum), (13, 15, "c662f4d46257e973"));
+    for (action, value) in run.acts.iter().skip(10).zip(["R", "x=6", "y_8"]) {
+        assert!(format!("{action:?}").contains(value), "{action:?}");
+    }
+    let mut play = RolePlay::default();
+    play.catch_up(&journal);
+    assert_eq!(totals(&room, &play), [(2, 1, 1, 1), (1, 2, 0, 1)]);
+}
+
 #[test]
 fn a_store_in_a_newer_format_is_rejected_and_left_alone() {
     let dir = TempDir::new("format-3");

@@ -120,6 +120,10 @@ fn rules_6_files_and_links_keep_their_outcomes() {
     assert_outcomes_kept("rules-6-0.1.6", ["1-staged-lesson", "2-script", "3-left-lesson"]);
     assert_outcomes_kept("rules-6-0.1.7", ["1-typed-values", "2-script", "3-figure-8"]);
     assert_outcomes_kept("rules-6-0.1.8", ["1-values-in-a-row", "2-script", "3-request-task"]);
+    assert_outcomes_kept(
+        "rules-6-0.1.9",
+        ["1-values-between-steps", "2-script", "3-lesson-after-a-crash"],
+    );
 }
 
 /// Opens a release's browser storage, and checks the outcome of its current branch.
@@ -133,6 +137,14 @@ fn checked_session(release: &str) -> Stored {
     let expected = parse(&fixture(&format!("{release}/expected.json")));
     assert_eq!(outcome, text(&expected["storage.json"]));
     session
+}
+
+#[test]
+fn the_storage_of_0_1_9_keeps_its_branches_and_its_bookmark() {
+    let branches = checked_session("rules-6-0.1.9").branches;
+    assert_eq!(branches.len(), 3);
+    let mut bookmarks = branches.iter().flat_map(|branch| &branch.bookmarks);
+    assert!(bookmarks.any(|bookmark| &*bookmark.name == "书签 1"));
 }
 
 #[test]
