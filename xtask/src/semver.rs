@@ -9,7 +9,7 @@ use crate::{
 };
 
 /// The commit of the last release.
-const LAST_RELEASE: &str = "1a58cce5";
+const LAST_RELEASE: &str = "f614d088";
 
 /// The crates whose public API is stable.
 const LIBRARIES: [&str; 13] = [
