@@ -212,7 +212,7 @@ fn a_duplicated_vote() {
          deliver S3->S1",
         expect![[r#"
             S1’s RequestVote to S2 is duplicated: two copies are in flight.
-            [§5.2, §5.4.1 S2 repeats its vote for S1: the request came again, and it already voted for S1 in term 1. (The message is a duplicate.)]
+            [§5.2, §5.4.1 S2 repeats its vote for S1: the request came again, and it already voted for S1 in term 1. (The network duplicated this message.)]
             [§5.2 S1 receives S2’s vote again: it counts only once, so S1 still has 2 and needs 3.]
         "#]],
     );

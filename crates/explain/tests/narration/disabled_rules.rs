@@ -110,7 +110,7 @@ fn example(rule: BreakableRule) -> (String, Expect) {
                  deliver S1->S2!",
             ),
             expect![[r#"
-                §5.3 S2 deletes index 2. Raft forbids this, because nothing in the request conflicts with its log. (The message is a duplicate.)
+                §5.3 S2 deletes index 2. Raft forbids this, because nothing in the request conflicts with its log. (The network duplicated this message.)
             "#]],
         ),
         BreakableRule::UpToDateCheck => (

@@ -76,7 +76,7 @@ fn check_lines(lines: &[Explanation], events: &[Event]) {
     assert!(lines.len() <= reactions * MAX_SENTENCES_PER_REACTION + others, "{lines:#?}");
     for line in lines {
         assert_sentence(&line.text);
-        let sentence = line.text.trim_end_matches(" (The message is a duplicate.)");
+        let sentence = line.text.trim_end_matches(" (The network duplicated this message.)");
         assert!(sentence.chars().count() <= 200, "{sentence:?}");
         assert!(line.rule.is_none() || line.section.contains('§'), "{line:?}");
         assert_eq!(line.at, events[0].at);
