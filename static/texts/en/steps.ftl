@@ -337,14 +337,14 @@ entry-safe-uncommitted = { entry-name } cannot be lost: no leader has committed 
 entry-lost = { entry-name } is lost: every future leader will have a different entry at index { $conflict }, so it can never be committed.
 entry-leader-lacks = { entry-name } can still be lost: leader { $server } lacks it, and its next write will erase every copy that it reaches.
 entry-leader-conflicts = { entry-name } can still be lost: leader { $server } has a conflicting entry, and overwrites every copy that it reaches.
-entry-outvoted = { entry-name } can still be lost: { $server } lacks it, and { $when ->
-        [later] could later win
-       *[now] could win
-    } an election with { $count ->
+entry-outvoted = { entry-name } can still be lost: { $server } lacks it, and could win an election with { $count ->
         [0] its own vote
         [1] the vote of { $servers }
        *[other] the votes of { $servers }
-    }.
+    }{ $when ->
+        [later] , once enough servers recover or reconnect.
+       *[now] .
+    }
 entry-unwritten = { entry-name } can still be lost: it is on disk at { entry-copies }, and crashes would erase the other copies.
 entry-unprotected = { entry-name } may still be lost: Raft guarantees nothing with a safety rule disabled or a faulty server.
 entry-committed-unprotected = { entry-name } is committed, but unprotected: a disabled rule or a faulty server has voided Raft’s guarantee.

@@ -303,7 +303,7 @@ entry-lost = { entry-name }已丢失：今后的每个领导者在索引 { $conf
 entry-leader-lacks = { entry-name }仍可能丢失：领导者 { $server } 没有它，其下一次写入会在所到达的每台服务器上删除它。
 entry-leader-conflicts = { entry-name }仍可能丢失：领导者 { $server } 有一个冲突的条目，会在所到达的每台服务器上取代它。
 entry-outvoted = { entry-name }仍可能丢失：{ $server } 没有它，却{ $when ->
-        [later] 可能在以后
+        [later] 可能在所需服务器恢复运行或连通后，
        *[now] 可能
     }{ $count ->
         [0] 凭自己的一票

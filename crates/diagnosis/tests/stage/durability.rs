@@ -132,7 +132,7 @@ fn figure_8_gets_the_papers_answers() {
         “a” at index 1 can still be lost: leader S5 has a conflicting entry, and overwrites every copy that it reaches.
         “b” at index 1 can still be lost: S2 lacks it, and could win an election with the votes of S3 and S4.
 
-        “a” at index 1 can still be lost: S5 lacks it, and could later win an election with the votes of S1, S2 and S3.
+        “a” at index 1 can still be lost: S5 lacks it, and could win an election with the votes of S1, S2 and S3, once enough servers recover or reconnect.
         “b” at index 1 can still be lost: leader S1 has a conflicting entry, and overwrites every copy that it reaches.
 
         “a” at index 1 can still be lost: leader S5 has a conflicting entry, and overwrites every copy that it reaches.
