@@ -38,9 +38,10 @@ pub(super) fn ServerLog(props: &ServerLogProps) -> Html {
     let LogRow { server, applied, machine, progress, has_committed, cells } = &*props.row;
     let number = |it: Option<Index>| it.map_or_else(|| "–".to_owned(), |it| it.to_string());
     let has_crashed = server.state == NodeState::Crashed;
+    let fits = |text: &str| state_width(text, props.columns.has_words) <= props.columns.state_width;
     let values = [
         number(server.commit),
-        if has_crashed { status(texts, server) } else { ending(machine, &props.columns) },
+        if has_crashed { status(texts, server) } else { ending(machine, fits) },
         number(*applied),
         number(progress.map(|it| it.0)),
         number(progress.map(|it| it.1)),
@@ -48,7 +49,9 @@ pub(super) fn ServerLog(props: &ServerLogProps) -> Html {
     let value = |&nth: &usize| {
         let changed = (nth == 0 && *has_committed).then_some("changed");
         let words = (nth == STATE_MACHINE && props.columns.has_words).then_some("words");
-        html! { <td class={classes!("log-extra", changed, words)}>{ &values[nth] }</td> }
+        let overhangs =
+            (values[nth].starts_with('…') && !fits(&values[nth])).then_some("overhangs");
+        html! { <td class={classes!("log-extra", changed, words, overhangs)}>{ &values[nth] }</td> }
     };
     let last = server.log.last_index();
     let ends_earlier = last > 0 && cells.iter().all(|(_, status)| *status == CellStatus::Empty);
@@ -71,18 +74,13 @@ pub(super) fn ServerLog(props: &ServerLogProps) -> Html {
 }
 
 /// Returns the latest values of a state machine that fit into its column. If even the last one is too
-/// long, it is cut like an entry.
-fn ending(summary: &Values, columns: &Columns) -> String {
-    let fits = |text: &str| state_width(text, columns.has_words) <= columns.state_width;
-    let mut text = summary.clone().ending(fits).plain();
-    let last = text.trim_start_matches('…').to_owned();
-    for length in (1..layout::text_length(&last)).rev() {
-        if fits(&text) {
-            break;
-        }
-        text = layout::shortened(last.clone(), length);
-    }
-    text
+/// long, it is cut like an entry. The “…” for older values costs it no characters, and may overhang.
+fn ending(summary: &Values, fits: impl Fn(&str) -> bool) -> String {
+    let text = summary.clone().ending(&fits).plain();
+    let (mark, latest) = text.strip_prefix('…').map_or(("", &*text), |latest| ("…", latest));
+    let cut_to = |length| layout::shortened(latest.to_owned(), length);
+    let length = (1..=layout::text_length(latest)).rfind(|length| fits(&cut_to(*length)));
+    format!("{mark}{}", cut_to(length.unwrap_or(1)))
 }
 
 /// Renders a server's role and term. The Logs view hides the server cards, so this element also
@@ -173,4 +171,54 @@ fn describe(texts: &Texts, term: Term, payload: &Payload, state: &str) -> String
     let value = payload.members().map_or_else(|| short_value(payload), |it| it.to_string());
     let args = [("value", value.into()), ("term", term.into()), ("known", state.into())];
     texts.with(key!("logs-entry"), &args)
+}
+
+#[cfg(test)]
+mod tests {
+    use cluster::Command;
+    use raft::Value;
+    use test_support::cases::seeds;
+    use test_support::harness::TestCluster;
+    use test_support::{typed_value, value};
+
+    use super::*;
+    use crate::logs::detail::STATE_MACHINE_REM;
+    use crate::ui::number::tests::random;
+
+    fn state_after(writes: &[Value]) -> Values {
+        let mut sim = TestCluster::in_hold_mode(1);
+        sim.elect_manually(1);
+        for write in writes {
+            sim.apply(Command::Request(None, *write));
+        }
+        let leader = sim.cluster.leaders().next().expect("the server leads");
+        Values::of_state(&leader.volatile().state_machine)
+    }
+
+    #[test]
+    fn omitted_values_are_marked_at_no_cost_to_the_last_one() {
+        for seed in seeds(0..600_u64) {
+            let pick = |nth: u8| typed_value(random((seed, nth), 9) as usize);
+            let writes: Vec<Value> = (0..=(seed % 4) as u8).map(pick).collect();
+            let (state, last) = (state_after(&writes), writes[writes.len() - 1]);
+            let width = STATE_MACHINE_REM + (seed % 23) as f64 * 0.25;
+            let fits = |text: &str| state_width(text, true) <= width;
+            let (shown, alone) = (ending(&state, fits), ending(&state_after(&[last]), fits));
+            let context = format!("seed {seed}: {shown} for {state:?} in {width} rem");
+            let has_all = shown == state.plain() || state.plain() == last.as_str();
+            assert_eq!(shown.starts_with('…'), !has_all, "{context}");
+            assert!(fits(&shown) || shown == format!("…{alone}"), "{context}");
+            assert!(fits(&alone) && shown.contains(&alone), "{context}");
+            assert_eq!(alone == last.as_str(), fits(last.as_str()), "{context}");
+        }
+    }
+
+    #[test]
+    fn a_variable_that_was_assigned_long_ago_is_shown_or_marked() {
+        for count in 1..150 {
+            let writes = [vec![value("x=1")], vec![value("y=2"); count]].concat();
+            let shown = ending(&state_after(&writes), |_| true);
+            assert!(shown == "x=1 y=2" || shown == "…y=2", "{shown} after {count} writes");
+        }
+    }
 }

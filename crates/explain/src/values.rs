@@ -66,11 +66,12 @@ impl Values {
     /// each variable's latest value. Otherwise it lists the commands in order.
     #[must_use]
     pub fn of_state(state: &StateMachine) -> Self {
-        let skipped = state.values().len().saturating_sub(MAX_SUMMARIZED);
-        Self::summary(state.values().skip(skipped).collect())
+        Self::summary(state.values())
     }
 
-    fn summary(commands: Vec<&Value>) -> Self {
+    fn summary<'a>(commands: impl ExactSizeIterator<Item = &'a Value>) -> Self {
+        let skipped = commands.len().saturating_sub(MAX_SUMMARIZED);
+        let commands: Vec<&Value> = commands.skip(skipped).collect();
         let are_assignments = commands.iter().all(|command| variable(command.as_str()).is_some());
         let are_letters = commands.iter().copied().all(is_letter);
         let mut labels: Vec<String> = Vec::new();
@@ -81,7 +82,7 @@ impl Values {
             labels.push(command.to_string());
         }
         let separator = if are_assignments { Some(" ") } else { are_letters.then_some("") };
-        Self { labels, separator, are_assignments, ..Self::default() }
+        Self { labels, separator, are_assignments, has_earlier: skipped > 0, later: 0 }
     }
 
     /// Returns the state that `server` returned as `text` to a read in this moment.
@@ -114,9 +115,7 @@ impl Values {
         let others = nodes.iter().map(|node| state_of(Some(node)).collect());
         let found = [own].into_iter().chain(others).find_map(|state| prefix_spelling(state, text));
         let result = match found {
-            Some(mut commands) => {
-                Self::summary(commands.split_off(commands.len().saturating_sub(MAX_SUMMARIZED)))
-            }
+            Some(commands) => Self::summary(commands.into_iter()),
             None => {
                 let labels = text.chars().map(String::from).collect();
                 Self { labels, separator: Some(""), ..Self::default() }
