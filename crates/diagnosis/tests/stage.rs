@@ -8,6 +8,7 @@ mod stage {
     mod backstage;
     mod causes;
     mod claims;
+    mod commits;
     mod course;
     mod durability;
     mod experiments;

@@ -354,11 +354,16 @@ event-holds-back =
     }, but that alone does not protect an earlier term’s entry from being overwritten. One from term { $term } must commit first.
 event-learns-commit =
     { $server } { $subjects ->
-        [several] commit
-       *[single] commits
-    } { event-applies }: { $entries ->
-        [configuration] the leader announced the commit. A configuration takes effect earlier, when it is stored
-       *[commands] a follower applies entries only after the leader announces their commit
+        [several] apply
+       *[single] applies
+    } { event-applies }: a follower applies entries only after learning of the leader’s commit.
+event-marks-committed =
+    { $server } { $subjects ->
+        [several] mark
+       *[single] marks
+    } { event-applies } as committed: { $entries ->
+        [configuration] the leader announced it. A configuration takes effect earlier, when stored
+       *[other] a follower learns of commits only from the leader
     }.
 
 ## Reads (§8)
@@ -437,7 +442,7 @@ event-stores-chunk =
     } so far.
 event-installs = { $server } replaces its log with the leader’s snapshot up to index { $last }: the leader has discarded the entries that it lacks.
 event-installs-and-keeps = { $server } installs the snapshot up to index { $last }: it keeps any entries that follow.
-event-snapshot-known = { $server } does not need this snapshot data: it has already received or committed it.
+event-snapshot-known = { $server } does not need this snapshot data: it has already received or applied it.
 event-next-chunk =
     { $received ->
         [0] { $server } restarts the snapshot transfer: { $follower } has no part of it.
@@ -636,6 +641,7 @@ behavior-commits =
         [0] { $server } commits up to index { $last }
        *[other] { $server } commits up to index { $last } and applies { $values }
     }
+behavior-applies = { $server } applies { event-applies }
 behavior-accepts = { $server } accepts { $leader }’s AppendEntries
 behavior-removes =
     { $server } deletes { $count ->

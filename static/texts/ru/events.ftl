@@ -331,11 +331,16 @@ event-holds-back =
     }, но запись прошлого терма это ещё не защищает от замены. Сначала нужно зафиксировать запись терма { $term }.
 event-learns-commit =
     { $server } { $subjects ->
-        [several] фиксируют
-       *[single] фиксирует
-    } { event-applies }: { $entries ->
-        [configuration] о фиксации сообщил лидер. Конфигурация действует раньше, с момента записи в журнал
-       *[commands] фолловер применяет записи, только когда лидер сообщит об их фиксации
+        [several] применяют
+       *[single] применяет
+    } { event-applies }: фолловер применяет записи, лишь узнав, что лидер их зафиксировал.
+event-marks-committed =
+    { $server } { $subjects ->
+        [several] относят
+       *[single] относит
+    } { event-applies } к зафиксированным: { $entries ->
+        [configuration] так сообщил лидер. Конфигурация действует раньше, с момента записи
+       *[other] о фиксации фолловер узнаёт только от лидера
     }.
 
 ## Reads (§8)
@@ -410,7 +415,7 @@ event-sends-snapshot = { $server } отправляет { $follower } снапш
 event-stores-chunk = { $server } сохраняет фрагмент снапшота { $leader } до записи { $last }: получено значений — { $received }.
 event-installs = { $server } заменяет журнал снапшотом лидера до записи { $last }: недостающие ему записи лидер уже удалил.
 event-installs-and-keeps = { $server } устанавливает снапшот до записи { $last }: следующие записи, если они есть, он сохраняет.
-event-snapshot-known = { $server } не нужны эти данные снапшота: он их уже получил или зафиксировал.
+event-snapshot-known = { $server } не нужны эти данные снапшота: он их уже получил или применил.
 event-next-chunk =
     { $received ->
         [0] { $server } отправляет снапшот заново: у { $follower } нет ни одного фрагмента.
@@ -600,6 +605,7 @@ behavior-commits =
         [0] { $server } фиксирует журнал до индекса { $last }
        *[other] { $server } фиксирует журнал до индекса { $last } и применяет { $values }
     }
+behavior-applies = { $server } применяет { event-applies }
 behavior-accepts = { $server } принимает AppendEntries от { $leader }
 behavior-removes =
     { $server } удаляет { $count ->

@@ -256,9 +256,10 @@ event-holds-back =
         [few] 半数服务器
        *[most] 多数派
     }已存有它，但这不足以防止之前任期的条目被覆盖。必须先提交一个任期 { $term } 的条目。
-event-learns-commit = { $server } 提交{ event-applies }：{ $entries ->
-        [configuration] 领导者通告了提交。配置在写入日志时就已生效
-       *[commands] 领导者通告提交后，跟随者才应用条目
+event-learns-commit = { $server } 应用{ event-applies }：跟随者得知领导者已提交后才应用。
+event-marks-committed = { $server } 将{ event-applies }标为已提交：{ $entries ->
+        [configuration] 领导者已通告。配置在写入时就已生效
+       *[other] 跟随者只能从领导者处得知
     }。
 
 ## Reads (§8)
@@ -333,7 +334,7 @@ event-sends-snapshot = { $server } 向 { $follower } 发送到索引 { $last } �
 event-stores-chunk = { $server } 保存 { $leader } 的一个快照分块（到索引 { $last } 为止）：目前已收到 { $received } 个值。
 event-installs = { $server } 用领导者到索引 { $last } 为止的快照替换自己的日志：它缺少的条目已被领导者丢弃。
 event-installs-and-keeps = { $server } 安装到索引 { $last } 为止的快照：其后如有条目，它会保留。
-event-snapshot-known = { $server } 不需要这些快照数据：它已经收到或提交过了。
+event-snapshot-known = { $server } 不需要这些快照数据：它已经收到或应用过了。
 event-next-chunk =
     { $received ->
         [0] { $server } 从头发送快照：{ $follower } 还没有任何分块。
@@ -519,6 +520,7 @@ behavior-commits =
         [0] { $server } 提交到索引 { $last }
        *[other] { $server } 提交到索引 { $last } 并应用{ $values }
     }
+behavior-applies = { $server } 应用{ event-applies }
 behavior-accepts = { $server } 接受 { $leader } 的 AppendEntries
 behavior-removes =
     { $server } 删除{ $count ->

@@ -109,7 +109,7 @@ fn healing_names_the_deposed_leader_and_the_lost_entry() {
         A request is stuck at the old leader S1: only S5 reaches a majority. Send a client request, then heal the network.
         S5 appends “b” at index 1: the client waits until a majority acknowledges it.
         S5 commits “b” at index 1: S3’s reply confirms that a majority stores it.
-        S3 commits “b” at index 1: a follower applies entries only after the leader announces their commit.
+        S3 applies “b” at index 1: a follower applies entries only after learning of the leader’s commit.
         A request is stuck at the old leader S1: only S5 reaches a majority. Heal the network.
         The network is healed: no link is blocked anymore.
         S2 overwrites the uncommitted “a” with “b”: the leader’s log wins.
@@ -361,7 +361,7 @@ fn a_join_says_why_the_server_waits_and_when_it_votes() {
         S6 has caught up. S1 appends C-old,new: every decision now needs a majority of S1, S2, S3, S4 and S5 and a majority of S1, S2, S3, S4, S5 and S6.
         S1 commits “C-old,new” at index 2: with S6, majorities of both C-old and C-new store the log that far.
         The membership change is complete: S6 now votes, and a majority is 4 of 6.
-        S4 commits “C-new” at index 3: the leader announced the commit. A configuration takes effect earlier, when it is stored.
+        S4 marks “C-new” at index 3 as committed: the leader announced it. A configuration takes effect earlier, when stored.
         S1 is the leader of term 1. Its heartbeats keep the followers from timing out.
     "#]]);
 }

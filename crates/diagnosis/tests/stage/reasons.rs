@@ -213,7 +213,7 @@ fn indexes(list: &str) -> Vec<Index> {
 fn a_commit_names_the_terms_indexes_and_values_of_the_log() {
     let (mut commits, mut with_terms, mut with_duplicates) = (0, 0, 0);
     narrations(|steps, line| {
-        let verbs = [" commits “", " commit “"];
+        let verbs = [" commits “", " applies “", " apply “", " marks “", " mark “"];
         let Some((subject, rest)) = verbs.iter().find_map(|it| line.split_once(it)) else {
             return true;
         };

@@ -10,8 +10,9 @@ use cluster::{Cluster, Settings};
 use explain::Narration;
 use raft::EntryId;
 use test_support::cases::{has_fresh_seeds, seeds};
-use text::Texts;
+use text::{Locale, Texts};
 
+use super::commits::Language;
 use super::presenter::{FIRST_EXPERT, Presenter};
 
 const SEQUENCES: u32 = 400;
@@ -52,6 +53,9 @@ const RARE_CASES: &[&str] = &[
     "cluster 3;boot! S1 term 1;boot! S3 term 2 voted S2 log a@1;hold;break vote-once;break up-to-date-check;timeout S1;deliver all",
     "cluster 3;set membership single;hold;break commit-before-change;timeout S1;deliver all;deliver all;remove S3",
     "cluster 3;set membership single;hold;break commit-before-change;timeout S1;deliver all;deliver all;add S4",
+    "request \"a\";settle;crash S2;restart S2;heartbeat S1;deliver all",
+    "forge S1->S2 AppendEntries term 1 entries b@1 commit 1;deliver all",
+    "cluster 3;boot S1 term 2 log a@2;boot S2 term 2 log a@2;boot S3 term 2 log b@1;hold;break log-matching-check;timeout S1;settle;request \"c\";settle;heartbeat S1;deliver all",
 ];
 
 /// Returns the English texts with `⟦name⟧` in front of each sentence and of each of its variants, and
@@ -109,6 +113,7 @@ pub fn describe(cluster: &Cluster) -> String {
 /// The first occurrence of each sentence, in the narration line and in the history.
 struct Occurrences {
     texts: Texts,
+    languages: Vec<Language>,
     found: BTreeMap<(String, &'static str), String>,
 }
 
@@ -169,6 +174,11 @@ impl Occurrences {
             true => state.past().iter().filter(|moment| moment.place >= start).cloned().collect(),
             false => state.history().branch().moments(start..state.position()),
         };
+        // Only a leader commits. A follower learns of the commit, and applies the entry.
+        for language in &self.languages {
+            report.iter().for_each(|report| language.check_narration(report));
+            moments.iter().for_each(|moment| language.check_history(moment));
+        }
         for moment in moments {
             let lines =
                 explain::explain_step_with_state(&self.texts, &moment.before, &moment.events);
@@ -241,7 +251,8 @@ fn follow_up(presenter: &mut Presenter, state: &AppState, nth: u64) -> Vec<Actio
 #[test]
 fn every_sentence_can_be_said() {
     let (texts, names) = marked_texts();
-    let mut occurrences = Occurrences { texts, found: BTreeMap::new() };
+    let languages = Locale::all().map(Language::new).collect();
+    let mut occurrences = Occurrences { texts, languages, found: BTreeMap::new() };
     let count = test_support::cases::cases(SEQUENCES).cases.into();
     for seed in seeds(0..count) {
         let mut presenter = Presenter::new(seed % FIRST_EXPERT + FIRST_EXPERT);

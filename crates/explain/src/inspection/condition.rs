@@ -99,7 +99,7 @@ impl Condition {
             Self::NoConflict => [key!("step-check-no-conflict"), key!("step-check-conflict")],
             Self::NewEntries => [key!("step-check-new-entries"), key!("step-check-no-new-entries")],
             Self::LeaderCommit => {
-                [key!("step-check-leader-commit"), key!("step-check-nothing-to-commit")]
+                [key!("step-check-leader-commit"), key!("step-check-nothing-to-apply")]
             }
             Self::IsLeader => [key!("step-check-leader"), key!("step-check-does-not-lead")],
             Self::Relevant => [key!("step-check-relevant"), key!("step-check-outdated")],

@@ -46,7 +46,8 @@ fn commit_args(
     ]
 }
 
-/// Explains that a follower advanced its commit index after learning the leader's commit index.
+/// Explains that a follower learned the leader's commit index. The sentence says what the follower
+/// does, and not that the entries are committed, because it may have been misled.
 pub(crate) fn follower_commit(
     narrator: &Narrator<'_>,
     reaction: &Reaction<'_>,
@@ -54,7 +55,7 @@ pub(crate) fn follower_commit(
 ) -> Option<Explanation> {
     let mut args = commit_args(narrator, reaction, reaction.effects.commit?);
     if let Some(violation) = narrator.diverged_from_leader(reaction, leader) {
-        let behavior = key!("behavior-commits");
+        let behavior = key!("behavior-applies");
         return Some(narrator.explain_violations(
             Rule::FollowCommitIndex,
             behavior,
@@ -62,10 +63,15 @@ pub(crate) fn follower_commit(
             vec![violation],
         ));
     }
-    if reaction.effects.applied.iter().any(|(_, payload)| payload.members().is_some()) {
+    let key = if reaction.effects.applied.iter().any(|(_, payload)| payload.members().is_some()) {
         args.push(("entries", "configuration".into()));
-    }
-    let text = narrator.for_receivers(key!("event-learns-commit"), &args);
+        key!("event-marks-committed")
+    } else if args.contains(&("applied", 0_usize.into())) {
+        key!("event-marks-committed")
+    } else {
+        key!("event-learns-commit")
+    };
+    let text = narrator.for_receivers(key, &args);
     Some(Explanation::for_rule(Rule::FollowCommitIndex, text).notable())
 }
 

@@ -247,17 +247,17 @@ fn a_request_is_replicated_committed_and_answered() {
             §5.3 S1 replies to the client: “x” is committed.
             [§5.3 S1 learns that S3 stores its log up to index 1: that was committed already, without waiting for this reply.]
             §5.3 S2 appends “y” at index 2: the logs match up to index 1, and a leader sends whatever follows.
-            §5.3 S2 commits “x” at index 1: a follower applies entries only after the leader announces their commit.
+            §5.3 S2 applies “x” at index 1: a follower applies entries only after learning of the leader’s commit.
             §5.3 S2 appends “z” at index 3: it skips the request’s entries up to index 2, which it already stores.
             §5.3, §5.4.2 S1 commits “y” at index 2: S2’s reply confirms that a majority stores it.
             §5.3 S1 replies to the client: “y” is committed.
             §5.3, §5.4.2 S1 commits “z” at index 3: S2’s reply confirms that a majority stores it.
             §5.3 S1 replies to the client: “z” is committed.
             §5.3 S3 appends “y z” at indexes 2–3: the logs match up to index 1, and a leader sends whatever follows.
-            §5.3 S3 commits “x” at index 1: a follower applies entries only after the leader announces their commit.
+            §5.3 S3 applies “x” at index 1: a follower applies entries only after learning of the leader’s commit.
             [§5.3 S3 keeps its log as it is: it already stores this entry, and only a conflict deletes entries.]
             [§5.2 S1 sends AppendEntries for term 1: it includes entries for S3, because a leader resends whatever is unacknowledged.]
-            §5.3 S2 commits “y z” at indexes 2–3: a follower applies entries only after the leader announces their commit.
+            §5.3 S2 applies “y z” at indexes 2–3: a follower applies entries only after learning of the leader’s commit.
             [§5.3 S1 receives S2’s acknowledgment: no new entry is confirmed.]
         "#]],
     );
@@ -283,7 +283,7 @@ fn several_entries_at_once() {
             §5.3 S2 appends “a b” at indexes 1–2: a leader sends each follower whatever its log lacks.
             §5.3, §5.4.2 S1 commits “a b” at indexes 1–2: S2’s reply confirms that a majority stores them.
             §5.3 S1 replies to the clients: “a b” are committed.
-            §5.3 S2 commits “a b” at indexes 1–2: a follower applies entries only after the leader announces their commit.
+            §5.3 S2 applies “a b” at indexes 1–2: a follower applies entries only after learning of the leader’s commit.
         "#]],
     );
 }
@@ -450,11 +450,11 @@ fn a_deposed_leader_returns() {
             [§5.2 S3 sends AppendEntries for term 2: it includes entries for S1 and S2, because a leader resends whatever is unacknowledged.]
             §5.1 Leader S1 steps down: it must follow S3, which leads the higher term 2.
             §5.3 S1 overwrites indexes 1–2 with “d”: its own entry from term 1 conflicts with leader S3’s log. The old entries were never committed.
-            §5.3 S1 commits “d” at index 1: a follower applies entries only after the leader announces their commit.
+            §5.3 S1 applies “d” at index 1: a follower applies entries only after learning of the leader’s commit.
             The client gets no reply from S1: it cannot know whether “b c” will be committed.
             [§5.2 S2 recognizes S3 as the leader of term 2: followers learn who won from the winner’s own messages.]
             §5.3 S2 overwrites indexes 1–2 with “d”: its own entry from term 1 conflicts with leader S3’s log. The old entries were never committed.
-            §5.3 S2 commits “d” at index 1: a follower applies entries only after the leader announces their commit.
+            §5.3 S2 applies “d” at index 1: a follower applies entries only after learning of the leader’s commit.
         "#]],
     );
 }
@@ -614,7 +614,7 @@ fn lost_duplicated_and_forged_messages() {
             A message is injected into the network: S1’s AppendEntries to S2.
             [§5.2 S2 recognizes S1 as the leader of term 1: followers learn who won from the winner’s own messages. (The message was injected.)]
             §5.3 S2 appends “b c” at indexes 1–2: a leader sends each follower whatever its log lacks.
-            §5.3 S2 commits “b” at index 1: a follower applies entries only after the leader announces their commit.
+            §5.3 S2 applies “b” at index 1: a follower applies entries only after learning of the leader’s commit.
         "#]],
     );
 }

@@ -86,7 +86,7 @@ fn a_single_server_change() {
             [§5.3 S1 learns that S4 stores its log up to index 1: this reply answers a request that did not carry the later entries.]
             diss. §4.1 S1 changes the members to S1, S2, S3 and S4: only one server differs, so old and new majorities always overlap.
             §5.3 S2 appends “C-new” at index 2: the logs match up to index 1, and a leader sends whatever follows.
-            §5.3 S2 commits index 1: a follower applies entries only after the leader announces their commit.
+            §5.3 S2 marks index 1 as committed: a follower learns of commits only from the leader.
             §6 S2 adopts the configuration that it received: the voters are S1, S2, S3 and S4.
         "#]],
     );

@@ -91,7 +91,7 @@ fn replication_and_commit() {
               Passed: Log matches at prevLogIndex | start of the log
               Passed: No conflicting entries |
             > Passed: Has new entries | appends a at index 1
-              Unmet: Nothing new to commit | leaderCommit 0 = 0
+              Unmet: Nothing new to apply | leaderCommit 0 = 0
             = Reply: success = true, term = 1 [lastLogIndex 1]
             S2 → S1 AppendEntries reply [term 1] [success true] [matchIndex 1] §5.3, §5.4.2
               Passed: Term is not stale | 1 = 1
@@ -130,7 +130,7 @@ fn a_stale_log_is_denied_a_vote_and_then_overwritten() {
               Passed: Log matches at prevLogIndex | start of the log
             > Unmet: Conflict at index 1 | deletes from index 1 (term 1)
               Passed: Has new entries | appends b at index 1
-              Unmet: Nothing new to commit | leaderCommit 0 = 0
+              Unmet: Nothing new to apply | leaderCommit 0 = 0
             = Reply: success = true, term = 2 [lastLogIndex 1]
         "#]],
     );
