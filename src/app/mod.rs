@@ -26,7 +26,7 @@ const DEFERRED_FILE: &str = "page_deferred.wasm";
 /// Starts the page. `fetch` loads the deferred code.
 pub fn run(fetch: Fetch) {
     loading_screen::report_panics();
-    keyboard::ignore_compositions();
+    keyboard::filter_key_events();
     watch_fields();
     wasm_bindgen_futures::spawn_local(async move {
         // Wait for the translations, so that the page never appears briefly in the wrong language.

@@ -46,7 +46,7 @@ const STYLE: &str = include_styles!("lesson.css", "presenter.css");
 /// Loads the translations and then renders the presenter's window.
 pub fn run() {
     report_panics();
-    keyboard::ignore_compositions();
+    keyboard::filter_key_events();
     watch_fields();
     spawn_local(async {
         // Wait for the translations, so that the window never appears briefly in the wrong

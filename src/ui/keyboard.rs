@@ -37,15 +37,17 @@ pub(crate) fn set_character_shortcuts(is_on: bool) {
 }
 
 /// Hides from every handler in this window the keys that belong to an input method, such as the
-/// Enter that accepts a Chinese word. Call this before any other listener is installed.
-pub(crate) fn ignore_compositions() {
+/// Enter that accepts a Chinese word, and the `keydown` events without a key that autofill sends.
+/// Call this before any other listener is installed.
+pub(crate) fn filter_key_events() {
     let Some(window) = web_sys::window() else { return };
     let options = EventListenerOptions::run_in_capture_phase();
     let listener = EventListener::new_with_options(&window, "keydown", options, |event| {
         // Safari ends the composition before it reports the last key, which then has the code 229.
         let is_composed =
             |it: &KeyboardEvent| it.is_composing() || (it.key_code() == 229 && is_typing(it));
-        if event.dyn_ref().is_some_and(is_composed) {
+        let has_key = js_sys::Reflect::get(event, &"key".into()).is_ok_and(|key| key.is_string());
+        if !has_key || event.dyn_ref().is_some_and(is_composed) {
             event.stop_immediate_propagation();
         }
     });

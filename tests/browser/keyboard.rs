@@ -431,3 +431,24 @@ fn page_down_scrolls_a_focused_panel_except_in_the_projector_view() {
     page.press(&["PageDown"]);
     assert_eq!(page.state().events, 1);
 }
+
+/// Chrome's autofill sends such events.
+#[test]
+fn a_keydown_without_a_key_triggers_nothing() {
+    let page = Page::open_on(LAPTOP, "seed=3&speed=5");
+    page.wait_for_leader();
+    page.press(&["Space"]);
+    let before = page.state();
+    for (key, field) in [("e", ".lessons-field"), ("Escape", ".request-value")] {
+        page.press(&[key]);
+        page.until("the field appears", |page| page.count(field) == 1);
+        page.script::<()>(
+            "for (const element of document.querySelectorAll('body *')) {
+               element.dispatchEvent(new Event('keydown', { bubbles: true }));
+             }",
+            &[],
+        );
+        assert_eq!(page.count("dialog.stopped"), 0);
+    }
+    assert_eq!(page.state(), before);
+}
