@@ -168,7 +168,7 @@ pub(super) fn Navigation(props: &NavigationProps) -> Html {
                 }
                 <span class="lesson-steps" role={(count > 0).then_some("img")}
                     aria-label={(count > 0).then(|| shared.texts.with(key!("lesson-steps"), &steps))}>
-                    { for (0..count).map(dot) }
+                    <span>{ for (0..count).map(dot) }</span>
                 </span>
             }
             if is_on_path {

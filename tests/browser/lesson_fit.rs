@@ -1,5 +1,5 @@
 //! Walks through every page of the four tracks. No question or role form may be cut off, and the
-//! forward button may not move.
+//! forward button may not move. No step dot may be squeezed.
 
 use std::collections::BTreeSet;
 
@@ -19,6 +19,12 @@ const spot = () => {
   const { x, y, width, height } = shown(".side .main")[0]?.getBoundingClientRect() ?? {};
   return [x, y, width, height].map(Math.round).join();
 };
+const areDotsRoundOrHidden = () => {
+  const area = one(".lesson-steps")?.getBoundingClientRect();
+  const dots = shown(".lesson-steps i").map((dot) => dot.getBoundingClientRect());
+  const isRound = (dot) => Math.abs(dot.width - dot.height) < 0.5 && dot.right < area.right + 0.5 && dot.bottom < area.bottom + 0.5;
+  return dots.every(isRound) || dots.every((dot) => dot.top > area.bottom - 0.1);
+};
 history.pushState(null, "", `?lesson=${slug}`);
 dispatchEvent(new PopStateEvent("popstate"));
 while (one(".app").dataset.lesson !== slug) await nextFrame();
@@ -30,6 +36,7 @@ while (one(".app").dataset.lesson === slug) {
     await drawn();
     await drawn();
     problems.push(...cutOff(essential).map((it) => `${place}: ${it}`));
+    if (!areDotsRoundOrHidden()) problems.push(`${place}: the dots are squeezed`);
     const controls = shown("button, input, [role=slider]").filter((it) => !it.closest(".cards, .card-shortcuts, .lesson-text"));
     if (one(".choices.unsettled") && controls.length > 12) problems.push(`${place}: ${controls.length} controls`);
   }
