@@ -1,7 +1,7 @@
 //! Performs the effect of a key, or of a button in the presenter's window.
 
 use app_state::keys::{Control, Effect, ScreenEffect};
-use app_state::{Action, UiAction};
+use app_state::{Action, ClockAction, LessonAction, UiAction};
 use yew::Callback;
 
 use super::shared::Shared;
@@ -10,6 +10,9 @@ use super::{browser, focus};
 /// Performs an effect in the main window. `onscreen` changes the audience's screen.
 pub(crate) fn perform(effect: Effect, shared: &Shared, onscreen: &Callback<ScreenEffect>) {
     match effect {
+        Effect::Dispatch(
+            Action::Lesson(LessonAction::Forward) | Action::Clock(ClockAction::Step),
+        ) if verdict_hides_explanation() => press(Control::SeatAnswer),
         Effect::Dispatch(action) => {
             if matches!(action, Action::Ui(_)) {
                 focus::close_popover();
@@ -28,6 +31,12 @@ pub(crate) fn perform(effect: Effect, shared: &Shared, onscreen: &Callback<Scree
         }
         Effect::Consume => {}
     }
+}
+
+/// Returns whether a page's explanation waits for a verdict's Continue button, as in a compact layout.
+fn verdict_hides_explanation() -> bool {
+    let button = focus::find(".lesson:has(.explained) ~ .seat:has(.seat-answers) .seat-main");
+    button.is_some_and(|button| button.offset_width() > 0)
 }
 
 fn press(control: Control) {

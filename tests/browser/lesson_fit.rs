@@ -1,5 +1,5 @@
 //! Walks through every page of the four tracks. No question or role form may be cut off, and the
-//! forward button may not move. No step dot may be squeezed.
+//! forward button may not move. No explanation may be skipped, and no step dot may be squeezed.
 
 use std::collections::BTreeSet;
 
@@ -28,7 +28,7 @@ const areDotsRoundOrHidden = () => {
 history.pushState(null, "", `?lesson=${slug}`);
 dispatchEvent(new PopStateEvent("popstate"));
 while (one(".app").dataset.lesson !== slug) await nextFrame();
-const [problems, checked, spots] = [[], new Set(), new Map()];
+const [problems, checked, spots, explained] = [[], new Set(), new Map(), new Map()];
 while (one(".app").dataset.lesson === slug) {
   const place = `${slug} ${one(".app").dataset.page} ${one(".seat h2")?.textContent ?? ""}`;
   if (!checked.has(place)) {
@@ -43,12 +43,14 @@ while (one(".app").dataset.lesson === slug) {
   // Yew may be partway through a render.
   if (!spots.has(spot())) await drawn().then(drawn);
   spots.set(spot(), place);
+  if (one(".explanation")) explained.set(one(".explanation").textContent, one(".explanation").checkVisibility());
   const view = () => one(".side").innerHTML + one(".app").dataset.events;
   const before = view();
   document.body.dispatchEvent(new KeyboardEvent("keydown", { key: "PageDown", bubbles: true, cancelable: true }));
   await null;
   while (view() === before) await new Promise((go) => setTimeout(go));
 }
+for (const [text, wasShown] of explained) if (!wasShown) problems.push(`${slug} skips: ${text}`);
 if (spots.size > 1) problems.push(`the forward button moves: ${[...spots].join("; ")}`);
 return problems;
 "#;
