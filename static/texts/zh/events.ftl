@@ -256,10 +256,10 @@ event-holds-back =
         [few] 半数服务器
        *[most] 多数派
     }已存有它，但这不足以防止之前任期的条目被覆盖。必须先提交一个任期 { $term } 的条目。
-event-learns-commit = { $server } 应用{ event-applies }：跟随者得知领导者已提交后才应用。
+event-learns-commit = { $server } 应用{ event-applies }：跟随者得知领导者提交后才应用条目。
 event-marks-committed = { $server } 将{ event-applies }标为已提交：{ $entries ->
         [configuration] 领导者已通告。配置在写入时就已生效
-       *[other] 跟随者只能从领导者处得知
+       *[other] 提交进度只能从领导者得知
     }。
 
 ## Reads (§8)
@@ -393,7 +393,7 @@ event-late-read-index = { $server } 已有读索引：{ $from } 的回复是重�
 event-stale-request = { $server } 忽略 { $from } 的回复：它不对应任期 { $term } 的任何请求，因此不能确认任何事。
 event-leads-itself = { $server } 忽略这条消息：它自己就是任期 { $term } 的领导者，正常的服务器不会发出这条消息。
 event-leads-too = { $server } 忽略 { $from } 的{ message-word }：两者都是任期 { $term } 的领导者。
-event-is-copy = （这条消息在传输中变成了多份。）
+event-is-copy = （网络把这条消息复制了多份。）
 event-is-forged = （这条消息是人为注入的。）
 event-both = { $first }{ $second }
 event-lost-by-chance =
