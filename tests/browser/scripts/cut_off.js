@@ -26,6 +26,13 @@ const boxesAround = once((element) => {
   const outer = position === "fixed" ? [] : boxesAround(element.parentElement);
   return display === "contents" ? outer : [[element, style], ...outer];
 });
+// The state column's leading “…” may overhang its cell, but must stay 4 px away from the commit index.
+const roomOf = (box) => {
+  if (!box.matches(".overhangs")) return areaOf(box);
+  const commitIndex = document.createRange();
+  commitIndex.selectNodeContents(box.previousElementSibling);
+  return { ...areaOf(box).toJSON(), left: commitIndex.getBoundingClientRect().right + 4 };
+};
 const excessX = (line, area) => Math.max(area.left - line.left, line.right - area.right);
 const excessY = (line, area) => Math.max(area.top - line.top, line.bottom - area.bottom);
 const hasBackground = (element) => {
@@ -60,7 +67,7 @@ const problemOf = (line, parent, boxes) => {
   let isOnEdge = false;
   for (const [box, { overflowX, overflowY, textOverflow, backgroundAttachment }] of boxes) {
     if (overflowX !== "visible" || (!isOnEdge && box.matches(FRAMES))) {
-      const area = areaOf(box);
+      const area = roomOf(box);
       const [across, down] = [excessX(line, area), excessY(line, area)];
       const scrolls = overflowY === "auto" && down > 1;
       if (scrolls && box.matches(".side, .side *") && !backgroundAttachment.includes("local")) {
