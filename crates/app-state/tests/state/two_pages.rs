@@ -5,7 +5,7 @@ use app_state::sync::{RunMirror, RunWriter};
 use app_state::{Action, AppState, ClockAction, Forward, LessonAction, RunAction, TravelAction};
 use proptest::prelude::*;
 use room::{Room, RoomAction, RoomEntry, RoomGroup};
-use test_support::cases::cases;
+use test_support::cases::{cases, seeds};
 
 use super::page::TestApp;
 use super::plan::{catalog, following};
@@ -188,5 +188,22 @@ fn a_room_that_shows_an_older_version_of_a_lesson_keeps_its_run_and_continues() 
             assert_eq!(state.ui().notice(), None);
         }
         shown = shown.after(LessonAction::Forward);
+    }
+}
+
+#[test]
+fn a_paused_tab_publishes_its_clusters_time_whatever_the_last_frame_showed() {
+    for seed in seeds(0..20_u64) {
+        let settings = cluster::Settings { seed, ..cluster::Settings::default() };
+        let mut state = AppState::new(settings).expect("the settings are valid");
+        state = state.after(ClockAction::Animate(false)).after(ClockAction::SetPlaying(false));
+        for _ in 0..20 {
+            let now = state.cluster().now();
+            let group = RoomGroup::default();
+            let update = RunWriter::default().update(&state, now + 150_000, 0, &group, 0);
+            let published = update.expect("the run can be serialized").expect("the room is empty");
+            assert_eq!(published.at_us, now, "seed {seed}");
+            state = state.after(ClockAction::Step);
+        }
     }
 }
