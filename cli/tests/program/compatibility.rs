@@ -89,6 +89,9 @@ fn saved_runs_keep_their_elections_commits_and_replies() {
         "rules-6-0.1.9/1-values-between-steps",
         "rules-6-0.1.9/2-script",
         "rules-6-0.1.9/3-lesson-after-a-crash",
+        "rules-6-0.1.10/1-assignments-and-a-copy",
+        "rules-6-0.1.10/2-script",
+        "rules-6-0.1.10/3-lesson-conclusion",
     ] {
         let (events, stderr) = play(&fixture(&format!("{name}.json")));
         let lines = fs::read_to_string(fixture(&format!("{name}.story")));

@@ -454,6 +454,26 @@ fn a_stored_room_keeps_the_work_of_reloaded_tabs() {
     assert_eq!(totals(&room, &play), [(2, 1, 1, 1), (1, 2, 0, 1)]);
 }
 
+/// The store has one revealed vote, three assignments and a duplicated message. Six tabs resumed it.
+#[test]
+fn a_stored_room_keeps_its_time_between_two_events() {
+    let host = host_with_store(include_bytes!("fixtures/format-2-resumed.rooms"));
+    let (room, journal) = room_and_journal(&host, "HCMRTP", "a6913ce783830dd730b8816ea93c9c1a");
+    let names: Vec<_> = room.participants.values().map(|one| &*one.name).collect();
+    assert_eq!(names, ["Player 1", "Игрок 2"]);
+    assert_eq!((room.number, &room.poll, room.locked), (26, &None, false));
+    assert_eq!((journal.posts().len(), journal.scored().len()), (1, 1));
+    let (run, shown) = (&room.tables[0].run, &room.tables[0].shown);
+    assert_eq!((run.acts.len(), shown.place, &*shown.checksum), (22, 21, "e05b14521ec214a1"));
+    assert_eq!((shown.at_us, shown.slowness, shown.holds), (2714, 0, false));
+    for value in ["x=1", "balance=70", "y=2"] {
+        assert!(format!("{:?}", run.acts).contains(value), "{value}");
+    }
+    let mut play = RolePlay::default();
+    play.catch_up(&journal);
+    assert_eq!(totals(&room, &play), [(1, 1, 1, 1), (2, 2, 0, 1)]);
+}
+
 #[test]
 fn a_store_in_a_newer_format_is_rejected_and_left_alone() {
     let dir = TempDir::new("format-3");

@@ -124,6 +124,10 @@ fn rules_6_files_and_links_keep_their_outcomes() {
         "rules-6-0.1.9",
         ["1-values-between-steps", "2-script", "3-lesson-after-a-crash"],
     );
+    assert_outcomes_kept(
+        "rules-6-0.1.10",
+        ["1-assignments-and-a-copy", "2-script", "3-lesson-conclusion"],
+    );
 }
 
 /// Opens a release's browser storage, and checks the outcome of its current branch.
@@ -137,6 +141,11 @@ fn checked_session(release: &str) -> Stored {
     let expected = parse(&fixture(&format!("{release}/expected.json")));
     assert_eq!(outcome, text(&expected["storage.json"]));
     session
+}
+
+#[test]
+fn the_storage_of_0_1_10_keeps_its_branches() {
+    assert_eq!(checked_session("rules-6-0.1.10").branches.len(), 2);
 }
 
 #[test]
