@@ -9,6 +9,7 @@ mod components {
     mod button;
     mod card;
     mod changes;
+    mod clock;
     mod controls;
     mod detours;
     mod diagram;

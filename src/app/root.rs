@@ -1,6 +1,5 @@
 //! The root component, which owns the state, provides the contexts and lays out the page.
 
-use std::cell::Cell;
 use std::rc::Rc;
 
 use app_state::{AppState, Panel as OpenPanel, UiAction};
@@ -65,7 +64,7 @@ pub struct AppProps {
 pub fn App(props: &AppProps) -> Html {
     // Long: this function creates all the contexts and nests their providers in one `html!` tree.
     let state = use_reducer_eq(|| Store::new(props.state.clone()));
-    let clock = use_memo((), |()| Cell::new(state.cluster().now() as f64));
+    let clock = state.clock();
     let texts = use_state(|| props.texts.clone());
     let draft = use_memo((), |()| {
         let state = state.clone();

@@ -28,6 +28,7 @@ pub struct Store {
     revision: u64,
     /// The virtual time of the last of them.
     rendered_at: Micros,
+    clock: Rc<Cell<f64>>,
 }
 
 impl PartialEq for Store {
@@ -43,10 +44,17 @@ impl Store {
         Self {
             calm: state.clone(),
             rendered_at: state.cluster().now(),
+            clock: Rc::new(Cell::new(state.cluster().now() as f64)),
             state,
             work_count: 0,
             revision: 0,
         }
+    }
+
+    /// Returns the virtual time on the screen, which the frame loop advances between events.
+    #[must_use]
+    pub fn clock(&self) -> Rc<Cell<f64>> {
+        self.clock.clone()
     }
 
     /// Returns how many actions since the page loaded were the user's [work](Action::is_work).
@@ -113,6 +121,12 @@ impl Reducible for Store {
         if state == self.state {
             return self;
         }
+        // After a jump, the old time must not be published or run to before the next frame.
+        if !is_tick && state.cluster().now() != self.cluster().now() {
+            // A tab that follows a presenter keeps its progress toward the presenter's time.
+            let latest = state.room().presenter_time().unwrap_or(state.cluster().now());
+            self.clock.set(self.clock.get().min(latest as f64));
+        }
         let stays_calm = is_tick && self.stays_calm_until(&state);
         let (revision, rendered_at) = if stays_calm && self.can_postpone_render(&state) {
             (self.revision, self.rendered_at)
@@ -120,7 +134,8 @@ impl Reducible for Store {
             (self.revision + 1, state.cluster().now())
         };
         let calm = if stays_calm { &self.calm } else { &state };
-        Rc::new(Self { calm: calm.clone(), state, work_count, revision, rendered_at })
+        let clock = self.clock();
+        Rc::new(Self { calm: calm.clone(), state, work_count, revision, rendered_at, clock })
     }
 }
 

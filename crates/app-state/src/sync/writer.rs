@@ -66,7 +66,7 @@ impl RunWriter {
         self.serialize(branch)?;
         let edit = self.diff(&room_copy.run, branch.len());
         let moments = edit.as_ref().map_or(room_copy.run.moments, |edit| edit.moments);
-        // Until the next frame, the screen's clock may still show the time of a previous run.
+        // Until the next frame, the screen's clock may be past the event that paused the run.
         let now = if state.is_playing() { now } else { state.cluster().now() };
         // The next event has not run yet, so the time that we publish must not reach it.
         let max_time = state.timeline.due().map_or(now, |due| now.min(due.saturating_sub(1)));
