@@ -3,6 +3,7 @@
 use std::rc::Rc;
 
 use app_state::{AppState, Panel as OpenPanel, UiAction};
+use raft::Config;
 use share::View;
 use text::{Locale, Texts, key};
 use web_sys::Element;
@@ -29,7 +30,7 @@ use crate::search::rules::RuleGroupProps;
 use crate::stage::paint::Painter;
 use crate::stage::use_painter;
 use crate::stage::view::{StageOptions, stage};
-use crate::status::banner::Banner;
+use crate::status::banner::{Banner, assumptions_banner, broken_assumptions};
 use crate::status::safety::RuleRenderer;
 use crate::timeline::timeline;
 use crate::ui::browser;
@@ -136,7 +137,7 @@ pub fn App(props: &AppProps) -> Html {
                     <p class="deferred" role="alert">{ shared.text(warning) }</p>
                 }
                 { part(Part::Background(background)) }
-                if !props.embedded && !is_guest { { top_section(state.calm(), presenter.is_projected, onlanguage.clone(), fetch) } }
+                if !props.embedded && !is_guest { { top_section(state.calm(), &texts, presenter.is_projected, onlanguage.clone(), fetch) } }
                 { main_section(&state, &frozen, options, &painter) }
                 if props.embedded {
                     { embedded(&state, &texts) }
@@ -203,6 +204,7 @@ fn embedded(state: &Store, texts: &Texts) -> Html {
             { embedded_action_bar(state) }
             { column(state, html! { <>
                 { part(Part::Walkthrough(AppState::clone(state))) }
+                if !state.timeline().follows_walkthrough() { { assumptions_banner(texts, state, &Config::default()) } }
                 { part(Part::Lesson(AppState::clone(state))) }
                 { part(Part::SeatPanel(AppState::clone(state))) }
                 { part(Part::Panel(AppState::clone(state))) }
@@ -223,6 +225,7 @@ thread_local! {
 /// state diagram of the server roles.
 fn top_section(
     state: &AppState,
+    texts: &Texts,
     is_projected: bool,
     onlanguage: Callback<Locale>,
     fetch: Callback<MouseEvent>,
@@ -240,7 +243,8 @@ fn top_section(
                 if !state.is_stage_replaced() {
                     { part(Part::Walkthrough(AppState::clone(state))) }
                     if !state.timeline().follows_walkthrough() {
-                        <Banner cluster={state.cluster().clone()} in_lesson={state.lessons().is_open()} />
+                        <Banner cluster={state.cluster().clone()} in_lesson={state.lessons().is_open()}
+                            assumptions={broken_assumptions(texts, state, &state.cluster().settings().raft)} />
                     }
                     if state.lessons().is_open() { { part(Part::Roles(state.clone())) } }
                 }

@@ -1,6 +1,8 @@
 //! The localized text of the role-play games, their questions and their answers.
 
-use raft::Configuration;
+use cluster::{Command, Deviation};
+use diagnosis::BrokenAssumptions;
+use raft::{Configuration, ServerId};
 use role_play::results::Tally;
 use role_play::{Choice, Game, Group, Outcome, Round, Seat, Topic};
 use room::Client;
@@ -158,4 +160,15 @@ pub(super) fn groups_done(shared: &Shared, round: &Round) -> String {
     let done = round.groups.iter().filter(|it| it.outcome() == Some(Outcome::Reached)).count();
     let counts = [("done", done.into()), ("groups", round.groups.len().into())];
     shared.texts.with(key!("game-groups-done"), &counts)
+}
+
+/// Describes the violation that ended a group's game, and names the servers that wrongly said yes.
+pub(super) fn group_violation(shared: &Shared, group: &Group) -> Option<String> {
+    let violation = explain::violation(&shared.texts, group.cluster().violation()?);
+    let said_yes =
+        |id: &ServerId| group.commands().contains(&Command::Deviate(*id, Deviation::Yes));
+    let overridden = group.cluster().deviators().iter().filter(said_yes).collect();
+    let broken = BrokenAssumptions { overridden, ..BrokenAssumptions::default() };
+    let reason = explain::broken_assumptions(&shared.texts, &broken).unwrap_or_default();
+    Some(format!("{violation} {reason}"))
 }

@@ -12,7 +12,7 @@ use yew::prelude::*;
 use super::cluster_table::entry_cell;
 use super::confirm::Confirm;
 use super::controller::RoomState;
-use super::game_labels::{goal, group_status, is_awaited, outcome_name};
+use super::game_labels::{goal, group_status, group_violation, is_awaited, outcome_name};
 use super::invitation::Invitation;
 use super::labels::{group_name, name_by_id, waiting_for};
 use crate::ui::button::Button;
@@ -134,7 +134,7 @@ fn summary(
             <h3><Button class="game-enlarge" name={group_name(shared, nth)} {onclick} /></h3>
             <p class="game-servers">{ for group.seats().iter().map(server) }</p>
             <p class="game-group-status">{ status }</p>
-            <p class="game-group-progress">{ progress(shared, group.cluster()) }</p>
+            <p class="game-group-progress">{ progress(shared, group) }</p>
             { absentees(shared, client, group) }
         </>
     }
@@ -193,19 +193,20 @@ fn details(shared: &Shared, room: &RoomState, client: &Client, round: &Round, nt
                 <Button name={shared.text(show)} onclick={watch(shared, room, round, nth)} />
             </div>
             <p class="game-group-status">{ group_status(shared, client, round, group) }</p>
-            <p class="game-group-progress">{ progress(shared, group.cluster()) }</p>
+            <p class="game-group-progress">{ progress(shared, group) }</p>
             { absentees(shared, client, group) }
             <table>{ for group.seats().iter().map(|seat| row(shared, room, client, (nth, group), seat)) }</table>
         </>
     }
 }
 
-/// Describes a cluster's progress: its leader, term and commit index. If a safety violation stopped
+/// Describes a group's progress: its leader, term and commit index. If a safety violation stopped
 /// the cluster, describes the violation instead.
-fn progress(shared: &Shared, cluster: &Cluster) -> String {
-    if let Some(violation) = cluster.violation() {
-        return explain::violation(&shared.texts, violation);
+fn progress(shared: &Shared, group: &Group) -> String {
+    if let Some(text) = group_violation(shared, group) {
+        return text;
     }
+    let cluster = group.cluster();
     let Some(leader) = cluster.leaders().next() else {
         let term = cluster.nodes().iter().map(|node| node.persistent().current_term).max();
         return shared.texts.with(key!("game-no-leader"), &[("term", term.unwrap_or(0).into())]);

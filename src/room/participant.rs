@@ -6,7 +6,7 @@ use std::rc::Rc;
 
 use app_state::AppState;
 use cluster::{Cluster, Envelope};
-use raft::ServerId;
+use raft::{Config, ServerId};
 use room::{RoomAction, RoomSeat};
 use text::{Locale, key};
 use yew::prelude::*;
@@ -20,6 +20,7 @@ use super::question::SharedPage;
 use crate::inspector::history::HistorySection;
 use crate::seat::seat_panel;
 use crate::stage::paint::Painter;
+use crate::status::banner::assumptions_banner;
 use crate::status::safety::indicators;
 use crate::timeline::timeline;
 use crate::ui::button::Button;
@@ -64,6 +65,7 @@ pub fn ParticipantView(props: &ParticipantViewProps) -> Html {
         return screen;
     }
     let cluster = state.cluster();
+    let shown = Config { broken: cluster.settings().raft.broken, ..Config::default() };
     let exam = room.client().and_then(|client| client.room().exam_number());
     html! {
         <>
@@ -75,6 +77,7 @@ pub fn ParticipantView(props: &ParticipantViewProps) -> Html {
             </header>
             <aside class="side">
                 <p class="room-said" role="status">{ notice(&shared, &room) }</p>
+                { assumptions_banner(&shared.texts, state, &shown) }
                 { disabled_rules(&shared, cluster) }
                 if let Some(RoomRole::Seat(seat)) = role {
                     <p class="room-turn" role="status">{ turn(&shared, &room, seat, is_prompted) }</p>

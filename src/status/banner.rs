@@ -2,9 +2,11 @@
 
 use std::rc::Rc;
 
-use app_state::{ClusterAction, Panel, UiAction};
+use app_state::{AppState, ClusterAction, Panel, UiAction};
 use cluster::Cluster;
-use text::key;
+use diagnosis::BrokenAssumptions;
+use raft::Config;
+use text::{Texts, key};
 use yew::prelude::*;
 
 use crate::ui::button::Button;
@@ -17,6 +19,24 @@ pub struct BannerProps {
     pub cluster: Rc<Cluster>,
     /// Whether a lesson is open. The lesson then says how to go on after a violation.
     pub in_lesson: bool,
+    /// The result of [`broken_assumptions`].
+    pub assumptions: Option<String>,
+}
+
+/// Says which of Raft's assumptions the run has broken, if a violation has stopped it. This leaves
+/// out the disabled rules and unsafe leases of `shown`, which the caller already warns of.
+pub fn broken_assumptions(texts: &Texts, state: &AppState, shown: &Config) -> Option<String> {
+    let property = state.cluster().violation()?.property();
+    let mut broken = BrokenAssumptions::of(state.history().branch(), state.position(), property);
+    broken.rules = broken.rules.iter().filter(|rule| !shown.broken.contains(*rule)).collect();
+    broken.has_unsafe_leases &= !shown.has_unsafe_leases();
+    explain::broken_assumptions(texts, &broken)
+}
+
+/// Renders the [`broken_assumptions`] alone, for a view that has no [`Banner`].
+pub fn assumptions_banner(texts: &Texts, state: &AppState, shown: &Config) -> Option<Html> {
+    let text = broken_assumptions(texts, state, shown)?;
+    Some(html! { <p class="banner-violation assumptions" role="alert">{ text }</p> })
 }
 
 /// Renders the banner if there is anything to warn about.
@@ -44,7 +64,8 @@ pub fn Banner(props: &BannerProps) -> Html {
     let sentence = shared.texts.with(key!("banner-broken"), &rules);
     let (summary, consequence) =
         sentence.split_at(sentence.find(&consequence).unwrap_or(sentence.len()));
-    let stopped = if props.in_lesson { key!("lesson-run-stopped") } else { key!("banner-stopped") };
+    let is_brief = props.in_lesson || props.assumptions.is_some();
+    let stopped = if is_brief { key!("lesson-run-stopped") } else { key!("banner-stopped") };
     html! {
         <div class="banner">
             if let Some(violation) = violation {
@@ -54,6 +75,7 @@ pub fn Banner(props: &BannerProps) -> Html {
                         <b>{ explain::property(&shared.texts, violation.property()).0 }{ ": " }</b>
                         <span class="banner-detail">{ explain::violation(&shared.texts, violation) }{ " " }</span>
                         { shared.text(stopped) }
+                        if let Some(text) = &props.assumptions { { " " }<b class="assumptions">{ text }</b> }
                     </p>
                     <Button name={shared.text(key!("button-new"))}
                         onclick={shared.callback(UiAction::Open(Panel::NewCluster))} />

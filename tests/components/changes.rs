@@ -287,7 +287,8 @@ fn a_violation_is_reported_and_its_servers_are_marked() {
     let banner = rendered.plain_text(".banner [role=alert]");
     let property = en!("property-label-election-safety");
     let violation = en!("violation-two-leaders", first = s(1), second = s(2), term = 1_u64);
-    assert_eq!(banner, format!("✗ {property}: {violation} {}", en!("banner-stopped")));
+    let (stopped, reason) = (en!("lesson-run-stopped"), en!("assumption-injected"));
+    assert_eq!(banner, format!("✗ {property}: {violation} {stopped} {reason}"));
     let marked: Vec<_> =
         rendered.all(".card.violated").iter().filter_map(|it| it.attr("data-server")).collect();
     assert_eq!(marked, ["S1", "S2"]);

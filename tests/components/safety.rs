@@ -1,6 +1,6 @@
 //! Tests the safety indicator in the header, and its list of safety properties.
 
-use app_state::{AppState, ClusterAction};
+use app_state::{Action, AppState, ClusterAction, TravelAction};
 use cluster::Property;
 use raft_workshop::status::safety;
 use script::switches::Switch;
@@ -65,4 +65,29 @@ fn exactly_once_is_listed_while_clients_retry() {
     assert_eq!(indicator.as_deref(), Some("true"));
     let state = apply(state, [ClusterAction::Switch(Switch::ClientRetry, None)]);
     assert!(!render(&state).has("[data-property=exactly-once]"));
+}
+
+#[test]
+fn the_page_names_broken_assumptions_only_at_a_violation() {
+    let wiped =
+        "hold\ntimeout S1\nsettle\ncrash S3\nrequest \"a\"\nsettle\ncrash S1\nwipe S2\nrestart S3";
+    let safe = apply(fresh(3), [Action::play_lines(wiped)]);
+    let stopped = apply(safe.clone(), [Action::play_lines("timeout S3\nsettle")]);
+    let rewound = apply(stopped.clone(), [TravelAction::Back]);
+    for view in [render::page, render::embedded] {
+        let reason = en!("assumption-erased", servers = "S2", count = 1_usize);
+        assert_eq!(view(&stopped).plain_text(".assumptions"), reason);
+        assert!(!view(&safe).has(".assumptions") && !view(&rewound).has(".assumptions"));
+    }
+}
+
+#[test]
+fn a_disabled_rule_is_named_once_even_after_it_is_restored() {
+    let stopped =
+        apply(fresh(3), [Action::play_lines("break majority\nhold\ntimeout S1\ntimeout S2")]);
+    let page = render::page(&stopped);
+    assert!(page.has(".banner-rules") && !page.has(".assumptions"));
+    assert!(page.plain_text(".banner [role=alert]").ends_with(en!("banner-stopped")));
+    let page = render::page(&apply(stopped, [ClusterAction::RestoreAllRules]));
+    assert!(!page.has(".banner-rules") && page.has(".assumptions"));
 }

@@ -7,11 +7,12 @@ use app_state::{
     TravelAction, UiAction,
 };
 use cluster::{Property, Violation};
-use raft::{BreakableRule, BrokenRules, EntryId, ServerId};
+use raft::{BreakableRule, BrokenRules, Config, EntryId, ServerId};
 use raft_workshop::narration::narration;
 use raft_workshop::search::protocol::SearchRequest;
 use raft_workshop::search::rules::protected_property;
 use raft_workshop::search::walkthrough::{compose, prepared, walkthrough};
+use raft_workshop::status::banner::broken_assumptions;
 use search::{Outcome, Search};
 use test_support::cases::{has_fresh_seeds, seeds};
 use yew::prelude::*;
@@ -73,6 +74,13 @@ fn assert_shows_the_rule(rule: BreakableRule, without: &[AppState], with: &[AppS
         protected_property(rule)
     );
     assert_eq!(ending.cluster().violation(), None);
+    let texts = text::Texts::english();
+    let reason = en!("assumption-rules", rules = explain::rule_name(&texts, rule), count = 1_usize);
+    assert_eq!(
+        broken_assumptions(&texts, failure, &Config::default()).as_deref(),
+        protected_property(rule).map(|_| reason)
+    );
+    assert!(!render(failure).has(".assumptions"), "the heading already names the rule");
     if protected_property(rule) == Some(Property::Linearizability) {
         assert!(ending.cluster().clients().last_read().is_some_and(|text| !text.is_empty()));
     }
@@ -92,7 +100,6 @@ fn assert_shows_the_rule(rule: BreakableRule, without: &[AppState], with: &[AppS
     }
     let is_forbidden = |frame: &AppState| {
         let step = frame.timeline().latest().expect("a step has been taken");
-        let texts = text::Texts::english();
         let lines = explain::explain_step_with_state(&texts, &step.before, &step.events);
         lines.iter().any(|line| line.violated_rules.contains(rule))
     };
@@ -234,6 +241,7 @@ fn the_loss_after_a_false_vote_is_shown_although_the_leader_is_cut_off() {
         en!("walkthrough-heals"),
         en!("walkthrough-writes", value = "b"),
         en!("walkthrough-erased-write", leader = "S5", value = "a"),
+        en!("assumption-overridden", servers = "S3"),
     ];
     assert_eq!(note, sentences.join(" "));
 }

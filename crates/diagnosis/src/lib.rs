@@ -9,11 +9,13 @@
 //! - [`Summary`] adds what is stuck (a [`Stall`]) and what would free it (the [`Remedy`]s).
 //! - [`Report`] says what a step or a batch did: its [`TurningPoint`]s and [`Outcome`]s.
 //! - [`Durability`] says whether a log entry can still be lost.
+//! - [`BrokenAssumptions`] says what a run did that Raft's guarantee excludes.
 //! - [`is_routine`] says whether a message can change anything.
 //!
 //! A statement about the future assumes that the user does nothing more: crashed and paused servers
 //! stay that way, and blocked links stay blocked.
 
+mod assumptions;
 mod durability;
 mod election;
 mod explained;
@@ -34,6 +36,7 @@ mod timers;
 mod timing;
 mod turning_point;
 
+pub use assumptions::BrokenAssumptions;
 pub use durability::{Commitment, Durability, Prospect, Survivor};
 pub use election::{SplitVote, Votes, held_voters, is_longer_but_older};
 pub use explained::Explained;

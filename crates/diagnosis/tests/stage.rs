@@ -5,6 +5,7 @@
 //! and a claim about the future is tested by running a copy of the cluster forward.
 
 mod stage {
+    mod assumptions;
     mod backstage;
     mod causes;
     mod claims;

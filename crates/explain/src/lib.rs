@@ -26,6 +26,7 @@ mod panels;
 mod protocol;
 mod values;
 
+pub use errors::assumptions::broken_assumptions;
 pub use errors::commands::{
     property, rejection, rule_name, rule_sentences, settings_error, value_error, violation,
 };

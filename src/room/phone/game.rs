@@ -16,7 +16,7 @@ use super::frame::Frame;
 use super::server::{outbox, server_state, variables};
 use super::task::{TaskForm, correction, instruction, is_joint, last_turn};
 use crate::room::controller::RoomState;
-use crate::room::game_labels::{goal, group_status, tally_text, title};
+use crate::room::game_labels::{goal, group_status, group_violation, tally_text, title};
 use crate::room::labels::{group_name, name_by_id};
 use crate::ui::button::Button;
 use crate::ui::device::use_vibration;
@@ -369,8 +369,8 @@ impl Player<'_> {
                 <div class="phone-center">
                     <p class="phone-label">{ title(shared, round.game) }</p>
                     <h2 class="phone-outcome">{ group_status(shared, self.client, round, group) }</h2>
-                    if let Some(violation) = group.cluster().violation() {
-                        <p>{ explain::violation(&shared.texts, violation) }</p>
+                    if let Some(text) = group_violation(shared, group) {
+                        <p>{ text }</p>
                     }
                     <p>{ tally_text(shared, tally) }</p>
                     if self.seat.away.contains(&self.you) { <p class="phone-label">{ shared.text(key!("game-away-help")) }</p> }

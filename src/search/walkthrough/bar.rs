@@ -3,13 +3,14 @@
 use std::rc::Rc;
 
 use app_state::{AppState, ClockAction, RunAction};
-use raft::BrokenRules;
+use raft::{BrokenRules, Config};
 use text::{Key, key};
 use yew::prelude::*;
 
 use super::launch::link_to;
 use super::notes::{before_overwrite, conclusion, late_message, list, rule_note, surviving_state};
 use super::outline::{Frame, Outline};
+use crate::status::banner::broken_assumptions;
 use crate::ui::button::Button;
 use crate::ui::clipboard::{copy, use_copy_status};
 use crate::ui::icon::Icon;
@@ -98,6 +99,7 @@ fn heading(shared: &Shared, outline: &Outline, frame: Frame) -> Html {
 /// Renders what a step means.
 fn note(shared: &Shared, outline: &Outline, frame: Frame, state: &AppState) -> Html {
     let (texts, cluster) = (&*shared.texts, state.cluster());
+    let shown = Config { broken: outline.rules, ..Config::default() };
     let about_rule = rule_note(texts, outline, frame);
     let ending =
         has_conclusion(outline, frame, state).then(|| conclusion(texts, outline, frame, cluster));
@@ -108,6 +110,7 @@ fn note(shared: &Shared, outline: &Outline, frame: Frame, state: &AppState) -> H
             if frame.step == 0 && outline.drops_messages { { texts.get(key!("walkthrough-drops")) } }
             for cause in before_overwrite(texts, state, frame) { { cause }{ " " } }
             if let Some(ending) = ending { <b>{ ending }</b> }
+            if let Some(text) = broken_assumptions(texts, state, &shown) { { " " }<span class="assumptions">{ text }</span> }
             { surviving_state(texts, state).filter(|_| frame.has_rule && frame.is_difference) }
         </>
     }

@@ -14,6 +14,23 @@ banner-unsafe-lease = Unsafe: lease reads need leader stickiness. Without it, a 
 banner-show = Rules…
 banner-show-breaks = Show what breaks
 banner-restore = Restore all rules
+# What a run did outside Raft's guarantee. If several apply, each keeps only its first sentence.
+assumption-erased = { $count ->
+        [1] { $servers }’s disk was
+       *[other] The disks of { $servers } were
+    } erased. Raft assumes that disks keep their data.
+assumption-lost-writes = { $servers } lost confirmed disk writes. Raft assumes that disks keep their data.
+assumption-overridden = { $servers } answered a request regardless of the rules. Raft assumes that servers follow them.
+assumption-injected = A forged message was injected. Raft assumes that nobody sends false messages.
+assumption-drift = Clocks drifted while lease reads were on. Leases rely on accurate clocks.
+assumption-stickiness = Lease reads were on without leader stickiness. Leases are safe only with it.
+assumption-rules = { $count ->
+        [1] The rule “{ $rules }” was disabled. Raft relies on it.
+       *[other] The rules “{ $rules }” were disabled. Raft relies on them.
+    }
+assumption-booted = A script set the starting state. Raft is safe only in states that it can reach itself.
+assumption-continued = The starting state came from an earlier run, which may have broken Raft’s assumptions.
+assumption-several = Raft’s guarantee covers none of this.
 
 ## The stage while the Split panel is open, and a button of a notice
 

@@ -12,6 +12,22 @@ banner-unsafe-lease = Небезопасно: чтению по аренде н�
 banner-show = Правила…
 banner-show-breaks = Показать, что сломается
 banner-restore = Вернуть все правила
+assumption-erased = { $count ->
+        [1] Диск { $servers } был стёрт
+       *[other] Диски { $servers } были стёрты
+    }. Raft предполагает, что диски не теряют данные.
+assumption-lost-writes = На { $servers } пропали данные, подтверждённые диском. Raft полагается на диски.
+assumption-overridden = Ответы { $servers } шли в обход правил. Raft предполагает, что серверы их соблюдают.
+assumption-injected = В сеть было добавлено поддельное сообщение. Raft предполагает, что подделок нет.
+assumption-drift = При чтении по аренде часы шли с разной скоростью. Аренде нужны точные часы.
+assumption-stickiness = Чтение по аренде работало без верности лидеру. Аренда безопасна только с ней.
+assumption-rules = { $count ->
+        [1] Правило «{ $rules }» отключали. Оно необходимо.
+       *[other] Правила «{ $rules }» отключали. Они необходимы.
+    }
+assumption-booted = Начальное состояние задал скрипт. Raft безопасен лишь в достижимых состояниях.
+assumption-continued = Начальное состояние взято из прогона, где допущения Raft могли быть нарушены.
+assumption-several = Всё это вне гарантий Raft.
 rule-broken = отключено
 
 ## Network partitions

@@ -12,6 +12,16 @@ banner-unsafe-lease = 不安全：租约读依赖领导者粘性。没有它，�
 banner-show = 规则…
 banner-show-breaks = 看看会出什么问题
 banner-restore = 恢复全部规则
+assumption-erased = { $servers } 的磁盘曾被清空。Raft 假定磁盘不会丢失数据。
+assumption-lost-writes = { $servers } 的磁盘丢失了已确认的写入。Raft 假定磁盘不会丢失数据。
+assumption-overridden = { $servers } 曾不顾规则作出回复。Raft 假定服务器都遵守规则。
+assumption-injected = 曾有消息被注入网络。Raft 假定没有人伪造消息。
+assumption-drift = 启用租约读期间，时钟快慢不一。租约依赖准确的时钟。
+assumption-stickiness = 启用租约读期间，领导者粘性曾被关闭。没有它，租约不安全。
+assumption-rules = 本次运行曾关闭规则“{ $rules }”。Raft 假定其规则始终生效。
+assumption-booted = 初始状态由脚本设定。Raft 只在自身可达的状态下保证安全。
+assumption-continued = 初始状态来自之前的一次运行，那次运行可能已违反 Raft 的假设。
+assumption-several = 这些都不在 Raft 的保证范围内。
 rule-broken = 已关闭
 
 ## Network partitions
