@@ -104,7 +104,7 @@ event-sticks-to-leader =
            *[no] it recently heard from leader { $leader }
         }
     }. { $kind ->
-        [request-vote] Leader stickiness is an exception for vote requests.
+        [request-vote] Leader stickiness is an exception to adopting a higher term.
        *[other] This exception extends leader stickiness.
     }
 event-whose-pre-vote = { $subjects ->
@@ -386,7 +386,11 @@ event-read-unanswered = The client gets no reply to its read from { $server }.
 event-index-asked = { $server } receives { $follower }’s request for the read index: it confirms its leadership before answering.
 event-index-asked-early = { $server } delays { $follower }’s request for the read index: it must first commit an entry from its own term.
 event-index-received = { $server } receives read index { $index } from { $leader }: it answers once it has applied the log that far.
-event-read-answered-here = { $server } returns { event-result }: it asked the leader how far the log is committed, and has applied it that far.
+event-read-answered-here = { $server } returns { event-result }: it applied its log up to a commitIndex requested from the { $check ->
+        [none] leader
+        [lease] leader, which must confirm its leadership or hold a lease
+       *[quorum] leader, which must first confirm its leadership
+    }.
 event-asked-to-read = { $server } receives a read.
 event-read-by-lease = { $server } returns { event-result }: its lease is valid until { $until } ms, so it needs no confirmation.
 event-confirms =
@@ -550,7 +554,10 @@ event-restarted =
         [0] an empty log
        *[other] its log up to index { $count }
     }.
-event-restarted-forgot = It must relearn commitIndex from a leader.
+event-restarted-forgot = { $count ->
+        [0] It must relearn commitIndex from a leader.
+       *[other] It must relearn commitIndex and reapply its log to rebuild its state.
+    }
 event-restarted-snapshot = Its commitIndex starts at { $commit }, from its snapshot.
 event-paused = { $server } is paused: it keeps its state, and its incoming messages wait.
 event-resumed = { $server } resumes: it continues in the state that it had when it was paused.
@@ -568,6 +575,8 @@ event-overridden-no = { $server } rejects { $from }’s { message-word }: it was
 event-overridden-silence = { $server } does not answer { $from }’s { message-word }: it was instructed to ignore it.
 event-wiped = { $server }’s disk is wiped: its term, vote and log are lost.
 event-wiped-running = { $server }’s disk is wiped: it restarts without its term, vote and log.
+event-wiped-voter = { $server }’s disk is wiped, which is unsafe because Raft relies on disks: its term, vote and log are lost.
+event-wiped-running-voter = { $server }’s disk is wiped, which is unsafe because Raft relies on disks: it restarts without its term, vote and log.
 event-write-will-fail = { $server }’s next disk write will fail.
 event-disk-set = Disk writes on { $server } now take { $min }–{ $max } ms.
 event-disk-reset = { $server } uses the cluster’s disk latency again.

@@ -91,7 +91,7 @@ event-sticks-to-leader =
            *[no] он недавно получал сообщения от лидера { $leader }
         }.
     } { $kind ->
-        [request-vote] Верность лидеру — исключение для запросов голоса.
+        [request-vote] Верность лидеру — исключение из правила большего терма.
        *[other] Это исключение из правила о термах.
     }
 event-whose-pre-vote = pre-vote от { $voter }
@@ -363,7 +363,11 @@ event-read-unanswered = Клиент не получает от { $server } от
 event-index-asked = { $server } получает от { $follower } запрос индекса чтения: прежде чем ответить, он подтверждает лидерство.
 event-index-asked-early = { $server } откладывает запрос индекса чтения от { $follower }: сначала он должен зафиксировать запись своего терма.
 event-index-received = { $server } получает от { $leader } индекс чтения { $index }: он ответит, когда применит журнал до этого индекса.
-event-read-answered-here = { $server } возвращает { event-result }: он спросил у лидера, докуда зафиксирован журнал, и применил его до этого места.
+event-read-answered-here = { $server } возвращает { event-result }: он применил журнал до commitIndex, запрошенного у { $check ->
+        [none] лидера
+        [lease] лидера, а тот обязан подтвердить лидерство или иметь аренду
+       *[quorum] лидера, а тот обязан сначала подтвердить лидерство
+    }.
 event-asked-to-read = { $server } получает запрос на чтение.
 event-read-by-lease = { $server } возвращает { event-result }: аренда действует до { $until } мс, подтверждение не нужно.
 event-confirms =
@@ -522,7 +526,10 @@ event-restarted =
         [0] журнал пуст
        *[other] журнал до индекса { $count }
     }.
-event-restarted-forgot = commitIndex он заново узнает от лидера.
+event-restarted-forgot = { $count ->
+        [0] commitIndex он заново узнает от лидера.
+       *[other] Данные он восстановит, заново применив журнал.
+    }
 event-restarted-snapshot = commitIndex берётся из снапшота и равен { $commit }.
 event-paused = { $server } приостановлен: состояние сохраняется, входящие сообщения ждут.
 event-resumed = { $server } возобновляет работу: он продолжает с того состояния, в котором был приостановлен.
@@ -540,6 +547,8 @@ event-overridden-no = { $server } отклоняет { message-word } от { $fr
 event-overridden-silence = { $server } не отвечает на { message-word } от { $from }: ему указано проигнорировать запрос.
 event-wiped = Диск { $server } стёрт: терм, голос и журнал потеряны.
 event-wiped-running = Диск { $server } стёрт: сервер перезапускается без терма, голоса и журнала.
+event-wiped-voter = Диск { $server } стёрт, а это небезопасно, ведь Raft полагается на диски: терм, голос и журнал потеряны.
+event-wiped-running-voter = Диск { $server } стёрт, а это небезопасно, ведь Raft полагается на диски: сервер стартует без терма, голоса и журнала.
 event-write-will-fail = Следующая запись на диск { $server } завершится ошибкой.
 event-disk-set = Запись на диск { $server } теперь занимает { $min }–{ $max } мс.
 event-disk-reset = У { $server } снова общая для кластера задержка диска.

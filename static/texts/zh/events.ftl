@@ -91,7 +91,7 @@ event-sticks-to-leader =
            *[no] 它刚收到过领导者 { $leader } 的消息
         }。
     }{ $kind ->
-        [request-vote] 领导者粘性是针对投票请求的例外。
+        [request-vote] 领导者粘性是“采用更高任期”规则的例外。
        *[other] 这是任期规则的例外。
     }
 event-whose-pre-vote = { $voter } 的预投票
@@ -282,7 +282,11 @@ event-read-unanswered = 客户端没有收到 { $server } 对读请求的回复�
 event-index-asked = { $server } 收到 { $follower } 的读索引请求：它先确认领导权再回复。
 event-index-asked-early = { $server } 推迟 { $follower } 的读索引请求：它必须先提交一个本任期的条目。
 event-index-received = { $server } 从 { $leader } 收到读索引 { $index }：日志应用到该索引后即可回复。
-event-read-answered-here = { $server } 返回{ event-result }：它向领导者问到了日志提交的位置，并已应用到该位置。
+event-read-answered-here = { $server } 返回{ event-result }：它向领导者问到 commitIndex 并已应用到{ $check ->
+        [none] 该位置
+        [lease] 该位置，而领导者回答前必须确认领导权或持有租约
+       *[quorum] 该位置，而领导者回答前必须先确认领导权
+    }。
 event-asked-to-read = { $server } 收到读请求。
 event-read-by-lease = { $server } 返回{ event-result }：它的租约到 { $until } ms 才到期，无需确认。
 event-confirms =
@@ -437,7 +441,10 @@ event-restarted =
         [0] 日志为空
        *[other] 日志到索引 { $count }
     }。
-event-restarted-forgot = commitIndex 需要从领导者那里重新得知。
+event-restarted-forgot = { $count ->
+        [0] commitIndex 需要从领导者那里重新得知。
+       *[other] 它需要重新得知 commitIndex，再重新应用日志来重建状态。
+    }
 event-restarted-snapshot = commitIndex 取自快照，为 { $commit }。
 event-paused = { $server } 已暂停：状态保持不变，发给它的消息排队等待。
 event-resumed = { $server } 恢复运行：它从暂停时的状态继续。
@@ -455,6 +462,8 @@ event-overridden-no = { $server } 拒绝 { $from } 的{ message-word }：这是�
 event-overridden-silence = { $server } 不回复 { $from } 的{ message-word }：它被指定忽略这个请求。
 event-wiped = { $server } 的磁盘被清空：任期、投票和日志全部丢失。
 event-wiped-running = { $server } 的磁盘被清空：它重启后没有任期、投票和日志。
+event-wiped-voter = { $server } 的磁盘被清空，这不安全，因为 Raft 依赖磁盘：任期、投票和日志全部丢失。
+event-wiped-running-voter = { $server } 的磁盘被清空，这不安全，因为 Raft 依赖磁盘：它重启后没有任期、投票和日志。
 event-write-will-fail = { $server } 的下一次磁盘写入将会失败。
 event-disk-set = { $server } 的磁盘写入现在需要 { $min }–{ $max } ms。
 event-disk-reset = { $server } 恢复使用集群的磁盘延迟。

@@ -272,7 +272,7 @@ fn a_refusal_that_keeps_repeating_is_explained_once() {
     demo.play(1_500);
     demo.lines.retain(|line| line.contains("ignore"));
     demo.assert_lines(&expect![[r#"
-        S2 ignores S4’s RequestVote for term 2: it recently heard from leader S1. Leader stickiness is an exception for vote requests.
+        S2 ignores S4’s RequestVote for term 2: it recently heard from leader S1. Leader stickiness is an exception to adopting a higher term.
     "#]]);
 }
 
@@ -376,9 +376,9 @@ fn an_erased_disk_and_a_repeated_value_are_called_what_they_are() {
     demo.assert_lines(&expect![[r#"
         S1 appends “a” at index 1: the client waits until a majority acknowledges it.
         S1 appends “a” at index 2: the client waits until a majority acknowledges it.
-        S2’s disk is wiped: it restarts without its term, vote and log.
-        S1’s disk is wiped: it restarts without its term, vote and log.
+        S2’s disk is wiped, which is unsafe because Raft relies on disks: it restarts without its term, vote and log.
+        S1’s disk is wiped, which is unsafe because Raft relies on disks: it restarts without its term, vote and log.
         S3 crashes: it loses its volatile state. Its term, vote and log are on disk.
-        S3’s disk is wiped: its term, vote and log are lost.
+        S3’s disk is wiped, which is unsafe because Raft relies on disks: its term, vote and log are lost.
     "#]]);
 }

@@ -474,7 +474,9 @@ impl Narrator<'_> {
         } else {
             key!("explanation-asked-no-leader")
         };
-        (self.is_disabled(rule) && reaction.effects.read_ready && !is_sole_voter)
+        // A follower that has waited for a message asked its leader before the rule was disabled.
+        let has_asked = !node.is_leader() && matches!(reaction.cause, Cause::Envelope(_));
+        (self.is_disabled(rule) && reaction.effects.read_ready && !is_sole_voter && !has_asked)
             .then(|| self.violation(rule, reason, &[]))
     }
 

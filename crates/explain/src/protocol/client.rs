@@ -240,7 +240,15 @@ fn read_answered(
             args.push(("until", (until / 1_000).into()));
             key!("event-read-by-lease")
         }
-        None if is_answered_by_follower(reaction) => key!("event-read-answered-here"),
+        None if is_answered_by_follower(reaction) => {
+            let check = match narrator.before {
+                _ if narrator.is_disabled(raft::BreakableRule::ReadConfirmation) => "none",
+                Some(before) if before.settings().raft.lease => "lease",
+                _ => "quorum",
+            };
+            args.push(("check", check.into()));
+            key!("event-read-answered-here")
+        }
         None => key!("event-read-answered"),
     };
     Explanation::for_rule(Rule::ReadIndex, narrator.texts.with(key, &args)).notable()

@@ -55,10 +55,14 @@ fn operator(narrator: &Narrator<'_>, event: &OperatorEvent, step: &[Event]) -> O
     let about_server = |key: Key, server: ServerId| {
         Explanation::new(texts.with(key, &[("server", server.into())])).about(server).notable()
     };
+    let wiped = |server: ServerId, of_voter: Key, of_other: Key| {
+        let is_voter = narrator.before.is_some_and(|before| before.members().contains(server));
+        Some(about_server(if is_voter { of_voter } else { of_other }, server))
+    };
     match event {
         // Wiping a running server crashes and restarts it, and one sentence covers all three events.
         OperatorEvent::Crashed(server) if is_wiped(*server, step) => {
-            Some(about_server(key!("event-wiped-running"), *server))
+            wiped(*server, key!("event-wiped-running-voter"), key!("event-wiped-running"))
         }
         OperatorEvent::Restarted(server) | OperatorEvent::Wiped(server)
             if is_wiped(*server, step) =>
@@ -92,7 +96,9 @@ fn operator(narrator: &Narrator<'_>, event: &OperatorEvent, step: &[Event]) -> O
         }
         OperatorEvent::VoteSplit(term) => Some(split_vote_ended(narrator, *term)),
         OperatorEvent::Deviates(server, _) => Some(about_server(key!("event-deviates"), *server)),
-        OperatorEvent::Wiped(server) => Some(about_server(key!("event-wiped"), *server)),
+        OperatorEvent::Wiped(server) => {
+            wiped(*server, key!("event-wiped-voter"), key!("event-wiped"))
+        }
         OperatorEvent::DiskSet(server, Some((min, max))) => {
             let args =
                 [("server", (*server).into()), ("min", ms(texts, *min)), ("max", ms(texts, *max))];
@@ -196,7 +202,7 @@ fn restarted(narrator: &Narrator<'_>, server: ServerId) -> Option<Explanation> {
     ];
     let started = narrator.texts.with(key!("event-restarted"), &args);
     let commit = match &persistent.snapshot {
-        None => narrator.texts.get(key!("event-restarted-forgot")),
+        None => narrator.texts.with(key!("event-restarted-forgot"), &args),
         Some(snapshot) => {
             let commit = [("commit", snapshot.last.index.into())];
             narrator.texts.with(key!("event-restarted-snapshot"), &commit)

@@ -324,7 +324,7 @@ fn a_server_crashes_and_restarts() {
         expect![[r#"
             S1 crashes: it loses its volatile state. Its term, vote and log are on disk.
             The client gets no reply from S1: it cannot know whether “x” will be committed.
-            §5.2 S1 restarts as a follower: every server does, even a leader. Its disk has term 1, its vote for S1 and its log up to index 1. It must relearn commitIndex from a leader.
+            §5.2 S1 restarts as a follower: every server does, even a leader. Its disk has term 1, its vote for S1 and its log up to index 1. It must relearn commitIndex and reapply its log to rebuild its state.
             S2 crashes: it loses its volatile state. Its term, vote and log are on disk.
             §5.2 S2 restarts as a follower: every server does, even a leader. Its disk has term 1, its vote for S1 and an empty log. It must relearn commitIndex from a leader.
         "#]],

@@ -136,7 +136,7 @@ fn a_removed_server_does_not_disrupt_the_cluster() {
          timeout S3
          deliver S3->S2!",
         expect![[r#"
-            §6 S2 ignores S3’s RequestVote for term 2: it recently heard from leader S1. Leader stickiness is an exception for vote requests.
+            §6 S2 ignores S3’s RequestVote for term 2: it recently heard from leader S1. Leader stickiness is an exception to adopting a higher term.
         "#]],
     );
 }

@@ -82,6 +82,50 @@ fn steps_of(commands: &str) -> Vec<Narration> {
 }
 
 #[test]
+fn a_follower_read_says_what_the_leader_must_check() {
+    let read = "read S3 follower; deliver S3->S1";
+    let cases = [
+        format!("{read}; deliver S1->*; deliver S2->S1"),
+        format!("set lease on; read; settle; {read}"),
+        "read S3 follower; break read-confirmation; deliver S3->S1".to_owned(),
+    ];
+    let lines = cases.iter().flat_map(|case| {
+        let lines = format!("request \"a\"; settle; heartbeat S1; settle; {case}; deliver S1->S3!");
+        steps_of(&where_s1_leads(&lines))
+    });
+    assert_narrations(
+        lines.collect(),
+        expect![[r#"
+        - **S3 returns “a”:** it applied its log up to a commitIndex requested from the leader, which must first confirm its leadership.
+        - **S3 returns “a”:** it applied its log up to a commitIndex requested from the leader, which must confirm its leadership or hold a lease.
+        - **S3 returns “a”:** it applied its log up to a commitIndex requested from the leader.
+    "#]],
+    );
+}
+
+#[test]
+fn only_wiping_a_voter_is_called_unsafe() {
+    let cases = [
+        "wipe S2!",
+        "crash S1; crash S3; wipe S2!",
+        "remove S3; settle; wipe S3!",
+        "remove S3; settle; crash S3; wipe S3!",
+        "demote S3; settle; wipe S3!",
+    ];
+    let lines = cases.iter().flat_map(|case| steps_of(&where_s1_leads(case)));
+    assert_narrations(
+        lines.collect(),
+        expect![[r#"
+        intervention **S2’s disk is wiped, which is unsafe because Raft relies on disks:** it restarts without its term, vote and log.
+        intervention **S2’s disk is wiped, which is unsafe because Raft relies on disks.** No leader can be elected: 1 of 3 voters is running, and a majority is still 2.
+        intervention **S3’s disk is wiped:** it restarts without its term, vote and log.
+        intervention **S3’s disk is wiped:** its term, vote and log are lost.
+        intervention **S3’s disk is wiped:** it restarts without its term, vote and log.
+    "#]],
+    );
+}
+
+#[test]
 fn a_step_with_several_effects_is_narrated_with_the_unusual_one() {
     let cases = [
         "request \"a\"; settle; read S3 follower; settle; heartbeat S1; deliver S1->S3!",
@@ -96,14 +140,14 @@ fn a_step_with_several_effects_is_narrated_with_the_unusual_one() {
     assert_narrations(
         lines.collect(),
         expect![[r#"
-        - **S3 returns “a”:** it asked the leader how far the log is committed, and has applied it that far.
-        - **S3 returns “a”:** it asked the leader how far the log is committed, and has applied it that far.
-        leader-down **Leader S1 is down:** its client cannot know whether the pending write survives.
-        committed **S1 commits “a” at index 1:** after S2’s reply, it wrongly believes that a majority stores the log that far.
-        - **S1 sends TimeoutNow to S3:** their logs now match.
-        - **S2 appends “a” at index 1.** Its reply waits for the disk: whatever it acknowledges must survive a crash.
-        - **S1 follows S2 but keeps its extra entry:** only a conflict with a new entry truncates a log.
-    "#]],
+            - **S3 returns “a”:** it applied its log up to a commitIndex requested from the leader, which must first confirm its leadership.
+            - **S3 returns “a”:** it applied its log up to a commitIndex requested from the leader, which must first confirm its leadership.
+            leader-down **Leader S1 is down:** its client cannot know whether the pending write survives.
+            committed **S1 commits “a” at index 1:** after S2’s reply, it wrongly believes that a majority stores the log that far.
+            - **S1 sends TimeoutNow to S3:** their logs now match.
+            - **S2 appends “a” at index 1.** Its reply waits for the disk: whatever it acknowledges must survive a crash.
+            - **S1 follows S2 but keeps its extra entry:** only a conflict with a new entry truncates a log.
+        "#]],
     );
 }
 
