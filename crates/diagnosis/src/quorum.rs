@@ -115,25 +115,25 @@ pub(crate) fn support(cluster: &Cluster, server: &Server) -> Count {
     support_without(cluster, server, ServerSet::default())
 }
 
-/// Returns the servers whose logs end in a later term than any that `server` can get entries from.
-/// They neither follow it nor vote for it, even if it still considers itself the leader.
+/// Returns the servers whose logs are more up to date than any that `server` can get while it keeps
+/// its configuration. They neither follow it nor vote for it, even if it considers itself the leader.
 fn voters_ahead_of(cluster: &Cluster, server: &Server) -> ServerSet {
     if cluster.settings().raft.broken.contains(BreakableRule::UpToDateCheck) {
         return ServerSet::default();
     }
-    let last_term = server.persistent().log.last().term;
-    let mut newest = if server.is_leader() { server.current_term() } else { last_term };
-    for envelope in entries_in_flight(cluster) {
-        if envelope.to == server.id() {
-            newest = newest.max(envelope.message.term());
-        }
-    }
-    for leader in cluster.leaders() {
-        if !cluster.network().is_cut(leader.id(), server.id()) {
-            newest = newest.max(leader.current_term());
-        }
-    }
-    servers_where(cluster, |voter| voter.persistent().log.last().term > newest)
+    let id = server.id();
+    let sends_entries = |leader: &&Server| {
+        leader.receivers().with(leader.id()).contains(id)
+            && !cluster.network().is_cut(leader.id(), id)
+            && leader.configuration() == server.configuration()
+    };
+    let incoming = entries_in_flight(cluster).filter(|envelope| envelope.to == id);
+    let leader_terms = cluster.leaders().filter(sends_entries).map(Server::current_term);
+    let newest_term = incoming.map(|envelope| envelope.message.term()).chain(leader_terms).max();
+    servers_where(cluster, |voter| {
+        let last = voter.persistent().log.last();
+        Some(last.term) > newest_term && !is_up_to_date(server.persistent().log.last(), last)
+    })
 }
 
 /// Counts a server's [`support`], leaving out the `excluded` voters.

@@ -278,6 +278,27 @@ fn a_candidate_cannot_count_a_voter_that_has_a_newer_log() {
 }
 
 #[test]
+fn a_removed_server_cannot_count_voters_that_have_longer_logs() {
+    for command in [Command::Timeout(s(1)), Command::ChangeMembers(servers(&[1, 3, 4, 5]))] {
+        let mut sim = TestCluster::in_hold_mode(5);
+        sim.elect_manually(5);
+        sim.settle();
+        sim.apply(Command::Request(None, typed_value(0)));
+        sim.settle();
+        sim.partition(&[1]);
+        for members in [servers(&[2, 3, 4, 5]), servers(&[3, 4, 5])] {
+            sim.apply(Command::ChangeMembers(members));
+            sim.settle();
+        }
+        sim.partition(&[3, 4]);
+        sim.apply(command);
+        sim.clear();
+        let has_majority = |side| Side::new(&sim.cluster, side).count.is_majority();
+        assert_eq!([servers(&[1, 2, 5]), servers(&[3, 4])].map(has_majority), [false, true]);
+    }
+}
+
+#[test]
 fn a_voter_stays_a_member_until_it_stores_its_removal_or_that_is_committed() {
     explore(toggle_member, |cluster, _| {
         let safety = cluster.safety().expect("the checks are on");
