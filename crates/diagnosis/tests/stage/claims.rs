@@ -1,7 +1,9 @@
 //! Checks each kind of claim that the stage makes.
 
 use app_state::AppState;
-use cluster::{ClientEvent, Cluster, Command, Envelope, EventKind, Fate, Node, ReadEvent};
+use cluster::{
+    ClientEvent, Cluster, Command, Envelope, EventKind, Fate, Node, ReadEvent, ServerEvent,
+};
 use diagnosis::{
     Isolation, Obstacle, Outlook, Report, ShortTimeout, Side, SplitVote, Stall, Survivor,
     TurningPoint,
@@ -10,7 +12,9 @@ use layout::timeline::{
     EVENT_US, Strip, TimelineLayout, TimelineRun, TimelineUnit, TimelineWindow,
 };
 use layout::{ClientRpc, Logs, ServerView};
-use raft::{BreakableRule, Entry, Message, Micros, RoleKind, ServerId, ServerSet, Term};
+use raft::{
+    BreakableRule, Effect, Entry, Message, Micros, Reason, RoleKind, ServerId, ServerSet, Term,
+};
 use text::Texts;
 
 use super::experiments::{
@@ -378,8 +382,16 @@ pub fn report(now: &Cluster, report: &Report) -> Checked {
     report.turning_points.iter().try_for_each(|claim| turning_point(now, report, claim))?;
     // Any other sentence is about the cards as the step left them.
     if report.turning_points.is_empty() {
-        let facts =
-            |it: ServerView| (it.state, it.role, it.term, it.voted_for, it.commit, it.log.last());
+        // A denial because of the log stays true after a vote for another candidate.
+        let is_about_log = report.outcomes.len() == 1
+            && report.moment.events.iter().any(|event| {
+                matches!(&event.kind, EventKind::Server(ServerEvent::Acted(_, step))
+                    if matches!(step.effect, Effect::Refused { reason: Reason::LogBehind { .. }, .. }))
+            });
+        let facts = |view: ServerView| {
+            let vote = view.voted_for.filter(|_| !is_about_log);
+            (view.state, view.role, view.term, vote, view.commit, view.log.last())
+        };
         let is_current = |id| facts(card(now, id)) == facts(card(&report.after, id));
         require!(report.servers.iter().all(is_current), report.moment.events);
     }
