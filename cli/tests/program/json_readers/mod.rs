@@ -3,7 +3,7 @@
 //! Such a reader fails on a new kind of line, on a missing field and on a field with another type.
 //! It ignores new fields. `json_shapes.txt` describes what the last release printed, with one line
 //! per kind of object: `KIND PATH=TYPE…`, where `?` marks an optional field. After a release, run
-//! this test with `PIN_RELEASE=1` to record its output.
+//! this test with `PIN_RELEASE=1` to add its new fields.
 //!
 //! A client of the room protocol is stricter: it also fails on a new field, except in the journal.
 
@@ -151,21 +151,29 @@ fn read(shapes: &Shapes, kind: &str, line: &Value) -> Result<(), String> {
     Ok(())
 }
 
-/// Describes the lines in the format of `json_shapes.txt`.
-fn record(lines: &[(String, Value)]) -> String {
+/// Adds the new kinds and fields of the lines to `pinned`, which has the format of `json_shapes.txt`.
+/// The lines are only samples, so a pinned field stays as it is even if they lack it or one of its types.
+fn record(pinned: &str, lines: &[(String, Value)]) -> String {
     let mut kinds: BTreeMap<&str, Vec<(String, &Value)>> = BTreeMap::new();
     for (kind, line) in lines {
         kinds.entry(kind).or_default().extend(flatten(String::new(), line));
     }
-    let mut text = String::new();
+    let mut shapes = parse(pinned);
     for (kind, values) in kinds {
-        let mut types: BTreeMap<&str, BTreeSet<&str>> = BTreeMap::new();
+        let mut types: BTreeMap<&str, BTreeSet<String>> = BTreeMap::new();
         for (path, value) in values.iter().filter(|(path, _)| !path.is_empty()) {
-            types.entry(path).or_default().insert(type_of(value));
+            types.entry(path).or_default().insert(type_of(value).into());
         }
-        text += kind;
+        let fields = shapes.entry(kind.into()).or_default();
         for (path, types) in types {
             let is_optional = values.iter().any(|(parent, value)| lacks(parent, value, path));
+            fields.entry(path.into()).or_insert(Field { types, is_optional });
+        }
+    }
+    let mut text = String::new();
+    for (kind, fields) in shapes {
+        text += &kind;
+        for (path, Field { types, is_optional }) in fields {
             let types = Vec::from_iter(types).join("|");
             text += &format!(" {path}{}={types}", if is_optional { "?" } else { "" });
         }
@@ -191,7 +199,8 @@ fn parse(text: &str) -> Shapes {
 fn strict_readers_of_the_last_release_accept_every_line() {
     let (path, lines) = (root().join("cli/tests/json_shapes.txt"), output_lines());
     if std::env::var_os("PIN_RELEASE").is_some() {
-        fs::write(&path, record(&lines)).expect("the shapes are writable");
+        let pinned = fs::read_to_string(&path).expect("the shapes are readable");
+        fs::write(&path, record(&pinned, &lines)).expect("the shapes are writable");
     }
     let shapes = parse(&fs::read_to_string(path).expect("the shapes are readable"));
     let errors = lines.iter().filter_map(|(kind, line)| read(&shapes, kind, line).err());
@@ -204,7 +213,7 @@ fn strict_readers_of_the_last_release_accept_every_line() {
 fn a_strict_reader_accepts_only_new_fields() {
     let old =
         [json!({ "line": 1, "at": [{ "term": 1 }], "run": "a" }), json!({ "line": 2, "at": [] })];
-    let shapes = parse(&record(&old.map(|line| ("check".into(), line))));
+    let shapes = parse(&record("", &old.map(|line| ("check".into(), line))));
     let read = |line: Value| read(&shapes, &kind_of("check", &line), &line).err();
     assert_eq!(read(json!({ "line": 3, "at": [], "new": true })), None);
     for (line, error) in [
@@ -219,9 +228,17 @@ fn a_strict_reader_accepts_only_new_fields() {
 
 #[test]
 fn a_room_client_rejects_new_fields_too() {
-    let shapes = parse(&record(&[("room/accepted".into(), json!({ "accepted": { "id": 1 } }))]));
+    let shapes =
+        parse(&record("", &[("room/accepted".into(), json!({ "accepted": { "id": 1 } }))]));
     let read = |line: Value| read(&shapes, &kind_of("room", &line), &line).err();
     assert_eq!(read(json!({ "accepted": { "id": 2 } })), None);
     let error = read(json!({ "accepted": { "id": 2, "new": true } }));
     assert_eq!(error.as_deref(), Some("room/accepted.accepted.new is a new field"));
+}
+
+#[test]
+fn pinning_only_adds() {
+    let pinned = "check .caveat=null|string .line=integer .run?=string\ncompare .server=string\n";
+    let lines = [("check".into(), json!({ "caveat": null, "line": "1", "new": true }))];
+    assert_eq!(record(pinned, &lines), pinned.replace(" .run", " .new=bool .run"));
 }
