@@ -20,7 +20,7 @@ jobs:
           # The oldest supported Debian, so that the binary needs only an old glibc.
           - { name: linux, os: ubuntu-latest, container: "rust:1.95-bookworm" }
           - { name: macos-arm, os: macos-latest }
-          - { name: macos-intel, os: macos-15-intel }
+          - { name: macos-intel, os: macos-26-intel }
           - { name: windows, os: windows-latest }
     runs-on: ${{ matrix.os }}
     container: ${{ matrix.container }}
@@ -42,19 +42,33 @@ jobs:
 
   publish:
     needs: package
+    # The draft needs only Linux: without its files, the first step fails.
+    if: ${{ !cancelled() }}
     runs-on: ubuntu-latest
     permissions:
       contents: write
     steps:
-      - uses: actions/download-artifact@v7
       # Every system builds the site, the sources and the single file. Publish the copies from Linux.
+      - uses: actions/download-artifact@v7
+        with:
+          name: linux
+          path: release
+      - uses: actions/download-artifact@v7
+        with:
+          path: built
       - name: Collect the files
         run: |
-          mv linux release
-          mv macos-*/*-macos-* windows/*-windows-* release
+          echo "See CHANGELOG.md." > notes.md
+          for platform in macos-arm macos-intel windows; do
+            if [ -d "built/$platform" ]; then
+              mv "built/$platform"/*-"${platform%-*}"-* release
+            else
+              printf '\nThere is no archive for %s, because its build failed.\n' "$platform" | tee -a notes.md
+            fi
+          done
           cd release
           sha256sum raft-workshop* > SHA256SUMS
-      - run: gh release create "$GITHUB_REF_NAME" release/* --draft --verify-tag --title "$GITHUB_REF_NAME" --notes "See CHANGELOG.md."
+      - run: gh release create "$GITHUB_REF_NAME" release/* --draft --verify-tag --title "$GITHUB_REF_NAME" --notes-file notes.md
         env:
           GH_TOKEN: ${{ github.token }}
           GH_REPO: ${{ github.repository }}
