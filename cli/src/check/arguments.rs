@@ -51,7 +51,7 @@ pub struct CheckArguments {
 const EXAMPLES: &str = "\
 Examples:
   raft-workshop check run.jsonl
-  go test -run TestBackup3B | raft-workshop check -
+  go test -v -run TestBackup3B | raft-workshop check -
   raft-workshop check etcd-1.log etcd-2.log etcd-3.log.gz
   raft-workshop check run.jsonl --details
   raft-workshop check run.jsonl --format json

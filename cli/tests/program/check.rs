@@ -149,6 +149,26 @@ fn a_term_that_falls_after_the_first_test_may_be_a_killed_servers() {
 }
 
 #[test]
+fn a_violation_between_a_result_and_the_next_title_may_be_the_next_tests() {
+    let patterns = file("early-lines.txt", b"candidate S{server} term {term}\n");
+    let check = |log: String| {
+        let output = run_cli_with_input(&["check", "-", "--patterns", &patterns], log.as_bytes());
+        (output.code, output.err.matches("go test -v").count())
+    };
+    for result in ["  ... Passed", "--- FAIL: TestOne (1s)"] {
+        for count in 1..4 {
+            let tests = format!("Test (3A): one ...\nS0 term 2\n{result}\n").repeat(count);
+            assert_eq!(check(format!("{tests}S0 term 1\nTest (3A): two ...\n")), (Some(1), 1));
+            let verbose = format!("{tests}=== RUN   TestTwo\nS0 term 1\nTest (3A): two ...\n");
+            assert_eq!(check(format!("{verbose}S0 term 2\n")), (Some(0), 0));
+            assert_eq!(check(format!("{verbose}S0 term 3\n{result}\nS0 term 2\n")), (Some(1), 0));
+            let faulty = format!("{tests}Test (3A): two ...\nS0 term 2\nS0 term 1\n{result}\n");
+            assert_eq!(check(faulty), (Some(1), 0));
+        }
+    }
+}
+
+#[test]
 fn an_operator_is_asked_for_more_logs_rather_than_for_fields() {
     let log = file(
         "short.log",

@@ -146,6 +146,8 @@ pub struct TraceRun {
     pub(super) has_failed: bool,
     #[serde(default)]
     pub(super) follows_test: bool,
+    #[serde(default)]
+    pub(super) may_include_next_test: bool,
     /// Each server's name and last known state, if the test failed without a violation.
     #[serde(default)]
     pub(crate) final_states: Vec<(String, FinalState)>,
@@ -168,6 +170,13 @@ impl TraceRun {
     #[must_use]
     pub fn follows_test(&self) -> bool {
         self.follows_test
+    }
+
+    /// Returns whether the run continues after its test's result, in a file without `=== RUN` lines.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn may_include_next_test(&self) -> bool {
+        self.may_include_next_test
     }
 
     /// Returns the run's test and group for display, or `None` if it has neither.

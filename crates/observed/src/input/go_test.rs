@@ -19,7 +19,7 @@ pub(crate) struct TestId {
     ordinal: usize,
     /// The name of the test function, taken from the `=== RUN` line. Only `go test -v` prints that
     /// line.
-    function: Option<Rc<str>>,
+    pub(crate) function: Option<Rc<str>>,
 }
 
 impl TestId {

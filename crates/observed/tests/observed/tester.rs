@@ -25,7 +25,7 @@ fn a_passing_test_gets_no_warning_about_progress() {
     }
     expect![[r#"
         f:14 test-failure: the test reports: --- FAIL: TestOne (2.1s)
-        f:2 no-leader: 12 elections in a row, from term 1 to term 12, produce no leader
+        f:2 no-leader: the trace shows no leader for 12 elections in a row, from term 1 to term 12
     "#]]
     .assert_eq(&findings(&leaderless("--- FAIL: TestOne (2.1s)\nexit status 1")));
 }
