@@ -67,7 +67,11 @@ impl Run {
         }
         for &(index, term) in &self.safe {
             let is_kept = committed_term(cluster, index).is_none_or(|found| found == term);
-            assert!(is_kept, "{context}: {index}@{term} was lost");
+            // A deposed leader can count a false acknowledgment from a run's damaged past. It then
+            // commits a rival, but that is the entry that is lost: the newer leader has this one.
+            let is_rival_lost = matches!(cluster.violation(), Some(Violation::LeaderLacks { leader, .. })
+                if cluster.nodes()[leader.slot()].persistent().log.term_at(index) == Some(term));
+            assert!(is_kept || is_rival_lost, "{context}: {index}@{term} was lost");
         }
         assert!(self.safe.is_disjoint(&self.lost), "{context}: a lost entry returned");
         // The checker also blames a leader that was wiped before the entry existed, which loses nothing.
