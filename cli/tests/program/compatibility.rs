@@ -30,7 +30,7 @@ fn mentions_earlier_rules(stderr: &str) -> bool {
     stderr.contains(&Sentence::of(key!("replay-earlier-rules")).to_string())
 }
 
-/// Returns an election, commit or reply in the notation of the `.story` fixtures.
+/// Returns an election, commit, reply or violation in the notation of the `.story` fixtures.
 fn key_event(event: &Value) -> Option<Value> {
     let details: &[&str] = match event["event"].as_str()? {
         "became-leader" => &["term"],
@@ -39,6 +39,7 @@ fn key_event(event: &Value) -> Option<Value> {
         "answered" => &["value"],
         "read-answered" => &["values"],
         "snapshot-installed" | "truncated" => &[],
+        "violated" => return Some(json!([event["at_us"], event["event"]])),
         _ => return None,
     };
     let fields = ["at_us", "event", "server"].iter().chain(details);
@@ -92,6 +93,9 @@ fn saved_runs_keep_their_elections_commits_and_replies() {
         "rules-6-0.1.10/1-assignments-and-a-copy",
         "rules-6-0.1.10/2-script",
         "rules-6-0.1.10/3-lesson-conclusion",
+        "rules-6-0.1.11/1-erased-disk",
+        "rules-6-0.1.11/2-script",
+        "rules-6-0.1.11/3-lesson-violation",
     ] {
         let (events, stderr) = play(&fixture(&format!("{name}.json")));
         let lines = fs::read_to_string(fixture(&format!("{name}.story")));

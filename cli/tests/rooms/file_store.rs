@@ -474,6 +474,26 @@ fn a_stored_room_keeps_its_time_between_two_events() {
     assert_eq!(totals(&room, &play), [(1, 1, 1, 1), (2, 2, 0, 1)]);
 }
 
+/// The store has one revealed vote, and a run that a new tab resumed while it was playing.
+#[test]
+fn a_stored_room_keeps_playing_from_its_own_time() {
+    let host = host_with_store(include_bytes!("fixtures/format-2-resumed-playing.rooms"));
+    let (room, journal) = room_and_journal(&host, "W3NFR9", "a5b0dee2a2720cb2a6fe42281827e249");
+    let names: Vec<_> = room.participants.values().map(|one| &*one.name).collect();
+    assert_eq!(names, ["Player 1", "Игрок 2"]);
+    assert_eq!((room.number, &room.poll, room.locked), (112, &None, false));
+    assert_eq!((journal.posts().len(), journal.scored().len()), (1, 1));
+    let (run, shown) = (&room.tables[0].run, &room.tables[0].shown);
+    assert_eq!((run.acts.len(), shown.place, &*shown.checksum), (14, 41, "85850908dcfda333"));
+    assert_eq!((shown.at_us, shown.slowness, shown.holds), (193_025, 88, false));
+    for value in ["x=1", "y=2"] {
+        assert!(format!("{:?}", run.acts).contains(value), "{value}");
+    }
+    let mut play = RolePlay::default();
+    play.catch_up(&journal);
+    assert_eq!(totals(&room, &play), [(1, 1, 1, 1), (2, 2, 0, 1)]);
+}
+
 #[test]
 fn a_store_in_a_newer_format_is_rejected_and_left_alone() {
     let dir = TempDir::new("format-3");

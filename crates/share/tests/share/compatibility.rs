@@ -128,6 +128,7 @@ fn rules_6_files_and_links_keep_their_outcomes() {
         "rules-6-0.1.10",
         ["1-assignments-and-a-copy", "2-script", "3-lesson-conclusion"],
     );
+    assert_outcomes_kept("rules-6-0.1.11", ["1-erased-disk", "2-script", "3-lesson-violation"]);
 }
 
 /// Opens a release's browser storage, and checks the outcome of its current branch.
@@ -141,6 +142,11 @@ fn checked_session(release: &str) -> Stored {
     let expected = parse(&fixture(&format!("{release}/expected.json")));
     assert_eq!(outcome, text(&expected["storage.json"]));
     session
+}
+
+#[test]
+fn the_storage_of_0_1_11_keeps_its_branches() {
+    assert_eq!(checked_session("rules-6-0.1.11").branches.len(), 2);
 }
 
 #[test]
