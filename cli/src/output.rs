@@ -48,7 +48,7 @@ pub fn print_diagnostic(line: fmt::Arguments) {
 }
 
 /// The exit code for an I/O error or an invalid argument. Clap uses the same code for usage errors.
-const ERROR_EXIT_CODE: u8 = 2;
+pub const ERROR_EXIT_CODE: u8 = 2;
 
 /// Prints an error and returns the exit code for it.
 pub fn report_error(error: &anyhow::Error) -> ExitCode {

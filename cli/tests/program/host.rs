@@ -15,6 +15,8 @@ use tungstenite::{Message, WebSocket};
 
 const BINARY: &str = env!("CARGO_BIN_EXE_raft-workshop");
 
+const STARTS: &str = "the host starts and prints its URL";
+
 /// The timeout for each step of a test. It is far longer than any step should take, even on a
 /// heavily loaded machine.
 pub const TIMEOUT: Duration = Duration::from_secs(60);
@@ -33,6 +35,7 @@ pub fn eventually<T>(condition: &str, mut probe: impl FnMut() -> Option<T>) -> T
 }
 
 /// A child process that is killed when the test ends.
+#[derive(Debug)]
 pub struct Process {
     pub child: Child,
     log: Arc<Mutex<String>>,
@@ -91,20 +94,25 @@ impl Host {
 
     /// Starts a host whose store is the file `rooms` in this folder.
     pub fn in_dir(dir: TempDir, arguments: &[&str]) -> Self {
+        Self::try_in_dir(dir, arguments).expect(STARTS)
+    }
+
+    /// Works like [`Self::in_dir`], but returns the process if it exits instead of serving.
+    pub fn try_in_dir(dir: TempDir, arguments: &[&str]) -> Result<Self, Process> {
         let rooms = dir.0.join("rooms").to_string_lossy().into_owned();
         Self::launch(dir, &[&["--rooms", &rooms], arguments].concat())
     }
 
     /// Starts a host that stores its rooms in NATS.
     pub fn on_nats(urls: &str) -> Self {
-        Self::launch(TempDir::new("host"), &["--nats", urls])
+        Self::launch(TempDir::new("host"), &["--nats", urls]).expect(STARTS)
     }
 
-    fn launch(dir: TempDir, arguments: &[&str]) -> Self {
+    fn launch(dir: TempDir, arguments: &[&str]) -> Result<Self, Process> {
         let arguments: Vec<String> =
             arguments.iter().map(|&argument| argument.to_owned()).collect();
-        let (process, address) = serve(Command::new(BINARY), &arguments);
-        Self { process, address, arguments, dir }
+        let (process, address) = try_serve(Command::new(BINARY), &arguments)?;
+        Ok(Self { process, address, arguments, dir })
     }
 
     /// Returns the path of the store file.
@@ -164,13 +172,20 @@ impl Host {
 }
 
 /// Starts the server on a free port and returns its address.
-fn serve(mut command: Command, arguments: &[String]) -> (Process, String) {
+fn serve(command: Command, arguments: &[String]) -> (Process, String) {
+    try_serve(command, arguments).expect(STARTS)
+}
+
+fn try_serve(mut command: Command, arguments: &[String]) -> Result<(Process, String), Process> {
     let mut process = Process::spawn(command.args(["serve", "--port", "0"]).args(arguments));
     let mut banner = String::new();
     let stdout = process.child.stdout.as_mut().expect("standard output is piped");
     BufReader::new(stdout).read_line(&mut banner).expect("the banner is text");
     let address = banner.split_once("://").and_then(|(_, rest)| rest.split('/').next());
-    (process, address.expect("the host starts and prints its URL").to_owned())
+    match address {
+        Some(address) => Ok((process, address.to_owned())),
+        None => Err(process),
+    }
 }
 
 /// Runs a host that must fail to start with exit code 2. Returns its standard error.

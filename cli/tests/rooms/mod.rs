@@ -6,5 +6,6 @@ mod nats_servers;
 
 mod cluster;
 mod connections;
+mod damaged_file;
 mod file_store;
 mod stream;

@@ -9,6 +9,7 @@ use anyhow::{Context, Result, anyhow, ensure};
 use redb::{Database, ReadableDatabase, ReadableTable, TableDefinition, WriteTransaction};
 use room::{RoomHost, StoreOp};
 
+use super::damage::{damaged, exit_if_damaged};
 use super::failure::set_aside;
 use crate::output::print_diagnostic;
 use crate::serve::clock::now_ms;
@@ -64,7 +65,7 @@ impl FileStore {
     /// Opens or creates the file, and migrates it to the current format.
     ///
     /// # Errors
-    /// Fails if the file is unreadable, in use or in a newer format.
+    /// Fails if the file is unreadable, damaged, in use or in a newer format.
     pub fn open(path: &Path) -> Result<Self> {
         let open = || -> Result<Self> {
             let database = open_database(path)?;
@@ -73,7 +74,7 @@ impl FileStore {
             sync_directory(&path);
             Ok(Self { path, database: Some(database), needs_erase, next_erase: Instant::now() })
         };
-        open().with_context(|| format!("cannot open {}", path.display()))
+        exit_if_damaged(path, open).with_context(|| format!("cannot open {}", path.display()))
     }
 
     /// Loads every room into `host`, first reopening the file if a write has failed.
@@ -84,11 +85,11 @@ impl FileStore {
                 let reopened = Self::open(&self.path)?;
                 self.needs_erase = reopened.needs_erase;
                 let database = reopened.database.context("the store is closed")?;
-                check_writable(&database).map_err(|error| self.error("write to", error))?;
+                self.access("write to", || check_writable(&database))?;
                 database
             }
         };
-        read_rooms(&database, host).map_err(|error| self.error("read", error))?;
+        self.access("read", || read_rooms(&database, host))?;
         self.database = Some(database);
         Ok(())
     }
@@ -96,7 +97,7 @@ impl FileStore {
     /// Writes the records atomically and syncs them to disk.
     pub fn save(&mut self, records: &[StoreOp]) -> Result<()> {
         let database = self.database.take().context("the store is closed")?;
-        write_records(&database, records).map_err(|error| self.error("write to", error))?;
+        self.access("write to", || write_records(&database, records))?;
         self.database = Some(database);
         self.needs_erase |= records.iter().any(|record| matches!(record, StoreOp::Gone { .. }));
         Ok(())
@@ -110,7 +111,7 @@ impl FileStore {
         let is_due = self.needs_erase && start >= self.next_erase;
         let Some(database) = self.database.as_ref().filter(|_| is_due) else { return };
         let temporary = self.path.with_added_extension("rewrite");
-        match rewrite(database, &temporary, &self.path) {
+        match exit_if_damaged(&self.path, || rewrite(database, &temporary, &self.path)) {
             Ok(rewritten) => {
                 (self.database, self.needs_erase) = (Some(rewritten), false);
                 self.next_erase = Instant::now() + start.elapsed() * ERASE_PAUSE_FACTOR;
@@ -126,8 +127,14 @@ impl FileStore {
         }
     }
 
-    fn error(&self, verb: &str, error: redb::Error) -> anyhow::Error {
-        convert_error(error).context(format!("cannot {verb} {}", self.path.display()))
+    /// Runs a database operation, and names the file if it fails.
+    fn access(
+        &self,
+        verb: &str,
+        operation: impl FnOnce() -> Result<(), redb::Error>,
+    ) -> Result<()> {
+        let result = exit_if_damaged(&self.path, operation).map_err(convert_error);
+        result.with_context(|| format!("cannot {verb} {}", self.path.display()))
     }
 }
 
@@ -135,6 +142,8 @@ impl FileStore {
 /// recognize a full disk.
 fn convert_error(error: impl Into<redb::Error>) -> anyhow::Error {
     match error.into() {
+        redb::Error::Corrupted(detail) => damaged(detail),
+        redb::Error::Io(error) if error.kind() == ErrorKind::InvalidData => damaged(error),
         redb::Error::Io(error) => error.into(),
         redb::Error::DatabaseAlreadyOpen => {
             anyhow!("another raft-workshop is using it; choose another file with --rooms")

@@ -1,5 +1,6 @@
 //! Durable storage for rooms: a local file for one host, or NATS JetStream for several.
 
+mod damage;
 mod failure;
 mod file;
 mod nats;

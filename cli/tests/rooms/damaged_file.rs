@@ -1,0 +1,94 @@
+//! Tests that a host either serves a store with a damaged page, or exits with 2 and says what to do.
+
+use std::fs;
+use std::path::Path;
+
+use redb::{Database, TableDefinition};
+use room::{FromHost, ToHost};
+use test_support::programs::TempDir;
+
+use crate::program::host::{Host, Process, ask, eventually, token};
+
+const PAGE_BYTES: usize = 4096;
+
+const STORE: &[u8] = include_bytes!("fixtures/format-2-resumed-playing.rooms");
+
+fn start(store: &[u8]) -> Result<Host, Process> {
+    let dir = TempDir::new("damaged-page");
+    fs::write(dir.0.join("rooms"), store).expect("the folder is writable");
+    Host::try_in_dir(dir, &["--retention-hours", "8760"])
+}
+
+/// Returns the contents of a store that redb has closed properly. A host that is killed does not.
+fn closed(path: &Path) -> Vec<u8> {
+    drop(Database::open(path).expect("the store opens"));
+    fs::read(path).expect("the store is readable")
+}
+
+fn with_page_filled(store: &[u8], page: usize, byte: u8) -> Vec<u8> {
+    let mut store = store.to_vec();
+    store[page * PAGE_BYTES..][..PAGE_BYTES].fill(byte);
+    store
+}
+
+/// Opens a room, which writes to the store. Returns whether the host confirms it.
+fn opens_a_room(host: &Host) -> bool {
+    let mut presenter = host.connect();
+    presenter.send(&ToHost::Open { version: 1, token: token(9) });
+    std::iter::from_fn(|| presenter.receive())
+        .any(|reply| matches!(reply, FromHost::Welcome { .. }))
+}
+
+#[track_caller]
+fn assert_reports_damage(process: &mut Process, context: &str) {
+    let status = eventually("the host exits", || process.child.try_wait().ok().flatten());
+    let log = eventually("it prints an error", || {
+        Some(process.log()).filter(|log| log.contains("error"))
+    });
+    assert_eq!(status.code(), Some(2), "{context}: {log}");
+    assert!(log.contains("rooms: it is damaged") && log.contains("--rooms"), "{context}: {log}");
+    assert!(!log.contains("panicked"), "{context}: {log}");
+}
+
+#[test]
+fn no_damaged_page_aborts_the_host() {
+    let mut host = start(STORE).expect("the store is undamaged");
+    host.kill();
+    let killed = fs::read(host.store()).expect("the store is readable");
+    for (name, store, byte) in [("killed", killed, 0), ("closed", closed(&host.store()), 1)] {
+        let mut refusals = 0;
+        for page in 0..store.len() / PAGE_BYTES {
+            let context = format!("page {page} of the {name} store");
+            match start(&with_page_filled(&store, page, byte)) {
+                Ok(host) if opens_a_room(&host) => continue,
+                Ok(mut host) => assert_reports_damage(&mut host.process, &context),
+                Err(mut process) => assert_reports_damage(&mut process, &context),
+            }
+            refusals += 1;
+        }
+        assert!((2..store.len() / PAGE_BYTES).contains(&refusals), "{name}: {refusals}");
+    }
+}
+
+#[test]
+fn a_damaged_page_within_one_room_spares_the_others() {
+    let mut host = Host::start("damaged-room", &[]);
+    let (_, healthy) = host.open_room();
+    host.kill();
+    let database = Database::open(host.store()).expect("the store opens");
+    let transaction = database.begin_write().expect("the store is writable");
+    let rooms = TableDefinition::<&str, &str>::new("rooms");
+    let snapshot = "~".repeat(3 * PAGE_BYTES);
+    let mut table = transaction.open_table(rooms).expect("the table exists");
+    table.insert("AAAAAA", &*snapshot).expect("the store is writable");
+    drop(table);
+    transaction.commit().expect("the store is writable");
+    drop(database);
+
+    let store = closed(&host.store());
+    let page = store.chunks(PAGE_BYTES).position(|page| page == [b'~'; PAGE_BYTES]);
+    let damaged = with_page_filled(&store, page.expect("the snapshot fills a page"), 0);
+    let host = start(&damaged).expect("the host starts");
+    eventually("the room is reported", || host.process.log().contains("AAAAAA").then_some(()));
+    assert_eq!(host.join(&healthy, 1).submit(1, ask(1)), 1);
+}
