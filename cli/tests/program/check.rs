@@ -169,6 +169,26 @@ fn a_violation_between_a_result_and_the_next_title_may_be_the_next_tests() {
 }
 
 #[test]
+fn a_failure_that_ends_no_test_casts_no_doubt_on_a_violation() {
+    for failure in [
+        "panic: runtime error",
+        "fatal error: deadlock",
+        "Fatal: no leader",
+        "WARNING: DATA RACE",
+        "apply error",
+        "exit status 2",
+    ] {
+        for title in ["", "Test (3A): one ...\n"] {
+            let log = format!(
+                "{title}a1 became follower at term 7\n{failure}\na1 became follower at term 5\n"
+            );
+            let output = run_cli_with_input(&["check", "-"], log.as_bytes());
+            assert_eq!((output.code, output.err.contains("go test")), (Some(1), false), "{log}");
+        }
+    }
+}
+
+#[test]
 fn an_operator_is_asked_for_more_logs_rather_than_for_fields() {
     let log = file(
         "short.log",

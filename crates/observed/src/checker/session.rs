@@ -121,8 +121,7 @@ impl Session {
         let run = &mut runs[self.run];
         (run.events, run.violations) = (run.events + 1, run.violations + found.len());
         run.coverage = checker.coverage;
-        run.may_include_next_test =
-            metadata.test.function.is_none() && self.results.contains_key(&metadata.test);
+        run.may_include_next_test = metadata.is_between_tests;
         if let Some((main, true)) = &self.main_group {
             run.group.get_or_insert_with(|| main.clone());
         }

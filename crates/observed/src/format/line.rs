@@ -72,6 +72,8 @@ pub(crate) struct LineMetadata {
     pub(crate) test: TestId,
     /// The name of that test, if it has been printed yet.
     pub(crate) test_name: Option<Rc<str>>,
+    /// Whether that test has ended, so that the line may belong to the next one.
+    pub(crate) is_between_tests: bool,
     /// The entry or snapshot that the state machine applied, if the line reports one without a
     /// request ID.
     pub(crate) applied: Option<Applied>,

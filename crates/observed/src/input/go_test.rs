@@ -19,7 +19,7 @@ pub(crate) struct TestId {
     ordinal: usize,
     /// The name of the test function, taken from the `=== RUN` line. Only `go test -v` prints that
     /// line.
-    pub(crate) function: Option<Rc<str>>,
+    function: Option<Rc<str>>,
 }
 
 impl TestId {
@@ -77,6 +77,12 @@ pub(crate) struct TestTracker {
 impl TestTracker {
     pub(crate) fn name(&self) -> Option<Rc<str>> {
         self.id.function.clone().or_else(|| self.title.clone())
+    }
+
+    /// Returns whether the next test may have begun: this one has ended, and no `=== RUN` line is
+    /// going to mark the next.
+    pub(crate) fn is_between_tests(&self) -> bool {
+        self.has_ended && self.id.function.is_none()
     }
 
     /// Reads a line that is not a trace event. Returns the result that it reports, if any.

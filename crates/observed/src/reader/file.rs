@@ -297,6 +297,7 @@ impl<'a> FileLines<'a> {
             metadata.consumed = None;
         }
         (metadata.test, metadata.test_name) = (self.tests.id.clone(), self.tests.name());
+        metadata.is_between_tests = self.tests.is_between_tests();
         if let Some(end) = metadata.consumed.filter(|end| line[*end..].contains('{')) {
             self.rest = Some((full_line.into_owned(), start + end));
         }
