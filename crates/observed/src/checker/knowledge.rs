@@ -32,6 +32,8 @@ pub(crate) struct KnownServer {
     pub(crate) previous_line: ObservedState,
     /// The highest commit index ever reported. Entries stay committed across a crash.
     pub(crate) committed: u64,
+    /// The same index, lowered to the end of a log that was last seen without those entries.
+    pub(crate) committed_in_log: u64,
     /// The index up to which the server's committed entries have been compared with those of the
     /// other servers.
     pub(crate) compared_up_to: u64,
@@ -510,6 +512,7 @@ impl KnownServer {
         *self = Self {
             last_known: ObservedState { term, voted_for, ..ObservedState::default() },
             committed: self.committed,
+            committed_in_log: self.committed_in_log,
             compared_up_to: self.compared_up_to,
             ..Self::default()
         };
@@ -634,8 +637,10 @@ impl KnownServer {
         self.last_known.learn(state);
         self.commit_in_term = state.commit.or(self.commit_in_term);
         self.committed = self.committed.max(state.commit.unwrap_or_default());
+        self.committed_in_log = self.committed_in_log.max(state.commit.unwrap_or_default());
         if let Some(log) = &state.log {
-            self.compared_up_to = self.compared_up_to.max(self.committed.min(log.last_index()));
+            self.committed_in_log = self.committed.min(log.last_index());
+            self.compared_up_to = self.compared_up_to.max(self.committed_in_log);
         }
         if !is_unchanged || state.log.is_some() {
             let (voted_for, log) = (state.voted_for.clone(), state.log.clone());

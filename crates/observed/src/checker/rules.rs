@@ -647,17 +647,18 @@ fn apply_committed(step: &ObservedStep) -> Option<TraceReason> {
 }
 
 /// Checks that a restart preserves the entries that the server had persisted (Figure 2: the log is
-/// persistent). With the `etcd` option, a leader may lose entries that it was still writing.
+/// persistent). With the `etcd` option, a server may lose uncommitted entries that it was still writing.
 fn log_persisted(step: &ObservedStep) -> Option<TraceReason> {
-    let (before, after) = (
-        step.before.previous_line.log.as_ref().filter(|_| step.is_restart())?,
-        step.after.log.as_ref()?,
-    );
-    let first_truncated = Some(after.last_index() + 1).filter(|next| *next <= before.last_index());
-    let lost = step.change.lost.or(first_truncated)?;
-    let must_persist = lost <= step.before.durable_index.max(step.before.committed)
-        || !step.cluster.options.has(TraceOption::Etcd);
-    (must_persist && state_machine_safety(step).is_none()).then(|| lost_in_restart(step, lost))
+    let next = step.after.log.as_ref().filter(|_| step.is_restart())?.last_index() + 1;
+    let missing_up_to = |index: u64| (next <= index).then_some(next);
+    let must_persist = |lost: &u64| {
+        *lost <= step.before.durable_index.max(step.before.committed)
+            || !step.cluster.options.has(TraceOption::Etcd)
+    };
+    let before = step.before.previous_line.log.as_ref();
+    let lost = before.and_then(|log| step.change.lost.or(missing_up_to(log.last_index())));
+    let lost = lost.filter(must_persist).or(missing_up_to(step.before.committed_in_log))?;
+    state_machine_safety(step).is_none().then(|| lost_in_restart(step, lost))
 }
 
 /// Describes entries that are missing after a restart.

@@ -285,6 +285,54 @@ fn a_log_lost_in_a_crash_is_found() {
     assert_eq!(violations(trace), [(2, "state-machine-safety")]);
 }
 
+/// Returns a restart in each form in which a trace can show the end of a log.
+fn restarts(commit: u64, last: u64) -> [String; 4] {
+    let json = |log: String| {
+        format!(r#"{{"server":1,"event":"restart","term":5,"commit":{commit},{log}}}"#)
+    };
+    [
+        format!(
+            "newRaft a1 [peers: [], term: 5, commit: {commit}, applied: 0, lastindex: {last}, lastterm: 5]"
+        ),
+        json(format!(r#""lastIndex":{last},"lastTerm":5"#)),
+        json(format!(r#""lastIndex":{last}"#)),
+        json(format!(r#""log":{:?}"#, vec![5; last as usize])),
+    ]
+}
+
+#[test]
+fn a_restart_may_lose_only_uncommitted_entries() {
+    let sizes = || 0..=5;
+    let cases = sizes().flat_map(|commit| {
+        sizes().flat_map(move |tail| sizes().map(move |kept| (commit, tail, kept)))
+    });
+    for (commit, tail, kept) in cases.filter(|(commit, tail, kept)| *kept <= commit + tail) {
+        let [before, after] =
+            [restarts(commit, commit + tail), restarts(kept.min(commit) / 2, kept)];
+        for (before, after) in before.iter().zip(&after) {
+            let without_log = match before.starts_with("newRaft") {
+                true => "a1 became follower at term 5",
+                false => r#"{"server":1,"event":"state","term":5}"#,
+            };
+            for between in ["", without_log, "[...]"] {
+                // The second restart loses nothing more.
+                let trace = [before, between, after, after].join("\n");
+                let lines: Vec<usize> = violations(&trace).iter().map(|(line, _)| *line).collect();
+                assert_eq!(lines, Vec::from_iter((kept < commit).then_some(3)), "{trace}");
+            }
+        }
+    }
+}
+
+#[test]
+fn a_commit_that_was_logged_without_the_log_must_survive_too() {
+    let trace = r#"{"server":1,"event":"restart","term":1,"lastIndex":2}
+        {"server":1,"event":"commit","term":1,"commit":9}
+        {"server":1,"event":"restart","term":1,"lastIndex":8}"#;
+    assert_eq!(violations(trace), [(3, "log-persisted")]);
+    assert_eq!(violations(&trace.replace(":8", ":9")), []);
+}
+
 #[test]
 fn the_last_index_and_term_are_enough_for_some_rules() {
     let trace = r#"{"server":1,"event":"leader","term":2,"lastIndex":7}
