@@ -1,13 +1,15 @@
 //! Finds what a run did that Raft's safety guarantee excludes.
 
-use cluster::history::Branch;
-use cluster::{Cluster, Command, Deviation, Node, Property, Safety, Settings};
+use std::rc::Rc;
+
+use cluster::history::{Branch, MarkKind, TimedCommand};
+use cluster::{Cluster, Command, Deviation, Property, Safety, Settings};
 use raft::{BreakableRule, BrokenRules, Persistent, ServerId, ServerSet};
 
 /// The assumptions of Raft that a run has broken. Each can lead to a violation, but need not have.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
 pub struct BrokenAssumptions {
-    /// The members whose disks were erased.
+    /// The servers whose disks were erased after they had stored something.
     pub erased: ServerSet,
     /// The servers whose disks lost confirmed writes in a crash.
     pub lost_writes: ServerSet,
@@ -29,55 +31,30 @@ pub struct BrokenAssumptions {
 
 impl BrokenAssumptions {
     /// Returns those in the first `position` moments of a branch that can matter for `property`.
+    /// Whatever follows a violation is left out.
     #[must_use]
     pub fn of(branch: &Branch, position: u64, property: Property) -> Self {
-        let (start, end) = (branch.start(), branch.seek(position));
-        let mut found = Self { overridden: start.deviators(), ..Self::default() };
-        let (mut lying, mut steps, mut booted_at) = (start.settings().disk_lies, 0, None);
-        for action in branch.commands() {
-            let before = || branch.seek(action.after);
-            match action.command {
-                // The first of these belong to the starting state, and are not moments.
-                Command::Boot(..) if action.after == 0 => booted_at = Some(0),
-                _ if action.after >= position => break,
-                Command::Boot(..) => booted_at = Some(action.after + 1),
-                Command::Forge(..) => found.has_injected_message = true,
-                // A rejection or silence is as harmless as a lost message.
-                Command::Deviate(id, Deviation::Yes) if end.deviators().contains(id) => {
-                    found.overridden.insert(id);
-                }
-                Command::Wipe(id) if is_relied_on(&before(), id) => found.erased.insert(id),
-                Command::Crash(id) | Command::FailWrite(id)
-                    if lying.contains(id) && has_unwritten_state(&before(), id) =>
-                {
-                    found.lost_writes.insert(id);
-                }
-                Command::Set(_) | Command::Break(_) | Command::Mend(_) => {
-                    let before = before();
-                    found.add_settings(&before, steps, property);
-                    steps = before.steps();
-                    if let Command::Set(settings) = action.command {
-                        // A disk that stops lying during a write does not catch up at once.
-                        let behind = lying.intersection(before.writing().collect());
-                        lying = settings.disk_lies.union(behind);
-                    }
-                }
-                _ => {}
-            }
+        let past = Past::new(branch, position);
+        let mut found = Self {
+            erased: past.erased_disks(),
+            lost_writes: past.disks_with_lost_writes(),
+            overridden: past.overridden_servers(),
+            has_injected_message: past.commands().any(|sent| matches!(sent, Command::Forge(..))),
+            ..Self::default()
+        };
+        for cluster in past.settings_in_effect() {
+            found.add_settings(&cluster, property);
         }
-        found.add_settings(&end, steps, property);
         // Not every unreachable state is recognized, so a given state also counts if nothing else does.
-        if found == Self::default() || is_unreachable(&branch.seek(booted_at.unwrap_or(0))) {
-            (found.is_booted, found.is_continued) = (booted_at.is_some(), branch.is_continuation());
+        if found == Self::default() || is_unreachable(&past.starting_state()) {
+            found.is_booted = past.commands().any(is_boot);
+            found.is_continued = branch.is_continuation();
         }
         found
     }
 
-    /// Adds a cluster's unsafe settings, unless it has taken no step since they were set.
-    fn add_settings(&mut self, cluster: &Cluster, set_at_step: u64, property: Property) {
-        if cluster.steps() == set_at_step {
-            return;
-        }
+    /// Adds a cluster's unsafe settings.
+    fn add_settings(&mut self, cluster: &Cluster, property: Property) {
         let Settings { raft, clocks, .. } = cluster.settings();
         let is_about_reads = property == Property::Linearizability;
         let can_matter = |rule: &BreakableRule| match rule {
@@ -94,12 +71,98 @@ impl BrokenAssumptions {
     }
 }
 
-/// Returns whether a server stores anything, and the cluster or another server counts it as a member.
-fn is_relied_on(cluster: &Cluster, id: ServerId) -> bool {
-    let counts_it =
-        |other: &Node| other.id() != id && other.configuration().everyone().contains(id);
+/// A branch up to a position, or up to its violation if that comes first.
+struct Past<'a> {
+    branch: &'a Branch,
+    actions: &'a [TimedCommand],
+    end: Rc<Cluster>,
+}
+
+impl<'a> Past<'a> {
+    fn new(branch: &'a Branch, position: u64) -> Self {
+        let violation = branch.marks().find(|mark| matches!(mark.kind, MarkKind::Violated(_)));
+        // A violation in the starting state has no mark.
+        let stopped_at = branch.start().violation().map(|_| 0).or(violation.map(|mark| mark.place));
+        let end = position.min(stopped_at.unwrap_or(position));
+        // The first boots belong to the starting state, and are not moments.
+        let count = branch.commands().partition_point(|action| {
+            action.after < end || (action.after == 0 && is_boot(&action.command))
+        });
+        Self { branch, actions: &branch.commands()[..count], end: branch.seek(end) }
+    }
+
+    fn commands(&self) -> impl Iterator<Item = &Command> {
+        self.actions.iter().map(|action| &action.command)
+    }
+
+    fn before(&self, action: &TimedCommand) -> Rc<Cluster> {
+        self.branch.seek(action.after)
+    }
+
+    /// Returns the cluster after the last boot.
+    fn starting_state(&self) -> Rc<Cluster> {
+        let boot = self.actions.iter().rfind(|action| action.after > 0 && is_boot(&action.command));
+        self.branch.seek(boot.map_or(0, |action| action.after + 1))
+    }
+
+    fn erased_disks(&self) -> ServerSet {
+        let erased = |action: &TimedCommand| match action.command {
+            Command::Wipe(id) if has_stored_state(&self.before(action), id) => Some(id),
+            _ => None,
+        };
+        self.actions.iter().filter_map(erased).collect()
+    }
+
+    fn disks_with_lost_writes(&self) -> ServerSet {
+        let mut lying = self.branch.start().settings().disk_lies;
+        let mut losers = ServerSet::default();
+        for action in self.actions {
+            match action.command {
+                Command::Set(settings) => {
+                    // A disk that stops lying during a write does not catch up at once.
+                    let behind = lying.intersection(self.before(action).writing().collect());
+                    lying = settings.disk_lies.union(behind);
+                }
+                Command::Crash(id) | Command::FailWrite(id)
+                    if lying.contains(id) && has_unwritten_state(&self.before(action), id) =>
+                {
+                    losers.insert(id);
+                }
+                _ => {}
+            }
+        }
+        losers
+    }
+
+    /// Returns the servers that were made to accept a request. A rejection or silence is as harmless
+    /// as a lost message.
+    fn overridden_servers(&self) -> ServerSet {
+        let said_yes = |id: &ServerId| {
+            self.commands().any(|sent| *sent == Command::Deviate(*id, Deviation::Yes))
+        };
+        let overridden = self.end.deviators().iter().filter(said_yes).collect();
+        self.branch.start().deviators().union(overridden)
+    }
+
+    /// Returns one cluster for each set of settings under which a step was taken.
+    fn settings_in_effect(&self) -> Vec<Rc<Cluster>> {
+        let changes = self.actions.iter().filter(|action| {
+            matches!(action.command, Command::Set(_) | Command::Break(_) | Command::Mend(_))
+        });
+        let mut clusters: Vec<_> = changes.map(|change| self.before(change)).collect();
+        clusters.push(self.end.clone());
+        clusters.retain(|cluster| cluster.steps() > 0);
+        clusters.dedup_by_key(|cluster| cluster.steps());
+        clusters
+    }
+}
+
+fn is_boot(command: &Command) -> bool {
+    matches!(command, Command::Boot(..))
+}
+
+fn has_stored_state(cluster: &Cluster, id: ServerId) -> bool {
     cluster.node(id).is_some_and(|node| *node.persistent() != Persistent::default())
-        && (cluster.members().contains(id) || cluster.nodes().iter().any(counts_it))
 }
 
 fn has_unwritten_state(cluster: &Cluster, id: ServerId) -> bool {

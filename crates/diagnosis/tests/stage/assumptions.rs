@@ -135,6 +135,17 @@ fn a_violation_names_only_what_its_run_did() {
                 let sentences = text.matches(['.', '。']).count();
                 assert!(sentences >= named.len() && !text.contains('{'), "{text}");
             }
+            for (.., lines) in FAULTS.iter().filter(|(name, ..)| *name != "continued") {
+                let later = play(
+                    state.clone(),
+                    &lines
+                        .replace("@T", "1")
+                        .replace("@A", "S1")
+                        .replace("@B", "S2")
+                        .replace("@L", "S3"),
+                );
+                assert_eq!(reasons(&later), Some(found), "seed {seed}, followed by {lines}");
+            }
             seen.insert(named.join(", "));
             break;
         }
@@ -193,7 +204,7 @@ fn what_cannot_matter_is_not_named() {
         ("set disk lies S2 S3;crash S3", LeaderCompleteness),
         ("set disk 5ms;request \"x\";deliver all;crash S2", LeaderCompleteness),
         ("deviate S1 granted;deviate S2 refused;deviate S3 silent", LeaderCompleteness),
-        ("remove S3;settle;wipe S3;add S3;settle", LeaderCompleteness),
+        ("add learner S4;wipe S4", LeaderCompleteness),
     ] {
         let mut state = start("cluster 3");
         for line in lines.split(';').chain(["request \"a\"", "settle"]) {
@@ -201,6 +212,29 @@ fn what_cannot_matter_is_not_named() {
             assert_eq!(state.ui().notice(), None, "{line}");
         }
         assert_eq!(broken(&state, property), BrokenAssumptions::default(), "{lines}");
+    }
+}
+
+/// The others forget the removal in a crash, and so count on the erased server again.
+#[test]
+fn a_disk_that_was_erased_outside_every_configuration_is_named() {
+    for seed in seeds(0..16_u64) {
+        let servers = [3, 5, 7, 9][seed as usize % 4];
+        let names = |range: std::ops::Range<usize>| range.map(|nth| format!("S{nth}"));
+        let (removed, holders) = (format!("S{servers}"), servers / 2 + 1);
+        let lagging: Vec<String> = names(holders..servers).collect();
+        let restarts: String =
+            names(1..servers).map(|id| format!("crash {id};restart {id};")).collect();
+        let (lagging, rival) = (lagging.join(" "), &lagging[0]);
+        let mut state = start(&format!("cluster {servers};seed {seed};set membership single"));
+        let lines = format!(
+            "partition {lagging};request \"a\";settle;heal;set disk 5s;remove {removed};deliver S1->*;\
+             wipe {removed};{restarts}set disk off;partition {lagging} {removed};timeout {rival};settle;\
+             timeout {rival};settle"
+        );
+        state = play(state, &lines);
+        let found = reasons(&state).expect("the rival lacks a committed entry");
+        assert_eq!(Vec::from_iter(found.erased.iter().map(|id| id.to_string())), [removed]);
     }
 }
 
