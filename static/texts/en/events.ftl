@@ -207,7 +207,8 @@ event-gives-way =
        *[other] { $server }
     } steps down: { $role ->
         [leader] it must follow { $leader }, which leads the higher term { $term }
-       *[other] it must follow { $leader }, now the leader of term { $term }
+        [candidate] it must follow { $leader }, now the leader of term { $term }
+       *[other] it must follow { $leader }, the leader of term { $term }
     }.
 
 ## Log replication
@@ -383,7 +384,11 @@ event-reads-here = { $server } receives a follower read: it asks { $leader } for
 event-reads-unanswered = { $server } does not respond to a read.
 event-read-answered = { $server } returns { event-result }: a majority has confirmed its leadership, which rules out a newer leader’s writes.
 event-read-unanswered = The client gets no reply to its read from { $server }.
-event-index-asked = { $server } receives { $follower }’s request for the read index: it confirms its leadership before answering.
+event-index-asked = { $server } receives { $follower }’s request for the read index: { $check ->
+        [none] it answers without confirming its leadership
+        [lease] it must confirm its leadership or hold a lease
+       *[quorum] it confirms its leadership before answering
+    }.
 event-index-asked-early = { $server } delays { $follower }’s request for the read index: it must first commit an entry from its own term.
 event-index-received = { $server } receives read index { $index } from { $leader }: it answers once it has applied the log that far.
 event-read-answered-here = { $server } returns { event-result }: it applied its log up to a commitIndex requested from the { $check ->

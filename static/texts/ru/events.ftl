@@ -188,7 +188,8 @@ event-gives-way =
        *[other] { $server }
     } становится фолловером: он обязан следовать за { $leader }, { $role ->
         [leader] лидером более высокого терма
-       *[other] победившим в терме
+        [candidate] победившим в терме
+       *[other] лидером терма
     } { $term }.
 
 ## Log replication
@@ -360,7 +361,11 @@ event-reads-here = { $server } обслуживает чтение как фол
 event-reads-unanswered = { $server } не отвечает на запрос на чтение.
 event-read-answered = { $server } возвращает { event-result }: большинство подтвердило его лидерство, значит, записей более нового лидера он не пропустил.
 event-read-unanswered = Клиент не получает от { $server } ответа на чтение.
-event-index-asked = { $server } получает от { $follower } запрос индекса чтения: прежде чем ответить, он подтверждает лидерство.
+event-index-asked = { $server } получает от { $follower } запрос индекса чтения: { $check ->
+        [none] он отвечает, не подтверждая лидерство
+        [lease] он обязан подтвердить лидерство или иметь аренду
+       *[quorum] прежде чем ответить, он подтверждает лидерство
+    }.
 event-index-asked-early = { $server } откладывает запрос индекса чтения от { $follower }: сначала он должен зафиксировать запись своего терма.
 event-index-received = { $server } получает от { $leader } индекс чтения { $index }: он ответит, когда применит журнал до этого индекса.
 event-read-answered-here = { $server } возвращает { event-result }: он применил журнал до commitIndex, запрошенного у { $check ->

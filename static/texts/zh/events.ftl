@@ -157,7 +157,8 @@ event-gives-way =
        *[other] { $server }
     } 退为跟随者：它必须跟随{ $role ->
         [leader] 更高任期 { $term } 的领导者
-       *[other] 任期 { $term } 的胜者
+        [candidate] 任期 { $term } 的胜者
+       *[other] 任期 { $term } 的领导者
     } { $leader }。
 
 ## Log replication
@@ -279,7 +280,11 @@ event-reads-here = { $server } 收到跟随者读请求：它向 { $leader } 询
 event-reads-unanswered = { $server } 没有回复读请求。
 event-read-answered = { $server } 返回{ event-result }：多数派已确认它的领导权，因此不会漏掉新领导者的写入。
 event-read-unanswered = 客户端没有收到 { $server } 对读请求的回复。
-event-index-asked = { $server } 收到 { $follower } 的读索引请求：它先确认领导权再回复。
+event-index-asked = { $server } 收到 { $follower } 的读索引请求：{ $check ->
+        [none] 它不确认领导权就回复
+        [lease] 它必须确认领导权或持有租约
+       *[quorum] 它先确认领导权再回复
+    }。
 event-index-asked-early = { $server } 推迟 { $follower } 的读索引请求：它必须先提交一个本任期的条目。
 event-index-received = { $server } 从 { $leader } 收到读索引 { $index }：日志应用到该索引后即可回复。
 event-read-answered-here = { $server } 返回{ event-result }：它向领导者问到 commitIndex 并已应用到{ $check ->

@@ -241,17 +241,21 @@ fn read_answered(
             key!("event-read-by-lease")
         }
         None if is_answered_by_follower(reaction) => {
-            let check = match narrator.before {
-                _ if narrator.is_disabled(raft::BreakableRule::ReadConfirmation) => "none",
-                Some(before) if before.settings().raft.lease => "lease",
-                _ => "quorum",
-            };
-            args.push(("check", check.into()));
+            args.push(("check", leadership_check(narrator).into()));
             key!("event-read-answered-here")
         }
         None => key!("event-read-answered"),
     };
     Explanation::for_rule(Rule::ReadIndex, narrator.texts.with(key, &args)).notable()
+}
+
+/// Returns the keyword for what a leader needs before it gives a follower the read index.
+fn leadership_check(narrator: &Narrator<'_>) -> &'static str {
+    match narrator.before {
+        _ if narrator.is_disabled(raft::BreakableRule::ReadConfirmation) => "none",
+        Some(before) if before.settings().raft.lease => "lease",
+        _ => "quorum",
+    }
 }
 
 /// Explains that a client's read went unanswered.
@@ -302,7 +306,8 @@ fn read_index_request(
         Some(None) => key!("event-index-asked-early"),
         _ => key!("event-index-asked"),
     };
-    let args = [("server", reaction.server.into()), ("follower", envelope.from.into())];
+    let check = ("check", leadership_check(narrator).into());
+    let args = [("server", reaction.server.into()), ("follower", envelope.from.into()), check];
     lines.push(Explanation::for_rule(Rule::ReadIndex, narrator.texts.with(key, &args)).notable());
     lines
 }

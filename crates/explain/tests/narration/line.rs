@@ -83,11 +83,11 @@ fn steps_of(commands: &str) -> Vec<Narration> {
 
 #[test]
 fn a_follower_read_says_what_the_leader_must_check() {
-    let read = "read S3 follower; deliver S3->S1";
+    let read = "read S3 follower; deliver S3->S1!";
     let cases = [
         format!("{read}; deliver S1->*; deliver S2->S1"),
         format!("set lease on; read; settle; {read}"),
-        "read S3 follower; break read-confirmation; deliver S3->S1".to_owned(),
+        "read S3 follower; break read-confirmation; deliver S3->S1!".to_owned(),
     ];
     let lines = cases.iter().flat_map(|case| {
         let lines = format!("request \"a\"; settle; heartbeat S1; settle; {case}; deliver S1->S3!");
@@ -96,10 +96,13 @@ fn a_follower_read_says_what_the_leader_must_check() {
     assert_narrations(
         lines.collect(),
         expect![[r#"
-        - **S3 returns “a”:** it applied its log up to a commitIndex requested from the leader, which must first confirm its leadership.
-        - **S3 returns “a”:** it applied its log up to a commitIndex requested from the leader, which must confirm its leadership or hold a lease.
-        - **S3 returns “a”:** it applied its log up to a commitIndex requested from the leader.
-    "#]],
+            - **S1 receives S3’s request for the read index:** it confirms its leadership before answering.
+            - **S3 returns “a”:** it applied its log up to a commitIndex requested from the leader, which must first confirm its leadership.
+            - **S1 receives S3’s request for the read index:** it must confirm its leadership or hold a lease.
+            - **S3 returns “a”:** it applied its log up to a commitIndex requested from the leader, which must confirm its leadership or hold a lease.
+            - **S1 receives S3’s request for the read index:** it answers without confirming its leadership.
+            - **S3 returns “a”:** it applied its log up to a commitIndex requested from the leader.
+        "#]],
     );
 }
 
