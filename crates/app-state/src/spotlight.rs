@@ -188,7 +188,7 @@ impl Spotlight {
             return false;
         };
         let merged = self.extended.as_ref().unwrap_or(shown).merged(new);
-        let Some(merged) = merged.filter(|_| new.is_urgent()) else {
+        let Some(merged) = merged.filter(|_| new.is_urgent() && shown.holds(&new.after)) else {
             let is_covered = shown.covers_timeout(new);
             if is_covered && (new.is_urgent() || (self.extended.is_none() && !new.is_distraction()))
             {

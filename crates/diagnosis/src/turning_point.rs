@@ -184,9 +184,11 @@ impl TurningPoint {
             Self::CommitHeldBack(id, index, _) => {
                 commit_index(now.node(*id)).is_some_and(|commit| commit < *index)
             }
+            Self::CaughtUp(id, added) => now
+                .node(*id)
+                .is_some_and(|node| added.difference(node.configuration().voters()).is_empty()),
             Self::Committed(..)
             | Self::CommittedEverywhere(..)
-            | Self::CaughtUp(..)
             | Self::MembersCommitted { .. }
             | Self::Overwritten { .. }
             | Self::Violation => true,
