@@ -32,7 +32,7 @@ pub fn exit_if_damaged<T>(path: &Path, operation: impl FnOnce() -> T) -> T {
         let default_hook = panic::take_hook();
         panic::set_hook(Box::new(move |panic| {
             let Some(path) = FILE_IN_USE.take() else { return default_hook(panic) };
-            let error = damaged("a page is unreadable");
+            let error = damaged("a database page is unreadable");
             report_error(&error.context(format!("cannot read {}", path.display())));
             process::exit(ERROR_EXIT_CODE.into());
         }));

@@ -85,20 +85,18 @@ impl FileStore {
                 let reopened = Self::open(&self.path)?;
                 self.needs_erase = reopened.needs_erase;
                 let database = reopened.database.context("the store is closed")?;
-                self.access("write to", || check_writable(&database))?;
-                database
+                self.access("write to", database, check_writable)?
             }
         };
-        self.access("read", || read_rooms(&database, host))?;
-        self.database = Some(database);
+        self.database = Some(self.access("read", database, |database| read_rooms(database, host))?);
         Ok(())
     }
 
     /// Writes the records atomically and syncs them to disk.
     pub fn save(&mut self, records: &[StoreOp]) -> Result<()> {
         let database = self.database.take().context("the store is closed")?;
-        self.access("write to", || write_records(&database, records))?;
-        self.database = Some(database);
+        let write = |database: &Database| write_records(database, records);
+        self.database = Some(self.access("write to", database, write)?);
         self.needs_erase |= records.iter().any(|record| matches!(record, StoreOp::Gone { .. }));
         Ok(())
     }
@@ -113,7 +111,9 @@ impl FileStore {
         let temporary = self.path.with_added_extension("rewrite");
         match exit_if_damaged(&self.path, || rewrite(database, &temporary, &self.path)) {
             Ok(rewritten) => {
-                (self.database, self.needs_erase) = (Some(rewritten), false);
+                // Closing the old database writes to it.
+                exit_if_damaged(&self.path, || self.database = Some(rewritten));
+                self.needs_erase = false;
                 self.next_erase = Instant::now() + start.elapsed() * ERASE_PAUSE_FACTOR;
             }
             Err(error) => {
@@ -127,14 +127,17 @@ impl FileStore {
         }
     }
 
-    /// Runs a database operation, and names the file if it fails.
+    /// Runs an operation, and returns the database. If it fails, closes the database and names the file.
     fn access(
         &self,
         verb: &str,
-        operation: impl FnOnce() -> Result<(), redb::Error>,
-    ) -> Result<()> {
-        let result = exit_if_damaged(&self.path, operation).map_err(convert_error);
-        result.with_context(|| format!("cannot {verb} {}", self.path.display()))
+        database: Database,
+        operation: impl FnOnce(&Database) -> Result<(), redb::Error>,
+    ) -> Result<Database> {
+        let result = exit_if_damaged(&self.path, || operation(&database).map(|()| database));
+        result
+            .map_err(convert_error)
+            .with_context(|| format!("cannot {verb} {}", self.path.display()))
     }
 }
 
