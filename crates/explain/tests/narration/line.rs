@@ -107,6 +107,18 @@ fn a_follower_read_says_what_the_leader_must_check() {
 }
 
 #[test]
+fn a_server_that_returns_from_a_pre_vote_finds_no_new_leader() {
+    let lines =
+        "set pre-vote on; partition S3; timeout S3; settle; heal; heartbeat S1; deliver S1->S3!";
+    assert_narrations(
+        steps_of(&where_s1_leads(lines)),
+        expect![[r#"
+        - **S3 steps down:** it must follow S1, the leader of term 1.
+    "#]],
+    );
+}
+
+#[test]
 fn only_wiping_a_voter_is_called_unsafe() {
     let cases = [
         "wipe S2!",
