@@ -51,11 +51,9 @@ fn adding_a_server_goes_through_joint_consensus() {
     page.press(&["g"]);
     page.click(t!("members-add", server = "S4"));
     // The joint configuration lasts only a few events, so step rather than play.
-    while page.count("[data-quorum]") < 2 {
-        let events = page.state().events;
-        page.press(&["ArrowRight"]);
-        page.wait_until("a step is taken", |state| state.events > events);
-    }
+    page.press_until("ArrowRight", "both majorities are shown", |page| {
+        page.count("[data-quorum]") >= 2
+    });
     assert_eq!((page.count("[data-quorum=old]"), page.count("[data-quorum=new]")), (1, 1));
     assert_eq!(page.texts("[data-role=leader] .card-tags"), ["C-old,new"]);
     let reason = page.button(t!("members-apply")).description();
@@ -118,10 +116,7 @@ fn a_read_returns_the_committed_value() {
     let page = Page::open_with(PROJECTOR, REDUCED_MOTION, "seed=42&servers=3&speed=5");
     let leader = page.wait_for_leader().name;
     let step_until = |reply: &str| {
-        page.until(reply, |page| {
-            page.press(&["ArrowRight"]);
-            page.texts(".client-reply") == [reply]
-        });
+        page.press_until("ArrowRight", reply, |page| page.texts(".client-reply") == [reply]);
     };
     page.click("Pause");
     page.click("Client request");

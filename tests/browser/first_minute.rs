@@ -64,8 +64,7 @@ fn the_intro_advances_by_itself_and_reveals_controls_as_it_goes() {
     page.until("the intro advances by itself", |page| page_number(page) == 2);
     page.click("Pause");
     page.find("button", "Play");
-    page.until("the intro reaches client requests", |page| {
-        page.press(&["PageDown"]);
+    page.press_until("PageDown", "the intro reaches client requests", |page| {
         page_number(page) == 13
     });
     assert!(is_visible(&page, "Client request") && !is_visible(&page, "Crash leader"));
@@ -82,14 +81,14 @@ fn the_intro_ends_with_crashing_the_leader_and_free_play() {
     page.button(t!("story-show")).focus();
     page.press(&["Enter"]);
     page.until("the intro's text has the focus", |page| page.count(".lesson-text:focus") == 1);
-    page.until("the task is shown", |page| {
-        page.click(t!("story-next"));
-        is_visible(page, "Crash leader")
-    });
+    page.repeat_until(
+        || page.click(t!("story-next")),
+        "the task is shown",
+        |page| is_visible(page, "Crash leader"),
+    );
     page.click("Crash leader");
     page.wait_until("S1 has crashed", |state| state.server("S1").alive == "crashed");
-    page.until("the last step is done", |page| {
-        page.press(&["PageDown"]);
+    page.press_until("PageDown", "the last step is done", |page| {
         page.has("button", t!("story-track"))
     });
     let end = page.state();
@@ -128,13 +127,16 @@ fn nothing_appears_before_the_page_that_introduces_it() {
     let page = Page::open_with(LAPTOP, REDUCED_MOTION, "lesson=first-minute");
     page.until("the intro has started", |page| page_number(page) == 1);
     let mut first_pages = parts.map(|_| None);
-    while !page.has("button", t!("story-track")) {
+    let look_and_press = || {
         let visible: Vec<bool> = page.script(shown, &[parts.map(|it| it.0).to_vec().into()]);
         for (first, _) in first_pages.iter_mut().zip(visible).filter(|(_, is_shown)| *is_shown) {
             first.get_or_insert_with(|| page_number(&page));
         }
         page.press(&["PageDown"]);
-    }
+    };
+    page.repeat_until(look_and_press, "the intro is over", |page| {
+        page.has("button", t!("story-track"))
+    });
     assert_eq!(first_pages, parts.map(|it| Some(it.1)));
     page.click(t!("story-track"));
     page.until("the track continues", |page| {
@@ -148,10 +150,11 @@ fn the_lesson_list_offers_a_track_and_then_the_lesson_in_progress() {
     page.click(t!("button-lessons"));
     page.click(t!("track-action", action = t!("track-start"), track = t!("track-core")));
     page.until("the intro has started", |page| page_number(page) == 1);
-    page.until("the second page is open", |page| {
-        page.click(t!("story-next"));
-        page_number(page) == 2
-    });
+    page.repeat_until(
+        || page.click(t!("story-next")),
+        "the second page is open",
+        |page| page_number(page) == 2,
+    );
     page.go_to("?lesson=terms&page=3");
     page.until("the other lesson is open", |page| page_number(page) == 3);
     page.press(&["e"]);

@@ -76,13 +76,8 @@ fn the_five_things_of_the_readme_work_in_order() {
     page.click(t!("rule-show-breaks", rule = t!("rule-vote-once")));
     page.wait_until("the counterexample is loaded", |state| state.servers.len() == 3);
     let press_until = |selector: &str| {
-        page.until(selector, |page| {
-            let is_there = page.count(selector) == 1;
-            if !is_there {
-                page.click(t!("walkthrough-next"));
-            }
-            is_there
-        });
+        let next = || page.click(t!("walkthrough-next"));
+        page.repeat_until(next, selector, |page| page.count(selector) == 1);
     };
     press_until(".walkthrough.failed");
     assert_eq!(page.count("[data-property=election-safety][data-holds=false]"), 1);

@@ -124,11 +124,12 @@ fn the_inspector_shows_what_a_step_changed() {
     };
     assert_eq!(role(), format!("◆ {candidate}"));
     let mut steps = 0;
-    while role() != format!("★ {leader}") {
+    let step = || {
         page.press(&["ArrowRight"]);
         steps += 1;
         assert!(steps < 10, "the election should take only a few messages");
-    }
+    };
+    page.repeat_until(step, "S1 is elected", |_| role() == format!("★ {leader}"));
     let changes = page.find("region", t!("inspector-changes")).text();
     let elected = t!("inspector-change", from = candidate, to = leader);
     assert!(changes.contains(elected), "{changes}");

@@ -102,11 +102,8 @@ fn a_plan_is_created_and_started_from_the_list() {
     page.until("the lesson is open", |page| page.lesson_position().is_some());
     let next = &catalog.after("problem").expect("another lesson follows").slug;
     let title = |page: &Page| page.find("region", &problem.title).text();
-    page.until("the lesson is over", |page| {
-        page.has("button", t!("lesson-open-next")) || {
-            page.press(&["PageDown"]);
-            false
-        }
+    page.press_until("PageDown", "the lesson is over", |page| {
+        page.has("button", t!("lesson-open-next"))
     });
     page.click(t!("lesson-open-next"));
     wait_for_lesson(&page, next);
@@ -178,16 +175,14 @@ fn a_track_decides_the_next_lesson_and_survives_a_reload() {
     page.go_to("?track=15");
     page.click(t!("track-continue"));
     page.until("the link continues", |page| page.lesson_position() == position);
-    while !page.has("button", t!("lesson-open-next")) {
-        page.press(&["PageDown"]);
-    }
+    page.press_until("PageDown", "the lesson is over", |page| {
+        page.has("button", t!("lesson-open-next"))
+    });
     page.click(t!("lesson-open-next"));
     wait_for_lesson(&page, "client");
     page.press(&["e"]);
     page.click(t!("track-action", action = t!("track-continue"), track = t!("track-overview")));
-    while !page.has("button", t!("plan-finish")) {
-        page.press(&["PageDown"]);
-    }
+    page.press_until("PageDown", "the plan is over", |page| page.has("button", t!("plan-finish")));
     page.click(t!("plan-finish"));
     let score = t!("lesson-first-tries", right = 0, count = 14);
     page.until("the score is shown", |page| page.body().contains(score));

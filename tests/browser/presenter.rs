@@ -3,7 +3,7 @@
 
 use crate::accessibility;
 use crate::catalog::{lesson, pattern, t};
-use crate::page::{PROJECTOR, Page, REDUCED_MOTION, Screen};
+use crate::page::{PROJECTOR, Page, Screen};
 
 const TERMS: &str = include_str!("../../static/lessons/en/terms.md");
 
@@ -166,11 +166,9 @@ fn the_presenter_window_reports_a_missing_main_window() {
 #[test]
 fn the_audience_sees_the_disabled_rule_and_the_violation() {
     let (page, _) = open_lesson("lesson=election-safety");
-    page.emulate_media(REDUCED_MOTION);
     page.click(t!("presenter-open"));
     page.button(t!("present-exit"));
-    page.until("a property is violated", |page| {
-        page.press(&["PageDown"]);
+    page.press_until("PageDown", "a property is violated", |page| {
         page.state().properties.iter().any(|(_, holds)| !holds)
     });
     for screen in [PROJECTOR, Screen { width: 960, height: 540, touch: false }] {

@@ -168,8 +168,7 @@ fn a_new_lesson_page_takes_the_focus_out_of_the_field() {
     page.press(&["Enter"]);
     assert!(field.has_focus());
     for number in [2, 3] {
-        page.until("the arrow turns the page", |page| {
-            page.press(&["ArrowRight"]);
+        page.press_until("ArrowRight", "the arrow turns the page", |page| {
             page.lesson_position() == Some(("uses".to_owned(), number))
         });
         assert_eq!(page.count(".request-value:focus"), 0);
@@ -201,11 +200,11 @@ fn a_seats_prompt_takes_the_focus_out_of_the_field() {
     let field = page.find("textbox", t!("request-value"));
     field.click();
     page.press(&["x", "Enter"]);
-    page.until("the seat is asked", |page| {
+    let step = || {
         assert!(field.has_focus());
         page.press(&["ArrowRight"]);
-        page.count(".seat-question") > 0
-    });
+    };
+    page.repeat_until(step, "the seat is asked", |page| page.count(".seat-question") > 0);
     assert!(!field.has_focus());
 }
 

@@ -368,14 +368,15 @@ fn both_presenter_devices_show_the_same_lesson_page() {
             !text.is_empty() && text == lesson_text(&laptop)
         });
         let before = lesson_text(page);
-        while lesson_text(page) == before {
-            // Wait for the effect of each key press before sending the next.
+        // A device that is not presenting takes over first, so its press has a delayed effect.
+        let press = || {
             let seen = (room_status(page), lesson_text(page));
             page.press(&["PageDown"]);
             page.until("the key press has an effect", |page| {
                 (room_status(page), lesson_text(page)) != seen
             });
-        }
+        };
+        page.repeat_until(press, "the text changes", |page| lesson_text(page) != before);
     }
 }
 
@@ -517,9 +518,9 @@ fn an_early_delivery_does_not_derail_a_game() {
 fn the_room_votes_on_a_lesson_question() {
     let host = RoomHost::start();
     let (presenter, phones) = open_room_for_two(&host, "seed=7&lesson=terms");
-    while !presenter.body().contains(t!("presenter-reveal")) {
-        presenter.press(&["PageDown"]);
-    }
+    presenter.press_until("PageDown", "the question is asked", |page| {
+        page.body().contains(t!("presenter-reveal"))
+    });
     presenter.until("the poll is open", |page| {
         page.script("return !!document.querySelector('.room-answers');", &[])
     });

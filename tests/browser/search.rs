@@ -53,11 +53,9 @@ fn wait_for_report(page: &Page, expected: &Pattern) {
 
 /// Steps to the end of the first part of a walkthrough.
 fn step_to_the_end(page: &Page) {
-    while page.has("button", t!("walkthrough-next")) {
-        let place = page.texts(".walkthrough-place");
-        page.press(&["ArrowRight"]);
-        page.until("a step is played", |page| page.texts(".walkthrough-place") != place);
-    }
+    page.press_until("ArrowRight", "the first part is over", |page| {
+        !page.has("button", t!("walkthrough-next"))
+    });
 }
 
 #[test]

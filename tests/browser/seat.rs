@@ -240,10 +240,8 @@ fn no_card_of_a_seat_covers_the_other_on_a_projector() {
         drop_file(&page, &script);
         page.until("the script is open", |page| page.count(".script-bar") == 1);
         let step_until = |what: &str, is_reached: &dyn Fn() -> bool| {
-            page.until(what, |page| {
-                page.press(&["ArrowRight"]);
-                is_reached()
-            });
+            page.press(&["ArrowRight"]);
+            page.press_until("ArrowRight", what, |_| is_reached());
         };
         step_until("the values are committed", &|| page.state().server("S1").commit == 3);
         for server in ["S1", "S2"] {

@@ -37,10 +37,7 @@ fn query(page: &Page) -> String {
 /// Advances to the next page of the lesson.
 fn next_page(page: &Page) {
     let before = page.lesson_position();
-    page.until("the next page is open", |page| {
-        page.press(&["PageDown"]);
-        page.lesson_position() != before
-    });
+    page.press_until("PageDown", "the next page is open", |page| page.lesson_position() != before);
 }
 
 /// Finds a lesson in the lesson list, which must be open, and opens the lesson.

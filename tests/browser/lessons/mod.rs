@@ -52,9 +52,9 @@ fn wrong_answers_keep_the_question_in_view_and_the_next_lesson_on_offer() {
     page.until("both are marked", |page| page.count(".choices .wrong") == 2);
     assert!(text_fits(&page) && page.count(".choices p") == 1);
     choose(&page, "leader-completeness", 6, true);
-    while !page.has("button", t!("lesson-open-next")) {
-        page.press(&["PageDown"]);
-    }
+    page.press_until("PageDown", "the lesson is over", |page| {
+        page.has("button", t!("lesson-open-next"))
+    });
     page.click(t!("lesson-repeat"));
     page.find("button", t!("presenter-reveal"));
     page.click(t!("lesson-open-next"));
@@ -137,9 +137,9 @@ fn the_end_of_a_lesson_is_free_play() {
     let last = lesson("game-1").pages.len();
     let page = Page::open_with(LAPTOP, REDUCED_MOTION, &format!("lesson=game-1&page={last}"));
     wait_for(&page, "game-1", last);
-    while !page.has("button", t!("lesson-open-next")) {
-        page.press(&["PageDown"]);
-    }
+    page.press_until("PageDown", "the lesson is over", |page| {
+        page.has("button", t!("lesson-open-next"))
+    });
     page.click("Crash leader");
     page.wait_until("S1 has crashed", |state| state.server("S1").alive == "crashed");
     assert!(is_explained(&page) && !page.body().contains(t!("lesson-unfit")));
@@ -152,9 +152,9 @@ fn finished_lessons_stay_marked_when_storage_is_full() {
     let page = Page::open_with(LAPTOP, REDUCED_MOTION, "lesson=game-1");
     page.script::<()>(FULL_STORAGE, &[]);
     let finish = || {
-        while !page.has("button", t!("lesson-open-next")) {
-            page.press(&["PageDown"]);
-        }
+        page.press_until("PageDown", "the lesson is over", |page| {
+            page.has("button", t!("lesson-open-next"))
+        });
     };
     wait_for(&page, "game-1", 1);
     finish();
@@ -214,9 +214,9 @@ fn a_lesson_can_be_found_and_read_to_the_end() {
     for number in 1..=lesson.pages.len() {
         wait_for(&page, "leader-fails", number);
         let steps = [t!("lesson-step"), t!("presenter-reveal"), t!("seat-show"), t!("seat-go-on")];
-        while steps.iter().any(|name| page.has("button", name)) {
-            page.press(&["PageDown"]);
-        }
+        page.press_until("PageDown", "the page has no more steps", |page| {
+            !steps.iter().any(|name| page.has("button", name))
+        });
         assert!(is_explained(&page), "page {number}");
         if number < lesson.pages.len() {
             page.click(t!("lesson-turn"));

@@ -4,7 +4,42 @@ use serde_json::{Value, json};
 
 use super::session::Page;
 
+/// The most presses that [`Page::repeat_until`] makes before it fails.
+const MAX_PRESSES: usize = 300;
+
+/// A script that fast-forwards an animation, and returns whether the page is then at rest.
+const COME_TO_REST: &str = "
+    for (let frames = 0; frames < 20 && window.wantsFrame?.(); frames++) {
+      skip(100);
+      await deferredWork();
+    }
+    await drawn();
+    return !window.wantsFrame?.() && !document.querySelector('[data-deferred=coming]');";
+
 impl Page {
+    /// Presses a key until a condition holds. See [`Self::repeat_until`].
+    pub fn press_until(&self, key: &str, what: &str, condition: impl Fn(&Self) -> bool) {
+        self.repeat_until(|| self.press(&[key]), what, condition);
+    }
+
+    /// Calls `press` until a condition holds. The run must be paused. Each press finishes before the
+    /// condition is read, or the next press could end a state that was never seen.
+    pub fn repeat_until(
+        &self,
+        mut press: impl FnMut(),
+        what: &str,
+        condition: impl Fn(&Self) -> bool,
+    ) {
+        for _ in 0..MAX_PRESSES {
+            self.until("the page is at rest", |page| page.script(COME_TO_REST, &[]));
+            if condition(self) {
+                return;
+            }
+            press();
+        }
+        panic!("gave up after {MAX_PRESSES} presses waiting for: {what}");
+    }
+
     /// Presses keys one after another.
     pub fn press(&self, keys: &[&str]) {
         self.key_actions(keys, keys.iter().flat_map(|key| [("keyDown", *key), ("keyUp", *key)]));
