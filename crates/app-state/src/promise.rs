@@ -4,7 +4,7 @@
 //! show a notice. Scripts and replays do not: they can issue any command that the cluster accepts.
 
 use cluster::{Cluster, Command, Node, Refusal};
-use diagnosis::{Outlook, SplitVote};
+use diagnosis::{Outlook, SplitVote, expects_entry};
 use raft::{BreakableRule, ServerSet, Value, is_up_to_date};
 
 use crate::action::ClusterAction;
@@ -120,7 +120,7 @@ fn is_predictable(cluster: &Cluster, forced: &cluster::SplitVote) -> bool {
     !config.pre_vote
         && !config.protects_leases()
         && !configuration.is_joint()
-        && cluster.leaders().all(|leader| leader.catch_up_round().is_none())
+        && !cluster.leaders().any(|leader| expects_entry(cluster, leader))
         && cluster.nodes().iter().all(is_ordinary)
         && matches!(Outlook::of(cluster), Outlook::Leads { .. })
 }

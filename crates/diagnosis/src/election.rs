@@ -3,7 +3,7 @@
 use cluster::{Cluster, Node};
 use raft::{BreakableRule, EntryId, Role, Server, ServerId, ServerSet, Term};
 
-use crate::quorum::{Count, reaches_majority};
+use crate::quorum::{Count, reaches_majority, voters_ahead_of};
 use crate::reach::{attainable_votes, may_win, reached, received_votes, servers_where};
 use crate::timing::ShortTimeout;
 
@@ -175,9 +175,12 @@ pub(crate) fn is_ignored(cluster: &Cluster, server: &Server) -> bool {
             }
             None => false,
         });
-        let free = reached(cluster, server.id()).difference(loyal).union(campaign.votes);
+        let asked = reached(cluster, server.id());
+        let unwilling = loyal.union(voters_ahead_of(cluster, server));
+        let free = asked.difference(unwilling).union(campaign.votes);
         !reached(cluster, leader.id()).intersection(leader.receivers()).contains(server.id())
             && reaches_majority(cluster, server)
+            && !loyal.intersection(asked).is_empty()
             && !Count::new(cluster, server.configuration(), free).is_majority()
     };
     (is_pre_vote || cluster.settings().raft.leader_stickiness)

@@ -52,7 +52,7 @@ pub use remedy::Remedy;
 pub use report::Report;
 pub use routine::{ahead_of, arrival_order, is_routine, is_routine_step};
 pub use sort::sort_by_key;
-pub use stall::Stall;
+pub use stall::{Stall, expects_entry};
 pub use summary::Summary;
 pub use timers::{counting_down, election_timer, next_to_time_out};
 pub use timing::{ShortTimeout, SlowHeartbeat, narrow_timeout};

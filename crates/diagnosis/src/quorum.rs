@@ -4,10 +4,10 @@ use std::rc::Rc;
 
 use cluster::{Cluster, Envelope, Fate, Node};
 use raft::{
-    BreakableRule, Configuration, Index, Message, Payload, Server, ServerSet, is_up_to_date,
+    BreakableRule, Configuration, Index, Message, Payload, Server, ServerSet, Term, is_up_to_date,
 };
 
-use crate::reach::{entries_in_flight, may_win, reached, servers_where};
+use crate::reach::{attainable_votes, entries_in_flight, may_win, reached, servers_where};
 
 /// One of the sets of voters in a configuration (§6).
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -117,7 +117,7 @@ pub(crate) fn support(cluster: &Cluster, server: &Server) -> Count {
 
 /// Returns the servers whose logs are more up to date than any that `server` can get while it keeps
 /// its configuration. They neither follow it nor vote for it, even if it considers itself the leader.
-fn voters_ahead_of(cluster: &Cluster, server: &Server) -> ServerSet {
+pub(crate) fn voters_ahead_of(cluster: &Cluster, server: &Server) -> ServerSet {
     if cluster.settings().raft.broken.contains(BreakableRule::UpToDateCheck) {
         return ServerSet::default();
     }
@@ -130,10 +130,17 @@ fn voters_ahead_of(cluster: &Cluster, server: &Server) -> ServerSet {
     let incoming = entries_in_flight(cluster).filter(|envelope| envelope.to == id);
     let leader_terms = cluster.leaders().filter(sends_entries).map(Server::current_term);
     let newest_term = incoming.map(|envelope| envelope.message.term()).chain(leader_terms).max();
-    servers_where(cluster, |voter| {
-        let last = voter.persistent().log.last();
-        Some(last.term) > newest_term && !is_up_to_date(server.persistent().log.last(), last)
-    })
+    let ahead_of_term = |term: Option<Term>| {
+        servers_where(cluster, |voter| {
+            let last = voter.persistent().log.last();
+            Some(last.term) > term && !is_up_to_date(server.persistent().log.last(), last)
+        })
+    };
+    // A candidate that can win without those servers goes on to append entries of its own term.
+    let votes = attainable_votes(cluster, server).difference(ahead_of_term(newest_term));
+    let may_lead = may_win(cluster, server)
+        && Count::new(cluster, server.configuration(), votes).is_majority();
+    ahead_of_term(newest_term.max(may_lead.then(|| server.current_term())))
 }
 
 /// Counts a server's [`support`], leaving out the `excluded` voters.

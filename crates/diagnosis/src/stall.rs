@@ -61,11 +61,12 @@ impl Stall {
             | Self::Joining(id)
             | Self::Transfer(id) => reconnect(id),
             Self::Abandoned(id) => {
-                // A server that holds the abandoned configuration keeps starting elections, and
-                // its term would depose any leader that tries to add it.
+                // Whoever holds the abandoned configuration keeps starting elections, which raises
+                // this server's term. That term would depose any leader that tries to add it.
+                let term = |id| cluster.node(id).map(|node| node.persistent().current_term);
                 let campaigns =
                     cluster.node(id).and_then(Node::up).is_some_and(Server::may_campaign);
-                let wipe = campaigns.then_some(Remedy::Wipe(id));
+                let wipe = (campaigns || term(id) > term(leader)).then_some(Remedy::Wipe(id));
                 wipe.into_iter().chain(reconnect(id)).chain([Remedy::Add(id)]).collect()
             }
         }
@@ -92,7 +93,8 @@ fn unreachable_target(cluster: &Cluster, leader: &Server) -> Option<Stall> {
 }
 
 /// Returns whether the leader is going to append an entry, for a membership change or a retried write.
-fn expects_entry(cluster: &Cluster, leader: &Server) -> bool {
+#[must_use]
+pub fn expects_entry(cluster: &Cluster, leader: &Server) -> bool {
     let retries = cluster.settings().client_retry_us.is_some();
     leader.catch_up_round().is_some()
         || (retries && cluster.clients().pending().any(|(_, value)| value.is_some()))

@@ -4,7 +4,7 @@ use std::cmp::Reverse;
 
 use cluster::{Cluster, Command, Node, Refusal, Settings};
 use diagnosis::Side;
-use raft::{BrokenRules, ServerId, ServerSet};
+use raft::{BrokenRules, ServerId, ServerSet, is_up_to_date};
 
 use crate::notice::{Notice, Unattainable};
 
@@ -92,10 +92,16 @@ fn leaves_majority(cluster: &Cluster, minority: ServerSet) -> bool {
     if voters.iter().any(is_cut) {
         return false;
     }
-    // They campaign under their own configuration, which may be older than the leader's.
+    // Each campaigns under its own configuration, and a server with a newer log denies its vote.
     let running = || others.iter().filter_map(|id| cluster.node(id)).filter(|node| node.is_up());
-    let up: ServerSet = running().map(Node::id).collect();
-    if !running().any(|node| node.configuration().has_quorum(up, BrokenRules::default())) {
+    let can_win = |candidate: &Node| {
+        let last = candidate.persistent().log.last();
+        let willing = running().filter(|voter| is_up_to_date(last, voter.persistent().log.last()));
+        candidate
+            .configuration()
+            .has_quorum(willing.map(Node::id).collect(), BrokenRules::default())
+    };
+    if !running().any(can_win) {
         return false;
     }
     let mut after = cluster.clone();
