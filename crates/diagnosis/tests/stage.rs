@@ -34,4 +34,5 @@ mod stage {
     mod talk;
     mod timing;
     mod tour;
+    mod verdict;
 }

@@ -20,17 +20,7 @@ use text::Texts;
 use super::experiments::{
     IMPOSSIBLE_US, POSSIBLE_US, after, commits_unless, commits_within, has_leader_within, within,
 };
-
-pub type Checked = Result<(), String>;
-
-macro_rules! require {
-    ($condition:expr, $claim:expr) => {
-        if !$condition {
-            return Err(format!("{:?} is false: {}", $claim, stringify!($condition)));
-        }
-    };
-}
-pub(super) use require;
+use super::verdict::{Checked, forecast, require, worst};
 
 fn card(cluster: &Cluster, id: ServerId) -> ServerView {
     ServerView::new(cluster, cluster.node(id).expect("the server exists"))
@@ -82,18 +72,18 @@ fn agree(cluster: &Cluster) -> bool {
 pub fn outlook(cluster: &Cluster, claim: &Outlook) -> Checked {
     match *claim {
         Outlook::Leads { leader, term, stale, stall, .. } => {
-            stall.map_or(Ok(()), |it| stalled(cluster, leader, it))?;
             require!(is_leader(cluster, leader) && card(cluster, leader).term == term, claim);
             require!(stale.is_none_or(|(id, old)| is_leader(cluster, id) && old < term), claim);
+            stall.map_or(Ok(()), |it| stalled(cluster, leader, it))?;
             let loses_majority =
                 |now: &Cluster| lacks_new_majority(cluster, now, leader) || !is_leader(now, leader);
-            require!(commits_unless(cluster, only(leader), IMPOSSIBLE_US, loses_majority), claim);
+            forecast!(commits_unless(cluster, only(leader), IMPOSSIBLE_US, loses_majority), claim);
         }
         Outlook::CutOff(leader, isolation, obstacle) => {
-            isolated(cluster, leader, isolation)?;
             require!(is_leader(cluster, leader), claim);
+            isolated(cluster, leader, isolation)?;
             let unable = if obstacle.is_some() { cluster.servers() } else { only(leader) };
-            require!(!commits_within(cluster, unable, IMPOSSIBLE_US), claim);
+            forecast!(!commits_within(cluster, unable, IMPOSSIBLE_US), claim);
         }
         Outlook::Outdated(leader, term) => {
             require!(is_leader(cluster, leader) && card(cluster, leader).term < term, claim);
@@ -117,7 +107,7 @@ pub fn outlook(cluster: &Cluster, claim: &Outlook) -> Checked {
             );
         }
         Outlook::TotalLoss => {
-            require!(!commits_within(cluster, cluster.servers(), IMPOSSIBLE_US), claim)
+            forecast!(!commits_within(cluster, cluster.servers(), IMPOSSIBLE_US), claim)
         }
         Outlook::TimingOut(timing) => timing_out(cluster, timing)?,
         Outlook::SlowHeartbeat(timing) => {
@@ -137,7 +127,7 @@ pub fn outlook(cluster: &Cluster, claim: &Outlook) -> Checked {
                 || (now.now() < cluster.now() + IMPOSSIBLE_US
                     && matches!(Outlook::of(now), Outlook::Blocked(_)))
         };
-        require!(within(cluster, POSSIBLE_US, is_settled), claim);
+        forecast!(within(cluster, POSSIBLE_US, is_settled), claim);
     }
     Ok(())
 }
@@ -161,7 +151,7 @@ fn timing_out(cluster: &Cluster, claim: ShortTimeout) -> Checked {
     settings.raft.election_timeout_min_us = 2 * claim.round_trip.1;
     settings.raft.election_timeout_max_us = 4 * claim.round_trip.1;
     let patient = after(&randomized, &Command::Set(settings));
-    require!(!promises_progress(cluster) || has_leader_within(&patient, 5 * POSSIBLE_US), claim);
+    forecast!(!promises_progress(cluster) || has_leader_within(&patient, 5 * POSSIBLE_US), claim);
     Ok(())
 }
 
@@ -206,7 +196,7 @@ fn isolated(cluster: &Cluster, leader: ServerId, claim: Isolation) -> Checked {
         .is_some_and(|it| it.configuration().has_quorum(listeners, Default::default()));
     let is_answer = |it: &cluster::Event| matches!(it.kind, EventKind::Client(ClientEvent::Read(_, by, ReadEvent::Answered(_))) if by == leader);
     match claim {
-        Isolation::Reading => require!(
+        Isolation::Reading => forecast!(
             !within(cluster, IMPOSSIBLE_US, |_, events| events.iter().any(is_answer)),
             claim
         ),
@@ -246,28 +236,30 @@ fn stalled(cluster: &Cluster, leader: ServerId, claim: Stall) -> Checked {
         has_moved = !is_over && !is_stuck(now);
         is_over || has_moved
     });
-    require!(!has_moved, claim);
+    forecast!(!has_moved, claim);
     Ok(())
 }
 
 /// Checks that nobody is elected, and that healing the network helps exactly if the claim blames it.
 fn blocked(cluster: &Cluster, claim: Obstacle) -> Checked {
-    require!(!has_leader_within(cluster, IMPOSSIBLE_US), claim);
+    if let Obstacle::TooFewUp(count) = claim {
+        let up = cluster.nodes().iter().filter(|node| node.is_up()).count();
+        require!(count.have <= up && count.have * 2 <= count.all, claim);
+    }
+    forecast!(!has_leader_within(cluster, IMPOSSIBLE_US), claim);
     // Healing would let blocked messages through, and they may change the configuration.
     let in_flight = cluster.network().envelopes().iter().map(|it| Command::Drop(it.id));
     let healed =
         in_flight.chain([Command::Heal]).fold(cluster.clone(), |it, next| after(&it, &next));
     let agree = agree(cluster);
     match claim {
-        Obstacle::TooFewUp(count) => {
-            let up = cluster.nodes().iter().filter(|node| node.is_up()).count();
-            require!(count.have <= up && count.have * 2 <= count.all, claim);
-            require!(!agree || !commits_within(&healed, cluster.servers(), IMPOSSIBLE_US), claim);
+        Obstacle::TooFewUp(_) => {
+            forecast!(!agree || !commits_within(&healed, cluster.servers(), IMPOSSIBLE_US), claim);
         }
         Obstacle::Partition | Obstacle::CutLinks => {
-            require!(!agree || has_leader_within(&healed, POSSIBLE_US), claim);
+            forecast!(!agree || has_leader_within(&healed, POSSIBLE_US), claim);
         }
-        Obstacle::NoEligibleCandidate => require!(!agree || !promises_progress(cluster), claim),
+        Obstacle::NoEligibleCandidate => forecast!(!agree || !promises_progress(cluster), claim),
     }
     Ok(())
 }
@@ -295,7 +287,7 @@ fn split_vote(cluster: &Cluster, claim: &SplitVote) -> Checked {
             || claim.candidates.iter().any(gains)
     };
     require!(!within(cluster, IMPOSSIBLE_US, changes), claim);
-    require!(!promises_progress(cluster) || has_leader_within(cluster, POSSIBLE_US), claim);
+    forecast!(!promises_progress(cluster) || has_leader_within(cluster, POSSIBLE_US), claim);
     Ok(())
 }
 
@@ -362,10 +354,12 @@ fn turning_point(now: &Cluster, report: &Report, claim: &TurningPoint) -> Checke
         }
         TurningPoint::Overwritten { servers, index, old, new, was_committed } => {
             let payload = |cluster, id| card(cluster, id).log.get(*index).map(|it| it.payload);
-            // A server that joins the report later may not have had the entry at its first step.
-            let had_entry = |id| payload(before, id) == old.first().copied();
-            require!(servers.iter().any(had_entry), claim);
-            require!(report.moments.len() > 1 || servers.iter().all(had_entry), claim);
+            // A server may have appended the entry in an earlier step of the same report.
+            let had_entry = |id| {
+                let mut steps = report.moments.iter();
+                steps.any(|step| payload(&step.before, id) == old.first().copied())
+            };
+            require!(servers.iter().all(had_entry), claim);
             require!(
                 servers.iter().all(|id| payload(now, id).is_none_or(|it| it == new[0])),
                 claim
@@ -379,7 +373,7 @@ fn turning_point(now: &Cluster, report: &Report, claim: &TurningPoint) -> Checke
 
 /// Checks a report against `now`, the cluster on screen, which may be several steps further.
 pub fn report(now: &Cluster, report: &Report) -> Checked {
-    report.turning_points.iter().try_for_each(|claim| turning_point(now, report, claim))?;
+    worst(report.turning_points.iter().map(|claim| turning_point(now, report, claim)))?;
     // Any other sentence is about the cards as the step left them.
     if report.turning_points.is_empty() {
         // A denial because of the log stays true after a vote for another candidate.
@@ -405,10 +399,10 @@ pub fn side(cluster: &Cluster, servers: ServerSet, claim: &Side) -> Checked {
     require!(claim.count.is_majority() == (claim.count.have * 2 > claim.count.all), claim);
     // A membership change in progress can move the majority by itself.
     if !claim.count.is_majority() {
-        require!(!commits_within(cluster, servers, IMPOSSIBLE_US), claim);
+        forecast!(!commits_within(cluster, servers, IMPOSSIBLE_US), claim);
     } else if promises_progress(cluster) && agree(cluster) && !cluster.configuration().is_joint() {
         let has_changed = |now: &Cluster| now.configuration() != cluster.configuration();
-        require!(commits_unless(cluster, servers, POSSIBLE_US, has_changed), claim);
+        forecast!(commits_unless(cluster, servers, POSSIBLE_US, has_changed), claim);
     }
     Ok(())
 }

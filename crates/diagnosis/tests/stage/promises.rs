@@ -5,8 +5,8 @@ use cluster::{Cluster, Command, Node};
 use diagnosis::Outlook;
 use raft::{BrokenRules, ServerSet};
 
-use super::claims::{Checked, require};
 use super::experiments::{IMPOSSIBLE_US, POSSIBLE_US, commits_within};
+use super::verdict::{Checked, Wrong, forecast, require};
 
 /// Checks the page just after a control was pressed on the cluster `before`.
 pub fn kept(before: &Cluster, action: &ClusterAction, state: &AppState) -> Checked {
@@ -28,7 +28,7 @@ pub fn kept(before: &Cluster, action: &ClusterAction, state: &AppState) -> Check
             require!(leader.and_then(|it| after.node(it)).is_some_and(Node::is_crashed), action);
         }
         ClusterAction::Execute(Command::Heal) => require!(after.network().is_whole(), action),
-        ClusterAction::Execute(Command::SplitVote) => require!(ends_in_a_tie(after), action),
+        ClusterAction::Execute(Command::SplitVote) => forecast!(ends_in_a_tie(after), action),
         ClusterAction::SplitPreset(preset) => partitioned(after, *preset)?,
         _ => {}
     }
@@ -37,7 +37,7 @@ pub fn kept(before: &Cluster, action: &ClusterAction, state: &AppState) -> Check
 
 fn partitioned(cluster: &Cluster, preset: Preset) -> Checked {
     let &[side, others] = cluster.network().sides() else {
-        return Err(format!("{preset:?} did not create two sides"));
+        return Err(Wrong::Fact(format!("{preset:?} did not create two sides")));
     };
     let has_leader = cluster.leader().is_some_and(|it| side.contains(it));
     require!(has_leader || preset == Preset::Halves, preset);
@@ -50,8 +50,8 @@ fn partitioned(cluster: &Cluster, preset: Preset) -> Checked {
         }
         Preset::LeaderAlone => require!(side.len() == 1, preset),
         Preset::LeaderInMinority => {
-            require!(commits_within(cluster, others, POSSIBLE_US), preset);
-            require!(!commits_within(cluster, side, IMPOSSIBLE_US), preset);
+            forecast!(commits_within(cluster, others, POSSIBLE_US), preset);
+            forecast!(!commits_within(cluster, side, IMPOSSIBLE_US), preset);
         }
     }
     Ok(())

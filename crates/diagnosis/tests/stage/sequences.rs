@@ -1,29 +1,32 @@
 //! Runs the random sequences. `RAFT_WORKSHOP_SEQUENCES` sets how many.
 
 use std::collections::BTreeSet;
+use std::io::{self, Write};
 use std::rc::Rc;
 
 use app_state::{Action, AppState, ClockAction};
+use cluster::Node;
 use diagnosis::{Outlook, Report, Side};
 use layout::ClientRpc;
 use raft::ServerSet;
 use test_support::cases::{has_fresh_seeds, seeds};
 use text::{Locale, Texts};
 
-use super::claims::{self, Checked};
 use super::presenter::{FIRST_EXPERT, Presenter};
-use super::{promises, stuck};
+use super::verdict::{self, Checked, Wrong, worst};
+use super::{claims, promises, stuck};
 
 const SEQUENCES: u64 = 400;
 
 /// Sequences that reach rare states, such as a message in flight that elects a leader, or a leader that
 /// commits and steps down in one step.
 const RARE_SEEDS: &[u64] = &[
-    716, 1_465, 2_123, 2_164, 2_236, 2_923, 5_949, 6_248, 12_306, 12_791, 20_421, 25_068, 27_056,
-    27_602, 36_404, 38_518, 39_973, 54_118, 57_800, 60_180, 63_077, 63_134, 67_403, 75_745, 83_628,
-    85_024, 95_848, 167_278, 1_000_192, 1_000_314, 1_000_506, 1_001_987, 1_043_181, 1_157_498,
-    1_158_702, 1_159_904, 1_161_064, 1_167_579, 1_167_924, 1_681_522, 1_705_810, 1_788_473,
-    1_906_923,
+    716, 1_465, 2_123, 2_164, 2_236, 2_923, 5_949, 6_248, 12_306, 12_791, 20_421, 23_287, 25_068,
+    27_056, 27_602, 36_404, 38_518, 39_973, 54_118, 57_800, 60_180, 63_077, 63_134, 67_403, 75_745,
+    83_628, 85_024, 95_848, 167_278, 802_660, 828_646, 1_000_192, 1_000_314, 1_000_431, 1_000_506,
+    1_001_987, 1_023_913, 1_043_181, 1_157_498, 1_158_702, 1_159_904, 1_161_064, 1_167_579,
+    1_167_924, 1_681_522, 1_705_810, 1_737_680, 1_748_207, 1_760_994, 1_768_440, 1_769_216,
+    1_784_240, 1_788_473, 1_802_710, 1_805_511, 1_812_371, 1_816_756, 1_830_488, 1_906_923,
 ];
 
 const CONTROLS_PER_SEQUENCE: usize = 14;
@@ -57,25 +60,23 @@ impl<'a> Audience<'a> {
         self.state = self.state.clone().after(action.clone());
         let cluster = self.state.cluster();
         if matches!(action, Action::Cluster(_)) && cluster.now() != before.now() {
-            return Err(format!("{action:?} skipped time"));
+            return Err(Wrong::Fact(format!("{action:?} skipped time")));
         }
-        if let Action::Cluster(action) = &action {
-            promises::kept(&before, action, &self.state)?;
-        }
+        let promise = match &action {
+            Action::Cluster(action) => promises::kept(&before, action, &self.state),
+            _ => Ok(()),
+        };
         if !matches!(action, Action::Clock(_) | Action::Ui(_)) {
             self.checked = Claims::default();
         }
-        self.check()
+        worst([promise, self.check()])
     }
 
     /// Runs one frame of the Auto speed.
     fn watch(&mut self, span_us: u64, finishes_reading: bool) -> Checked {
-        if finishes_reading {
-            self.press(ClockAction::FinishReading)?;
-        }
-        self.press(ClockAction::Tick(
-            self.state.readable_until(self.state.cluster().now() + span_us),
-        ))
+        let read = if finishes_reading { self.press(ClockAction::FinishReading) } else { Ok(()) };
+        let until = self.state.readable_until(self.state.cluster().now() + span_us);
+        worst([read, self.press(ClockAction::Tick(until))])
     }
 
     /// Checks the claims in the current frame. An experiment is repeated only if its claim has
@@ -89,12 +90,11 @@ impl<'a> Audience<'a> {
             sides: sides.map(|side| (*side, Side::new(cluster, *side))).collect(),
             client: layout::latest_client_activity(state.past(), cluster).map(|it| it.message),
         };
-        if let Some(report) = &shown.report {
-            claims::report(cluster, report)?;
-        }
+        let mut results: Vec<Checked> =
+            shown.report.iter().map(|report| claims::report(cluster, report)).collect();
         if shown.outlook != self.checked.outlook {
-            shown.outlook.iter().try_for_each(|claim| claims::outlook(cluster, claim))?;
-            claims::timeline(self.texts, state)?;
+            results.extend(shown.outlook.iter().map(|claim| claims::outlook(cluster, claim)));
+            results.push(claims::timeline(self.texts, state));
             let points = shown.report.iter().flat_map(|it| &it.turning_points);
             let names = points
                 .map(|it| format!("{it:?}"))
@@ -104,16 +104,14 @@ impl<'a> Audience<'a> {
             );
         }
         if shown.sides != self.checked.sides {
-            shown
-                .sides
-                .iter()
-                .try_for_each(|(servers, claim)| claims::side(cluster, *servers, claim))?;
+            let sides = shown.sides.iter();
+            results.extend(sides.map(|(servers, claim)| claims::side(cluster, *servers, claim)));
         }
         if shown.client != self.checked.client {
-            shown.client.iter().try_for_each(|claim| claims::client(state, claim))?;
+            results.extend(shown.client.iter().map(|claim| claims::client(state, claim)));
         }
         self.checked = shown;
-        Ok(())
+        worst(results)
     }
 
     /// Returns the narration line.
@@ -126,33 +124,76 @@ impl<'a> Audience<'a> {
     }
 }
 
-fn run(
-    audience: &mut Audience<'_>,
-    presenter: &mut Presenter,
-    pressed: &mut Vec<Action>,
-) -> Checked {
-    for nth in 0..CONTROLS_PER_SEQUENCE {
-        // Most presenters wait for the first election.
-        let (frames, span_us) = if nth == 0 { (5, 100_000) } else { presenter.watches() };
-        for _ in 0..if audience.state.is_playing() { frames } else { 0 } {
-            audience.watch(span_us, presenter.finishes_reading())?;
+/// One random sequence of controls.
+struct Sequence<'a> {
+    presenter: Presenter,
+    audience: Audience<'a>,
+    pressed: Vec<Action>,
+    /// The first wrong forecast. The sequence goes on after it, because a false fact may follow.
+    forecast: Checked,
+}
+
+impl<'a> Sequence<'a> {
+    fn new(texts: &'a Texts, seed: u64) -> Self {
+        let mut presenter = Presenter::new(seed);
+        let audience = Audience::new(texts, presenter.open());
+        Self { presenter, audience, pressed: Vec::new(), forecast: Ok(()) }
+    }
+
+    fn run(&mut self) -> Checked {
+        for nth in 0..CONTROLS_PER_SEQUENCE {
+            // Most presenters wait for the first election.
+            let (frames, span_us) = if nth == 0 { (5, 100_000) } else { self.presenter.watches() };
+            for _ in 0..if self.audience.state.is_playing() { frames } else { 0 } {
+                let result = self.audience.watch(span_us, self.presenter.finishes_reading());
+                self.record(result)?;
+            }
+            for action in self.presenter.presses(&self.audience.state) {
+                self.pressed.push(action.clone());
+                let result = self.audience.press(action);
+                self.record(result)?;
+            }
+            if nth % 4 == 1 {
+                let Audience { texts, state, seen, .. } = &mut self.audience;
+                let result = stuck::is_explained_and_freed(texts, state.cluster(), seen);
+                self.record(result)?;
+            }
+            self.record(check_wording(&self.audience))?;
         }
-        for action in presenter.presses(&audience.state) {
-            pressed.push(action.clone());
-            audience.press(action)?;
+        self.forecast.clone()
+    }
+
+    /// Returns a false fact, and keeps the first wrong forecast. Either gets a description of the frame.
+    fn record(&mut self, result: Checked) -> Checked {
+        match result {
+            Err(Wrong::Fact(reason)) => return Err(Wrong::Fact(self.in_context(&reason))),
+            Err(Wrong::Forecast(reason)) if self.forecast.is_ok() => {
+                self.forecast = Err(Wrong::Forecast(self.in_context(&reason)));
+            }
+            _ => {}
         }
-        if nth % 4 == 1 {
-            stuck::is_explained_and_freed(
-                audience.texts,
-                audience.state.cluster(),
-                &mut audience.seen,
-            )?;
-        }
-        let line = audience.line();
-        claims::quotations(&audience.state, &line)?;
-        if line.contains(['{', '}']) || !line.ends_with(['.', '。', ')', '）']) {
-            return Err("the narration is not a sentence".to_owned());
-        }
+        Ok(())
+    }
+
+    fn in_context(&self, reason: &str) -> String {
+        let describe = |node: &Node| {
+            let role = node.server().map(|server| server.role().kind());
+            let term = node.persistent().current_term;
+            format!("{:?} {role:?} {term} [{}]", node.state(), node.configuration())
+        };
+        let servers: Vec<String> =
+            self.audience.state.cluster().nodes().iter().map(describe).collect();
+        let mut pressed = self.pressed.clone();
+        pressed.dedup();
+        format!("{reason}\n  {}\n  {servers:?}\n  {pressed:?}", self.audience.line())
+    }
+}
+
+fn check_wording(audience: &Audience<'_>) -> Checked {
+    let line = audience.line();
+    claims::quotations(&audience.state, &line)?;
+    if line.contains(['{', '}']) || !line.ends_with(['.', '。', ')', '）']) {
+        return Err(Wrong::Fact("the narration is not a sentence".to_owned()));
     }
     Ok(())
 }
@@ -163,36 +204,20 @@ fn the_stage_says_nothing_false_whichever_controls_are_pressed() {
     let languages: Vec<Texts> = Locale::all()
         .map(|it| Texts::from_ftl(it.code(), it.catalog()).expect("the catalog is valid"))
         .collect();
-    let (mut failures, mut seen) = (Vec::new(), BTreeSet::new());
+    let (mut findings, mut seen) = (Vec::new(), BTreeSet::new());
     let count = count.expect("RAFT_WORKSHOP_SEQUENCES is a number");
-    let usual = seeds(0..count).map(|nth| nth / 2 % FIRST_EXPERT + nth % 2 * FIRST_EXPERT);
-    for seed in usual.chain(RARE_SEEDS.iter().copied()) {
-        let (mut presenter, mut pressed) = (Presenter::new(seed), Vec::new());
-        let mut audience =
-            Audience::new(&languages[seed as usize % languages.len()], presenter.open());
-        if let Err(error) = run(&mut audience, &mut presenter, &mut pressed) {
-            pressed.dedup();
-            println!("seed {seed}: {error}");
-            let servers: Vec<String> = (audience.state.cluster().nodes().iter())
-                .map(|it| {
-                    format!(
-                        "{:?} {:?} {} [{}]",
-                        it.state(),
-                        it.server().map(|it| it.role().kind()),
-                        it.persistent().current_term,
-                        it.configuration()
-                    )
-                })
-                .collect();
-            failures.push(format!(
-                "seed {seed}: {error}\n  {}\n  {servers:?}\n  {pressed:?}",
-                audience.line()
-            ));
+    let drawn = seeds(0..count).map(|nth| nth / 2 % FIRST_EXPERT + nth % 2 * FIRST_EXPERT);
+    let drawn = drawn.map(|seed| (seed, has_fresh_seeds()));
+    for (seed, is_fresh) in drawn.chain(RARE_SEEDS.iter().map(|seed| (*seed, false))) {
+        let mut sequence = Sequence::new(&languages[seed as usize % languages.len()], seed);
+        if let Err(wrong) = sequence.run() {
+            // Unlike `eprintln!`, this is shown even if the test passes.
+            writeln!(io::stderr(), "sequence {seed}: {wrong}").expect("standard error is open");
+            findings.push((is_fresh, wrong));
         }
-        seen.append(&mut audience.seen);
+        seen.append(&mut sequence.audience.seen);
     }
-    let first = &failures[..failures.len().min(12)];
-    assert!(failures.is_empty(), "{} sequences failed:\n{}", failures.len(), first.join("\n"));
+    assert!(verdict::passes(&findings), "{} sequences have a wrong claim", findings.len());
     let expected = "Blocked Committed CutOff Elected Election Leads NoLeader Outdated Overwritten \
                     Paused SplitVote SteppedDown TimedOut \
                     Abandoned AtOldLeader AtPaused EarlierTerm Leftover Read";

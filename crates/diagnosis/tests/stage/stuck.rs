@@ -7,8 +7,8 @@ use diagnosis::{Outlook, Remedy, Summary};
 use raft::{Micros, Value};
 use text::{Texts, display_width};
 
-use super::claims::Checked;
 use super::experiments::{IMPOSSIBLE_US, POSSIBLE_US, after};
+use super::verdict::{Checked, Wrong};
 
 /// The virtual time between two looks at the summary.
 const GLANCE_US: Micros = 70_000;
@@ -28,22 +28,26 @@ pub fn is_explained_and_freed(
 ) -> Checked {
     let mut copy = after(cluster, &Command::Flow);
     let mut followed = Vec::new();
-    while let Some(summary) = lasting_advice(&mut copy)? {
+    while let Some(summary) = lasting_advice(&mut copy).map_err(Wrong::Forecast)? {
         let line = explain::narrate_summary(texts, &copy, &summary);
         if display_width(&line.headline) + display_width(&line.reason) > MAX_WIDTH {
-            return Err(format!("{line:?} is too long"));
+            return Err(Wrong::Fact(format!("{line:?} is too long")));
         }
         if let Outlook::Leads { stall: Some(stall), .. } = summary.outlook {
             seen.insert(format!("{stall:?}").split('(').take(1).collect());
         }
         for remedy in &summary.remedies {
             for command in commands(&copy, *remedy) {
-                copy.apply(&command, &mut Vec::new()).map_err(|it| format!("{summary:?}: {it}"))?;
+                copy.apply(&command, &mut Vec::new())
+                    .map_err(|refusal| Wrong::Forecast(format!("{summary:?}: {refusal}")))?;
             }
         }
         followed.push(summary);
         if followed.len() > MAX_ADVICE {
-            return Err(format!("the advice does not help: {:?}", followed.last()));
+            return Err(Wrong::Forecast(format!(
+                "the advice does not help: {:?}",
+                followed.last()
+            )));
         }
     }
     Ok(())
