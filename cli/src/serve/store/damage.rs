@@ -20,8 +20,8 @@ thread_local! {
 /// Returns the error for a damaged file, with advice.
 pub fn damaged(detail: impl Display) -> anyhow::Error {
     anyhow!(
-        "it is damaged or is not a room store ({detail}); restore it from a backup, or move it away \
-         or choose another file with --rooms to start without its rooms"
+        "it is damaged or is not a room store ({detail}); restore it from a backup, or start with \
+         no rooms by passing another file to --rooms"
     )
 }
 
