@@ -1,6 +1,6 @@
 //! The requests that an operator makes once the core has recovered. Each must end in time.
 
-use cluster::Command;
+use cluster::{Command, Node};
 use raft::{Configuration, LearnerChange, ServerId, ServerSet};
 
 use super::exceptions::connected_to;
@@ -85,6 +85,12 @@ impl Run {
             self.core.remove(outsider);
         }
         self.run_for(100 * MS)?;
+        // A server in the core must keep running, but it too may be cut off from the leader.
+        let missed_change =
+            |node: &Node| node.is_up() && node.configuration().voters().contains(id);
+        if self.cluster.nodes().iter().any(missed_change) {
+            return Ok(());
+        }
         let Some(leader) = self.cluster.leader() else { return Ok(()) };
         for other in connected_to(&self.cluster, leader).union(self.core).iter() {
             self.apply(Command::HealLink(id, other));
