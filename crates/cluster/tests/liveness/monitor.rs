@@ -223,8 +223,8 @@ impl Monitor {
     }
 }
 
-/// Returns whether nothing that began earlier can still depose the leader: no change, transfer or
-/// forced election is in progress, and every reachable member follows it and has its term on disk.
+/// Returns whether nothing that began earlier can still depose the leader: no change, transfer or election that
+/// the voters would heed is in progress, and every reachable member follows it and has its term on disk.
 fn is_established(cluster: &Cluster, leader: &Server, members: ServerSet) -> bool {
     let term = leader.current_term();
     let is_idle =
@@ -242,7 +242,9 @@ fn is_established(cluster: &Cluster, leader: &Server, members: ServerSet) -> boo
     };
     let may_depose = |message: &Message| match message {
         Message::TimeoutNow(request) => request.term >= term,
-        Message::RequestVote(request) => request.forced && request.term > term,
+        Message::RequestVote(request) => {
+            (request.forced || !leader.config().leader_stickiness) && request.term > term
+        }
         _ => false,
     };
     let mut in_flight = cluster.network().envelopes().iter().filter(|it| !cluster.is_blocked(it));

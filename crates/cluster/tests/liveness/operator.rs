@@ -84,6 +84,8 @@ impl Run {
             self.apply(Command::Crash(outsider));
             self.core.remove(outsider);
         }
+        // Their last requests for votes may still be in flight.
+        self.expect_new_leader();
         self.run_for(100 * MS)?;
         // A server in the core must keep running, but it too may be cut off from the leader.
         let missed_change =

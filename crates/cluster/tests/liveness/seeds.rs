@@ -14,8 +14,14 @@ const MAX_EXAMPLES: usize = 5;
 
 /// Seeds that reach rare states, such as a leader that adds a server with a newer term, or a
 /// configuration entry that exists only in messages.
-const RARE_SEEDS: &[u64] =
-    &[207_000_314, 301_024_118, 1_798_610_946_000_044, 79_015_288_000_165, 1_798_941_638_000_777];
+const RARE_SEEDS: &[u64] = &[
+    207_000_314,
+    301_024_118,
+    1_798_610_946_000_044,
+    79_015_288_000_165,
+    1_798_941_638_000_777,
+    111_010_007_018,
+];
 
 /// How a run ended.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
