@@ -8,6 +8,8 @@
 use cluster::{Cluster, Node};
 use raft::{Server, ServerId, ServerSet};
 
+use super::plan::HEALTHY_DISK;
+
 /// A reason why a run does not have to make progress.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
 pub enum Exception {
@@ -16,7 +18,8 @@ pub enum Exception {
     LeaderWithoutQuorum,
     /// Without pre-vote (§9.6), a server that gets no heartbeats deposes one leader after another.
     /// Leader stickiness (§4.2.3) protects only members: an outsider adopts the server's term, and
-    /// deposes the leader that adds it.
+    /// deposes the leader that adds it. Nor does it protect a member whose disk is so slow that
+    /// the heartbeats wait for it.
     DisruptiveServer,
 }
 
@@ -42,7 +45,8 @@ pub fn exception(cluster: &Cluster, core: ServerSet) -> Option<Exception> {
         let mut listeners = running()
             .map(Server::id)
             .filter(|&peer| server.peers().contains(peer) && reaches(id, peer));
-        let is_heard = listeners.any(|peer| !config.leader_stickiness || !members.contains(peer));
+        let is_protected = |peer| members.contains(peer) && has_healthy_disk(cluster, peer);
+        let is_heard = listeners.any(|peer| !config.leader_stickiness || !is_protected(peer));
         server.may_campaign() && misses_heartbeats && is_heard
     };
     (!config.pre_vote && running().any(disrupts)).then_some(Exception::DisruptiveServer)
@@ -53,4 +57,8 @@ pub fn connected_to(cluster: &Cluster, server: ServerId) -> ServerSet {
     let network = cluster.network();
     let running = cluster.nodes().iter().filter(|node| node.is_up()).map(Node::id);
     running.filter(|&it| !network.is_cut(server, it) && !network.is_cut(it, server)).collect()
+}
+
+pub fn has_healthy_disk(cluster: &Cluster, id: ServerId) -> bool {
+    cluster.disk_latency(id).is_none_or(|(_, max)| max <= HEALTHY_DISK)
 }

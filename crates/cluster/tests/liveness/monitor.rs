@@ -9,8 +9,8 @@ use std::collections::BTreeMap;
 use cluster::{ClientEvent, Cluster, Event, EventKind, Node, ReadEvent, ServerEvent};
 use raft::{Effect, Index, MAX_SERVERS, Message, Micros, Server, ServerId, ServerSet};
 
-use super::exceptions::connected_to;
-use super::plan::{HEALTHY_DISK, round_trip};
+use super::exceptions::{connected_to, has_healthy_disk};
+use super::plan::round_trip;
 
 /// The number of maximum election timeouts that every deadline allows.
 const ELECTIONS: Micros = 40;
@@ -69,10 +69,6 @@ pub fn working_leader(cluster: &Cluster) -> Option<&Server> {
 /// Returns the servers that the leader replicates to and can reach, including the leader itself.
 fn reachable_members(cluster: &Cluster, leader: &Server) -> ServerSet {
     leader.receivers().with(leader.id()).intersection(connected_to(cluster, leader.id()))
-}
-
-fn has_healthy_disk(cluster: &Cluster, id: ServerId) -> bool {
-    cluster.disk_latency(id).is_none_or(|(_, max)| max <= HEALTHY_DISK)
 }
 
 /// Checks the requirements from the moment at which the faults become permanent.
