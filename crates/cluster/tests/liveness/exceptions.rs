@@ -18,8 +18,8 @@ pub enum Exception {
     LeaderWithoutQuorum,
     /// Without pre-vote (§9.6), a server that gets no heartbeats deposes one leader after another.
     /// Leader stickiness (§4.2.3) protects only members: an outsider adopts the server's term, and
-    /// deposes the leader that adds it. Nor does it protect a member whose disk is so slow that
-    /// the heartbeats wait for it.
+    /// deposes the leader that adds it. Nor does it help if either server has a very slow disk: the
+    /// member's heartbeats wait for it, or the other's replies do and then deliver the newer term.
     DisruptiveServer,
 }
 
@@ -45,7 +45,11 @@ pub fn exception(cluster: &Cluster, core: ServerSet) -> Option<Exception> {
         let mut listeners = running()
             .map(Server::id)
             .filter(|&peer| server.peers().contains(peer) && reaches(id, peer));
-        let is_protected = |peer| members.contains(peer) && has_healthy_disk(cluster, peer);
+        let is_protected = |peer| {
+            members.contains(peer)
+                && has_healthy_disk(cluster, peer)
+                && has_healthy_disk(cluster, id)
+        };
         let is_heard = listeners.any(|peer| !config.leader_stickiness || !is_protected(peer));
         server.may_campaign() && misses_heartbeats && is_heard
     };

@@ -233,7 +233,10 @@ fn is_established(cluster: &Cluster, leader: &Server, members: ServerSet) -> boo
             (server.current_term(), server.known_leader()) == (term, Some(leader.id()))
                 && is_written
         } else {
-            !(server.may_campaign() && server.role().as_campaigning().is_some_and(|it| it.forced))
+            let is_forced = server.role().as_campaigning().is_some_and(|it| it.forced);
+            // A candidate that passed its pre-vote asks for votes only when its term is on disk.
+            let is_about_to_ask = server.config().pre_vote && !is_written;
+            !(server.may_campaign() && (is_forced || is_about_to_ask))
         }
     };
     let may_depose = |message: &Message| match message {
