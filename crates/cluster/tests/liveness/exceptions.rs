@@ -1,6 +1,6 @@
 //! The cases in which Raft does not promise progress to a connected majority.
 //!
-//! Both need a server that can send to the majority but cannot hear the leader or be heard by a
+//! Two need a server that can send to the majority but cannot hear the leader or be heard by a
 //! quorum. See Howard and Abraham, "Raft does not Guarantee Liveness in the face of Network
 //! Faults" (Decentralized Thoughts, 2020), and the dissertation sections named below. A run that
 //! misses a deadline is excused only if one of these cases holds at that moment.
@@ -8,7 +8,9 @@
 use cluster::{Cluster, Node};
 use raft::{Server, ServerId, ServerSet};
 
+use super::monitor::Failure;
 use super::plan::HEALTHY_DISK;
+use super::run::Run;
 
 /// A reason why a run does not have to make progress.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
@@ -21,10 +23,33 @@ pub enum Exception {
     /// deposes the leader that adds it. Nor does it help if either server has a very slow disk: the
     /// member's heartbeats wait for it, or the other's replies do and then deliver the newer term.
     DisruptiveServer,
+    /// If clients write faster than a snapshot is sent, each transfer takes longer than the last.
+    /// A deadline allows for one transfer, so a wait that spans several can miss it. Each server
+    /// must still catch up in time.
+    SlowSnapshot,
 }
 
-/// Returns the exception that applies to the cluster, if any.
-pub fn exception(cluster: &Cluster, core: ServerSet) -> Option<Exception> {
+/// Returns the exception that excuses a missed deadline, if any.
+pub fn exception(run: &Run, failure: Failure) -> Option<Exception> {
+    let may_span_transfers = matches!(failure, Failure::NeverSettles | Failure::ReadStarved);
+    if may_span_transfers && is_sending_slow_snapshot(run) {
+        return Some(Exception::SlowSnapshot);
+    }
+    network_exception(&run.cluster, run.core)
+}
+
+fn is_sending_slow_snapshot(run: &Run) -> bool {
+    let settings = run.plan.settings;
+    let mean_round_trip = settings.latency_min_us + settings.latency_max_us;
+    let writes_per_round_trip = mean_round_trip / run.plan.write_interval;
+    let is_outpaced = writes_per_round_trip > settings.raft.snapshot_chunk as u64;
+    let mut running = run.cluster.nodes().iter().filter_map(Node::up);
+    is_outpaced
+        && run.cluster.leaders().any(Server::is_sending_superseded_snapshot)
+        && running.any(|server| server.volatile().incoming.is_some())
+}
+
+fn network_exception(cluster: &Cluster, core: ServerSet) -> Option<Exception> {
     let config = cluster.settings().raft;
     let running = || cluster.nodes().iter().filter_map(Node::up);
     let reaches = |from: ServerId, to: ServerId| !cluster.network().is_cut(from, to);

@@ -24,6 +24,7 @@ const RARE_SEEDS: &[u64] = &[
     111_012_000_318,
     111_014_032_073,
     111_016_045_981,
+    111_017_088_701,
 ];
 
 /// How a run ended.
@@ -51,9 +52,7 @@ fn outcome(run: &mut Run) -> Outcome {
         Err(
             failure @ (Failure::Unsafe | Failure::RemovedServerLeads | Failure::DeadServerPromoted),
         ) => Outcome::Failed(failure),
-        Err(failure) => {
-            exception(&run.cluster, run.core).map_or(Outcome::Failed(failure), Outcome::Excused)
-        }
+        Err(failure) => exception(run, failure).map_or(Outcome::Failed(failure), Outcome::Excused),
     }
 }
 
