@@ -150,10 +150,12 @@ impl Report {
     #[must_use]
     pub fn covers_timeout(&self, later: &Self) -> bool {
         let first_arrival = self.after.now() + self.after.settings().latency_min_us;
+        // The cluster's clock may have run on to the end of the frame, but the events have the step's time.
+        let is_close = later.moment.events.iter().all(|event| event.at < first_arrival);
         self.milestone() == Some(Milestone::Timeout)
             && starts_election(&later.moment)
             && matches!(later.milestone(), Some(Milestone::Timeout | Milestone::SplitVote))
-            && (!later.is_urgent() || later.after.now() < first_arrival)
+            && (!later.is_urgent() || is_close)
             && self.holds(&later.after)
     }
 

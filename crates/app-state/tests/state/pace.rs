@@ -236,7 +236,10 @@ fn every_turning_point_is_narrated_for_its_reading_time() {
         ClusterAction::Execute(Command::Heal),
         ClusterAction::Execute(Command::SplitVote),
     ];
-    for (servers, seed) in [3, 5, 9].into_iter().flat_map(|it| seeds(1..=4).map(move |n| (it, n))) {
+    let usual = [3, 5, 9].into_iter().flat_map(|it| seeds(1..=4).map(move |n| (it, n)));
+    // A second server times out in the frame in which the first one's requests can arrive.
+    let rare = [(3, 940_388_831), (3, 147_926_636)];
+    for (servers, seed) in usual.chain(rare) {
         let mut player = Player::with_leader(servers, seed);
         player.app.apply(ClusterAction::Request(None));
         for control in &controls {
