@@ -11,7 +11,7 @@ use cluster::history::TimedCommand;
 use cluster::{Command, EnvelopeId};
 use diagnosis::Report;
 
-use super::timeline::Timeline;
+use super::timeline::{Cursor, Timeline};
 
 /// The number of batches that are remembered. Older batches are stepped through command by command.
 const MAX_BATCHES: usize = 200;
@@ -116,11 +116,14 @@ impl Timeline {
         })
     }
 
+    /// Removes and returns the change of mode that Back left behind at the current position.
+    pub(crate) fn take_unrecorded_mode(&mut self) -> Option<Cursor> {
+        if self.has_unrecorded_mode() { self.unrecorded_mode.take() } else { None }
+    }
+
     /// Restores the change of mode that Back left behind at the current position, if there is one.
     pub(crate) fn restore_mode(&mut self) {
-        if self.has_unrecorded_mode()
-            && let Some(left) = self.unrecorded_mode.take()
-        {
+        if let Some(left) = self.take_unrecorded_mode() {
             self.idle_until(left.at);
             self.set_mode(left.mode);
         }

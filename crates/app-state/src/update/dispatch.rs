@@ -210,6 +210,8 @@ fn reconcile(state: &mut AppState, was_command: bool) {
     state.ui.fit_to_servers(state.timeline.cluster().nodes().len());
     end_sharing(state);
     state.timeline.forget_aftermath_from(state.position() + 1);
+    // If the action has led back here without restoring this mode, it is out of date.
+    state.timeline.take_unrecorded_mode();
 
     state.seats.set_taken(state.seats.taken().intersection(state.cluster().servers()));
     // The prompt opens again if its message is delivered later.

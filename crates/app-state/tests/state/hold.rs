@@ -40,6 +40,28 @@ fn releasing_after_a_step_leaves_the_clock_paused() {
 }
 
 #[test]
+fn back_and_step_keep_the_mode_that_play_or_a_repeated_command_arrived_in() {
+    let crash = Action::Cluster(ClusterAction::Execute(Command::Crash(s(1))));
+    for last in [crash.clone(), Action::Clock(ClockAction::Step)] {
+        let mut app = TestApp::new(5);
+        app.apply(last.clone());
+        let (position, now) = (app.0.position(), app.cluster().now());
+        app.apply(ClockAction::ToggleHold);
+        app.apply(TravelAction::Back);
+        if last == crash {
+            app.apply(last);
+        } else {
+            app.apply(ClockAction::PlayPause);
+            app.apply(ClockAction::Tick(now + 1));
+        }
+        assert_eq!((app.0.position(), app.0.timeline().is_holding()), (position, false));
+        app.apply(TravelAction::Back);
+        app.apply(ClockAction::Step);
+        assert_eq!((app.0.position(), app.0.timeline().is_holding()), (position, false));
+    }
+}
+
+#[test]
 fn play_releases_the_messages() {
     let mut app = TestApp::new(5);
     app.apply(ClockAction::PlayPause);

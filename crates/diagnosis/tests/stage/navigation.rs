@@ -11,7 +11,8 @@ use super::presenter::{FIRST_EXPERT, Presenter};
 const SEQUENCES: u64 = 100;
 
 /// Sequences that reach rare states, such as a step that leads back into a recorded batch.
-const RARE_SEEDS: &[u64] = &[20_248, 25_157, 104_519, 288_270, 418_134, 429_352, 596_302, 809_264];
+const RARE_SEEDS: &[u64] =
+    &[20_248, 25_157, 104_519, 184_662, 288_270, 418_134, 429_352, 596_302, 809_264];
 
 const BATCHES: [Action; 2] =
     [Action::Cluster(ClusterAction::DeliverAll), Action::Cluster(ClusterAction::DropAll)];
