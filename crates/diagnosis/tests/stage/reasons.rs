@@ -15,7 +15,7 @@ use super::presenter::{FIRST_EXPERT, Presenter};
 const SEQUENCES: u64 = 150;
 
 /// Sequences that reach rare states, such as a pre-candidate that learns of its leader through a read.
-const RARE_SEEDS: &[u64] = &[1_020_313, 1_253_216, 1_091_531, 1_155_139];
+const RARE_SEEDS: &[u64] = &[1_020_313, 1_253_216, 1_091_531, 1_155_139, 1_348_629];
 
 /// Presses random controls with the extensions on, and then steps or delivers everything a few times.
 /// Calls `check` with the steps that each such press does not pass over, and the line that it leaves on screen.
@@ -97,6 +97,7 @@ fn refusals(moment: &Moment) -> Vec<&'static str> {
     // These are the real news of a step that also ignores a reply, or ends a candidacy.
     let has = |is_it: fn(&Effect) -> bool| effects(moment).any(|(_, it)| is_it(&it.effect));
     let adopts_term = has(|it| matches!(it, Effect::TermAdvanced { .. }));
+    let campaigns = has(|effect| matches!(effect, Effect::BecameCandidate { .. }));
     let accepts = has(|it| {
         matches!(it, Effect::Voted { .. } | Effect::Appended { .. } | Effect::CommitAdvanced { .. })
     });
@@ -138,6 +139,7 @@ fn refusals(moment: &Moment) -> Vec<&'static str> {
             (Effect::Progressed { .. }, _) if event.rule == Rule::BackUp => {
                 Some("log did not match|log ends|log is empty|conflicting term|lacked earlier")
             }
+            (Effect::SteppedDown { .. }, _) if campaigns => None,
             (Effect::SteppedDown { .. }, _) => Some(match event.rule {
                 Rule::CheckQuorum => "not heard from a majority",
                 Rule::LeaveCluster => "not a voter in it|does not include it",
