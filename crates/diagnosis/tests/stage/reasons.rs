@@ -15,7 +15,8 @@ use super::presenter::{FIRST_EXPERT, Presenter};
 const SEQUENCES: u64 = 150;
 
 /// Sequences that reach rare states, such as a pre-candidate that learns of its leader through a read.
-const RARE_SEEDS: &[u64] = &[1_020_313, 1_253_216, 1_091_531, 1_155_139, 1_348_629];
+const RARE_SEEDS: &[u64] =
+    &[1_020_313, 1_253_216, 1_091_531, 1_155_139, 1_199_715, 1_348_629, 1_818_696];
 
 /// Presses random controls with the extensions on, and then steps or delivers everything a few times.
 /// Calls `check` with the steps that each such press does not pass over, and the line that it leaves on screen.
@@ -142,7 +143,7 @@ fn refusals(moment: &Moment) -> Vec<&'static str> {
             (Effect::SteppedDown { .. }, _) if campaigns => None,
             (Effect::SteppedDown { .. }, _) => Some(match event.rule {
                 Rule::CheckQuorum => "not heard from a majority",
-                Rule::LeaveCluster => "not a voter in it|does not include it",
+                Rule::LeaveCluster => "not a voter in it|does not include it|no longer a voter",
                 _ if accepts && !moment.before.node(id)?.is_leader() => return None,
                 _ => "higher term|the leader of term",
             }),
@@ -241,6 +242,10 @@ fn a_commit_names_the_terms_indexes_and_values_of_the_log() {
             Some(members.map_or(payload.to_string(), str::to_owned))
         };
         let Some((values, _)) = rest.split_once(" at index") else { return true };
+        // The index belongs to a later sentence, so this one names no entry.
+        if values.contains(". ") {
+            return true;
+        }
         let Some(place) = between(rest, " at index", &[':', '.']) else { return true };
         let labels: Option<Vec<_>> = indexes(place).into_iter().map(label).collect();
         // Words have their own quotation marks, and letters share one pair.
