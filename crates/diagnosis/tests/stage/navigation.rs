@@ -12,7 +12,7 @@ const SEQUENCES: u64 = 100;
 
 /// Sequences that reach rare states, such as a step that leads back into a recorded batch.
 const RARE_SEEDS: &[u64] =
-    &[20_248, 25_157, 104_519, 184_662, 288_270, 418_134, 429_352, 596_302, 809_264];
+    &[20_248, 25_157, 104_519, 184_662, 288_270, 418_134, 429_352, 596_302, 809_264, 918_865];
 
 const BATCHES: [Action; 2] =
     [Action::Cluster(ClusterAction::DeliverAll), Action::Cluster(ClusterAction::DropAll)];

@@ -103,7 +103,9 @@ fn press(before: &AppState, is_usual: bool, context: &str) -> AppState {
         );
     }
     let delivered = message_of(last);
-    assert_eq!(before.next_message(), delivered.map(|message| message.id), "{context}");
+    // A message that is sent during the press cannot be marked before it.
+    let in_flight = delivered.and_then(|message| before.cluster().network().envelope(message.id));
+    assert_eq!(before.next_message(), in_flight.map(|message| message.id), "{context}");
     let Some(message) = delivered.filter(|_| !before.timeline().is_holding()) else { return after };
     let report = after.report().expect("a delivery is narrated");
     assert_eq!(report.moments.iter().map(|moment| moment.place).collect::<Vec<_>>(), [last.place]);
