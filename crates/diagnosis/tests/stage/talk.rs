@@ -328,8 +328,9 @@ fn reading_does_not_make_the_talk_drag() {
     ];
     // Any election may end in a split vote by chance, and then takes another term.
     const EXTRA_TERM_MS: u32 = 11_000;
-    // With fresh seeds, messages may arrive in an order that gives one more server its own caption.
-    let extra_caption_ms = if has_fresh_seeds() { 2_800 } else { 0 };
+    // The worst times belong to the usual seeds. With others, chance can add several captions: one
+    // for each follower that overwrites an entry, or for a leader that is deposed at once.
+    let margin = if has_fresh_seeds() { 2 } else { 1 };
     let talks: Vec<_> =
         seeds(1..=7).zip(3..=9).map(|(seed, servers)| play(servers, seed)).collect();
     for (nth, (median_ms, worst_ms, usual_terms)) in BUDGETS.into_iter().enumerate() {
@@ -340,7 +341,7 @@ fn reading_does_not_make_the_talk_drag() {
         assert!(times[times.len() / 2].0 <= median_ms || has_fresh_seeds(), "{context}");
         for (ms, terms) in times {
             let extra_terms = terms.saturating_sub(usual_terms) as u32;
-            assert!(ms <= worst_ms + extra_caption_ms + extra_terms * EXTRA_TERM_MS, "{context}");
+            assert!(ms <= margin * (worst_ms + extra_terms * EXTRA_TERM_MS), "{context}");
         }
     }
 }
