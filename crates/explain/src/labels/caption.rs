@@ -25,10 +25,12 @@ const MAX_VALUE_CHARS: usize = 16;
 const REASON_SEPARATOR: &str = " · ";
 
 /// Returns a caption for each server that acted in a step, ordered by server ID. No caption is
-/// longer than [`MAX_CAPTION_CHARS`]. `before` is the cluster just before the step.
+/// longer than [`MAX_CAPTION_CHARS`]. `before` is the cluster just before the step. If a server
+/// acted more than once, its caption describes the last violation of a rule, or else the last action.
 #[must_use]
 pub fn caption(texts: &Texts, before: &Cluster, events: &[Event]) -> Vec<(ServerId, String)> {
     let mut captions = std::collections::BTreeMap::new();
+    let mut violators = std::collections::BTreeSet::new();
     let mut narrator = Narrator::new(texts, Some(before));
     for part in reaction::parts(events) {
         let server_caption = match &part {
@@ -40,10 +42,14 @@ pub fn caption(texts: &Texts, before: &Cluster, events: &[Event]) -> Vec<(Server
             StepPart::External(event) => external_event_caption(texts, event),
         };
         let violates_rule = !narrator.all_rules_enabled() && breaks_rule(&narrator, &part);
-        captions.extend(server_caption.map(|(server, caption)| {
-            let caption = if violates_rule { caption.with_rule_disabled(texts) } else { caption };
-            (server, caption.fit())
-        }));
+        if let Some((server, caption)) = server_caption {
+            if violates_rule {
+                violators.insert(server);
+                captions.insert(server, caption.with_rule_disabled(texts).fit());
+            } else if !violators.contains(&server) {
+                captions.insert(server, caption.fit());
+            }
+        }
         if let StepPart::Reaction(reaction) = part {
             narrator.acted.insert(reaction.server);
         }

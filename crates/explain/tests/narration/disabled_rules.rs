@@ -300,6 +300,23 @@ fn captions_replace_the_reason_with_the_violation() {
     );
 }
 
+/// A forced split vote makes a server time out once for each term that it is behind.
+#[test]
+fn a_caption_keeps_its_violation_if_the_server_acts_again_in_the_step() {
+    assert_captions(
+        "cluster 3
+         hold
+         timeout S1
+         break majority
+         split-vote!",
+        expect![[r#"
+            S1: leader of term 2 · rule disabled (§5.2)
+            S2: leader of term 1 · rule disabled (§5.2)
+            S3: leader of term 1 · rule disabled (§5.2)
+        "#]],
+    );
+}
+
 /// Runs a schedule with the rule disabled and checks that every step whose outcome depends on the
 /// rule is explained as a violation. Returns the number of such steps.
 fn check_violations(schedule: &Schedule, rule: BreakableRule) -> usize {
