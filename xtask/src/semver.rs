@@ -9,7 +9,7 @@ use crate::{
 };
 
 /// The commit of the last release.
-const LAST_RELEASE: &str = "ca28b9d7";
+const LAST_RELEASE: &str = "255aee9c";
 
 /// The crates whose public API is stable.
 const LIBRARIES: [&str; 13] = [
