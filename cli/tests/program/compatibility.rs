@@ -96,6 +96,9 @@ fn saved_runs_keep_their_elections_commits_and_replies() {
         "rules-6-0.1.11/1-erased-disk",
         "rules-6-0.1.11/2-script",
         "rules-6-0.1.11/3-lesson-violation",
+        "rules-6-0.1.12/1-hold-back-step",
+        "rules-6-0.1.12/2-script",
+        "rules-6-0.1.12/3-lesson-pre-vote",
     ] {
         let (events, stderr) = play(&fixture(&format!("{name}.json")));
         let lines = fs::read_to_string(fixture(&format!("{name}.story")));

@@ -494,6 +494,26 @@ fn a_stored_room_keeps_playing_from_its_own_time() {
     assert_eq!(totals(&room, &play), [(1, 1, 1, 1), (2, 2, 0, 1)]);
 }
 
+/// The store has one revealed vote, and a run that holds its messages after Back and Step.
+#[test]
+fn a_stored_room_keeps_holding_its_messages() {
+    let host = host_with_store(include_bytes!("fixtures/format-2-holding.rooms"));
+    let (room, journal) = room_and_journal(&host, "V9J79D", "07df55e77a05a83be0f3060fc611941d");
+    let names: Vec<_> = room.participants.values().map(|one| &*one.name).collect();
+    assert_eq!(names, ["Player 1", "Игрок 2"]);
+    assert_eq!((room.number, &room.poll, room.locked), (27, &None, false));
+    assert_eq!((journal.posts().len(), journal.scored().len()), (1, 1));
+    let (run, shown) = (&room.tables[0].run, &room.tables[0].shown);
+    assert_eq!((run.acts.len(), shown.place, &*shown.checksum), (9, 9, "edd75f24a6113236"));
+    assert_eq!((shown.at_us, shown.holds), (10_210, true));
+    for value in ["x=1", "y=2"] {
+        assert!(format!("{:?}", run.acts).contains(value), "{value}");
+    }
+    let mut play = RolePlay::default();
+    play.catch_up(&journal);
+    assert_eq!(totals(&room, &play), [(1, 1, 1, 1), (2, 2, 0, 1)]);
+}
+
 #[test]
 fn a_store_in_a_newer_format_is_rejected_and_left_alone() {
     let dir = TempDir::new("format-3");

@@ -129,6 +129,7 @@ fn rules_6_files_and_links_keep_their_outcomes() {
         ["1-assignments-and-a-copy", "2-script", "3-lesson-conclusion"],
     );
     assert_outcomes_kept("rules-6-0.1.11", ["1-erased-disk", "2-script", "3-lesson-violation"]);
+    assert_outcomes_kept("rules-6-0.1.12", ["1-hold-back-step", "2-script", "3-lesson-pre-vote"]);
 }
 
 /// Opens a release's browser storage, and checks the outcome of its current branch.
@@ -142,6 +143,11 @@ fn checked_session(release: &str) -> Stored {
     let expected = parse(&fixture(&format!("{release}/expected.json")));
     assert_eq!(outcome, text(&expected["storage.json"]));
     session
+}
+
+#[test]
+fn the_storage_of_0_1_12_keeps_its_branches() {
+    assert_eq!(checked_session("rules-6-0.1.12").branches.len(), 2);
 }
 
 #[test]
