@@ -275,7 +275,7 @@ pub(super) const APPLIED: Needs = needs("applied, commit", |step| {
 pub(super) const APPLY: Needs =
     needs("apply, index", applying::is_decidable).at(|step| step.applied_index().is_some());
 pub(super) const LEADER_LOGS: Needs = needs("leader, term, log (2×)", |step| {
-    Some(step.is_still_leader() && step.before.last_known.log.is_some() && step.after.log.is_some())
+    Some(step.is_still_leader() && step.before.has_log_in_term && step.after.log.is_some())
 })
 .reading(&[(TERM | LOG, may_lead)]);
 pub(super) const SHARED_ENTRY: Needs = needs("term, log (2×)", |step| {

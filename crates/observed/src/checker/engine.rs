@@ -22,7 +22,7 @@ use super::states::MAX_STATES;
 use crate::format::{Applied, LineContent, MAX_NAMES, Notice};
 use crate::model::location::Position;
 use crate::model::observation::{FinalState, Observation, ObservedEvent, ObservedState};
-use crate::model::options::TraceOptions;
+use crate::model::options::{TraceOption, TraceOptions};
 use crate::model::reason::{TraceError, TraceReason};
 
 /// A violation of one of Raft's rules by a step in the trace.
@@ -256,6 +256,11 @@ impl TraceChecker {
             known.possible.reset_to(&observation.state);
         }
         self.servers.insert(name, known);
+        if let Some(message) = event.message()
+            && let Some(sender) = self.servers.get_mut(&message.from)
+        {
+            sender.track_acknowledgment(message);
+        }
         let term = event.message().and_then(|it| it.term).or(observation.state.term);
         violations.retain(|(_, it)| {
             let is_about_request = it.rule.name == MESSAGE_WAS_SENT && !is_whole_rule(it.rule);
@@ -277,6 +282,10 @@ impl TraceChecker {
             ObservedEvent::Received(message) => known.receive(message, after),
             ObservedEvent::Restarted => known.restart(after.applied),
             _ => {}
+        }
+        known.track_written_commits(&self.cluster);
+        if *event == ObservedEvent::Restarted && self.cluster.options.has(TraceOption::Etcd) {
+            known.forget_unwritten(after, &self.cluster);
         }
         self.cluster.register_snapshots(event, after);
         let unexplained = known.possible.advance(observation, self.cluster.is_complete).err();

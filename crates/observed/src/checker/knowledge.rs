@@ -6,6 +6,7 @@ use std::mem::{Discriminant, discriminant};
 use std::rc::Rc;
 
 use super::applied::AppliedEntries;
+use super::disk::KnownDisk;
 use super::states::PossibleStates;
 use crate::format::{Applied, SnapshotRequest, SnapshotStep, System};
 use crate::model::location::Position;
@@ -30,10 +31,16 @@ pub(crate) struct KnownServer {
     /// The state exactly as the server's previous trace line reported it. Variables that the line
     /// omitted are unknown here, because they may have changed since they were last reported.
     pub(crate) previous_line: ObservedState,
-    /// The highest commit index ever reported. Entries stay committed across a crash.
+    /// Whether the last reported log was reported in the current term.
+    pub(crate) has_log_in_term: bool,
+    /// The highest commit index ever reported. Entries stay committed across a crash, but see
+    /// [`Self::forget_unwritten`].
     pub(crate) committed: u64,
     /// The same index, lowered to the end of a log that was last seen without those entries.
     pub(crate) committed_in_log: u64,
+    /// The term of the line that last raised `committed`.
+    commit_term: Option<u64>,
+    pub(crate) disk: KnownDisk,
     /// The index up to which the server's committed entries have been compared with those of the
     /// other servers.
     pub(crate) compared_up_to: u64,
@@ -460,6 +467,7 @@ impl KnownServer {
             self.match_indexes.clear();
             self.replies_received.clear();
             (self.commit_in_term, self.appends_received) = (None, 0);
+            self.has_log_in_term = false;
             self.saw_term_start = timed_out || is_first_line_of_term;
         }
     }
@@ -513,6 +521,8 @@ impl KnownServer {
             last_known: ObservedState { term, voted_for, ..ObservedState::default() },
             committed: self.committed,
             committed_in_log: self.committed_in_log,
+            commit_term: self.commit_term,
+            disk: self.disk.clone(),
             compared_up_to: self.compared_up_to,
             ..Self::default()
         };
@@ -615,6 +625,42 @@ impl KnownServer {
         };
     }
 
+    /// Records a message that this server has sent, if it acknowledges entries.
+    pub(crate) fn track_acknowledgment(&mut self, message: &ObservedMessage) {
+        if let ObservedRpc::AppendEntriesReply { success: true, match_index } = message.rpc
+            && let Some(term) = message.term.filter(|term| Some(*term) == self.last_known.term)
+        {
+            self.disk.acknowledge(term, match_index.unwrap_or(self.durable_index));
+        }
+    }
+
+    /// Records which of the entries on the disk are committed. The index alone does not decide
+    /// that, because the server may have committed a replacement that it is still writing.
+    pub(crate) fn track_written_commits(&mut self, cluster: &ClusterKnowledge) {
+        let Some(log) = &self.disk.log else { return };
+        let unreplaced = self.committed.min(self.disk.last_index_in(self.commit_term));
+        let known = self.disk.committed.max(unreplaced);
+        let is_committed = |&(index, term): &_| cluster.committed_term(index, self) == Some(term);
+        let last_match = log.entries_from(known + 1).take_while(is_committed).last();
+        self.disk.committed = last_match.map_or(known, |(index, _)| index);
+    }
+
+    /// Forgets, at a restart, the entries and commits that may never have reached the disk.
+    pub(crate) fn forget_unwritten(&mut self, loaded: &ObservedState, cluster: &ClusterKnowledge) {
+        let written = self.disk.last_index_in(self.previous_line.term);
+        self.durable_index = self.durable_index.min(written);
+        if let Some(log) = &loaded.log {
+            let in_snapshot = if cluster.line.lists_entries { log.first - 1 } else { 0 };
+            let commit = loaded.commit.unwrap_or_default().min(log.last_index());
+            self.disk.committed = self.disk.committed.max(commit).max(in_snapshot);
+            self.disk.log = Some(log.clone());
+            self.track_written_commits(cluster);
+        }
+        for index in [&mut self.committed, &mut self.committed_in_log, &mut self.compared_up_to] {
+            *index = self.disk.committed.min(*index);
+        }
+    }
+
     /// Updates the election timer. Call this after [`Self::learn`]. Leaders and crashed servers
     /// have no timer.
     pub(crate) fn update_timer(&mut self, event: &ObservedEvent, time: Option<f64>) {
@@ -636,9 +682,12 @@ impl KnownServer {
     pub(crate) fn learn(&mut self, state: &ObservedState, is_unchanged: bool) {
         self.last_known.learn(state);
         self.commit_in_term = state.commit.or(self.commit_in_term);
-        self.committed = self.committed.max(state.commit.unwrap_or_default());
+        if let Some(commit) = state.commit.filter(|commit| *commit > self.committed) {
+            (self.committed, self.commit_term) = (commit, state.term);
+        }
         self.committed_in_log = self.committed_in_log.max(state.commit.unwrap_or_default());
         if let Some(log) = &state.log {
+            self.has_log_in_term = true;
             self.committed_in_log = self.committed.min(log.last_index());
             self.compared_up_to = self.compared_up_to.max(self.committed_in_log);
         }

@@ -9,6 +9,7 @@ mod actions;
 mod applied;
 mod applying;
 mod coverage;
+mod disk;
 pub(crate) mod engine;
 mod extensions;
 pub(crate) mod knowledge;

@@ -647,7 +647,7 @@ fn apply_committed(step: &ObservedStep) -> Option<TraceReason> {
 }
 
 /// Checks that a restart preserves the entries that the server had persisted (Figure 2: the log is
-/// persistent). With the `etcd` option, a server may lose uncommitted entries that it was still writing.
+/// persistent). With the `etcd` option, a server may lose entries that it was still writing.
 fn log_persisted(step: &ObservedStep) -> Option<TraceReason> {
     let next = step.after.log.as_ref().filter(|_| step.is_restart())?.last_index() + 1;
     let missing_up_to = |index: u64| (next <= index).then_some(next);
@@ -681,7 +681,8 @@ fn lost_in_restart(step: &ObservedStep, lost: u64) -> TraceReason {
 
 /// Checks that a leader never overwrites or deletes entries in its log (Figure 3).
 fn leader_append_only(step: &ObservedStep) -> Option<TraceReason> {
-    let (before, after) = (step.before.last_known.log.as_ref()?, step.after.log.as_ref()?);
+    let before = step.before.last_known.log.as_ref().filter(|_| step.before.has_log_in_term)?;
+    let after = step.after.log.as_ref()?;
     let first_truncated = Some(after.last_index() + 1).filter(|next| *next <= before.last_index());
     let lost = step.change.lost.or(first_truncated).filter(|_| step.is_still_leader())?;
     Some(TraceReason::new(key!("trace-leader-removes")).with("entry", lost))

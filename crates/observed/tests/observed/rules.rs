@@ -116,6 +116,7 @@ const CASES: [(&str, &str); 32] = [
     (
         "log-persisted",
         r#"{"server":1,"event":"receive","from":2,"term":1,"log":[1],"message":{"type":"AppendEntries","term":1}}
+           {"server":1,"event":"send","to":2,"message":{"type":"AppendEntriesReply","term":1,"success":true}}
            {"server":1,"event":"restart","term":1,"log":[]}"#,
     ),
     (
@@ -282,7 +283,12 @@ fn valid_edge_cases_are_not_violations() {
 fn a_log_lost_in_a_crash_is_found() {
     let trace = r#"{"server":1,"event":"state","term":1,"log":[1,1],"commit":2}
         {"server":1,"event":"restart","term":1,"log":[],"commit":0}"#;
-    assert_eq!(violations(trace), [(2, "state-machine-safety")]);
+    assert_eq!(violations(&without_etcd(trace)), [(2, "state-machine-safety")]);
+    assert_eq!(violations(trace), []);
+}
+
+fn without_etcd(trace: &str) -> String {
+    trace.replacen('{', r#"{"options":["snapshots"],"#, 1)
 }
 
 /// Returns a restart in each form in which a trace can show the end of a log.
@@ -325,12 +331,46 @@ fn a_restart_may_lose_only_uncommitted_entries() {
 }
 
 #[test]
-fn a_commit_that_was_logged_without_the_log_must_survive_too() {
-    let trace = r#"{"server":1,"event":"restart","term":1,"lastIndex":2}
-        {"server":1,"event":"commit","term":1,"commit":9}
-        {"server":1,"event":"restart","term":1,"lastIndex":8}"#;
-    assert_eq!(violations(trace), [(3, "log-persisted")]);
-    assert_eq!(violations(&trace.replace(":8", ":9")), []);
+fn under_etcd_a_commit_must_survive_only_as_far_as_the_disk_had_it() {
+    let sizes = || 0..=4;
+    let cases = sizes().flat_map(|written| {
+        sizes().flat_map(move |commit| sizes().map(move |kept| (written, commit, kept)))
+    });
+    for (written, commit, kept) in cases {
+        let restart =
+            |last| format!(r#"{{"server":1,"event":"restart","term":1,"lastIndex":{last}}}"#);
+        let acknowledgment = format!(
+            r#"{{"server":2,"event":"receive","from":1,"message":{{"type":"AppendEntriesReply","term":1,"success":true,"matchIndex":{written}}}}}"#
+        );
+        let commit_line = format!(r#"{{"server":1,"event":"commit","term":1,"commit":{commit}}}"#);
+        let lost_below = |index| Vec::from_iter((kept < index).then_some((3, "log-persisted")));
+        for start in [[&restart(written), &commit_line], [&commit_line, &acknowledgment]] {
+            let trace = format!("{}\n{}\n{}", start[0], start[1], restart(kept));
+            assert_eq!(violations(&trace), lost_below(commit.min(written)), "{trace}");
+            assert_eq!(violations(&without_etcd(&trace)), lost_below(commit), "{trace}");
+        }
+    }
+}
+
+#[test]
+fn a_commit_may_be_that_of_an_entry_that_replaced_the_one_on_disk() {
+    let trace = r#"{"server":1,"event":"restart","term":2,"log":[1,1,1]}
+        {"server":1,"event":"commit","term":2,"log":[1,2,2],"commit":3}
+        {"server":1,"event":"restart","term":2,"log":LOG}"#;
+    for log in ["[1,1,1]", "[1]", "[1,2]", "[1,2,2]"] {
+        assert_eq!(violations(&trace.replace("LOG", log)), [], "{log}");
+    }
+    assert_eq!(violations(&trace.replace("LOG", "[]")), [(3, "state-machine-safety")]);
+}
+
+#[test]
+fn a_leaders_log_is_compared_only_within_its_term() {
+    let trace = r#"{"server":2,"event":"append","term":1,"lastIndex":5}
+        {"server":2,"event":"leader","term":3}
+        {"server":2,"event":"append","term":3,"lastIndex":3}
+        {"server":2,"event":"state","term":3}
+        {"server":2,"event":"append","term":3,"lastIndex":2}"#;
+    assert_eq!(violations(trace), [(5, "leader-append-only")]);
 }
 
 #[test]

@@ -176,6 +176,90 @@ proptest! {
     }
 }
 
+/// Generates runs in which servers often crash before a disk write ends.
+fn runs_with_slow_disks() -> impl Strategy<Value = Schedule> {
+    let outages = prop::collection::vec(prop::option::weighted(0.4, 0..1_000_usize), 120);
+    (leader_churn(40..120), outages).prop_map(|(mut schedule, outages)| {
+        schedule.settings.disk_us = Some((5_000, 60_000));
+        for (action, server) in std::mem::take(&mut schedule.actions).into_iter().zip(outages) {
+            schedule.actions.push(action);
+            schedule.actions.extend(server.map(RandomAction::Crash));
+            schedule.actions.extend(server.map(RandomAction::Restart));
+        }
+        schedule
+    })
+}
+
+/// The ways to report a log: all entries, the last index and term, or only the last index.
+const LOG_FORMS: [fn(&ObservedLog) -> ObservedLog; 3] = [
+    ObservedLog::clone,
+    |log| {
+        let terms = Vec::from_iter(log.terms.last().copied());
+        ObservedLog { first: log.last_index() + 1 - terms.len() as u64, terms }
+    },
+    |log| ObservedLog { first: log.last_index() + 1, terms: Vec::new() },
+];
+
+/// Checks a trace under `etcd`, and returns the first report of a lost entry.
+fn first_lost_entry(lines: impl Iterator<Item = Observation>) -> Option<String> {
+    let mut checker = TraceChecker::default();
+    let mut violations = lines.flat_map(|line| checker.observe(&line));
+    let rules = ["log-persisted", "state-machine-safety", "leader-append-only"];
+    let lost = violations.find(|violation| rules.contains(&violation.rule.name))?;
+    Some(format!("{}: {}", lost.rule.name, lost.sentence(&Texts::english())))
+}
+
+fn trace_of(schedule: &Schedule) -> Vec<Observation> {
+    let (mut cluster, mut lines) = (schedule.cluster(), Vec::new());
+    for action in &schedule.actions {
+        action.apply(&mut cluster, &mut Vec::new(), &mut |cluster, events| {
+            lines.extend(observations(cluster, events));
+        });
+    }
+    lines
+}
+
+proptest! {
+    #![proptest_config(cases(100))]
+
+    /// Restarts always show the log. Other lines show it never, always or now and then.
+    #[test]
+    fn a_crash_during_a_disk_write_is_no_loss_under_etcd(
+        schedule in runs_with_slow_disks(),
+        shows_log in prop_oneof![
+            Just(vec![false]),
+            Just(vec![true]),
+            prop::collection::vec(prop::bool::weighted(0.1), 97),
+        ],
+        shows_messages: bool,
+    ) {
+        let mut trace = trace_of(&schedule);
+        trace.retain(|line| shows_messages || !matches!(line.event, ObservedEvent::Received(_)));
+        for (nth, form) in LOG_FORMS.into_iter().enumerate() {
+            let lines = trace.iter().cloned().zip(shows_log.iter().cycle());
+            let lines = lines.map(|(mut line, shows_log)| {
+                let log = line.state.log.filter(|_| *shows_log || line.event == ObservedEvent::Restarted);
+                line.state.log = log.map(|log| form(&log).into());
+                line
+            });
+            prop_assert_eq!(first_lost_entry(lines), None, "form {}", nth);
+        }
+    }
+}
+
+#[test]
+fn a_log_that_is_never_persisted_is_detected_under_etcd() {
+    let mut runner = TestRunner::new(cases(1));
+    let is_found = (0..100).any(|_| {
+        let tree = runs_with_slow_disks().new_tree(&mut runner);
+        let mut schedule = tree.expect("there is a schedule").current();
+        schedule.settings.raft.broken = BrokenRules::default().with(BreakableRule::PersistLog);
+        let report = first_lost_entry(trace_of(&schedule).into_iter());
+        report.is_some_and(|report| report.contains("must be persisted"))
+    });
+    assert!(is_found);
+}
+
 /// Each disabled rule is detected directly, not through a later safety violation.
 #[test]
 fn a_rule_disabled_in_the_simulator_is_detected() {
