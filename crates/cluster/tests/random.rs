@@ -17,6 +17,7 @@ mod random {
     mod labs;
     mod leases;
     mod liveness;
+    mod removal;
     mod safety;
     mod stragglers;
 

@@ -162,6 +162,7 @@
 //! | §6 | Only one membership change runs at a time | `handle_change_members`, `reason_to_refuse_change` |
 //! | §6 | New servers catch up before they vote | `reset_joining_servers`, `start_catch_up`, `begin_change_if_caught_up` |
 //! | §6 | C-new follows once C-old,new is committed, and removed servers are notified once | `begin_change`, `continue_change`, `leaving_servers` |
+//! | §6 | A removed server is sent no entry after the one that removes it | `batch_limit`, `removal_of` |
 //! | §6 | A server uses the latest configuration in its log, committed or not | `adopt_configuration`, `roll_back_configuration` |
 //! | §6 | A joint configuration needs both majorities | `has_quorum`, `reached_by_quorum` |
 //! | §6 | A non-voter starts no election | `may_campaign` |

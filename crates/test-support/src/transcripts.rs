@@ -22,7 +22,7 @@ const SCENARIOS: [Scenario; 11] = [
         initial_states_and_forged_messages,
         0x5725_1f2a_1fa7_29c5,
     ),
-    ("membership changes", membership_changes, 0x6ff4_adbb_ab54_4a18),
+    ("membership changes", membership_changes, 0x9d70_9dab_ce53_39f9),
     ("snapshots on a bad network", snapshots_on_a_bad_network, 0x5dd2_fd9b_91b5_9d22),
     ("pre-vote and check quorum", pre_vote_and_check_quorum, 0x4462_6ae2_0524_fb45),
     ("leadership transfers", leadership_transfers, 0x9430_9565_0d99_d3aa),

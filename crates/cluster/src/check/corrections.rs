@@ -136,8 +136,20 @@ impl Corrections {
                 _ => false,
             };
         }
+        self.triggered |= events.iter().any(|event| may_withhold_entries(server, event));
         self.triggered |= server.waits_for_lease(now) && would_have_won(server, events);
     }
+}
+
+/// Returns whether a leader is replicating to a server that was removed before the last entry.
+/// Version 2 sent it the later entries too.
+fn may_withhold_entries(leader: &Server, event: &StepEvent) -> bool {
+    let follower = match event.effect {
+        Effect::Sent { to, .. } if event.rule == Rule::LeaveCluster => to,
+        Effect::Progressed { follower, .. } => follower,
+        _ => return false,
+    };
+    leader.removal_of(follower).is_some_and(|removal| removal != leader.persistent().log.last())
 }
 
 /// Returns whether version 2 would have ended the catch-up phase by now. It only required the new

@@ -180,3 +180,18 @@ fn one_slow_disk_delays_only_its_own_server() {
     let reversed = Command::SetDisk(s(2), Some((2, 1)));
     sim.assert_rejected(reversed, Refusal::Settings(SettingsError::DiskRange));
 }
+
+#[test]
+fn a_removal_differs_only_if_a_write_follows_it_closely() {
+    for has_write in [false, true] {
+        let mut sim = cluster_with(3, Config::default());
+        sim.elect_manually(1);
+        sim.apply(Command::ChangeMembers(servers(&[1, 2])));
+        sim.until("C-new is appended", |sim| sim.server(1).persistent().log.last_index() == 2);
+        if has_write {
+            sim.apply(request("a"));
+        }
+        sim.run(100_000);
+        assert_eq!(sim.cluster.met_corrected_rule(), has_write);
+    }
+}

@@ -2,7 +2,7 @@
 
 mod pinned;
 
-use crate::types::{Index, MAX_SERVERS, Micros, ServerSet};
+use crate::types::{EntryId, Index, MAX_SERVERS, Micros, ServerSet};
 use pinned::PinnedSnapshots;
 
 /// The number of election timeouts for which a leader waits for a silent server that is catching
@@ -18,6 +18,8 @@ pub(crate) struct Leadership {
     pub(crate) replied_at: [Micros; MAX_SERVERS],
     /// The older snapshots and compacted entries that followers are catching up from.
     pub(crate) pinned: PinnedSnapshots,
+    /// For each server, the entry that had removed it as of the last snapshot.
+    pub(crate) removals: Vec<Option<EntryId>>,
     /// The current round, while new servers are catching up.
     pub(crate) round: CatchUpRound,
     /// The last `ReadIndex` round that began before the lease settings changed. Only later rounds

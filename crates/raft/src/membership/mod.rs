@@ -14,6 +14,7 @@
 
 mod catch_up;
 mod learners;
+mod removal;
 
 use std::fmt;
 
@@ -216,9 +217,8 @@ impl Server {
     /// Takes the next step after a configuration entry commits (§6).
     ///
     /// If C-old,new has committed, the leader appends C-new, unless a leadership transfer is in
-    /// progress. If C-new has committed, the leader sends one last message to the removed servers
-    /// (`leaving`) so that they do not start elections. It then steps down if it was itself
-    /// removed.
+    /// progress. If C-new has committed, the leader notifies the removed servers (`leaving`) so
+    /// that they do not start elections. It then steps down if it was itself removed.
     pub(crate) fn continue_change(&mut self, step: &mut Step<'_>, leaving: ServerSet) {
         if !self.is_leader() || !self.is_configuration_committed() {
             return;

@@ -153,6 +153,19 @@ impl Server {
         rule: Rule,
         follower: ServerId,
     ) -> bool {
+        if let Some(removal) = self.removal_of(follower)
+            && let Some(leader) = self.volatile.role.as_leader_mut()
+            && leader.progress[follower.slot()].match_index >= removal.index
+        {
+            // A server that has its removal lacks at most the commit. Its reply to this heartbeat
+            // shows no progress, which ends the exchange (§6).
+            leader.progress[follower.slot()].retry_at = None;
+            let (term, commit) = (self.persistent.current_term, self.volatile.commit_index);
+            let request =
+                AppendEntries { term, prev: removal, entries: Entries::default(), commit };
+            self.send(step, rule, follower, request, None);
+            return true;
+        }
         if self.config.pipeline > 1
             && let Some(has_sent) = self.send_pipelined(step, rule, follower)
         {
@@ -164,7 +177,7 @@ impl Server {
         let next_index = leader.progress[follower.slot()].next_index;
         let log = &self.persistent.log;
         if next_index > log.start().index {
-            let entries = log.entries_from(next_index, self.config.max_entries);
+            let entries = log.entries_from(next_index, self.batch_limit(follower, next_index));
             self.send_entries(step, rule, follower, log.before(next_index), entries);
         } else {
             self.send_compacted(step, rule, follower, next_index);
@@ -172,7 +185,7 @@ impl Server {
         true
     }
 
-    /// Sends one `AppendEntries`, and schedules a retry if it carries entries (§5.5).
+    /// Sends one `AppendEntries`, and schedules a retry unless the follower has the whole log (§5.5).
     #[inline]
     pub(crate) fn send_entries(
         &mut self,
@@ -183,7 +196,8 @@ impl Server {
         entries: Entries,
     ) {
         if let Some(leader) = self.volatile.role.as_leader_mut() {
-            let retry_at = (!entries.is_empty()).then_some(step.now + self.config.retry_us);
+            let is_behind = prev.index < self.persistent.log.last_index();
+            let retry_at = is_behind.then_some(step.now + self.config.retry_us);
             leader.progress[follower.slot()].retry_at = retry_at;
         }
         let (term, commit) = (self.persistent.current_term, self.volatile.commit_index);

@@ -102,11 +102,11 @@ impl Server {
     /// Sends one batch of entries and advances `nextIndex` past it. Returns `false` if there was
     /// nothing to send.
     fn send_next(&mut self, step: &mut Step<'_>, rule: Rule, follower: ServerId) -> bool {
-        let Some(leader) = self.volatile.role.as_leader_mut() else {
-            return false;
-        };
+        let Some(leader) = self.volatile.role.as_leader() else { return false };
+        let next_index = leader.progress[follower.slot()].next_index;
+        let limit = self.batch_limit(follower, next_index);
+        let Some(leader) = self.volatile.role.as_leader_mut() else { return false };
         let progress = &mut leader.progress[follower.slot()];
-        let (next_index, limit) = (progress.next_index, self.config.max_entries);
         let batch = self.leadership.pinned.batch(&self.persistent.log, follower, next_index, limit);
         let Some((prev, entries)) = batch.filter(|(_, entries)| !entries.is_empty()) else {
             return false;

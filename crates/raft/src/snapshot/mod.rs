@@ -33,6 +33,7 @@ impl Server {
         let Some(last) = self.last_to_compact() else {
             return;
         };
+        self.record_removals();
         let (configuration, _) = self.configuration_at(last.index);
         let state = self.volatile.state_machine.clone();
         self.persistent.snapshot = Some(Arc::new(Snapshot { last, configuration, state }));

@@ -53,7 +53,7 @@ impl Server {
         follower: ServerId,
         next_index: Index,
     ) {
-        let limit = self.config.max_entries;
+        let limit = self.batch_limit(follower, next_index);
         match self.leadership.pinned.batch(&self.persistent.log, follower, next_index, limit) {
             Some((prev, entries)) => self.send_entries(step, rule, follower, prev, entries),
             None => self.send_snapshot_chunk(step, rule, follower),

@@ -66,7 +66,7 @@ pub(crate) fn open(mut saved: Saved, stamp: Stamp, max_work: usize) -> Result<Op
     let Saved { run, shown, bookmarks, .. } = &mut saved;
     let mut waypoints = bookmarks.iter_mut().map(Waypoint::from).collect();
     Waypoint::from(shown).insert_into(&mut waypoints);
-    let warning = reconcile(run, &mut waypoints, stamp, max_work)?;
+    let warning = reconcile(run, &mut waypoints, stamp.upgraded_for(run), max_work)?;
     merge_bookmarks(bookmarks);
     Ok(Opened { saved, warning })
 }

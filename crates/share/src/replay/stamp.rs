@@ -1,7 +1,8 @@
 //! The *stamp* that is saved with a run: the version of the simulator's rules and a checksum of the
 //! final state. A later release uses the stamp to detect whether the run now replays differently.
 
-use cluster::Cluster;
+use cluster::history::Run;
+use cluster::{Cluster, Command};
 
 use super::outcome::outcome_checksum;
 use super::warning::{Cause, Fidelity, ReplayWarning};
@@ -11,7 +12,7 @@ use crate::codec::bytes::{ByteReader, ByteWriter};
 ///
 /// Increment it when a correction changes the events of any run. `docs/compatibility.md` says which
 /// changes are allowed.
-pub const RULES_VERSION: u64 = 6;
+pub const RULES_VERSION: u64 = 7;
 
 /// The rules version and the outcome checksum of a saved run.
 #[derive(Clone, Copy)]
@@ -37,6 +38,16 @@ impl Stamp {
         let rules = Some(bytes.number()?);
         let checksum = bytes.optional(|bytes| bytes.number()?.try_into().ok())?;
         Some(Self { rules, checksum })
+    }
+
+    /// Raises version 6 to 7 if the run cannot remove a server, because nothing else differs.
+    pub(crate) fn upgraded_for(self, run: &Run) -> Self {
+        use Command::{Boot, ChangeLearner, ChangeMembers, Forge};
+        let may_remove = run.start.is_some()
+            || run.acts.iter().any(|act| {
+                matches!(act.command, ChangeMembers(_) | ChangeLearner(..) | Boot(..) | Forge(..))
+            });
+        if self.rules == Some(6) && !may_remove { Self { rules: Some(7), ..self } } else { self }
     }
 
     /// Returns whether the run was saved before we started recording rules versions and checksums.

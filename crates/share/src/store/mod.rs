@@ -257,6 +257,7 @@ pub fn open_with_attachments(text: &str) -> Result<(OpenedStore, Attachments), S
         } else {
             0
         };
+        let stamp = stamp.upgraded_for(run);
         let checked = replay::reconcile(run, &mut waypoints, stamp, max_work);
         replay::merge_bookmarks(bookmarks);
         if let Some(warning) = checked.unwrap_or_else(|_| stamp.unverified()) {

@@ -72,7 +72,7 @@ fn a_file_with_a_different_outcome_opens_with_a_warning() {
     let mut json = json_of(&saved);
     assert_eq!(json["rules_version"], RULES_VERSION);
     let causes = [
-        (RULES_VERSION - 1, Cause::EarlierRules),
+        (5, Cause::EarlierRules),
         (RULES_VERSION, Cause::Modified),
         (RULES_VERSION + 1, Cause::LaterRules),
     ];
@@ -84,6 +84,18 @@ fn a_file_with_a_different_outcome_opens_with_a_warning() {
         json["outcome_checksum"] = "00000000".into();
         assert_eq!(cause_and_fidelity(&open(&json)), Some((cause, Fidelity::Differs)));
         assert_eq!(open(&json).saved, saved);
+    }
+}
+
+#[test]
+fn a_version_6_file_without_a_checksum_gets_a_warning_only_if_it_may_remove_a_server() {
+    let may_differ = Some((Cause::EarlierRules, Fidelity::MayDiffer));
+    for (command, expected) in [("request \"a\"", None), ("members S1 S2", may_differ)] {
+        let mut action = request(20, "a");
+        action["do"] = command.into();
+        let mut json = with_leader(json!([action]), 60);
+        json["rules_version"] = 6.into();
+        assert_eq!(cause_and_fidelity(&open(&json)), expected, "{command}");
     }
 }
 
