@@ -7,6 +7,7 @@ use raft::{BreakableRule, ServerId};
 use test_support::cases::seeds;
 use text::Texts;
 
+use super::experiments::{IMPOSSIBLE_US, within};
 use super::presses::caption;
 use super::skipping::with_servers;
 
@@ -78,6 +79,29 @@ fn the_inspector_says_that_a_forced_election_overrides_stickiness() {
         let remark = explain::inspect_report(&texts, &step).remark;
         assert!(remark.contains("overrides leader stickiness"), "{remark}");
     }
+}
+
+#[test]
+fn the_inspector_says_that_nobody_wins_a_forced_split_vote_only_if_nobody_does() {
+    let (texts, mut promises, mut wins) = (Texts::english(), 0, 0);
+    for state in clusters().take(7) {
+        for rule in BreakableRule::ALL {
+            let forced = execute(execute(state.clone(), Command::Break(rule)), Command::SplitVote);
+            let cluster = forced.cluster();
+            let terms = cluster.nodes().iter().map(|node| node.persistent().current_term);
+            let term = terms.max().expect("there is a server");
+            let has_winner = within(cluster, IMPOSSIBLE_US, |now, _| {
+                now.safety().is_some_and(|safety| safety.leader_of(term).is_some())
+            });
+            let step = forced.inspected().expect("the step is inspected");
+            let inspection = format!("{:?}", explain::inspect_report(&texts, &step));
+            let is_promised = inspection.contains("nobody wins");
+            assert!(!(is_promised && has_winner), "{rule:?}: {inspection}");
+            promises += usize::from(is_promised);
+            wins += usize::from(has_winner);
+        }
+    }
+    assert!(promises > 0 && wins > 0, "{promises} promises, {wins} wins");
 }
 
 #[test]
