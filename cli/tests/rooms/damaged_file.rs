@@ -59,19 +59,48 @@ fn no_damaged_page_aborts_the_host() {
         let mut refusals = 0;
         for page in 0..store.len() / PAGE_BYTES {
             let context = format!("page {page} of the {name} store");
-            match start(&with_page_filled(&store, page, byte)) {
-                Ok(host) if opens_a_room(&host) => continue,
-                Ok(mut host) => assert_reports_damage(&mut host.process, &context),
-                Err(mut process) => assert_reports_damage(&mut process, &context),
-            }
-            refusals += 1;
+            refusals += usize::from(is_refused(&with_page_filled(&store, page, byte), &context));
         }
         assert!((2..store.len() / PAGE_BYTES).contains(&refusals), "{name}: {refusals}");
     }
 }
 
+/// Asserts that a host either works with this store or reports damage. Returns whether it reports damage.
+fn is_refused(store: &[u8], context: &str) -> bool {
+    match start(store) {
+        Ok(host) if opens_a_room(&host) => return false,
+        Ok(mut host) => assert_reports_damage(&mut host.process, context),
+        Err(mut process) => assert_reports_damage(&mut process, context),
+    }
+    true
+}
+
 #[test]
-fn a_damaged_page_within_one_room_spares_the_others() {
+fn a_store_that_is_cut_short_gets_advice() {
+    let lengths = (PAGE_BYTES / 2..STORE.len()).step_by(PAGE_BYTES / 2);
+    let refused =
+        lengths.filter(|length| is_refused(&STORE[..*length], &format!("{length} bytes")));
+    assert!(refused.count() > STORE.len() / PAGE_BYTES);
+}
+
+#[test]
+fn a_database_with_other_tables_or_an_old_header_gets_advice() {
+    let dir = TempDir::new("other-tables");
+    let database = Database::create(dir.0.join("other")).expect("the folder is writable");
+    let transaction = database.begin_write().expect("the database is writable");
+    transaction.open_table(TableDefinition::<u64, u64>::new("rooms")).expect("the table is new");
+    transaction.commit().expect("the database is writable");
+    drop(database);
+    assert!(is_refused(&closed(&dir.0.join("other")), "other types"));
+
+    const REDB_VERSION_OFFSET: usize = 64;
+    let mut store = STORE.to_vec();
+    store[REDB_VERSION_OFFSET] = 1;
+    assert!(is_refused(&store, "an old version of redb"));
+}
+
+#[test]
+fn in_a_closed_file_a_damaged_page_within_one_room_spares_the_others() {
     let mut host = Host::start("damaged-room", &[]);
     let (_, healthy) = host.open_room();
     host.kill();

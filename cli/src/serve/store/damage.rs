@@ -1,7 +1,8 @@
 //! Reports a damaged store file as an error, even if redb panics.
 //!
-//! redb's integrity check would prevent the panic, but it rejects a whole file because of one damaged
-//! room. Release builds abort instead of unwinding, so only a panic hook can handle it.
+//! `serve` never closes the file, so redb checks it at each start. It then refuses the whole file, or
+//! silently drops a damaged last commit. Damage that escapes the check can cause a panic. Release
+//! builds abort instead of unwinding, so only a panic hook can handle it.
 
 use std::cell::Cell;
 use std::fmt::Display;

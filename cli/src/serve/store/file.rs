@@ -147,6 +147,14 @@ fn convert_error(error: impl Into<redb::Error>) -> anyhow::Error {
     match error.into() {
         redb::Error::Corrupted(detail) => damaged(detail),
         redb::Error::Io(error) if error.kind() == ErrorKind::InvalidData => damaged(error),
+        redb::Error::Io(error) if error.kind() == ErrorKind::UnexpectedEof => {
+            damaged("it is too short")
+        }
+        error @ (redb::Error::UpgradeRequired(_)
+        | redb::Error::TableDoesNotExist(_)
+        | redb::Error::TableIsMultimap(_)
+        | redb::Error::TableTypeMismatch(_)
+        | redb::Error::TypeDefinitionChanged(_)) => damaged(error),
         redb::Error::Io(error) => error.into(),
         redb::Error::DatabaseAlreadyOpen => {
             anyhow!("another raft-workshop is using it; choose another file with --rooms")
