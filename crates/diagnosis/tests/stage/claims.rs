@@ -3,6 +3,7 @@
 use app_state::AppState;
 use cluster::{
     ClientEvent, Cluster, Command, Envelope, EventKind, Fate, Node, ReadEvent, ServerEvent,
+    Settings,
 };
 use diagnosis::{
     Isolation, Obstacle, Outlook, Report, ShortTimeout, Side, SplitVote, Stall, Survivor,
@@ -15,12 +16,14 @@ use layout::{ClientRpc, Logs, ServerView};
 use raft::{
     BreakableRule, Effect, Entry, Message, Micros, Reason, RoleKind, ServerId, ServerSet, Term,
 };
+use test_support::cases::seeds;
+use test_support::harness::TestCluster;
 use text::Texts;
 
 use super::experiments::{
     IMPOSSIBLE_US, POSSIBLE_US, after, commits_unless, commits_within, has_leader_within, within,
 };
-use super::verdict::{Checked, forecast, require, worst};
+use super::verdict::{Checked, Wrong, forecast, require, worst};
 
 fn card(cluster: &Cluster, id: ServerId) -> ServerView {
     ServerView::new(cluster, cluster.node(id).expect("the server exists"))
@@ -106,9 +109,7 @@ pub fn outlook(cluster: &Cluster, claim: &Outlook) -> Checked {
                 claim
             );
         }
-        Outlook::TotalLoss => {
-            forecast!(!commits_within(cluster, cluster.servers(), IMPOSSIBLE_US), claim)
-        }
+        Outlook::TotalLoss => return total_loss(cluster, claim),
         Outlook::TimingOut(timing) => timing_out(cluster, timing)?,
         Outlook::SlowHeartbeat(timing) => {
             let raft = cluster.settings().raft;
@@ -129,6 +130,15 @@ pub fn outlook(cluster: &Cluster, claim: &Outlook) -> Checked {
         };
         forecast!(within(cluster, POSSIBLE_US, is_settled), claim);
     }
+    Ok(())
+}
+
+/// Checks that no message arrives, including those in flight, and that nothing is committed.
+fn total_loss(cluster: &Cluster, claim: &Outlook) -> Checked {
+    require!(cluster.settings().loss_percent == 100, claim);
+    let delivers = |now: &mut Cluster, _: &[_]| now.deliveries() > cluster.deliveries();
+    require!(!within(cluster, IMPOSSIBLE_US, delivers), claim);
+    require!(!commits_within(cluster, cluster.servers(), IMPOSSIBLE_US), claim);
     Ok(())
 }
 
@@ -246,6 +256,11 @@ fn blocked(cluster: &Cluster, claim: Obstacle) -> Checked {
         let up = cluster.nodes().iter().filter(|node| node.is_up()).count();
         require!(count.have <= up && count.have * 2 <= count.all, claim);
     }
+    if claim == Obstacle::NoEligibleCandidate {
+        // In a connected majority with one configuration, the most up-to-date server is eligible.
+        require!(!agree(cluster) || !promises_progress(cluster), claim);
+        require!(!has_leader_within(cluster, IMPOSSIBLE_US), claim);
+    }
     forecast!(!has_leader_within(cluster, IMPOSSIBLE_US), claim);
     // Healing would let blocked messages through, and they may change the configuration.
     let in_flight = cluster.network().envelopes().iter().map(|it| Command::Drop(it.id));
@@ -259,7 +274,7 @@ fn blocked(cluster: &Cluster, claim: Obstacle) -> Checked {
         Obstacle::Partition | Obstacle::CutLinks => {
             forecast!(!agree || has_leader_within(&healed, POSSIBLE_US), claim);
         }
-        Obstacle::NoEligibleCandidate => forecast!(!agree || !promises_progress(cluster), claim),
+        Obstacle::NoEligibleCandidate => {}
     }
     Ok(())
 }
@@ -478,4 +493,26 @@ pub fn quotations(state: &AppState, caption: &str) -> Checked {
         require!(!has_word || is_state || requested.contains(&quotation), caption);
     }
     Ok(())
+}
+
+#[test]
+fn a_wrong_claim_of_total_loss_or_of_no_eligible_candidate_is_a_false_fact() {
+    let healthy = TestCluster::new(3).cluster;
+    for claim in [Outlook::TotalLoss, Outlook::Blocked(Obstacle::NoEligibleCandidate)] {
+        assert!(matches!(outlook(&healthy, &claim), Err(Wrong::Fact(_))), "{claim:?}");
+    }
+}
+
+/// The random sequences never change the loss rate.
+#[test]
+fn total_loss_is_claimed_only_once_no_message_can_arrive() {
+    for (seed, servers) in seeds(1..=16).zip((2..=9).cycle()) {
+        let settings = Settings { servers, seed, ..Settings::default() };
+        let mut sim = TestCluster::with(settings);
+        sim.elect();
+        sim.run(seed % 16 * 3_000);
+        sim.apply(Command::Set(Settings { loss_percent: 100, ..settings }));
+        sim.until("the loss is total", |sim| Outlook::of(&sim.cluster) == Outlook::TotalLoss);
+        assert_eq!(outlook(&sim.cluster, &Outlook::TotalLoss), Ok(()), "seed {seed}");
+    }
 }

@@ -4,7 +4,9 @@ use std::collections::BTreeSet;
 
 use cluster::{Cluster, Command, Settings};
 use diagnosis::{Outlook, Remedy, Summary};
-use raft::{Micros, Value};
+use raft::{BreakableRule, Micros, Value};
+use test_support::harness::TestCluster;
+use test_support::{request, s};
 use text::{Texts, display_width};
 
 use super::experiments::{IMPOSSIBLE_US, POSSIBLE_US, after};
@@ -20,16 +22,24 @@ const MAX_ADVICE: usize = 10;
 const MAX_WIDTH: usize = 170;
 
 /// Runs a copy of the cluster on, following every lasting piece of advice, until nothing is
-/// unfinished. Adds the names of the stalls on the way to `seen`.
+/// unfinished. Adds the names of the stalls on the way to `seen`. A safety violation is never tolerated.
 pub fn is_explained_and_freed(
     texts: &Texts,
     cluster: &Cluster,
     seen: &mut BTreeSet<String>,
 ) -> Checked {
     let mut copy = after(cluster, &Command::Flow);
+    let result = follow_advice(texts, &mut copy, seen);
+    match copy.violation() {
+        Some(violation) => Err(Wrong::Fact(format!("following the advice ends in {violation:?}"))),
+        None => result,
+    }
+}
+
+fn follow_advice(texts: &Texts, copy: &mut Cluster, seen: &mut BTreeSet<String>) -> Checked {
     let mut followed = Vec::new();
-    while let Some(summary) = lasting_advice(&mut copy).map_err(Wrong::Forecast)? {
-        let line = explain::narrate_summary(texts, &copy, &summary);
+    while let Some(summary) = lasting_advice(copy).map_err(Wrong::Forecast)? {
+        let line = explain::narrate_summary(texts, copy, &summary);
         if display_width(&line.headline) + display_width(&line.reason) > MAX_WIDTH {
             return Err(Wrong::Fact(format!("{line:?} is too long")));
         }
@@ -37,7 +47,7 @@ pub fn is_explained_and_freed(
             seen.insert(format!("{stall:?}").split('(').take(1).collect());
         }
         for remedy in &summary.remedies {
-            for command in commands(&copy, *remedy) {
+            for command in commands(copy, *remedy) {
                 copy.apply(&command, &mut Vec::new())
                     .map_err(|refusal| Wrong::Forecast(format!("{summary:?}: {refusal}")))?;
             }
@@ -116,4 +126,20 @@ fn commands(cluster: &Cluster, remedy: Remedy) -> Vec<Command> {
             vec![Command::Set(Settings { loss_percent: 0, ..*cluster.settings() })]
         }
     }
+}
+
+/// The servers that the page advises to restart have lost a committed entry.
+#[test]
+fn a_violation_after_following_the_advice_is_a_false_fact() {
+    let mut sim = TestCluster::new(3);
+    sim.apply(Command::Break(BreakableRule::PersistLog));
+    sim.elect_manually(1);
+    sim.apply(request("a"));
+    sim.run(100_000);
+    for number in 1..=3 {
+        sim.apply(Command::Crash(s(number)));
+    }
+    assert_eq!(sim.cluster.violation(), None);
+    let result = is_explained_and_freed(&Texts::english(), &sim.cluster, &mut BTreeSet::new());
+    assert!(matches!(result, Err(Wrong::Fact(_))), "{result:?}");
 }
