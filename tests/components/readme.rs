@@ -6,7 +6,6 @@ use cluster::{Command, Settings};
 use raft::{Index, ServerId};
 use raft_workshop::stage::paint::Painter;
 use raft_workshop::stage::view::{StageOptions, stage};
-use test_support::cases::seeds;
 
 use super::render::fragment;
 use super::states::apply;
@@ -63,7 +62,8 @@ fn assert_log(state: &AppState, id: ServerId, values: &str, commit_index: Index)
 
 #[test]
 fn a_slow_reader_sees_an_entry_commit_one_survive_and_one_be_overwritten() {
-    for seed in seeds(0..40) {
+    // Fixed seeds: the story is that of a typical run.
+    for seed in 0..40 {
         let state = AppState::new(Settings { seed, ..Settings::default() })
             .expect("the settings are valid");
         let servers = state.cluster().servers();

@@ -98,8 +98,8 @@ fn newest_term(cluster: &Cluster) -> Term {
 /// that request, the wait may be longer by `commit_us`.
 fn assert_election_starts_soon(commit_us: Micros, fault: impl Fn(&Cluster) -> ClusterAction) {
     let mut longest = [(0, 0, 0); 2];
-    let runs =
-        |servers| seeds(1..=60).enumerate().map(move |(nth, seed)| (servers, seed, nth >= 20));
+    // Fixed seeds: the times are those of a typical run.
+    let runs = |servers| (1..=60).enumerate().map(move |(nth, seed)| (servers, seed, nth >= 20));
     for (servers, seed, has_request) in [3, 5, 7, 9].into_iter().flat_map(runs) {
         let mut player = Player::with_leader(servers, seed);
         if has_request {
@@ -152,7 +152,8 @@ fn a_timer_fires_within_four_seconds_of_a_minority_split_or_eight_after_a_commit
 
 #[test]
 fn a_notable_message_is_in_flight_for_about_a_second() {
-    for (servers, seed) in [3, 5, 9].into_iter().flat_map(|it| seeds(1..=8).map(move |n| (it, n))) {
+    // Fixed seeds: the times are those of a typical run.
+    for (servers, seed) in [3, 5, 9].into_iter().flat_map(|it| (1..=8).map(move |n| (it, n))) {
         let mut player = Player::with_leader(servers, seed);
         let mut assert_flight = |action: ClusterAction| {
             player.app.apply(action.clone());
@@ -191,7 +192,8 @@ fn a_healthy_cluster_is_never_fast_forwarded() {
 fn fast_forwarding_ends_once_a_new_leader_is_elected() {
     for fault in [ClusterAction::CrashLeader, ClusterAction::SplitPreset(Preset::LeaderInMinority)]
     {
-        for seed in seeds(1..=8) {
+        // Fixed seeds: the story is that of a typical run.
+        for seed in 1..=8 {
             let mut player = Player::with_leader(5, seed);
             let old = player.app.cluster().leader();
             player.app.apply(fault.clone());
@@ -381,7 +383,8 @@ fn a_fixed_speed_never_fast_forwards() {
 
 #[test]
 fn each_press_of_faster_shortens_the_wait_for_a_leader_and_slower_reverses_it() {
-    for seed in seeds(1..=6) {
+    // Fixed seeds: the times are those of a typical run.
+    for seed in 1..=6 {
         let waits = [0, 1, 2, 3, 4].map(|presses| {
             let mut player = Player::with_leader(5, seed);
             (0..5).for_each(|_| player.app.apply(ClockAction::Slower));
@@ -413,7 +416,8 @@ fn elect_by_hand(app: &mut TestApp, holds: bool) -> Vec<u64> {
 
 #[test]
 fn a_demonstration_by_hand_rewinds_by_command_and_replays_at_reading_pace() {
-    for seed in seeds(1..=6) {
+    // Fixed seeds: the counts are those of a typical run.
+    for seed in 1..=6 {
         let mut player = Player::with_leader(3 + seed as usize % 3, seed);
         let starts = elect_by_hand(&mut player.app, seed % 2 == 0);
         for start in starts.iter().rev() {

@@ -7,7 +7,6 @@ use cluster::{Command, Envelope, Settings};
 use layout::{Form, LabeledMessage, Layout, Pose, Rect, Scene, Space, Traffic, Weight};
 use raft::ServerSet;
 use test_support::TYPED_VALUES;
-use test_support::cases::seeds;
 use text::Texts;
 
 const FRAME_MS: u64 = 20;
@@ -90,7 +89,8 @@ fn cards_are_readable_for_most_of_the_real_time_although_the_clock_waits_for_the
     let texts = Texts::english();
     for servers in [3, 5, 7] {
         let talk = |seed| samples(Settings { seed, servers, ..Settings::default() }, &texts);
-        let samples: Vec<bool> = seeds(1..=6).flat_map(talk).collect();
+        // Fixed seeds: the shares are those of typical runs.
+        let samples: Vec<bool> = (1..=6).flat_map(talk).collect();
         let percent =
             samples.iter().filter(|is_readable| **is_readable).count() * 100 / samples.len();
         println!("{servers} servers: {percent}%");

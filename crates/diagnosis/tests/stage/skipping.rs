@@ -181,7 +181,8 @@ fn lines(mut state: AppState, presses: usize) -> Vec<String> {
 
 #[test]
 fn a_repeated_confirmation_takes_no_press() {
-    for seed in seeds(1..=20) {
+    // Fixed seeds: the counts are those of a typical run.
+    for seed in 1..=20 {
         let state = with_leader(seed).after(ClusterAction::Request(None));
         let state = state.after(ClusterAction::DeliverAll).after(ClusterAction::DeliverAll);
         let state = state.after(ClusterAction::SplitPreset(Preset::LeaderInMinority));
@@ -193,7 +194,8 @@ fn a_repeated_confirmation_takes_no_press() {
 
 #[test]
 fn a_dropped_vote_is_resent_and_repeated_before_it_is_counted() {
-    for seed in seeds(1..=20) {
+    // Fixed seeds: the story is that of a typical run.
+    for seed in 1..=20 {
         let state = with_leader(seed).after(ClusterAction::DropAll);
         let follower = state.cluster().leaders().flat_map(|leader| leader.peers().iter()).next();
         let state =

@@ -14,7 +14,7 @@ use expect_test::expect_file;
 use explain::Narration;
 use layout::{Flight, Form, LabeledMessage, Layout, Scene, Space, Traffic};
 use raft::{Message, Micros, ServerSet, Term};
-use test_support::cases::{has_fresh_seeds, seeds};
+use test_support::cases::seeds;
 use text::{Locale, Texts};
 
 use super::presses::{caption, cards, drawn};
@@ -328,20 +328,17 @@ fn reading_does_not_make_the_talk_drag() {
     ];
     // Any election may end in a split vote by chance, and then takes another term.
     const EXTRA_TERM_MS: u32 = 11_000;
-    // The worst times belong to the usual seeds. With others, chance can add several captions: one
-    // for each follower that overwrites an entry, or for a leader that is deposed at once.
-    let margin = if has_fresh_seeds() { 2 } else { 1 };
-    let talks: Vec<_> =
-        seeds(1..=7).zip(3..=9).map(|(seed, servers)| play(servers, seed)).collect();
+    // Fixed seeds: the times are those of a typical run.
+    let talks: Vec<_> = (1..=7).zip(3..=9).map(|(seed, servers)| play(servers, seed)).collect();
     for (nth, (median_ms, worst_ms, usual_terms)) in BUDGETS.into_iter().enumerate() {
         let mut times: Vec<_> =
             talks.iter().map(|talk| (talk[nth].conclusion_ms, talk[nth].terms)).collect();
         times.sort_unstable();
         let context = format!("{}, ms and terms: {times:?}", PARTS[nth].0);
-        assert!(times[times.len() / 2].0 <= median_ms || has_fresh_seeds(), "{context}");
+        assert!(times[times.len() / 2].0 <= median_ms, "{context}");
         for (ms, terms) in times {
             let extra_terms = terms.saturating_sub(usual_terms) as u32;
-            assert!(ms <= margin * (worst_ms + extra_terms * EXTRA_TERM_MS), "{context}");
+            assert!(ms <= worst_ms + extra_terms * EXTRA_TERM_MS, "{context}");
         }
     }
 }
@@ -357,7 +354,8 @@ fn every_talk_shows_its_results() {
         "“b” with “c”",
         "Split vote",
     ];
-    for seed in seeds(1..=5) {
+    // Fixed seeds: the story is that of a typical run.
+    for seed in 1..=5 {
         for talk in [by_clicker(5, seed), playing(5, seed)] {
             println!("{talk}");
             for result in results {

@@ -2,7 +2,6 @@
 
 use app_state::{Action, AppState, ClockAction, ClusterAction};
 use cluster::Settings;
-use test_support::cases::seeds;
 use text::Texts;
 
 use super::sequences::Audience;
@@ -42,7 +41,8 @@ fn after_setting<'a>(texts: &'a Texts, seed: u64, line: &str) -> Audience<'a> {
 #[test]
 fn with_one_timeout_every_election_splits() {
     let texts = Texts::english();
-    for seed in seeds(1..=5) {
+    // Fixed seeds: the counts are those of a typical run.
+    for seed in 1..=5 {
         let mut audience = after_setting(&texts, seed, "set election-timeout 150ms");
         assert!(audience.line().starts_with("The election timeout is now 150 ms"));
         watch(&mut audience, 80);
@@ -58,7 +58,8 @@ fn with_one_timeout_every_election_splits() {
 #[test]
 fn with_a_slow_heartbeat_no_leader_lasts() {
     let texts = Texts::english();
-    for seed in seeds(1..=5) {
+    // Fixed seeds: the counts are those of a typical run.
+    for seed in 1..=5 {
         let mut audience = after_setting(&texts, seed, "set heartbeat 400ms");
         let lines = watch(&mut audience, 2_500);
         let term = audience.state.cluster().nodes()[0].persistent().current_term;

@@ -4,7 +4,6 @@ use app_state::{Action, AppState, ClockAction, ClusterAction, Preset};
 use cluster::{Cluster, Command, Node, Property, Settings};
 use diagnosis::Milestone;
 use raft::BreakableRule;
-use test_support::cases::seeds;
 
 /// A counterexample for the rule of one vote per term. The search starts from a new cluster, so its
 /// result does not depend on the run, and the `search` crate tests that it finds one.
@@ -90,7 +89,8 @@ fn servers_with(cluster: &Cluster, values: &str) -> usize {
 
 #[test]
 fn the_five_things_work_in_order() {
-    for seed in seeds(1..=100) {
+    // Fixed seeds: the story is that of a typical run.
+    for seed in 1..=100 {
         let state = AppState::new(Settings { seed, ..Settings::default() });
         let mut tour = Tour { seed, state: state.expect("the settings are valid") };
         tour.press(ClockAction::Animate(false));

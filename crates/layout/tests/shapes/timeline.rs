@@ -12,7 +12,7 @@ use layout::timeline::{
 };
 use proptest::prelude::*;
 use raft::{Micros, ServerSet};
-use test_support::cases::{cases, seeds};
+use test_support::cases::cases;
 use test_support::{request, s, servers};
 use text::Texts;
 
@@ -274,7 +274,8 @@ fn an_event_axis_spreads_out_simultaneous_events() {
 /// that nobody can win.
 #[test]
 fn a_fitted_axis_gives_room_to_an_election_by_hand_or_after_a_break() {
-    for seed in seeds(0..12) {
+    // Fixed seeds: the shares are those of typical runs.
+    for seed in 0..12 {
         let (is_by_hand, is_stuck) = (seed % 2 == 0, seed % 3 == 0);
         let mut recorded = RecordedRun::new(3, seed);
         if is_stuck {

@@ -11,7 +11,12 @@ use crate::class::Class;
 const SEEDS: u32 = 80;
 
 /// Plays a game with one player per server, and returns each group. `play` performs a task.
-fn full_groups(game: Game, rules: Rules, mut play: impl FnMut(&mut Class, &Task)) -> Vec<Group> {
+fn full_groups(
+    game: Game,
+    rules: Rules,
+    seeds: impl Iterator<Item = u32>,
+    mut play: impl FnMut(&mut Class, &Task),
+) -> Vec<Group> {
     let group = |seed| {
         let mut class = Class::gather(game.servers() as u32, seed);
         class.begin(game, rules, seed, false);
@@ -22,7 +27,7 @@ fn full_groups(game: Game, rules: Rules, mut play: impl FnMut(&mut Class, &Task)
         class.assert_reached((game, seed));
         class.group().clone()
     };
-    seeds(0..SEEDS).map(group).collect()
+    seeds.map(group).collect()
 }
 
 fn answer_correctly(class: &mut Class, task: &Task) {
@@ -42,7 +47,8 @@ fn accept_blindly(class: &mut Class, task: &Task) {
 /// Returns the percentage of yes/no questions, and of all questions, that a class gets right over
 /// the five games if it always accepts.
 fn blind_scores(rules: Rules) -> [usize; 2] {
-    let groups = Game::ALL.map(|game| full_groups(game, rules, accept_blindly));
+    // Fixed seeds: the shares are those of typical runs.
+    let groups = Game::ALL.map(|game| full_groups(game, rules, 0..SEEDS, accept_blindly));
     let decisions = || groups.iter().flatten().flat_map(Group::decisions);
     let replies = decisions().filter(|it| matches!(it.given, Choice::Reply(_)));
     let tallies = [Tally::of(replies), Tally::of(decisions())];
@@ -60,7 +66,7 @@ fn always_accepting_is_hardly_better_than_guessing() {
 #[test]
 fn game_4_asks_about_both_log_checks_in_any_order_of_play() {
     let mut rejections = Vec::new();
-    let groups = full_groups(Game::Rollback, Rules::LATEST, |class, task| {
+    let groups = full_groups(Game::Rollback, Rules::LATEST, seeds(0..SEEDS), |class, task| {
         if let Input::Message(envelope) = &task.input
             && task.questions.first().is_some_and(|it| it.right == Choice::Reply(false))
             && let Some(node) = class.group().cluster().node(envelope.to)
@@ -120,7 +126,7 @@ fn the_hopeless_election_of_game_4_repeats_at_most_once() {
 
 #[test]
 fn the_leader_of_game_1_decides_each_commit() {
-    for group in full_groups(Game::Replication, Rules::LATEST, answer_correctly) {
+    for group in full_groups(Game::Replication, Rules::LATEST, seeds(0..SEEDS), answer_correctly) {
         let commits =
             group.decisions().iter().filter(|it| it.question.topic == Topic::AdvanceCommit);
         let answers: Vec<&Choice> = commits.map(|it| &it.given).collect();
@@ -174,7 +180,7 @@ fn a_candidate_with_only_one_of_two_majorities_is_asked_about_every_reply() {
 #[test]
 fn the_leader_is_asked_about_every_reply_until_it_has_both_majorities() {
     let mut asked = 0;
-    full_groups(Game::Membership, Rules::LATEST, |class, task| {
+    full_groups(Game::Membership, Rules::LATEST, seeds(0..SEEDS), |class, task| {
         let is_joint = class.group().cluster().nodes()[0].configuration().is_joint();
         if is_joint && server_of(class, task) == 1 && matches!(task.input, Input::Message(_)) {
             assert_eq!(task.questions.first().map(|it| it.topic), Some(Topic::AdvanceCommit));
@@ -190,7 +196,8 @@ fn an_extra_player_shares_the_seat_with_the_most_questions() {
     // In the election game, all seats are alike until their timers are drawn.
     for game in Game::ALL.into_iter().filter(|game| *game != Game::Election) {
         let mut turns = vec![0; game.servers()];
-        full_groups(game, Rules::LATEST, |class, task| {
+        // Fixed seeds: the counts are those of typical runs.
+        full_groups(game, Rules::LATEST, 0..SEEDS, |class, task| {
             turns[server_of(class, task) - 1] += usize::from(!task.questions.is_empty());
             answer_correctly(class, task);
         });
@@ -207,7 +214,8 @@ fn an_extra_player_shares_the_seat_with_the_most_questions() {
 fn the_correct_choice_is_equally_likely_in_every_position() {
     let mut positions = [0; 3];
     for game in [Game::Election, Game::SplitVote, Game::Replication] {
-        full_groups(game, Rules::LATEST, |class, task| {
+        // Fixed seeds: the shares are those of typical runs.
+        full_groups(game, Rules::LATEST, 0..SEEDS, |class, task| {
             for question in &task.questions {
                 let is_right = |nth: &u8| question.choices[usize::from(*nth)] == question.right;
                 if [Topic::StartElection, Topic::AppendCommand].contains(&question.topic) {
@@ -236,7 +244,8 @@ fn the_correct_choice_is_equally_likely_in_every_position() {
 fn the_estimated_duration_matches_the_number_of_successive_turns() {
     let measured = Game::ALL.map(|game| {
         let mut turns = 0_u64;
-        for seed in seeds(0..SEEDS) {
+        // Fixed seeds: the times are those of a typical run.
+        for seed in 0..SEEDS {
             let mut class = Class::start(game, game.servers() as u32, seed, false);
             while let mut tasks = class.tasks()
                 && !tasks.is_empty()
