@@ -60,7 +60,7 @@ pub(crate) struct PossibleState {
     term: Interval,
     role: ObservedRole,
     vote: Option<Option<Rc<str>>>,
-    log: Option<Rc<ObservedLog>>,
+    pub(super) log: Option<Rc<ObservedLog>>,
     commit: Interval,
 }
 

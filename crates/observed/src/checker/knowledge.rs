@@ -67,7 +67,7 @@ pub(crate) struct KnownServer {
     /// The number of `AppendEntries` replies received from each follower in the current term.
     replies_received: BTreeMap<String, u64>,
     /// The server's last log index after it handled its most recent `AppendEntries`. The server had
-    /// to persist its log up to this index before replying.
+    /// to persist its log up to this index before replying, but it may not have replied yet.
     pub(crate) durable_index: u64,
     pub(crate) applied_entries: AppliedEntries,
     /// The entry that the server has applied since it last reported its commit index.
@@ -647,6 +647,10 @@ impl KnownServer {
 
     /// Forgets, at a restart, the entries and commits that may never have reached the disk.
     pub(crate) fn forget_unwritten(&mut self, loaded: &ObservedState, cluster: &ClusterKnowledge) {
+        let must_keep = self.disk.last_index_in(self.last_known.term);
+        if loaded.log.as_ref().is_none_or(|log| log.last_index() >= must_keep) {
+            self.possible.forget_log();
+        }
         let written = self.disk.last_index_in(self.previous_line.term);
         self.durable_index = self.durable_index.min(written);
         if let Some(log) = &loaded.log {

@@ -108,6 +108,10 @@ impl PossibleStates {
         Ok(())
     }
 
+    pub(crate) fn forget_log(&mut self) {
+        self.states.iter_mut().for_each(|state| state.log = None);
+    }
+
     /// Forgets everything except the reported state.
     pub(crate) fn reset_to(&mut self, reported: &ObservedState) {
         self.states = PossibleState::any();

@@ -285,6 +285,7 @@ fn a_log_lost_in_a_crash_is_found() {
         {"server":1,"event":"restart","term":1,"log":[],"commit":0}"#;
     assert_eq!(violations(&without_etcd(trace)), [(2, "state-machine-safety")]);
     assert_eq!(violations(trace), []);
+    assert_eq!(violations(&trace.replacen('{', r#"{"version":1,"complete":true,"#, 1)), []);
 }
 
 fn without_etcd(trace: &str) -> String {
