@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use cluster::{Cluster, Command, Envelope, Settings};
+use cluster::{Cluster, Command, Envelope, Settings, Violation};
 use proptest::prelude::*;
 use raft::{BreakableRule, BrokenRules, Config, Payload};
 use test_support::schedule::{
@@ -63,6 +63,16 @@ fn observable_state(cluster: &Cluster) -> impl PartialEq + std::fmt::Debug + use
     let messages = cluster.network().envelopes().iter().map(message);
     let servers = cluster.nodes().iter().map(server);
     (servers.collect::<Vec<_>>(), messages.collect::<Vec<_>>())
+}
+
+/// Returns the violation without the server that applied an entry first, which a starting state
+/// does not record.
+fn comparable_violation(cluster: &Cluster) -> Option<Violation> {
+    let mut violation = cluster.violation()?.to_owned();
+    if let Violation::AppliedDifferently { first, second, .. } = &mut violation {
+        *first = *second;
+    }
+    Some(violation)
 }
 
 /// Returns whether an action's outcome is independent of randomness and waiting clients.
@@ -225,7 +235,7 @@ proptest! {
                     return Ok(());
                 }
                 prop_assert_eq!(observable_state(&cluster), observable_state(&continued));
-                prop_assert_eq!(cluster.violation(), continued.violation());
+                prop_assert_eq!(comparable_violation(&cluster), comparable_violation(&continued));
             }
         }
     }
