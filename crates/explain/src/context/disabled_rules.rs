@@ -272,15 +272,26 @@ impl Narrator<'_> {
     /// Returns a violation if a leader treats its leadership as confirmed without replies from a
     /// majority. Such a leader may already have been deposed.
     pub(crate) fn leadership_violation(&self, reaction: &Reaction<'_>) -> Option<RuleViolation> {
-        let leader = self.node(reaction.server)?.server()?.role().as_leader()?;
-        let confirmed_by = |from: ServerId| {
-            let confirmed =
-                leader.reads.iter().filter(|read| read.round > 0).map(|read| read.confirmed_by);
-            confirmed.fold(ServerSet::from_iter([reaction.server, from]), ServerSet::union)
+        let server = self.node(reaction.server)?.server()?;
+        let leader = server.role().as_leader()?;
+        // Of the reads that a step answers, the newest has the fewest confirmations.
+        let confirmed_by = |envelope: &Envelope| {
+            let round = match envelope.message {
+                Message::ReadIndexReply(reply) => reply.round,
+                _ => leader.read_round,
+            };
+            let reads = leader.reads.iter().filter(|read| (1..=round).contains(&read.round));
+            let mut confirmations = reads.map(|read| read.confirmed_by.with(envelope.from));
+            let suffices = |servers: &ServerSet| {
+                server.configuration().has_quorum(*servers, server.config().broken)
+            };
+            confirmations
+                .rfind(suffices)
+                .unwrap_or(ServerSet::from_iter([reaction.server, envelope.from]))
         };
         let answered = match reaction.cause {
             Cause::Envelope(envelope) if reaction.effects.read_accepted.is_none() => {
-                confirmed_by(envelope.from)
+                confirmed_by(envelope)
             }
             Cause::Timer(_) => {
                 let timeout = self.before?.settings().raft.election_timeout_max_us;

@@ -283,6 +283,32 @@ fn an_early_membership_change_is_reported_even_if_it_causes_a_commit() {
     );
 }
 
+/// S2 has confirmed only the first read, so the second lacks a majority of C-old.
+#[test]
+fn confirmations_of_an_earlier_read_do_not_count_for_a_later_one() {
+    assert_narration(
+        "cluster 4
+         hold
+         timeout S1
+         settle
+         request \"a\"
+         settle
+         break majority
+         members S3
+         drop all
+         read S1
+         deliver S1->S2
+         deliver S2->S1
+         read S1
+         deliver newest S1->S3
+         deliver S3->S1!",
+        expect![[r#"
+            [§8 S1 receives S3’s confirmation: a read waits until a majority has confirmed its leadership.]
+            §8 S1 returns “a”. Raft forbids this, because no majority has confirmed it.
+        "#]],
+    );
+}
+
 #[test]
 fn captions_replace_the_reason_with_the_violation() {
     assert_captions(
