@@ -1,7 +1,7 @@
 //! Test helpers: a running `raft-workshop serve`, and simulated pages (browser tabs) connected to
 //! it over WebSockets.
 
-use std::io::{BufRead, BufReader, Read, Write};
+use std::io::{BufRead, BufReader, ErrorKind, Read, Write};
 use std::net::TcpStream;
 use std::path::PathBuf;
 use std::process::{Child, Command, Stdio};
@@ -11,7 +11,7 @@ use std::time::{Duration, Instant};
 
 use room::{FromHost, PROTOCOL, Poll, Room, RoomAction, RoomQuestion, RoomToken, ToHost};
 use test_support::programs::TempDir;
-use tungstenite::{Message, WebSocket};
+use tungstenite::{Error, Message, WebSocket};
 
 const BINARY: &str = env!("CARGO_BIN_EXE_raft-workshop");
 
@@ -225,7 +225,7 @@ impl Page {
     pub fn receive(&mut self) -> Option<FromHost> {
         let start = Instant::now();
         loop {
-            let message = self.socket.read();
+            let message = read_message(&mut self.socket);
             assert!(start.elapsed() < TIMEOUT, "the host sent nothing and did not disconnect");
             match message.ok()? {
                 Message::Text(text) => {
@@ -274,6 +274,16 @@ impl Page {
             FromHost::Short(room) => Some((**room).clone()),
             _ => None,
         })
+    }
+}
+
+/// Reads one message. A signal interrupts a read that has a timeout, but leaves the connection open.
+pub fn read_message(socket: &mut WebSocket<impl Read + Write>) -> Result<Message, Error> {
+    loop {
+        match socket.read() {
+            Err(Error::Io(error)) if error.kind() == ErrorKind::Interrupted => {}
+            result => return result,
+        }
     }
 }
 

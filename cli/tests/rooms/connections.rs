@@ -7,7 +7,7 @@ use room::limits::{MAX_MESSAGE_BYTES, WRONG_CODE_BURST};
 use room::{FromHost, HostError, RoomRefusal};
 use tungstenite::Message;
 
-use crate::program::host::{Host, Page, TIMEOUT, ask, enter};
+use crate::program::host::{Host, Page, TIMEOUT, ask, enter, read_message};
 
 #[test]
 fn only_pages_that_ask_for_heartbeats_get_them() {
@@ -15,7 +15,8 @@ fn only_pages_that_ask_for_heartbeats_get_them() {
     let (mut old_page, code) = host.open_room();
     let mut page = Page::connect(&host.address, "?heartbeat=1");
     page.send(&enter(&code, 2));
-    let messages = std::iter::repeat_with(|| page.socket.read().expect("the connection is open"));
+    let messages =
+        std::iter::repeat_with(|| read_message(&mut page.socket).expect("the connection is open"));
     let heartbeat = Message::text(r#"{"heartbeat":{}}"#);
     assert_eq!(messages.take(8).filter(|message| *message == heartbeat).take(3).count(), 3);
     // This reads everything sent in the meantime, and fails on any unknown message.

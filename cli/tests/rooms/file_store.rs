@@ -14,7 +14,7 @@ use room::{
 use test_support::programs::TempDir;
 
 use crate::program::host::{
-    Host, ask, enter, enter_as, eventually, fetch_room, startup_error, token,
+    Host, ask, enter, enter_as, eventually, fetch_room, read_message, startup_error, token,
 };
 
 /// A store written by a format 1 host. It has one room with five participants and 819 entries.
@@ -120,7 +120,8 @@ fn room_and_journal(host: &Host, code: &str, presenter: &str) -> (Room, Journal)
     let (mut socket, _) = tungstenite::connect(url).expect("the host is listening");
     let entry = serde_json::to_string(&entry).expect("the message serializes");
     socket.send(entry.into()).expect("the host is listening");
-    let mut messages = std::iter::repeat_with(|| socket.read().expect("the host replies")).take(5);
+    let mut messages =
+        std::iter::repeat_with(|| read_message(&mut socket).expect("the host replies")).take(5);
     let snapshot = messages.find_map(|message| {
         let json: serde_json::Value = serde_json::from_slice(&message.into_data()).ok()?;
         json.get("journal").is_some().then_some(json)
