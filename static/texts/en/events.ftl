@@ -620,7 +620,7 @@ event-splitting =
     }, and { $delays ->
         [held] the simulator holds all requests to { $held }
         [ordered] the simulator orders the requests so that nobody wins
-        [winnable] the simulator orders the requests, but a broken rule can still produce a leader
+        [winnable] the simulator orders the requests, but a disabled rule or a faulty server can still let candidates win
        *[none] each candidate votes for itself
     }.
 event-splitting-pre-vote = A split vote is set up for term { $term }: { $servers } must first win a pre-vote, and only then can the votes split.

@@ -500,7 +500,7 @@ event-splitting =
     }，{ $delays ->
         [held] 模拟器暂扣所有发给 { $held } 的请求
         [ordered] 模拟器安排请求的到达顺序，使无人当选
-        [winnable] 模拟器安排请求的到达顺序，但由于有规则被违反，仍可能产生领导者
+        [winnable] 模拟器安排请求的到达顺序，但关闭的规则或行为异常的服务器仍可能使候选人当选
        *[none] 每个候选人都投票给自己
     }。
 event-splitting-pre-vote = 已为任期 { $term } 安排选票瓜分：{ $servers } 必须先通过预投票，选票才可能被瓜分。
