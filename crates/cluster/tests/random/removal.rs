@@ -17,6 +17,8 @@ use super::cases;
 #[derive(Default)]
 struct Removals {
     members: ServerSet,
+    /// The servers that are catching up. If that is canceled, a removed one stays removed.
+    joining: ServerSet,
     indexes: BTreeMap<ServerId, Index>,
 }
 
@@ -36,12 +38,13 @@ impl Removals {
 
     fn append(&mut self, index: Index, members: ServerSet) {
         self.indexes.extend(self.members.difference(members).iter().map(|server| (server, index)));
-        self.readmit(members);
+        self.indexes.retain(|server, _| !members.contains(*server));
+        self.joining = self.joining.difference(members);
         self.members = members;
     }
 
-    fn readmit(&mut self, servers: ServerSet) {
-        self.indexes.retain(|server, _| !servers.contains(*server));
+    fn index_of(&self, server: ServerId) -> Option<&Index> {
+        self.indexes.get(&server).filter(|_| !self.joining.contains(server))
     }
 }
 
@@ -63,14 +66,17 @@ fn check(before: &Cluster, events: &[Event], leaders: &mut BTreeMap<ServerId, (T
                         }
                     }
                     (Effect::CatchUpStarted { learners }, Some((_, removals))) => {
-                        removals.readmit(*learners);
+                        removals.joining = *learners;
+                    }
+                    (Effect::CatchUpEnded { .. }, Some((_, removals))) => {
+                        removals.joining = ServerSet::default();
                     }
                     _ => {}
                 }
             }
             EventKind::Network(NetworkEvent::Sent(sent)) => {
                 if let Message::AppendEntries(request) = &sent.message
-                    && let Some(removal) = leaders[&sent.from].1.indexes.get(&sent.to)
+                    && let Some(removal) = leaders[&sent.from].1.index_of(sent.to)
                 {
                     let last = request.prev.index + request.entries.len() as Index;
                     assert!(request.entries.is_empty() || last <= *removal, "{removal}: {sent:?}");
