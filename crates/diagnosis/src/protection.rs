@@ -142,14 +142,18 @@ impl<'a> Copies<'a> {
             true => state.current_term.min(state.log.last().term) < self.entry.term,
             false => is_up_to_date(state.log.last(), self.entry),
         };
-        let may_lead = |server: &Server| {
+        let may_lead = |server: &&Server| {
             !self.is_in(server.persistent())
-                && server.current_term() >= self.entry.term
                 && (server.is_leader() || self.may_win_with_earlier_votes(server, holders))
         };
-        (overlaps || self.rival_configurations().into_iter().all(needs_holder))
+        let rivals = || nodes.iter().filter_map(Node::server).filter(may_lead);
+        let blocks_elections = || {
+            self.rival_configurations().into_iter().all(needs_holder)
+                && !rivals().any(|rival| self.may_change_members_without(rival, holders))
+        };
+        (overlaps || blocks_elections())
             && !nodes.iter().flat_map(|node| self.states(node)).any(is_threat)
-            && !nodes.iter().filter_map(Node::server).any(may_lead)
+            && rivals().all(|rival| rival.current_term() < self.entry.term)
             && !self.may_be_overwritten_by_former_leader()
             && (self.cluster.is_within_fault_model() || !self.may_lose_to_forgotten_vote())
     }
@@ -206,6 +210,29 @@ impl<'a> Copies<'a> {
             }
         }
         configurations
+    }
+
+    /// Returns whether a deposed leader may append a configuration that needs none of the `holders`.
+    /// It must first commit its current one, for which their earlier acknowledgments count (§6).
+    fn may_change_members_without(self, leader: &Server, holders: ServerSet) -> bool {
+        let (members, index) =
+            leader.persistent().configuration_at(leader.first_members(), Index::MAX);
+        let is_ack = |envelope: &Envelope| {
+            matches!(envelope.message, Message::AppendEntriesReply(reply)
+                if reply.accepted && reply.term == leader.current_term() && reply.match_index >= index)
+        };
+        let in_flight = self.cluster.network().envelopes();
+        let may_count = servers_where(self.cluster, |node| {
+            let progress = leader.role().as_leader().map(|role| role.progress[node.id().slot()]);
+            !holders.contains(node.id())
+                || progress.is_some_and(|progress| progress.match_index >= index)
+                || in_flight.iter().any(|envelope| envelope.from == node.id() && is_ack(envelope))
+        });
+        let is_quorum = |servers| members.has_quorum(servers, BrokenRules::default());
+        // A new joint configuration still needs a holder. If they are a quorum, any next one does.
+        (members.is_joint() || leader.config().single_server_changes)
+            && !is_quorum(holders)
+            && (leader.is_configuration_committed() || is_quorum(may_count))
     }
 
     /// Returns whether a candidate may win with votes that `holders` cast before they got the entry.

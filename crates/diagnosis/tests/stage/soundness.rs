@@ -292,6 +292,46 @@ fn a_vote_that_a_wiped_server_has_forgotten_makes_no_entry_safe() {
     assert_eq!(prospect(&run), Some(Prospect::Safe));
 }
 
+/// Half of the servers get a new leader's entry. They block every election only until the deposed
+/// leader, S1, removes one of them, for which it may need acknowledgments that are still in flight.
+#[test]
+fn a_deposed_leader_that_can_change_the_members_leaves_an_entry_on_half_of_them_unsafe() {
+    let cases = [4, 6, 8].into_iter().flat_map(|size| [(size, true), (size, false)]);
+    for (servers, is_single) in cases {
+        let mut settings = Settings { servers, ..Settings::default() };
+        (settings.raft.no_op, settings.raft.single_server_changes) = (true, is_single);
+        let cluster = Cluster::new(settings).expect("the settings are valid");
+        let mut run = Run::new(&cluster, &format!("{servers} servers, single: {is_single}"));
+        let (all, old, new) = (cluster.servers(), s(1), s(servers));
+        let removal = Command::ChangeMembers(all.without(new));
+        run.campaign(old);
+        for _round in ["votes", "no-op"] {
+            all.without(old).iter().for_each(|peer| run.exchange(old, peer, 2));
+        }
+        if !is_single {
+            run.apply(&removal);
+            all.without(old).iter().for_each(|peer| run.exchange(old, peer, 1));
+        }
+        run.campaign(new);
+        all.without(old).without(new).iter().for_each(|peer| run.exchange(new, peer, 2));
+        (servers / 2 + 1..servers).for_each(|peer| run.exchange(new, s(peer), 1));
+        let entry = run.cluster.nodes()[new.slot()].persistent().log.last();
+        let claim = |run: &Run| Durability::of(&run.cluster, entry).expect("the entry exists");
+        assert_eq!(claim(&run).holders.len(), servers / 2, "{}", run.context);
+
+        let mut without_old = run.clone();
+        without_old.apply(&Command::Crash(old));
+        assert_eq!(claim(&without_old).prospect, Prospect::Safe, "{}", run.context);
+
+        run.apply(&Command::Crash(new));
+        if is_single {
+            run.apply(&removal);
+        }
+        let claim = claim(&run);
+        assert!(run.overthrow(&claim), "{claim:?}");
+    }
+}
+
 #[test]
 fn no_hostile_run_refutes_a_verdict_after_a_wipe_or_a_disabled_rule() {
     let mut adversary = Adversary::new(seeds(0..1).sum());
