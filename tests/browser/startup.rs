@@ -142,7 +142,7 @@ fn a_browser_without_popovers_is_reported_with_the_minimum_versions() {
 fn a_syntax_error_is_reported_as_an_outdated_browser() {
     let copy = SiteCopy::new("future");
     copy.rewrite(&copy.find("page-", ".js"), |script| format!("syntax from the future;\n{script}"));
-    let page = Page::open_prepared(LAPTOP, |_| (), &format!("{}/?lang=ru", copy.name));
+    let page = Page::visit_without_waiting(&copy.serve("no-store").url, LAPTOP, "?lang=ru");
     let error = load_error(&page);
     assert!(error.contains(loader_text("ru", "old")), "{error}");
 }

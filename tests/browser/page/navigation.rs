@@ -49,6 +49,14 @@ impl Page {
         Self::open_in(Tab::open_at(address), screen, REDUCED_MOTION, query)
     }
 
+    /// Opens the page at `address` without waiting for the app, which may never start. `suffix` is
+    /// appended to the URL.
+    pub fn visit_without_waiting(address: &str, screen: Screen, suffix: &str) -> Self {
+        let page = Self::empty(Tab::open_at(address), screen);
+        page.navigate(suffix);
+        page
+    }
+
     pub(super) fn empty(browser: Tab, screen: Screen) -> Self {
         let page = Self {
             browser,
