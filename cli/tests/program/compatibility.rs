@@ -99,6 +99,9 @@ fn saved_runs_keep_their_elections_commits_and_replies() {
         "rules-6-0.1.12/1-hold-back-step",
         "rules-6-0.1.12/2-script",
         "rules-6-0.1.12/3-lesson-pre-vote",
+        "rules-7/1-remove-then-write",
+        "rules-7/2-script",
+        "rules-7/3-lesson-members",
     ] {
         let (events, stderr) = play(&fixture(&format!("{name}.json")));
         let lines = fs::read_to_string(fixture(&format!("{name}.story")));

@@ -515,6 +515,26 @@ fn a_stored_room_keeps_holding_its_messages() {
     assert_eq!(totals(&room, &play), [(1, 1, 1, 1), (2, 2, 0, 1)]);
 }
 
+/// The store has one revealed vote, and a run that removes a server and then writes.
+#[test]
+fn a_stored_room_keeps_a_removal_followed_by_a_write() {
+    let host = host_with_store(include_bytes!("fixtures/format-2-removal.rooms"));
+    let (room, journal) = room_and_journal(&host, "73F36X", "97196b3f40f619990466e2e197c1aec9");
+    let names: Vec<_> = room.participants.values().map(|one| &*one.name).collect();
+    assert_eq!(names, ["Player 1", "Игрок 2"]);
+    assert_eq!((room.number, &room.poll, room.locked), (86, &None, false));
+    assert_eq!((journal.posts().len(), journal.scored().len()), (1, 1));
+    let (run, shown) = (&room.tables[0].run, &room.tables[0].shown);
+    assert_eq!((run.acts.len(), shown.place, &*shown.checksum), (8, 30, "9d7292bc16fa2aeb"));
+    assert_eq!((shown.at_us, shown.holds), (168_362, false));
+    for command in ["members S1 S2", "x=1"] {
+        assert!(format!("{:?}", run.acts).contains(command), "{command}");
+    }
+    let mut play = RolePlay::default();
+    play.catch_up(&journal);
+    assert_eq!(totals(&room, &play), [(1, 1, 1, 1), (2, 2, 0, 1)]);
+}
+
 #[test]
 fn a_store_in_a_newer_format_is_rejected_and_left_alone() {
     let dir = TempDir::new("format-3");

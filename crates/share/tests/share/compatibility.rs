@@ -132,6 +132,11 @@ fn rules_6_files_and_links_keep_their_outcomes() {
     assert_outcomes_kept("rules-6-0.1.12", ["1-hold-back-step", "2-script", "3-lesson-pre-vote"]);
 }
 
+#[test]
+fn rules_7_files_and_links_keep_their_outcomes() {
+    assert_outcomes_kept("rules-7", ["1-remove-then-write", "2-script", "3-lesson-members"]);
+}
+
 /// Opens a release's browser storage, and checks the outcome of its current branch.
 fn checked_session(release: &str) -> Stored {
     let storage = &parse(&fixture(&format!("{release}/storage.json")))["localStorage"];
@@ -143,6 +148,11 @@ fn checked_session(release: &str) -> Stored {
     let expected = parse(&fixture(&format!("{release}/expected.json")));
     assert_eq!(outcome, text(&expected["storage.json"]));
     session
+}
+
+#[test]
+fn the_storage_of_0_1_13_keeps_its_branches() {
+    assert_eq!(checked_session("rules-7").branches.len(), 2);
 }
 
 #[test]
