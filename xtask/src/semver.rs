@@ -9,7 +9,7 @@ use crate::{
 };
 
 /// The commit of the last release.
-const LAST_RELEASE: &str = "255aee9c";
+const LAST_RELEASE: &str = "82d7db14";
 
 /// The crates whose public API is stable.
 const LIBRARIES: [&str; 13] = [
