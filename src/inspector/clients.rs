@@ -3,6 +3,7 @@
 use std::collections::VecDeque;
 use std::rc::Rc;
 
+use cluster::Cluster;
 use cluster::history::{Branch, Moment};
 use explain::{Request, RequestLog, RequestState};
 use text::key;
@@ -17,13 +18,13 @@ pub struct ClientsProps {
     pub branch: Rc<Branch>,
     /// The most recent simulation steps, oldest first.
     pub past: Rc<VecDeque<Rc<Moment>>>,
-    /// The number of requests that are pending.
-    pub pending_count: usize,
+    /// The cluster after those steps.
+    pub cluster: Rc<Cluster>,
 }
 
 impl PartialEq for ClientsProps {
     fn eq(&self, other: &Self) -> bool {
-        Rc::ptr_eq(&self.past, &other.past) && self.pending_count == other.pending_count
+        Rc::ptr_eq(&self.past, &other.past) && self.cluster.clients() == other.cluster.clients()
     }
 }
 
@@ -33,9 +34,9 @@ pub fn Clients(props: &ClientsProps) -> Html {
     let shared = use_shared();
     let log = use_mut_ref(RequestLog::default);
     let mut log = log.borrow_mut();
-    log.update(&props.branch, &props.past);
+    log.update(&props.branch, &props.past, &props.cluster);
     let listed = log.requests().filter(|request| request.is_pending()).count();
-    let earlier = props.pending_count.saturating_sub(listed);
+    let earlier = props.cluster.clients().waiting().saturating_sub(listed);
     html! {
         <>
             if earlier > 0 {
@@ -52,7 +53,7 @@ pub fn Clients(props: &ClientsProps) -> Html {
 
 fn request(shared: &Shared, request: &Request) -> Html {
     let class = match request.state {
-        RequestState::Pending => "pending",
+        RequestState::Pending(_) | RequestState::AwaitsRetry => "pending",
         RequestState::Committed | RequestState::Returned(_) => "passed",
         RequestState::Stale(_) | RequestState::Rejected | RequestState::Unanswered => "failed",
     };

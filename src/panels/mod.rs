@@ -88,7 +88,7 @@ impl PanelContent {
             OpenPanel::Requests => Self::Requests(ClientsProps {
                 branch: state.history().branch().clone(),
                 past: state.past().clone(),
-                pending_count: cluster.clients().waiting(),
+                cluster: cluster.clone(),
             }),
             OpenPanel::Members => Self::Members(MembersProps {
                 cluster: cluster.clone(),

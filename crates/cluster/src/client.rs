@@ -32,8 +32,9 @@ pub(crate) enum Operation {
 }
 
 /// A request that has not been answered yet.
+#[doc(hidden)]
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub(crate) struct PendingRequest {
+pub struct PendingRequest {
     pub(crate) id: RequestId,
     pub(crate) operation: Operation,
     /// The server that the client last sent the request to, not counting redirects. A retry goes to
@@ -42,6 +43,8 @@ pub(crate) struct PendingRequest {
     pub(crate) sent_to: ServerId,
     /// The servers that accepted the request, each with the entry it appended, if any.
     pub(crate) accepted_by: Vec<(ServerId, Option<EntryId>)>,
+    /// The entries of the servers that have abandoned the request. They may still be committed.
+    abandoned: Vec<EntryId>,
     /// The time at which the client tries another server.
     pub(crate) retry_at: Option<Micros>,
     /// The response with the highest log index that any client had received when this request
@@ -80,20 +83,41 @@ impl Clients {
     /// Returns the pending requests, oldest first. Each item is a pair: the server that is handling
     /// the request, and the value to write (`None` for a read).
     pub fn pending(&self) -> impl Iterator<Item = (ServerId, Option<Value>)> {
-        self.pending.iter().map(|request| {
-            let server = request.accepted_by.last().map_or(request.sent_to, |(server, _)| *server);
-            match request.operation {
-                Operation::Write(_, value) => (server, Some(value)),
-                Operation::Read | Operation::ReadHere => (server, None),
-            }
-        })
+        let server =
+            |request: &PendingRequest| request.holder().map_or(request.sent_to, |(id, _)| id);
+        self.pending.iter().map(move |request| (server(request), request.value()))
     }
 
     /// Like [`Self::pending`], but the server is `None` if no server holds the request, so that it
     /// waits for the client's next retry.
     pub fn pending_with_holders(&self) -> impl Iterator<Item = (Option<ServerId>, Option<Value>)> {
-        let holders = self.pending.iter().map(|request| request.accepted_by.last());
-        holders.zip(self.pending()).map(|(holder, (_, value))| (holder.map(|(id, _)| *id), value))
+        self.pending.iter().map(|request| (request.holder().map(|(id, _)| id), request.value()))
+    }
+
+    /// Returns the pending requests in the order of their IDs.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn requests(&self) -> &[PendingRequest] {
+        &self.pending
+    }
+
+    /// Returns a request if it is pending.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn request(&self, id: RequestId) -> Option<&PendingRequest> {
+        self.pending.get(self.pending.binary_search_by_key(&id, PendingRequest::id).ok()?)
+    }
+
+    /// Returns the request that the next step sends, given that step's first client event.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn sent_by(&self, event: &ClientEvent) -> Option<RequestId> {
+        match event {
+            ClientEvent::Asked(..) => Some(RequestId(self.requests + 1)),
+            ClientEvent::AskedAgain(..) => self.next_retry().map(|(_, id)| id),
+            ClientEvent::Read(id, _, ReadEvent::Asked) => Some(RequestId(*id)),
+            _ => None,
+        }
     }
 
     /// Returns the result of the last read, as the concatenation of its values.
@@ -143,6 +167,7 @@ impl Clients {
             operation,
             sent_to,
             accepted_by: Vec::new(),
+            abandoned: Vec::new(),
             retry_at: None,
             prior_answer,
         });
@@ -264,7 +289,8 @@ impl Clients {
         let mut client_events = Vec::new();
         for request in self.pending.iter_mut().filter(|request| matches(request)) {
             let before = request.accepted_by.len();
-            request.accepted_by.retain(|(acceptor, _)| *acceptor != server);
+            let dropped = request.accepted_by.extract_if(.., |(acceptor, _)| *acceptor == server);
+            request.abandoned.extend(dropped.filter_map(|(_, entry)| entry));
             if request.accepted_by.len() < before && request.retry_at.is_none() {
                 client_events.push(request.unanswered_event(server));
             }
@@ -276,6 +302,33 @@ impl Clients {
 }
 
 impl PendingRequest {
+    /// Returns the request's ID.
+    #[must_use]
+    pub fn id(&self) -> RequestId {
+        self.id
+    }
+
+    /// Returns the value to write, or `None` for a read.
+    #[must_use]
+    pub fn value(&self) -> Option<Value> {
+        match self.operation {
+            Operation::Write(_, value) => Some(value),
+            Operation::Read | Operation::ReadHere => None,
+        }
+    }
+
+    /// Returns the latest server that accepted the request and may still answer it, with its entry.
+    #[must_use]
+    pub fn holder(&self) -> Option<(ServerId, Option<EntryId>)> {
+        self.accepted_by.last().copied()
+    }
+
+    /// Returns every entry that a leader has appended for the request.
+    pub fn entries(&self) -> impl Iterator<Item = EntryId> {
+        let held = self.accepted_by.iter().filter_map(|(_, entry)| *entry);
+        held.chain(self.abandoned.iter().copied())
+    }
+
     pub(crate) fn unanswered_event(&self, server: ServerId) -> EventKind {
         match self.operation {
             Operation::Write(_, value) => EventKind::Client(ClientEvent::Unanswered(server, value)),

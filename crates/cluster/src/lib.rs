@@ -85,7 +85,7 @@ pub use check::{
     ClientAnswer, DigestedEntry, LogPrefix, MAX_ELECTED, Property, Safety, SafetySummary,
     Unreachable, Violation,
 };
-pub use client::{Clients, MAX_CLIENTS, RequestId};
+pub use client::{Clients, MAX_CLIENTS, PendingRequest, RequestId};
 pub use command::{
     Command, Deviation, MAX_EVENTS_PER_RUN, MAX_INDEX, MAX_LOG_ENTRIES, MAX_TERM, MAX_TIME_US,
 };

@@ -22,6 +22,7 @@ mod shapes {
         mod legibility;
         mod motion;
         mod rest;
+        mod retries;
         mod ring;
         mod server;
         mod timers;

@@ -314,6 +314,7 @@ step-client-pending =
         [0] pending
        *[other] pending at index { $index }
     }
+step-client-will-retry = awaits a retry
 step-client-committed = committed
 step-client-returned =
     { $holds ->

@@ -303,6 +303,7 @@ step-client-pending =
         [0] ожидает
        *[other] ожидает, индекс { $index }
     }
+step-client-will-retry = ждёт повтора
 step-client-committed = зафиксирована
 step-client-returned =
     { $holds ->

@@ -279,6 +279,7 @@ step-client-pending =
         [0] 等待中
        *[other] 等待中，索引 { $index }
     }
+step-client-will-retry = 等待重试
 step-client-committed = 已提交
 step-client-returned =
     { $holds ->

@@ -1,12 +1,12 @@
-//! Builds the list of client requests and their states from the simulator's events. The events
-//! arrive one simulation step (a [`Moment`]) at a time.
+//! Builds the list of client requests, one simulation step (a [`Moment`]) at a time. The simulator
+//! knows which requests are pending and where, and a request's last step gives its outcome.
 
 use std::collections::VecDeque;
 use std::rc::Rc;
 
 use cluster::history::{Branch, Moment};
-use cluster::{ClientEvent, EventKind, ReadEvent, ServerEvent};
-use raft::{ClientSession, Effect, Index, Micros, Payload, ServerId, Value};
+use cluster::{ClientEvent, Cluster, EventKind, PendingRequest, ReadEvent, RequestId, ServerEvent};
+use raft::{Effect, EntryId, Index, Micros, ServerId, Value};
 use text::{Texts, key};
 
 use crate::values::Values;
@@ -26,30 +26,29 @@ const REPLAY_BATCH: u64 = 250;
 pub struct Request {
     /// The virtual time at which the client first sent the request.
     pub at: Micros,
-    /// The server that the request was most recently sent to.
+    /// The server that holds or has answered the request, or else the last one that had it.
     pub server: ServerId,
     /// The command, or `None` for a read.
     pub value: Option<Value>,
     /// The request's state from the client's point of view.
     pub state: RequestState,
-    /// The index at which a leader last appended the command.
-    pub index: Option<Index>,
-    read_id: Option<u64>,
-    session: Option<ClientSession>,
+    id: RequestId,
 }
 
 /// The state of a client's request.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum RequestState {
-    /// The client is waiting for a reply or waiting to retry.
-    Pending,
+    /// The client is waiting for a reply from the server, which has appended a write at this index.
+    Pending(Option<Index>),
+    /// No server holds the request, and the client will send it again.
+    AwaitsRetry,
     /// The command was committed.
     Committed,
     /// The read returned this result.
     Returned(Values),
     /// The read returned this result, which violates linearizability.
     Stale(Values),
-    /// No server accepted the request.
+    /// The last attempt was rejected, and the request can have no effect.
     Rejected,
     /// The client will get no reply, and cannot know whether the command takes effect.
     Unanswered,
@@ -72,7 +71,11 @@ impl Request {
     pub fn state_text(&self, texts: &Texts) -> String {
         let none = &Values::default();
         let (key, result) = match &self.state {
-            RequestState::Pending => (key!("step-client-pending"), none),
+            RequestState::Pending(index) => {
+                let index = index.unwrap_or_default();
+                return texts.with(key!("step-client-pending"), &[("index", index.into())]);
+            }
+            RequestState::AwaitsRetry => (key!("step-client-will-retry"), none),
             RequestState::Committed => (key!("step-client-committed"), none),
             RequestState::Returned(result) => (key!("step-client-returned"), result),
             RequestState::Stale(result) => (key!("step-client-stale"), result),
@@ -80,7 +83,6 @@ impl Request {
             RequestState::Unanswered => (key!("step-client-unanswered"), none),
         };
         let args = [
-            ("index", self.index.unwrap_or_default().into()),
             ("holds", if result.is_empty() { "nothing" } else { "something" }.into()),
             result.arg(texts),
         ];
@@ -90,7 +92,58 @@ impl Request {
     /// Returns whether the client is still waiting.
     #[must_use]
     pub fn is_pending(&self) -> bool {
-        self.state == RequestState::Pending
+        matches!(self.state, RequestState::Pending(_) | RequestState::AwaitsRetry)
+    }
+
+    /// Sets the outcome of a request whose client stopped waiting in `moment`. `was_sent` says
+    /// whether that step sent the request.
+    fn finish(&mut self, moment: &Moment, was_sent: bool) {
+        let request = moment.before.clients().request(self.id);
+        let entries: Vec<EntryId> = request.into_iter().flat_map(PendingRequest::entries).collect();
+        // Several writes can have the same value, so an answer counts only after the write's entry.
+        let mut is_answer_due = was_sent;
+        self.state = RequestState::Unanswered;
+        for event in moment.events.iter() {
+            match &event.kind {
+                EventKind::Server(ServerEvent::Acted(_, acted)) => {
+                    if let Effect::Applied { id, .. } | Effect::SkippedDuplicate { id, .. } =
+                        acted.effect
+                    {
+                        is_answer_due |= entries.contains(&id);
+                    }
+                }
+                EventKind::Client(ClientEvent::Answered(server, value))
+                    if is_answer_due && self.value == Some(*value) =>
+                {
+                    (self.server, self.state) = (*server, RequestState::Committed);
+                    return;
+                }
+                EventKind::Client(ClientEvent::SentOn(..) | ClientEvent::NoLeaderKnown(..))
+                    if was_sent && entries.is_empty() =>
+                {
+                    self.state = RequestState::Rejected;
+                }
+                EventKind::Client(ClientEvent::Unanswered(..)) if was_sent => {
+                    self.state = RequestState::Unanswered
+                }
+                EventKind::Client(ClientEvent::Read(id, server, read)) if *id == self.id.0 => {
+                    let result = |text| Values::of_read(moment, *server, text);
+                    (self.server, self.state) = match read {
+                        ReadEvent::Answered(text) => {
+                            (*server, RequestState::Returned(result(text)))
+                        }
+                        ReadEvent::Stale(text) => (*server, RequestState::Stale(result(text))),
+                        ReadEvent::SentOn(_) | ReadEvent::NoLeaderKnown => {
+                            (*server, RequestState::Rejected)
+                        }
+                        ReadEvent::Asked | ReadEvent::Unanswered => {
+                            (self.server, RequestState::Unanswered)
+                        }
+                    };
+                }
+                _ => {}
+            }
+        }
     }
 }
 
@@ -111,10 +164,10 @@ impl RequestLog {
         filter_by_pending(true).chain(filter_by_pending(false))
     }
 
-    /// Brings the list up to date. `past` holds the recent moments of `branch`, ending with the
-    /// current one. After a jump in the timeline, this rebuilds the list by replaying a limited
+    /// Brings the list up to date. `past` holds the recent moments of `branch`, which led to
+    /// `cluster`. After a jump in the timeline, this rebuilds the list by replaying a limited
     /// number of moments, so very old requests may be missing.
-    pub fn update(&mut self, branch: &Branch, past: &VecDeque<Rc<Moment>>) {
+    pub fn update(&mut self, branch: &Branch, past: &VecDeque<Rc<Moment>>, cluster: &Cluster) {
         let last_seen = self.last_seen.as_ref().and_then(|last_seen| {
             past.iter().rposition(|it| it.place == last_seen.place && it.events == last_seen.events)
         });
@@ -122,38 +175,33 @@ impl RequestLog {
             self.requests.clear();
             let end = past.front().map_or(0, |moment| moment.place);
             for from in (end.saturating_sub(MAX_REPLAYED)..end).step_by(REPLAY_BATCH as usize) {
-                let moments = branch.moments(from..end.min(from + REPLAY_BATCH));
-                moments.iter().for_each(|moment| self.record(moment));
+                let (moments, after) = branch.replay(from..end.min(from + REPLAY_BATCH), |_| None);
+                self.record_all(moments.iter(), &after);
             }
         }
-        past.iter().skip(last_seen.map_or(0, |nth| nth + 1)).for_each(|moment| self.record(moment));
+        self.record_all(past.iter().skip(last_seen.map_or(0, |nth| nth + 1)), cluster);
         self.last_seen = past.back().cloned();
     }
 
-    /// Records the client events of the run's next moment.
-    pub fn record(&mut self, moment: &Moment) {
-        // The index in `self.requests` of the request that the client is submitting in this step.
-        // If the client is redirected, the same request reaches several servers.
-        let mut current = None;
-        for event in moment.events.iter() {
-            match &event.kind {
-                EventKind::Client(client) => {
-                    current = self.record_submission(client, current, event.at).or(current);
-                    if let Some((nth, state)) = self.reply(client, current, moment) {
-                        self.requests[nth].state = state;
-                    }
+    /// Records consecutive moments, which led to `end`.
+    fn record_all<'a>(&mut self, moments: impl Iterator<Item = &'a Rc<Moment>>, end: &Cluster) {
+        let mut moments = moments.peekable();
+        while let Some(moment) = moments.next() {
+            self.record(moment, moments.peek().map_or(end, |next| &next.before));
+        }
+    }
+
+    /// Records the run's next moment, which led to `after`.
+    pub fn record(&mut self, moment: &Moment, after: &Cluster) {
+        let sent = self.record_submission(moment);
+        for request in self.requests.iter_mut().filter(|request| request.is_pending()) {
+            match after.clients().request(request.id).map(PendingRequest::holder) {
+                Some(Some((server, entry))) => {
+                    request.server = server;
+                    request.state = RequestState::Pending(entry.map(|entry| entry.index));
                 }
-                EventKind::Server(ServerEvent::Acted(_, acted)) => {
-                    if let (Some(nth), Effect::Appended { id, payload }) = (current, &acted.effect)
-                        && payload.value().is_some()
-                    {
-                        self.requests[nth].index = Some(id.index);
-                        if let Payload::Command(session, _) = payload {
-                            self.requests[nth].session = Some(*session);
-                        }
-                    }
-                }
-                _ => {}
+                Some(None) => request.state = RequestState::AwaitsRetry,
+                None => request.finish(moment, sent == Some(request.id)),
             }
         }
         let finished = self.requests.iter().filter(|it| !it.is_pending()).count();
@@ -165,83 +213,29 @@ impl RequestLog {
         });
     }
 
-    /// If the event says that a client sent a request, records the request and returns its position
-    /// in the list.
-    fn record_submission(
-        &mut self,
-        event: &ClientEvent,
-        current: Option<usize>,
-        at: Micros,
-    ) -> Option<usize> {
-        let (server, value, read_id, session) = match *event {
-            ClientEvent::Asked(server, value) => (server, Some(value), None, None),
-            ClientEvent::AskedAgain(server, id, value) => (server, Some(value), None, Some(id)),
-            ClientEvent::Read(id, server, ReadEvent::Asked) => (server, None, Some(id), None),
-            _ => return None,
-        };
-        let existing = current.or_else(|| match session {
-            Some(_) => (self.find_pending(|it| it.session == session))
-                .or_else(|| self.find_pending(|it| it.value == value && it.session.is_none())),
-            None => self.find_pending(|it| read_id.is_some() && it.read_id == read_id),
+    /// If a client sent a request in this step, lists it with the last server that it reached, and
+    /// returns its ID.
+    fn record_submission(&mut self, moment: &Moment) -> Option<RequestId> {
+        let mut attempts = moment.events.iter().filter_map(|event| match &event.kind {
+            EventKind::Client(
+                client @ (ClientEvent::Asked(server, value)
+                | ClientEvent::AskedAgain(server, _, value)),
+            ) => Some((client, *server, Some(*value))),
+            EventKind::Client(client @ ClientEvent::Read(_, server, ReadEvent::Asked)) => {
+                Some((client, *server, None))
+            }
+            _ => None,
         });
-        let state = RequestState::Pending;
-        let Some(nth) = existing else {
-            self.requests.push(Request { at, server, value, state, index: None, read_id, session });
-            return Some(self.requests.len() - 1);
-        };
-        let request = &mut self.requests[nth];
-        (request.server, request.state) = (server, state);
-        request.session = request.session.or(session);
-        Some(nth)
-    }
-
-    /// If the event is a reply to a request, returns the request's position in the list and its new
-    /// state.
-    fn reply(
-        &self,
-        event: &ClientEvent,
-        current: Option<usize>,
-        moment: &Moment,
-    ) -> Option<(usize, RequestState)> {
-        // A client that retries keeps waiting after a server rejects its request.
-        let after_rejection = match moment.before.settings().client_retry_us {
-            Some(_) => RequestState::Pending,
-            None => RequestState::Rejected,
-        };
-        let find_write = |server: &ServerId, value: &Value| {
-            (current.filter(|&nth| self.requests[nth].value == Some(*value)))
-                .or_else(|| {
-                    self.find_pending(|it| it.value == Some(*value) && it.server == *server)
-                })
-                .or_else(|| self.find_pending(|it| it.value == Some(*value)))
-        };
-        match event {
-            ClientEvent::Asked(..) | ClientEvent::AskedAgain(..) => None,
-            ClientEvent::SentOn(..) | ClientEvent::NoLeaderKnown(..) => {
-                Some((current?, after_rejection))
-            }
-            ClientEvent::Answered(server, value) => {
-                Some((find_write(server, value)?, RequestState::Committed))
-            }
-            ClientEvent::Unanswered(server, value) => {
-                Some((find_write(server, value)?, RequestState::Unanswered))
-            }
-            ClientEvent::Read(id, server, read_event) => {
-                let result = |text| Values::of_read(moment, *server, text);
-                let state = match read_event {
-                    ReadEvent::Asked => return None,
-                    ReadEvent::SentOn(_) | ReadEvent::NoLeaderKnown => after_rejection,
-                    ReadEvent::Answered(text) => RequestState::Returned(result(text)),
-                    ReadEvent::Stale(text) => RequestState::Stale(result(text)),
-                    ReadEvent::Unanswered => RequestState::Unanswered,
-                };
-                Some((self.requests.iter().position(|it| it.read_id == Some(*id))?, state))
+        let (first, server, value) = attempts.next()?;
+        let id = moment.before.clients().sent_by(first)?;
+        let server = attempts.next_back().map_or(server, |(_, server, _)| server);
+        match self.requests.iter_mut().find(|request| request.id == id) {
+            Some(request) => request.server = server,
+            None => {
+                let (at, state) = (moment.events[0].at, RequestState::Pending(None));
+                self.requests.push(Request { at, server, value, state, id });
             }
         }
-    }
-
-    /// Returns the position of the oldest pending request that matches.
-    fn find_pending(&self, matches: impl Fn(&Request) -> bool) -> Option<usize> {
-        self.requests.iter().position(|request| request.is_pending() && matches(request))
+        Some(id)
     }
 }

@@ -164,7 +164,7 @@ fn check_schedule(schedule: &Schedule, texts: &Texts, coverage: &mut Coverage) {
             let inspection = explain::inspect_step(texts, &moment.before, events);
             check_inspection(&moment, &inspection, coverage);
             check_texts(texts, &moment, after, &inspection);
-            requests.record(&moment);
+            requests.record(&moment, after);
             let pending = requests.requests().filter(|request| request.is_pending()).count();
             assert_eq!(pending, after.clients().waiting(), "{events:#?}");
         });

@@ -5,10 +5,10 @@ use std::collections::VecDeque;
 use std::rc::Rc;
 
 use cluster::history::Moment;
-use cluster::{ClientEvent, Cluster, EventKind, Node, ReadEvent};
+use cluster::{ClientEvent, Cluster, EventKind, Node, PendingRequest, ReadEvent};
 use diagnosis::committed_term;
 use explain::Values;
-use raft::{ClientSession, Micros, ServerId};
+use raft::{ClientSession, EntryId, Micros, ServerId};
 
 /// How long a request or reply counts as new, in virtual time.
 const MAX_NEW_AGE_US: Micros = 60_000;
@@ -37,7 +37,7 @@ pub enum ClientRpc {
     StaleRead(Values),
     /// A request that will never be answered.
     Unanswered,
-    /// An unanswered request for this value, whose entry lost its index to another committed entry.
+    /// An unanswered request for this value, whose entries all lost their indexes to committed entries.
     Lost(String),
 }
 
@@ -123,13 +123,18 @@ fn rejection(cluster: &Cluster, id: ServerId) -> Option<ClientRpc> {
     }
 }
 
-/// Returns the outcome of an unanswered write, once `now` shows that it can never be committed.
-/// `before` is the cluster just before the event.
+/// Returns the outcome of an unanswered write, once its client has given up and `now` shows that
+/// none of its entries can be committed. `before` is the cluster just before the event.
 fn lost_write(event: &EventKind, before: &Cluster, now: &Cluster) -> Option<ClientRpc> {
-    let EventKind::Client(ClientEvent::Unanswered(server, value)) = event else { return None };
-    let log = &before.node(*server)?.persistent().log;
-    let (id, _) = log.iter().rfind(|(_, entry)| entry.payload.value() == Some(value))?;
-    (committed_term(now, id.index)? != id.term).then(|| ClientRpc::Lost(value.to_string()))
+    let EventKind::Client(ClientEvent::Unanswered(_, value)) = event else { return None };
+    let given_up = before.clients().requests().iter().filter(|request| {
+        request.value() == Some(*value) && now.clients().request(request.id()).is_none()
+    });
+    let mut entries = given_up.flat_map(PendingRequest::entries).peekable();
+    entries.peek()?;
+    let is_replaced =
+        |id: EntryId| committed_term(now, id.index).is_some_and(|term| term != id.term);
+    entries.all(is_replaced).then(|| ClientRpc::Lost(value.to_string()))
 }
 
 /// Extracts the client request or reply from an event, along with the server involved. Returns
