@@ -17,8 +17,6 @@ use super::cases;
 #[derive(Default)]
 struct Removals {
     members: ServerSet,
-    /// The servers that are catching up. If that is canceled, a removed one stays removed.
-    joining: ServerSet,
     indexes: BTreeMap<ServerId, Index>,
 }
 
@@ -39,12 +37,7 @@ impl Removals {
     fn append(&mut self, index: Index, members: ServerSet) {
         self.indexes.extend(self.members.difference(members).iter().map(|server| (server, index)));
         self.indexes.retain(|server, _| !members.contains(*server));
-        self.joining = self.joining.difference(members);
         self.members = members;
-    }
-
-    fn index_of(&self, server: ServerId) -> Option<&Index> {
-        self.indexes.get(&server).filter(|_| !self.joining.contains(server))
     }
 }
 
@@ -65,18 +58,16 @@ fn check(before: &Cluster, events: &[Event], leaders: &mut BTreeMap<ServerId, (T
                             removals.append(id.index, configuration.everyone());
                         }
                     }
+                    // If the addition is canceled, a snapshot may have erased the earlier removal.
                     (Effect::CatchUpStarted { learners }, Some((_, removals))) => {
-                        removals.joining = *learners;
-                    }
-                    (Effect::CatchUpEnded { .. }, Some((_, removals))) => {
-                        removals.joining = ServerSet::default();
+                        removals.indexes.retain(|server, _| !learners.contains(*server));
                     }
                     _ => {}
                 }
             }
             EventKind::Network(NetworkEvent::Sent(sent)) => {
                 if let Message::AppendEntries(request) = &sent.message
-                    && let Some(removal) = leaders[&sent.from].1.index_of(sent.to)
+                    && let Some(removal) = leaders[&sent.from].1.indexes.get(&sent.to)
                 {
                     let last = request.prev.index + request.entries.len() as Index;
                     assert!(request.entries.is_empty() || last <= *removal, "{removal}: {sent:?}");
