@@ -7,7 +7,8 @@ use redb::{Database, TableDefinition};
 use room::{FromHost, ToHost};
 use test_support::programs::TempDir;
 
-use crate::program::host::{Host, Process, ask, eventually, token};
+use super::file_store::end_room_with_guest;
+use crate::program::host::{Host, Process, ask, eventually, fetch_room, token};
 
 const PAGE_BYTES: usize = 4096;
 
@@ -73,6 +74,33 @@ fn is_refused(store: &[u8], context: &str) -> bool {
         Err(mut process) => assert_reports_damage(&mut process, context),
     }
     true
+}
+
+/// Ending a room makes the host rewrite the file, and nothing is written afterwards.
+#[test]
+fn damage_to_a_rewritten_store_never_erases_a_room_in_silence() {
+    let mut host = Host::start("damaged-rewrite", &[]);
+    let (mut presenter, code) = host.open_room();
+    presenter.submit(1, ask(7));
+    end_room_with_guest(&host, "Zenobia");
+    host.kill();
+    let store = fs::read(host.store()).expect("the store is readable");
+    let mut refusals = 0;
+    for (page, bytes) in store.chunks(PAGE_BYTES).enumerate() {
+        let Some(used) = bytes.iter().position(|byte| *byte != 0) else { continue };
+        let mut damaged = store.clone();
+        damaged[page * PAGE_BYTES + used + 9] ^= 1;
+        match start(&damaged) {
+            Ok(host) => {
+                assert_eq!(fetch_room(&host, &code, 1).exam_number(), Some(7), "page {page}")
+            }
+            Err(mut process) => {
+                assert_reports_damage(&mut process, &format!("page {page}"));
+                refusals += 1;
+            }
+        }
+    }
+    assert!(refusals >= 2, "{refusals}");
 }
 
 #[test]

@@ -62,7 +62,7 @@ fn assert_private(path: &Path) {
 /// Adds a participant with a distinctive name to a room, ends the room, and waits until the name is
 /// erased from the file.
 #[cfg(unix)]
-fn end_room_with_guest(host: &Host, name: &str) {
+pub(super) fn end_room_with_guest(host: &Host, name: &str) {
     let mut presenter = host.connect();
     presenter.send(&ToHost::Open { version: 1, token: token(50) });
     let mut guest = host.connect();

@@ -301,7 +301,9 @@ fn copy_rooms(source: &Database, target: &Database) -> Result<(), redb::Error> {
             entries.insert(key.value(), text.value())?;
         }
     }
-    Ok(transaction.commit()?)
+    transaction.commit()?;
+    // redb silently drops a damaged last commit, so the one with all the rooms must not be the last.
+    Ok(target.begin_write()?.commit()?)
 }
 
 /// Makes a file's directory entry durable. Errors are ignored because Windows and some network file
