@@ -257,6 +257,30 @@ fn changing_an_option_checks_the_trace_again() {
     accessibility::check_now(&page, "with the trace options");
 }
 
+#[test]
+fn a_lost_log_gets_a_warning_until_the_user_selects_etcd() {
+    let page = Page::open("seed=7&speed=1000");
+    let lines = r#"{"server":1,"event":"commit","term":1,"log":[1],"commit":1}
+{"server":1,"event":"restart","term":1,"log":[],"commit":0}"#;
+    drop_file(&page, lines);
+    let warning = "return !!document.querySelector('[data-warning=restart-loses-entries]');";
+    page.until("the warning is shown", |page| page.script(warning, &[]));
+    let click = "document.querySelector(`.trace-options ${arguments[0]}`).click(); return true;";
+    page.script::<bool>(click, &[json!("summary")]);
+    for (option, count, verdict, warns) in [
+        ("pre-vote", 7, "trace ok", true),
+        ("etcd", 6, "trace 1", false),
+        ("etcd", 7, "trace ok", false),
+    ] {
+        page.script::<bool>(click, &[json!(format!("[name={option}]"))]);
+        page.until("the trace is checked again", |page| {
+            page.body().contains(t!("trace-options", count = count, all = 8))
+                && status(page) == verdict
+                && page.script::<bool>(warning, &[]) == warns
+        });
+    }
+}
+
 /// Returns the labels of the diagram's rows.
 fn rows(page: &Page) -> Vec<String> {
     let rows = "return [...document.querySelectorAll('.trace-diagram [role=option]')].map((it) => it.ariaLabel);";

@@ -4,7 +4,7 @@ use std::fs;
 use std::path::{Path, PathBuf};
 
 use anyhow::{Result, anyhow};
-use observed::{PatternSet, TraceError, TraceOptions, TraceReader, decode_text};
+use observed::{PatternSet, TraceError, TraceOption, TraceOptions, TraceReader, decode_text};
 use text::Texts;
 
 use crate::input::read_error;
@@ -30,7 +30,7 @@ pub struct CheckArguments {
     /// Raft extensions to allow: all, none, or a comma-separated list of pre-vote, no-op, batches,
     /// snapshots, single-server, joint-consensus, check-quorum, etcd. Overrides the trace's header
     #[arg(long, value_name = "NAMES", value_parser = parse_options)]
-    options: Option<TraceOptions>,
+    options: Option<(TraceOptions, bool)>,
     /// Compare the trace with this one instead of checking it
     #[arg(long, value_name = "FILE")]
     pub(super) compare: Option<PathBuf>,
@@ -66,21 +66,25 @@ On Ctrl-C, `check -` reports on what it has read and exits with 130.";
 impl CheckArguments {
     /// Returns a reader with the requested patterns and options.
     pub(super) fn reader(&self) -> Result<TraceReader> {
-        let Some(path) = &self.patterns else {
-            return Ok(TraceReader::default().with_options(self.options));
+        let (options, names_etcd) = self.options.unzip();
+        let configured = |reader: TraceReader| {
+            reader.with_options(options).expecting_etcd(names_etcd == Some(true))
         };
+        let Some(path) = &self.patterns else { return Ok(configured(TraceReader::default())) };
         let text = decode_text(&fs::read(path).map_err(|error| read_error(path, error))?);
         let patterns = match self.files.len() {
             1 => PatternSet::of(&text),
             _ => PatternSet::for_server_files(&text),
         };
         let patterns = patterns.map_err(|error| error_in_file(path, &error))?;
-        Ok(TraceReader::with_patterns(patterns).with_options(self.options))
+        Ok(configured(TraceReader::with_patterns(patterns)))
     }
 }
 
-fn parse_options(names: &str) -> Result<TraceOptions, String> {
-    TraceOptions::of(names).map_err(|reason| reason.sentence(&Texts::english()))
+/// Returns the options in a list, and whether it names `etcd`.
+fn parse_options(names: &str) -> Result<(TraceOptions, bool), String> {
+    let options = TraceOptions::of(names).map_err(|reason| reason.sentence(&Texts::english()))?;
+    Ok((options, TraceOption::Etcd.is_named_in(names)))
 }
 
 /// Formats an error as `file:line: message`.

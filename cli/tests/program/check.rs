@@ -338,6 +338,31 @@ fn command_line_options_override_the_header() {
 }
 
 #[test]
+fn a_lost_log_gets_a_warning_unless_the_options_name_etcd() {
+    let lines = r#"{"server":1,"event":"commit","term":1,"log":[1],"commit":1}
+{"server":1,"event":"restart","term":1,"log":[],"commit":0}"#;
+    let trace = file("lost-log.jsonl", lines.as_bytes());
+    let check = |options: &[&str]| run_cli(&[&["check", &trace], options].concat());
+    let output = check(&[]);
+    assert_eq!(output.code, Some(0));
+    assert!(
+        output.err.contains(":2: warning: server 1 loses its log from entry 1 on"),
+        "{}",
+        output.err
+    );
+    assert_eq!(check(&["--options", "all"]).err, output.err);
+
+    let advice = output.err.split('`').find(|part| part.starts_with("--options "));
+    let advice: Vec<&str> = advice.expect("the warning gives the options").split(' ').collect();
+    let strict = check(&advice);
+    assert!(strict.code == Some(1) && !strict.err.contains("warning"), "{}", strict.err);
+    for names in ["etcd".to_owned(), "all, etcd".to_owned(), format!("{},etcd", advice[1])] {
+        let output = check(&["--options", &names]);
+        assert!(output.code == Some(0) && !output.err.contains("warning"), "{}", output.err);
+    }
+}
+
+#[test]
 fn a_trace_without_usable_data_exits_with_2() {
     let trace = br#"{"server":1,"event":"BecameLeader","epoch":3}"#;
     let output = run_cli_with_input(&["check", "-", "--format", "json"], trace);

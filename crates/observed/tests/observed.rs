@@ -15,6 +15,7 @@ mod observed {
     mod order;
     mod other_systems;
     mod patterns;
+    mod restarts;
     mod rules;
     mod run;
     mod simulator;

@@ -11,8 +11,8 @@ use std::rc::Rc;
 use gloo_events::EventListener;
 use js_sys::{Array, Uint8Array};
 use observed::{
-    ObservedMoment, ObservedRun, ReadRequest, SNIFF_BYTES, TraceChunk, TraceOptions, decode_prefix,
-    is_known,
+    ObservedMoment, ObservedRun, ReadRequest, SNIFF_BYTES, TraceChunk, TraceOption, TraceOptions,
+    decode_prefix, is_known,
 };
 use text::{Texts, key};
 use wasm_bindgen::JsCast;
@@ -34,6 +34,8 @@ pub struct SharedRun {
     pub(crate) patterns: Option<Rc<str>>,
     /// The options that the user has chosen. They override those in the trace.
     options: Option<TraceOptions>,
+    /// Whether the user has selected `etcd`, as opposed to leaving it selected.
+    expects_etcd: bool,
 }
 
 impl SharedRun {
@@ -44,6 +46,7 @@ impl SharedRun {
             files: files.iter().cloned().map(Blob::from).collect(),
             patterns,
             options: None,
+            expects_etcd: false,
         }
     }
 
@@ -55,13 +58,15 @@ impl SharedRun {
             files: file.into_iter().collect(),
             patterns: None,
             options: None,
+            expects_etcd: false,
         }
     }
 
     /// Returns an empty trace for the same files, so that they can be read again with these
     /// options.
     pub(crate) fn with_options(&self, options: TraceOptions) -> Self {
-        Self { run: Rc::default(), options: Some(options), ..self.clone() }
+        let expects_etcd = self.expects_etcd || !self.options().has(TraceOption::Etcd);
+        Self { run: Rc::default(), options: Some(options), expects_etcd, ..self.clone() }
     }
 
     /// Returns the options in effect.
@@ -189,8 +194,8 @@ impl TraceWorker {
     fn start(run: &SharedRun, status: &Callback<ReadStatus>) -> Option<Self> {
         let patterns = run.patterns.as_deref().map(str::to_owned);
         let request = ReadRequest { patterns, options: run.options }.pack();
-        let request =
-            Array::of2(&run.files.iter().collect::<Array>(), &Uint8Array::from(&request[..]));
+        let files = run.files.iter().collect::<Array>();
+        let request = Array::of3(&files, &Uint8Array::from(&request[..]), &run.expects_etcd.into());
         let worker = start_worker(TRACE_WORKER)?;
         let on_message = {
             let (receiver, run, status) = (worker.clone(), run.run.clone(), status.clone());

@@ -20,7 +20,8 @@ const FIRST_PIECE_MS: f64 = 20.0;
 const PIECE_MS: f64 = 250.0;
 
 /// Runs the worker. It posts `null` to signal that it is ready, and waits for the page to send the
-/// files and a [`ReadRequest`]. It then posts the serialized pieces, or `false` if it fails.
+/// files, a [`ReadRequest`] and whether the user has selected `etcd`. It then posts the serialized
+/// pieces, or `false` if it fails.
 pub(crate) fn run(scope: &DedicatedWorkerGlobalScope) {
     let page = scope.clone();
     let listener = EventListener::new(scope, "message", move |event| {
@@ -38,6 +39,7 @@ pub(crate) fn run(scope: &DedicatedWorkerGlobalScope) {
 fn read(page: &DedicatedWorkerGlobalScope, request: &Array) -> Option<()> {
     let files = Array::from(&request.get(0));
     let reader = ReadRequest::unpack(&Uint8Array::new(&request.get(1)).to_vec())?.reader()?;
+    let reader = reader.expecting_etcd(request.get(2).is_truthy());
     let slice_bytes = SLICE_BYTES / files.length().max(1) as usize;
     let open = |file: JsValue| {
         let name = file.dyn_ref().map(File::name).unwrap_or_default();

@@ -251,6 +251,7 @@ trace-restart-term = server { $server } loses its term in a restart, going from 
 trace-restart-vote = server { $server } forgets its vote for { $before } in term { $term } when it restarts; votedFor must be persisted
 trace-restart-other-vote = server { $server } restarts with a vote for { $after } in term { $term }, but it had voted for { $before }; votedFor must be persisted
 trace-restart-log = server { $server } loses its log from entry { $entry } on in a restart; the log must be persisted
+trace-restart-excused = server { $server } loses its log from entry { $entry } on in a restart, which is correct only if it was still writing those entries. The `etcd` option allows that. To check without it, clear it under Options on the page, or pass `--options { $options }`
 trace-restart-snapshot = server { $server } restarts without its snapshot of the entries up to { $entry }; the snapshot’s last index must be persisted
 trace-rule-only-leader-sends = Only the leader of a term sends AppendEntries in that term.
 trace-rule-candidate-steps-down = A candidate becomes a follower when it hears from the leader of its term.

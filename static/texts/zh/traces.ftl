@@ -228,6 +228,7 @@ trace-restart-term = 服务器 { $server } 重启时丢失了任期，从 { $bef
 trace-restart-vote = 服务器 { $server } 重启时丢失了任期 { $term } 投给 { $before } 的选票；votedFor 必须持久化
 trace-restart-other-vote = 服务器 { $server } 重启后在任期 { $term } 的投票是 { $after }，而它原本投给了 { $before }；votedFor 必须持久化
 trace-restart-log = 服务器 { $server } 重启时丢失了从条目 { $entry } 起的日志；日志必须持久化
+trace-restart-excused = 服务器 { $server } 重启时丢失了从条目 { $entry } 起的日志；只有当时这些条目尚未写完，这才是正确的。`etcd` 选项允许这种丢失。要在不启用它的情况下检查，请在页面的“选项”中取消勾选，或传入 `--options { $options }`
 trace-restart-snapshot = 服务器 { $server } 重启时丢失了到条目 { $entry } 为止的快照；快照的最后索引必须持久化
 trace-rule-only-leader-sends = 只有任期的领导者才在该任期发送 AppendEntries。
 trace-rule-candidate-steps-down = 候选人收到本任期领导者的消息后成为跟随者。

@@ -14,11 +14,12 @@ use super::omitted;
 use super::operators::OperatorView;
 use super::report::Coverage;
 use super::rules::{
-    ANY_ACTION, ANY_OPTION, APPLY_IN_ORDER, CANDIDATE_STEPS_DOWN, MESSAGE_WAS_SENT,
-    ONLY_LEADER_SENDS, RULES, RaftRule, checks,
+    ANY_ACTION, ANY_OPTION, APPLY_IN_ORDER, CANDIDATE_STEPS_DOWN, LOG_PERSISTED, MESSAGE_WAS_SENT,
+    ONLY_LEADER_SENDS, RULES, RaftRule, STATE_MACHINE_SAFETY, checks,
 };
 use super::stalls::Stalls;
 use super::states::MAX_STATES;
+use super::unwritten;
 use crate::format::{Applied, LineContent, MAX_NAMES, Notice};
 use crate::model::location::Position;
 use crate::model::observation::{FinalState, Observation, ObservedEvent, ObservedState};
@@ -133,6 +134,8 @@ pub struct TraceChecker {
     /// the rules that would otherwise report the same violation again for every message.
     reported: BTreeSet<(&'static str, String, Option<u64>)>,
     pub(super) coverage: Coverage,
+    /// The warning about the latest restart whose loss only the `etcd` option excuses.
+    pub(super) excused_loss: Option<TraceReason>,
 }
 
 impl TraceChecker {
@@ -284,6 +287,7 @@ impl TraceChecker {
             _ => {}
         }
         known.track_written_commits(&self.cluster);
+        let lost = unwritten::track(known, observation, self.cluster.is_complete);
         if *event == ObservedEvent::Restarted && self.cluster.options.has(TraceOption::Etcd) {
             known.forget_unwritten(after, &self.cluster);
         }
@@ -295,6 +299,12 @@ impl TraceChecker {
         let step =
             ObservedStep { server, event, before, after, change, cluster, unexplained, others };
         let violations = evaluate_rules(&step, &mut self.coverage);
+        let reports_loss = |(_, violation): &(Position, TraceViolation)| {
+            [LOG_PERSISTED, STATE_MACHINE_SAFETY, ANY_ACTION].contains(&violation.rule.name)
+        };
+        if let Some(entry) = lost.filter(|_| !violations.iter().any(reports_loss)) {
+            self.excused_loss = unwritten::warning(server, entry, self.cluster.options);
+        }
         self.stalls.observe(&step);
         if self.cluster.line.system.is_some() {
             self.operator_view.observe(&step);

@@ -8,6 +8,7 @@ use std::rc::Rc;
 use super::applied::AppliedEntries;
 use super::disk::KnownDisk;
 use super::states::PossibleStates;
+use super::unwritten::LoggedCommits;
 use crate::format::{Applied, SnapshotRequest, SnapshotStep, System};
 use crate::model::location::Position;
 use crate::model::observation::{
@@ -41,6 +42,7 @@ pub(crate) struct KnownServer {
     /// The term of the line that last raised `committed`.
     commit_term: Option<u64>,
     pub(crate) disk: KnownDisk,
+    pub(crate) logged: LoggedCommits,
     /// The index up to which the server's committed entries have been compared with those of the
     /// other servers.
     pub(crate) compared_up_to: u64,
@@ -523,6 +525,7 @@ impl KnownServer {
             committed_in_log: self.committed_in_log,
             commit_term: self.commit_term,
             disk: self.disk.clone(),
+            logged: self.logged,
             compared_up_to: self.compared_up_to,
             ..Self::default()
         };

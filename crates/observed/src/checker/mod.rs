@@ -24,4 +24,5 @@ pub(crate) mod session;
 mod snapshots;
 mod stalls;
 pub(crate) mod states;
+mod unwritten;
 mod voting;

@@ -91,6 +91,8 @@ pub(super) const ONLY_LEADER_SENDS: &str = "only-leader-sends";
 pub(super) const CANDIDATE_STEPS_DOWN: &str = "candidate-steps-down";
 pub(super) const APPLY_IN_ORDER: &str = "apply-in-order";
 pub(super) const MESSAGE_WAS_SENT: &str = "message-was-sent";
+pub(super) const LOG_PERSISTED: &str = "log-persisted";
+pub(super) const STATE_MACHINE_SAFETY: &str = "state-machine-safety";
 const APPEND_ENTRIES: &str = "append-entries";
 
 /// The parts of a rule that belong to another section of the paper or another lesson. A clause has
@@ -264,7 +266,7 @@ pub static RULES: [RaftRule; 32] = [
         log_matching,
     ),
     rule(
-        ("log-persisted", "§5.3", "restart"),
+        (LOG_PERSISTED, "§5.3", "restart"),
         key!("trace-rule-log-persisted"),
         needs::RESTART_LOG,
         log_persisted,
@@ -294,7 +296,7 @@ pub static RULES: [RaftRule; 32] = [
         leader_completeness,
     ),
     rule(
-        ("state-machine-safety", "§5.4.3", "state-machine-safety"),
+        (STATE_MACHINE_SAFETY, "§5.4.3", "state-machine-safety"),
         key!("trace-rule-state-machine-safety"),
         needs::COMMITTED_TWICE,
         state_machine_safety,

@@ -27,6 +27,9 @@ const MAX_UNKNOWN_NAMES: usize = 20;
 /// The number of runs whose elections are summarized. A TiKV log has thousands of regions.
 const MAX_SUMMARIZED_RUNS: usize = 4;
 
+/// The kind of the warning about restarts that lose entries, which only the `etcd` option allows.
+const EXCUSED_LOSS: &str = "restart-loses-entries";
+
 /// A violation and its location in a trace, which may span several files and runs.
 #[derive(Clone, Debug)]
 #[non_exhaustive]
@@ -56,6 +59,7 @@ pub(crate) struct Session {
     main_group: Option<(String, bool)>,
     is_merged: bool,
     is_complete: bool,
+    expects_etcd: bool,
     /// Maps a warning's kind and subject (such as a field name) to its index in the report.
     warning_indexes: BTreeMap<(&'static str, String), usize>,
     /// The index of the run that the latest event belongs to.
@@ -80,6 +84,7 @@ impl Session {
         let (metadata, location) =
             (&content.metadata, TraceLocation { file: origin.file, line: origin.number });
         self.is_complete |= metadata.is_complete;
+        self.expects_etcd |= metadata.expects_etcd || metadata.system.is_some();
         self.summary.options = metadata.options.unwrap_or(self.summary.options);
         self.report.lines += usize::from(metadata.counts_as_line);
         self.report.system = self.report.system.or(metadata.system);
@@ -127,6 +132,11 @@ impl Session {
         }
         if run.test.is_none() {
             run.test = metadata.test_name.as_deref().map(str::to_owned);
+        }
+        if let Some(reason) = checker.excused_loss.take().filter(|_| !self.expects_etcd) {
+            let warning = TraceWarning::new(EXCUSED_LOSS, Some(location), reason);
+            let (place, run) = (Some(self.summary.lines - 1), Some(self.run));
+            self.warn(EXCUSED_LOSS, String::new(), TraceWarning { place, run, ..warning });
         }
         let finding = |(at, violation): (Position, TraceViolation)| TraceFinding {
             breach: violation,

@@ -83,7 +83,7 @@ impl EtcdTraceFormat {
         let (used_options, is_ready) = (used_options(&event), event.name == "Ready");
         let mut content =
             LineContent { time: ts.as_ref().map(unquoted), ..observations(event).into() };
-        content.metadata.used_options = used_options;
+        (content.metadata.used_options, content.metadata.expects_etcd) = (used_options, true);
         if let [Observation { server, event, state }] = &mut content.observations[..] {
             if is_ready {
                 let (term, voted_for) = (state.term, state.voted_for.clone());

@@ -46,6 +46,8 @@ pub(crate) struct LineMetadata {
     pub(crate) is_complete: bool,
     /// The options enabled from here on.
     pub(crate) options: Option<TraceOptions>,
+    /// Whether the user or the format has asked for the `etcd` option, which is also on by default.
+    pub(crate) expects_etcd: bool,
     /// The extensions that the line's role or message type implies, such as pre-vote.
     pub(crate) used_options: Vec<TraceOption>,
     /// The reply that this step sends, if the format does not log replies on lines of their own.

@@ -305,6 +305,7 @@ fn header(fields: &Fields) -> Result<LineMetadata, TraceReason> {
     Ok(LineMetadata {
         is_complete: fields.json("complete") == Some(&Value::Bool(true)),
         options: names.as_deref().map(TraceOptions::of).transpose()?,
+        expects_etcd: names.as_deref().is_some_and(|names| TraceOption::Etcd.is_named_in(names)),
         ..LineMetadata::default()
     })
 }

@@ -41,6 +41,13 @@ impl TraceOption {
         self.name_and_description().0
     }
 
+    /// Returns whether a list for [`TraceOptions::of`] names this option. `all` names none.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn is_named_in(self, names: &str) -> bool {
+        names.split(',').any(|name| name.trim() == self.name())
+    }
+
     /// Returns the key of the option's description in the translation catalog.
     #[must_use]
     pub fn description_key(self) -> Key {

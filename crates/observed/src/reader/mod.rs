@@ -47,19 +47,27 @@ pub(crate) type FileError = (usize, TraceError);
 pub struct TraceReader {
     description: Option<PatternSet>,
     options: Option<TraceOptions>,
+    expects_etcd: bool,
 }
 
 impl TraceReader {
     /// Creates a reader that parses a plain-text log with these patterns.
     #[must_use]
     pub fn with_patterns(description: PatternSet) -> Self {
-        Self { description: Some(description), options: None }
+        Self { description: Some(description), ..Self::default() }
     }
 
     /// Overrides the options that the trace declares, unless `options` is `None`.
     #[must_use]
     pub fn with_options(self, options: Option<TraceOptions>) -> Self {
         Self { options, ..self }
+    }
+
+    /// Sets whether the user has named the `etcd` option, and so needs no warning about what it allows.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn expecting_etcd(self, expects_etcd: bool) -> Self {
+        Self { expects_etcd, ..self }
     }
 
     /// Starts reading the files of a trace.
@@ -86,7 +94,8 @@ impl TraceReader {
             source.lines.clock = start.unwrap_or_default().0;
         }
         let duplicates = Duplicates::default();
-        Ok(TraceLines { sources, duplicates, bytes, options: self.options, description })
+        let Self { options, expects_etcd, .. } = self;
+        Ok(TraceLines { sources, duplicates, bytes, options, expects_etcd, description })
     }
 }
 
@@ -186,6 +195,7 @@ pub(crate) struct TraceLines<'a> {
     bytes: Rc<Cell<u64>>,
     /// The options that override the trace's own.
     options: Option<TraceOptions>,
+    expects_etcd: bool,
     /// The user's patterns. At the end of the trace, we report the ones that never matched and set
     /// this to `None`.
     description: Option<Rc<PatternSet>>,
@@ -204,6 +214,7 @@ impl TraceLines<'_> {
         let mut line = self.earliest()?.or_else(|| self.unused_patterns());
         if let Some((_, content)) = &mut line {
             content.metadata.options = self.options.or(content.metadata.options);
+            content.metadata.expects_etcd |= self.expects_etcd;
         }
         Ok(line)
     }

@@ -177,7 +177,7 @@ proptest! {
 }
 
 /// Generates runs in which servers often crash before a disk write ends.
-fn runs_with_slow_disks() -> impl Strategy<Value = Schedule> {
+pub(super) fn runs_with_slow_disks() -> impl Strategy<Value = Schedule> {
     let outages = prop::collection::vec(prop::option::weighted(0.4, 0..1_000_usize), 120);
     (leader_churn(40..120), outages).prop_map(|(mut schedule, outages)| {
         schedule.settings.disk_us = Some((5_000, 60_000));
@@ -209,7 +209,7 @@ fn first_lost_entry(lines: impl Iterator<Item = Observation>) -> Option<String> 
     Some(format!("{}: {}", lost.rule.name, lost.sentence(&Texts::english())))
 }
 
-fn trace_of(schedule: &Schedule) -> Vec<Observation> {
+pub(super) fn trace_of(schedule: &Schedule) -> Vec<Observation> {
     let (mut cluster, mut lines) = (schedule.cluster(), Vec::new());
     for action in &schedule.actions {
         action.apply(&mut cluster, &mut Vec::new(), &mut |cluster, events| {
