@@ -329,6 +329,9 @@ impl RoomState {
         match is_disconnected {
             true => self.tab.get().connection.outage().or(Some(key!("room-lost"))),
             false if was_superseded() => Some(key!("room-not-conducting")),
+            false if self.session().is_some_and(|session| session.has_failed_replay()) => {
+                Some(key!("room-replay-failed"))
+            }
             false if self.session().is_some_and(|it| it.has_diverged()) => {
                 Some(key!("room-differs"))
             }

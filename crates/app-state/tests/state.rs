@@ -37,6 +37,7 @@ mod state {
     mod slips;
     mod start;
     mod steps;
+    mod stored_stage;
     mod story;
     mod travel;
     mod two_pages;

@@ -50,5 +50,6 @@ pub use attachments::{AttachedLesson, AttachedScript, Attachments, ScriptStep};
 pub use export::to_script;
 pub use replay::{
     Cause, Fidelity, Opened, RULES_VERSION, ReplayWarning, SkippedCommand, outcome_checksum,
+    retime_room_run,
 };
 pub use saved::{MAX_NAME_BYTES, Saved, Shown, View};

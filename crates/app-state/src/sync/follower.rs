@@ -14,8 +14,11 @@ use lesson::Lesson;
 use raft::{MAX_SERVERS, ServerId, ServerSet};
 use room::{GroupView, Room, RoomGroup, RunText};
 use script::Sentence;
+use share::file::MAX_FILE_WORK;
 use share::lines::{CommandLines, read_header};
 use share::link::LinkError;
+use share::retime_room_run;
+use text::key;
 
 use super::mirror::{discard_run, mirror_lesson, mirror_run, mirror_seats};
 use super::writer::{STEP_KEYWORD, checksum};
@@ -32,6 +35,8 @@ pub struct RunMirror {
     /// answer.
     answered: Option<PromptId>,
     divergence: Option<Divergence>,
+    /// The warning that the presenter has yet to see, if the last takeover changed the room's run.
+    pub(super) warning: Option<Sentence>,
     /// The room's custom lesson.
     pub(super) custom_lesson: Option<Rc<Lesson>>,
 }
@@ -115,17 +120,18 @@ impl RunMirror {
     ) -> Result<AppState, MirrorError> {
         let mut state = state.clone();
         state.room.enter_standby();
-        let Some(table @ RoomGroup { shown: published, .. }) = room.tables.get(usize::from(number))
-        else {
+        let table = room.tables.get(usize::from(number));
+        let Some(table) = table.filter(|table| !table.run.beginning.is_empty()) else {
             return Ok(state);
         };
+        let published = &table.shown;
         let run = self.mirror(&mut state, table)?;
         let prompted = published.waits.split(' ').next().unwrap_or_default();
         let mut servers = (1..=MAX_SERVERS).filter_map(ServerId::new);
         let prompted = servers.find(|server| server.to_string() == prompted);
         // A lesson can open a prompt for a server that no participant plays.
         let seats = prompted.into_iter().fold(seats_at(room, number), ServerSet::with);
-        let command = pending_command(&run, &published.waits, seats)?;
+        let command = pending_command(&run, &published.waits, seats).unwrap_or_default();
         state.playback.set_resumes(published.resumes);
         mirror_lesson(&mut state, published.lesson.as_deref(), self.custom_lesson.as_ref());
         mirror_seats(&mut state, seats, command.as_ref());
@@ -133,19 +139,36 @@ impl RunMirror {
     }
 
     /// Makes this tab the room's conductor and returns its new state. The tab first moves to the
-    /// room's position, and then applies the actions that it queued on standby.
-    ///
-    /// # Errors
-    /// Fails if the run cannot be parsed or replayed, in which case the tab cannot conduct.
-    pub fn take_over(
-        &mut self,
-        state: &AppState,
-        room: &Room,
-        number: u8,
-    ) -> Result<AppState, MirrorError> {
+    /// room's position, and then applies the actions that it queued on standby. This succeeds
+    /// whatever the room contains.
+    #[must_use]
+    pub fn take_over(&mut self, state: &AppState, room: &Room, number: u8) -> AppState {
         let mut state = state.clone();
         state.room.stop_following();
-        Ok(self.stand_by(&state, room, number)?.into_conductor())
+        let mirrored = self.stand_by(&state, room, number);
+        // From here on, this tab's run is authoritative, so a mismatch would never be detected again.
+        let differs = self.divergence == Some(Divergence::Persistent);
+        self.warning = differs.then(|| Sentence::of(key!("room-replay-differs")));
+        let recover = |error| self.recover(state, &room.tables[usize::from(number)], &error);
+        mirrored.unwrap_or_else(recover).into_conductor()
+    }
+
+    /// Adopts a best-effort replay of a run that cannot be mirrored. If that fails too, the tab keeps
+    /// its own run. The room's lesson stays open in both cases.
+    fn recover(&mut self, mut state: AppState, table: &RoomGroup, error: &MirrorError) -> AppState {
+        state.room.enter_standby();
+        let mut shown = table.shown.clone();
+        let retimed = self.parse(&table.run).ok().and_then(|run| {
+            let (run, warning) =
+                retime_room_run(&run, (&mut shown.place, &mut shown.at_us), MAX_FILE_WORK)?;
+            let can_be_followed = run.moments <= MAX_RESTORED_MOMENTS;
+            (can_be_followed && mirror_run(&mut state, &run, &shown).is_ok()).then_some(warning)
+        });
+        let replaced =
+            || Sentence::with(key!("room-run-replaced"), [("reason", error.sentence().into())]);
+        self.warning = Some(retimed.unwrap_or_else(replaced));
+        mirror_lesson(&mut state, shown.lesson.as_deref(), self.custom_lesson.as_ref());
+        state
     }
 
     /// Marks the current prompt as answered, so that it does not reopen before the conductor has

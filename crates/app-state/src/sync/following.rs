@@ -91,11 +91,12 @@ impl Following {
             custom.or_else(|| state.lessons.curriculum().catalog.get(&shown.name))
         });
         let update = Some((group.number, seat, lesson.is_some()));
-        let is_exploring = self.mirrored.is_some() && state.room().presenter_time().is_none();
+        let has_followed = self.mirrored.is_some() && self.error.is_none();
+        let is_exploring = has_followed && state.room().presenter_time().is_none();
         // A vote in a lesson shows the servers of the presenter's run.
         let needs_run =
             room.poll.as_ref().is_some_and(|it| !it.is_challenge()) && room.exam_number().is_none();
-        let is_called_back = is_exploring && needs_run && self.error.is_none();
+        let is_called_back = is_exploring && needs_run;
         if (is_exploring || self.mirrored == update) && !is_called_back {
             return None;
         }

@@ -13,8 +13,6 @@ use cluster::Cluster;
 use lesson::{FROM_A_FILE, Lesson};
 use raft::Micros;
 use room::{Client, Room, RoomAction};
-use script::Sentence;
-use text::key;
 
 use super::activity::Activity;
 use super::conductor::Conductor;
@@ -125,7 +123,7 @@ impl Presenting {
     }
 
     /// Catches up with a room that has made this tab its conductor. Returns `None` if the tab has
-    /// caught up or cannot do so. It has no access to the client, so nothing is published meanwhile.
+    /// caught up. It has no access to the client, so nothing is published meanwhile.
     pub(super) fn catch_up(
         &mut self,
         room: &Room,
@@ -133,11 +131,8 @@ impl Presenting {
         now_ms: u64,
     ) -> Option<Vec<Action>> {
         self.lacks_lessons |= matches!(state.ui().notice(), Some(Notice::NoLessons));
-        if self.conducts() {
-            return None;
-        }
-        let actions = self.stand_by(room, state, !self.awaits_lessons(room, state), now_ms);
-        (!actions.is_empty() || !self.has_sync_error()).then_some(actions)
+        (!self.conducts())
+            .then(|| self.stand_by(room, state, !self.awaits_lessons(room, state), now_ms))
     }
 
     /// Returns the index of the group on the stage, or `None` if this tab is not the conductor.
@@ -263,6 +258,13 @@ impl Presenting {
         for action in room_actions {
             client.submit(action);
         }
+        // Any other action would dismiss the notice.
+        if actions.is_empty()
+            && let Some(warning) =
+                self.groups.iter_mut().find_map(|group| group.follower.warning.take())
+        {
+            actions.push(UiAction::Notify(Notice::Replay { warning, skipped_branches: 0 }).into());
+        }
         actions
     }
 
@@ -280,7 +282,6 @@ impl Presenting {
         if self.shown != usize::from(room.stage) {
             return self.show(room.stage.into(), state).into_iter().collect();
         }
-        let mut has_taken_over = takes_over;
         let mut actions = Vec::new();
         for (number, group) in (0..).zip(&mut self.groups) {
             let last = room.tables.get(usize::from(number)).map_or(0, |group| group.number);
@@ -294,11 +295,10 @@ impl Presenting {
             let hidden = group.hidden.take().map(|hidden| hidden.with_ui_of(state));
             let group_state = hidden.as_ref().unwrap_or(state);
             let next = match takes_over {
-                true => group.follower.take_over(group_state, room, number),
+                true => Ok(group.follower.take_over(group_state, room, number)),
                 false => group.follower.stand_by(group_state, room, number),
             };
             group.replay_failed = next.is_err();
-            has_taken_over &= next.is_ok();
             (group.conductor, group.last_tick_ms) = (Conductor::new(number), now_ms);
             match (hidden, next) {
                 (None, Ok(mut mirrored)) => {
@@ -323,14 +323,8 @@ impl Presenting {
                 (hidden, Err(_)) => group.hidden = hidden,
             }
         }
-        if has_taken_over {
+        if takes_over {
             self.role = Role::TakingOver;
-        }
-        // Warn now if this tab's replay differs from the previous conductor's run. From here on,
-        // this tab's runs are authoritative, so the mismatch would never be detected again.
-        if has_taken_over && self.has_mismatch() {
-            let warning = Sentence::of(key!("room-replay-differs"));
-            actions.push(UiAction::Notify(Notice::Replay { warning, skipped_branches: 0 }).into());
         }
         actions
     }
@@ -344,14 +338,14 @@ impl Presenting {
         while self.groups.len() <= last {
             let number = self.groups.len();
             let nth = u8::try_from(number).unwrap_or(u8::MAX);
+            let mut follower = RunMirror::default();
             let hidden = (number != self.shown).then(|| {
                 let copy = state.off_screen().after(ClockAction::Animate(false));
-                let published = RunMirror::default().take_over(&copy, room, nth);
-                published.unwrap_or_else(|_| copy.into_conductor())
+                follower.take_over(&copy, room, nth)
             });
             self.groups.push(PresentedGroup {
                 conductor: Conductor::new(nth),
-                follower: RunMirror::default(),
+                follower,
                 hidden,
                 last_tick_ms: now_ms,
                 last_seen: None,
@@ -379,21 +373,22 @@ impl Presenting {
         Some(RunAction::Mirror(next.into()).into())
     }
 
-    /// Returns whether some group's run cannot be published or replayed.
+    /// Returns whether some group's run cannot be published.
     pub(super) fn has_sync_error(&self) -> bool {
-        self.groups.iter().any(|it| it.replay_failed || it.conductor.publish_error().is_some())
+        self.groups.iter().any(|it| it.conductor.publish_error().is_some())
+    }
+
+    /// Returns whether this tab is on standby and cannot replay some group's run.
+    pub(super) fn has_failed_replay(&self) -> bool {
+        self.groups.iter().any(|group| group.replay_failed)
     }
 
     /// Returns whether this tab is on standby and its replay keeps diverging from the conductor's
     /// run.
     pub(super) fn has_diverged(&self) -> bool {
-        !self.conducts() && self.has_mismatch()
-    }
-
-    fn has_mismatch(&self) -> bool {
         let has_diverged =
             |it: &PresentedGroup| it.follower.divergence() == Some(Divergence::Persistent);
-        self.groups.iter().any(has_diverged)
+        !self.conducts() && self.groups.iter().any(has_diverged)
     }
 
     /// Returns the index of the group on the stage.

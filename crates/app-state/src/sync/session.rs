@@ -555,10 +555,16 @@ impl Session {
         self.presenting.clusters()
     }
 
-    /// Returns whether some group's run cannot be published or replayed in a presenter's tab.
+    /// Returns whether some group's run cannot be published in a presenter's tab.
     #[must_use]
     pub fn has_sync_error(&self) -> bool {
         self.presenting.has_sync_error()
+    }
+
+    /// Returns whether this is a presenter's tab that must take over before it can show some run.
+    #[must_use]
+    pub fn has_failed_replay(&self) -> bool {
+        self.presenting.has_failed_replay()
     }
 
     /// Returns whether this is a presenter's tab whose replay keeps diverging from the conductor's.

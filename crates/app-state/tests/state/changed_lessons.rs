@@ -83,7 +83,7 @@ fn a_room_keeps_its_run_and_page_even_if_the_presenter_was_exploring() {
     for (saved, progress) in saved_states() {
         for is_left in [false, true] {
             let room = room_showing(&saved, &progress, is_left);
-            let state = RunMirror::default().take_over(&tab, &room, 0).expect("the run is valid");
+            let state = RunMirror::default().take_over(&tab, &room, 0);
             assert_continues(state, &saved, &progress);
         }
     }

@@ -298,7 +298,7 @@ impl ConductedRoom {
     /// Hands the room to another of the presenter's tabs, which knows only the room's state.
     fn switch_conductor(&mut self) {
         let taken = RunMirror::default().take_over(&TestApp::new(5).0, &self.room, 0);
-        self.app = TestApp(taken.expect("the published run is valid"));
+        self.app = TestApp(taken);
         self.conductor = Conductor::new(0);
         self.settle();
     }

@@ -34,7 +34,7 @@ impl TwoTabs {
         let tab = self.tabs[index].clone().after(action);
         self.tabs[index] = if tab.room().wants_to_conduct() {
             (self.conductor, self.writer) = (index, RunWriter::default());
-            self.mirrors[index].take_over(&tab, &self.room, 0).expect("the published run is valid")
+            self.mirrors[index].take_over(&tab, &self.room, 0)
         } else {
             tab
         };
@@ -146,8 +146,7 @@ fn repeated_forward_presses_on_standby_count_once() {
     for _ in 0..5 {
         standby = standby.after(LessonAction::Forward);
     }
-    let standby =
-        both.mirrors[1].take_over(&standby, &both.room, 0).expect("the published run is valid");
+    let standby = both.mirrors[1].take_over(&standby, &both.room, 0);
     both.apply(0, LessonAction::Forward);
     assert_eq!(standby.position(), both.tabs[0].position());
     let steps =
@@ -181,7 +180,7 @@ fn a_room_that_shows_an_older_version_of_a_lesson_keeps_its_run_and_continues() 
         let both = TwoTabs::new([shown.clone(), tab()]);
         both.assert_in_sync();
         let TwoTabs { tabs, mut mirrors, room, .. } = both;
-        let mut state = mirrors[1].take_over(&tabs[1], &room, 0).expect("the run is valid");
+        let mut state = mirrors[1].take_over(&tabs[1], &room, 0);
         assert_eq!(state.forward(), Some(Forward::Return));
         while !state.lessons().is_completed() {
             state = state.after(LessonAction::Forward);

@@ -23,7 +23,9 @@ mod warning;
 
 use cluster::history::{Bookmark, Run, RunError};
 use cluster::{Command, Refusal};
+use raft::Micros;
 use script::Sentence;
+use text::key;
 
 pub use outcome::outcome_checksum;
 use retime::retime;
@@ -146,6 +148,19 @@ pub(crate) fn reconcile(
     };
     *run = adapted;
     Ok(Some(ReplayWarning { stickiness_off, skipped, ..stamp.warning(fidelity) }))
+}
+
+/// Returns the best-effort replay of a room's run, and its warning. Moves the shown `position` and
+/// its time into the new run. A room does not record its rules version, so the cause is a guess.
+#[doc(hidden)]
+pub fn retime_room_run(
+    run: &Run,
+    (position, at): (&mut u64, &mut Micros),
+    max_work: usize,
+) -> Option<(Run, Sentence)> {
+    let (run, skipped) = retime(run, &mut [Waypoint { position, at }], max_work).ok()?;
+    let warning = ReplayWarning { skipped, ..Stamp::UNKNOWN.warning(Fidelity::Retimed) };
+    Some((run, warning.sentence_with_cause(key!("room-earlier-rules"))))
 }
 
 fn checksum(trial: &Trial) -> Option<u32> {

@@ -6,7 +6,7 @@ use std::fmt;
 
 use cluster::Refusal;
 use script::Sentence;
-use text::key;
+use text::{Key, key};
 
 /// The maximum number of skipped commands that a warning quotes. The warning always states how many
 /// were skipped in total.
@@ -69,11 +69,14 @@ impl ReplayWarning {
     /// Returns the warning as a translatable sentence.
     #[must_use]
     pub fn sentence(&self) -> Sentence {
-        let cause = Sentence::of(match self.cause {
+        self.sentence_with_cause(match self.cause {
             Cause::EarlierRules => key!("replay-earlier-rules"),
             Cause::LaterRules => key!("replay-later-rules"),
             Cause::Modified => key!("replay-modified"),
-        });
+        })
+    }
+
+    pub(super) fn sentence_with_cause(&self, cause: Key) -> Sentence {
         let key = match self.fidelity {
             Fidelity::MayDiffer => key!("replay-may-differ"),
             Fidelity::Differs => key!("replay-differs"),
@@ -81,7 +84,7 @@ impl ReplayWarning {
             Fidelity::Retimed => key!("replay-skipped"),
         };
         let parts = [
-            ("cause", cause.into()),
+            ("cause", Sentence::of(cause).into()),
             ("count", self.skipped.len().into()),
             ("commands", self.quote_skipped().into()),
         ];
