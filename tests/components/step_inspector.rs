@@ -240,8 +240,10 @@ fn a_request_is_listed_as_pending() {
     let (state, _) = with_leader(3);
     let state = apply(state, [ClusterAction::Execute(test_support::request("a"))]);
     let (branch, past) = (state.history().branch().clone(), state.past().clone());
-    let rendered =
-        render::fragment(&state, html! { <Clients {branch} {past} pending_count={1} /> });
+    let rendered = render::fragment(
+        &state,
+        html! { <Clients {branch} {past} cluster={state.cluster().clone()} /> },
+    );
     assert_eq!(rendered.all("li.pending").len(), 1);
     assert!(!rendered.has(".step-remark"));
 }
