@@ -5,7 +5,7 @@
 
 use std::rc::Rc;
 
-use crate::model::observation::{ObservedEntryId, ObservedLog};
+use crate::model::observation::{ObservedEntryId, ObservedLog, ObservedState};
 
 /// The entries that a server is known to have persisted.
 #[derive(Clone, Debug, Default)]
@@ -29,5 +29,31 @@ impl KnownDisk {
         let Some((log, term)) = self.log.as_ref().zip(term) else { return 0 };
         let last_term = log.last().map_or(1, |last| last.term);
         if last_term >= term { log.last_index() } else { 0 }
+    }
+}
+
+/// A server's commits as the checker would know them without the `etcd` option, which forgets those
+/// that may not have been written. The indexes mean the same as in `KnownServer`.
+#[derive(Clone, Copy, Debug, Default)]
+pub(crate) struct LoggedCommits {
+    pub(super) committed: u64,
+    pub(super) committed_in_log: u64,
+    pub(super) compared_up_to: u64,
+    /// Whether no line has shown the log since the latest restart.
+    pub(super) awaits_log: bool,
+}
+
+impl LoggedCommits {
+    /// Records a line's state. The entries from `lost` on are forgotten, so a loss counts once.
+    pub(super) fn learn(&mut self, state: &ObservedState, lost: Option<u64>) {
+        let (kept, commit) =
+            (lost.map_or(u64::MAX, |lost| lost - 1), state.commit.unwrap_or_default());
+        self.committed = self.committed.min(kept).max(commit);
+        self.committed_in_log = self.committed_in_log.max(commit);
+        if let Some(log) = &state.log {
+            self.committed_in_log = self.committed.min(log.last_index());
+            self.compared_up_to = self.compared_up_to.min(kept).max(self.committed_in_log);
+            self.awaits_log = false;
+        }
     }
 }

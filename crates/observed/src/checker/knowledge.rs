@@ -6,9 +6,8 @@ use std::mem::{Discriminant, discriminant};
 use std::rc::Rc;
 
 use super::applied::AppliedEntries;
-use super::disk::KnownDisk;
+use super::disk::{KnownDisk, LoggedCommits};
 use super::states::PossibleStates;
-use super::unwritten::LoggedCommits;
 use crate::format::{Applied, SnapshotRequest, SnapshotStep, System};
 use crate::model::location::Position;
 use crate::model::observation::{

@@ -10,33 +10,12 @@ use crate::model::observation::{Observation, ObservedEvent, ObservedLog};
 use crate::model::options::{TraceOption, TraceOptions};
 use crate::model::reason::TraceReason;
 
-/// The values that [`KnownServer`]'s fields of the same names would have without the `etcd` option.
-#[derive(Clone, Copy, Debug, Default)]
-pub(crate) struct LoggedCommits {
-    committed: u64,
-    committed_in_log: u64,
-    compared_up_to: u64,
-    /// Whether no line has shown the log since the latest restart.
-    awaits_log: bool,
-}
-
 /// Records a line. If it is the first to show the log that a restart has loaded, returns the first
 /// lost entry. Call this before [`KnownServer::forget_unwritten`].
 pub(super) fn track(known: &mut KnownServer, line: &Observation, is_complete: bool) -> Option<u64> {
     known.logged.awaits_log |= line.event == ObservedEvent::Restarted;
     let lost = known.logged.awaits_log.then(|| first_lost(known, line, is_complete)).flatten();
-    let (logged, commit) = (&mut known.logged, line.state.commit.unwrap_or_default());
-    if let Some(lost) = lost {
-        logged.committed = logged.committed.min(lost - 1);
-        logged.compared_up_to = logged.compared_up_to.min(lost - 1);
-    }
-    logged.committed = logged.committed.max(commit);
-    logged.committed_in_log = logged.committed_in_log.max(commit);
-    if let Some(log) = &line.state.log {
-        logged.committed_in_log = logged.committed.min(log.last_index());
-        logged.compared_up_to = logged.compared_up_to.max(logged.committed_in_log);
-        logged.awaits_log = false;
-    }
+    known.logged.learn(&line.state, lost);
     lost
 }
 
