@@ -10,16 +10,13 @@ use std::cell::Ref;
 use std::collections::BTreeSet;
 use std::rc::Rc;
 
-use app_state::sync::{
-    Activity, Divergence, Effect, MirrorError, RoomError, Session, is_attempting_challenge,
-};
+use app_state::sync::{Activity, Divergence, Effect, RoomError, Session, is_attempting_challenge};
 use app_state::{AppState, RoomStep};
 use cluster::Cluster;
 use gloo_events::EventListener;
 use gloo_timers::callback::Interval;
 use role_play::{RolePlay, Round};
 use room::{Client, HostError, RoomAction, RoomRefusal, RoomSeat};
-use script::Sentence;
 use text::{Key, key};
 use yew::prelude::*;
 
@@ -355,10 +352,10 @@ impl RoomState {
         self.is_guest() && self.client().is_some_and(|it| is_attempting_challenge(it.room(), state))
     }
 
-    /// Returns the reason why this tab cannot replay the presenter's simulation.
+    /// Returns whether this participant's tab cannot replay the presenter's simulation.
     #[must_use]
-    pub fn replay_error(&self) -> Option<Sentence> {
-        self.session()?.replay_error().map(MirrorError::sentence)
+    pub fn has_replay_error(&self) -> bool {
+        self.session().is_some_and(|session| session.replay_error().is_some())
     }
 
     /// Returns the outcome of the last mismatch between this tab's checksum and the presenter's, if

@@ -30,13 +30,13 @@ pub fn notice(shared: &Shared, room: &RoomState) -> Option<String> {
         return Some(shared.texts.get(key!("room-lost")));
     }
     let reason = room.rejection().map(rejection_text).or_else(|| room.error().map(error_text));
-    let error = room.replay_error().map(|sentence| explain::sentence(&shared.texts, &sentence));
+    let error = room.has_replay_error().then(|| key!("room-replay-waiting"));
     let reason = match room.divergence() {
         Some(Divergence::Persistent) => Some(key!("room-differs")),
         Some(Divergence::Recovered) => reason.or(Some(key!("room-replayed"))),
         None => reason,
     };
-    reason.map(|reason| shared.texts.get(reason)).or(error)
+    reason.or(error).map(|reason| shared.texts.get(reason))
 }
 
 /// Properties of [`Frame`].

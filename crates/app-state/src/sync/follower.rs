@@ -69,18 +69,6 @@ pub enum MirrorError {
     Run(RunError),
 }
 
-impl MirrorError {
-    /// Returns the error as a translatable sentence.
-    #[must_use]
-    pub fn sentence(&self) -> Sentence {
-        match self {
-            Self::InitialState(error) => error.sentence(),
-            Self::Command(sentence) => sentence.clone(),
-            Self::Run(error) => (*error).into(),
-        }
-    }
-}
-
 impl RunMirror {
     /// Returns a copy of `state` that matches the table. If an input is waiting at `seat`, the copy
     /// has a prompt open for it.
@@ -149,13 +137,13 @@ impl RunMirror {
         // From here on, this tab's run is authoritative, so a mismatch would never be detected again.
         let differs = self.divergence == Some(Divergence::Persistent);
         self.warning = differs.then(|| Sentence::of(key!("room-replay-differs")));
-        let recover = |error| self.recover(state, &room.tables[usize::from(number)], &error);
+        let recover = |_| self.recover(state, &room.tables[usize::from(number)]);
         mirrored.unwrap_or_else(recover).into_conductor()
     }
 
     /// Adopts a best-effort replay of a run that cannot be mirrored. If that fails too, the tab keeps
     /// its own run. The room's lesson stays open in both cases.
-    fn recover(&mut self, mut state: AppState, table: &RoomGroup, error: &MirrorError) -> AppState {
+    fn recover(&mut self, mut state: AppState, table: &RoomGroup) -> AppState {
         state.room.enter_standby();
         let mut shown = table.shown.clone();
         let retimed = self.parse(&table.run).ok().and_then(|run| {
@@ -164,9 +152,7 @@ impl RunMirror {
             let can_be_followed = run.moments <= MAX_RESTORED_MOMENTS;
             (can_be_followed && mirror_run(&mut state, &run, &shown).is_ok()).then_some(warning)
         });
-        let replaced =
-            || Sentence::with(key!("room-run-replaced"), [("reason", error.sentence().into())]);
-        self.warning = Some(retimed.unwrap_or_else(replaced));
+        self.warning = retimed.or_else(|| Some(Sentence::of(key!("room-run-replaced"))));
         mirror_lesson(&mut state, shown.lesson.as_deref(), self.custom_lesson.as_ref());
         state
     }
