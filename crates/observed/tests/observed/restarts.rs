@@ -134,6 +134,18 @@ proptest! {
     }
 }
 
+/// Without `etcd`, only `figure-2` reports this loss.
+#[test]
+fn a_complete_trace_needs_no_log_in_the_line_before_the_restart() {
+    let lines = r#"{"server":1,"event":"receive","from":2,"message":{"type":"AppendEntries","term":1,"prevLogIndex":0,"prevLogTerm":0,"entries":[1]},"term":1,"log":[1]}
+{"server":1,"event":"state","term":1}
+{"server":1,"event":"restart","term":1,"log":[]}"#;
+    for (is_complete, count) in [(true, 1), (false, 0)] {
+        let run = ObservedRun::of(&format!("{}\n{lines}", json!({"complete": is_complete})));
+        assert_eq!((run.violations().len(), warnings(&run).len()), (0, count), "{is_complete}");
+    }
+}
+
 #[test]
 fn the_warning_is_given_once_for_all_servers_and_tests() {
     let trace = format!(
