@@ -107,7 +107,7 @@ fn stages() -> impl Strategy<Value = GroupView> {
         "members S1 S4",
         "no such command",
     ]);
-    let act = (0..100_u64, 0..900_000_u64, command)
+    let act = (0..100_u64, prop_oneof![20 => 0..900_000_u64, 1 => Just(u64::MAX)], command)
         .prop_map(|(after, at, command)| format!("{after} {at} {command}"));
     let number = |usual: u64| prop_oneof![4 => Just(usual), 2 => 0..2 * usual, 1 => Just(u64::MAX)];
     let beginning =

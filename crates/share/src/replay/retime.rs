@@ -121,7 +121,7 @@ impl Replayer {
         let target_position =
             self.position + recorded_position.saturating_sub(self.recorded_position);
         self.recorded_position = self.recorded_position.max(recorded_position);
-        let at = at.map(|at| at + self.delay);
+        let at = at.map(|at| at.saturating_add(self.delay));
         loop {
             let is_behind = self.position < target_position;
             let is_due = match at.filter(|_| self.cluster.mode() == Mode::Flow) {
@@ -159,7 +159,7 @@ impl Replayer {
         at: Micros,
     ) -> Result<Result<TimedCommand, Refusal>, ReplayError> {
         if is_mode_change(command) {
-            self.idle_until(at + self.delay);
+            self.idle_until(at.saturating_add(self.delay));
         } else {
             self.recorded_position += 1;
         }
