@@ -269,7 +269,7 @@ fn a_lost_log_gets_a_warning_until_the_user_selects_etcd() {
     page.script::<bool>(click, &[json!("summary")]);
     for (option, count, verdict, warns) in [
         ("pre-vote", 7, "trace ok", true),
-        ("etcd", 6, "trace 1", false),
+        ("etcd", 6, "trace 2", false),
         ("etcd", 7, "trace ok", false),
     ] {
         page.script::<bool>(click, &[json!(format!("[name={option}]"))]);
