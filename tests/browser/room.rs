@@ -419,6 +419,54 @@ fn an_update_from_the_room_does_not_undo_an_action_that_is_still_being_rendered(
     assert_eq!(tablet.count(".logs.large"), 1);
 }
 
+/// A script that disconnects the presenter's page and submits an action in its name.
+const ACT_AS_PRESENTER: &str = "
+    const [, token] = JSON.parse(localStorage.getItem('raft-workshop-room-presenter'));
+    const socket = new WebSocket(`ws://${location.host}/room`);
+    const send = (message) => socket.send(JSON.stringify(message));
+    socket.onopen = () => send({ open: { version: 1, token } });
+    socket.onmessage = (event) => {
+        const { welcome } = JSON.parse(event.data);
+        if (welcome) send({ do: { id: welcome.last_id + 1, act: arguments[0] } });
+    };
+";
+
+#[test]
+fn a_phone_shows_no_cluster_while_it_cannot_replay_the_run() {
+    let host = RoomHost::start();
+    let (presenter, code) = open_room(&host, "servers=3&seed=7");
+    let early = join(&host, &code, "Ann");
+    wait_until_in_sync(&[&presenter, &early]);
+    let shows_cluster = |page: &Page| page.body().contains("S1");
+    assert!(shows_cluster(&early));
+
+    let edit = json!({"beginning": "#r1.nonsense", "keep": 0, "acts": [], "moments": 0});
+    let stage = json!({"show": {"table": 0, "edit": edit, "place": 0, "at_us": 0}});
+    presenter.script::<()>(ACT_AS_PRESENTER, &[stage]);
+    let is_waiting = |page: &Page| page.body().contains(t!("room-replay-waiting"));
+    early.until("the phone is waiting", is_waiting);
+    let late = join(&host, &code, "Bob");
+    late.until("the phone is waiting", is_waiting);
+    for phone in [&early, &late] {
+        assert!(!shows_cluster(phone) && !phone.has("button", t!("room-live")), "{}", phone.body());
+    }
+
+    let question = json!({"page": {"lesson": "terms", "page": 1}});
+    let poll = json!({"ask": {"question": question, "choices": 3, "several": false}});
+    presenter.script::<()>(ACT_AS_PRESENTER, &[poll]);
+    late.until("the poll is open", |page| page.body().contains(t!("room-vote-now")));
+    assert_eq!(late.count(".room-cluster"), 0);
+
+    presenter.go_to("?lang=en");
+    presenter.click(t!("room-resume", code = code));
+    for phone in [&early, &late] {
+        phone.until("the phone shows the cluster", |page| {
+            !is_waiting(page) && page.count(".phone") == 0 && shows_cluster(page)
+        });
+    }
+    wait_until_in_sync(&[&presenter, &early, &late]);
+}
+
 #[test]
 fn reopening_the_link_restores_the_participant() {
     let host = RoomHost::start();

@@ -47,6 +47,9 @@ pub(super) fn full_screen(
         Some(Activity::Game(round)) => html! { <GameScreen key={round} /> },
         Some(Activity::Discussion(_)) => html! { <DiscussionScreen /> },
         Some(Activity::Vote) if !is_prompted => html! { <VoteScreen state={state.clone()} /> },
+        Some(Activity::Stage | Activity::Vote | Activity::Challenge) if room.has_replay_error() => {
+            html! { <WaitingScreen /> }
+        }
         Some(Activity::Stage | Activity::Vote | Activity::Challenge | Activity::Exam(_)) => {
             return None;
         }
@@ -56,6 +59,15 @@ pub(super) fn full_screen(
             { screen }
         </ContextProvider<LanguageChoice>>
     })
+}
+
+/// Renders the lesson page alone, because this tab's cluster is not the room's.
+#[component]
+fn WaitingScreen() -> Html {
+    let shared = use_shared();
+    let room = use_context::<RoomState>().unwrap_or_default();
+    let status = shared.text(key!("room-waiting-for-presenter"));
+    html! { <Frame screen="waiting" seat={lesson_seat(&room)} {status}><SharedPage /></Frame> }
 }
 
 #[derive(Clone, PartialEq, Properties)]
@@ -82,13 +94,14 @@ fn VoteScreen(props: &VoteScreenProps) -> Html {
         None if is_sending => key!("room-vote-sending"),
         None => key!("room-waiting-for-presenter"),
     };
+    let mirrored = (!room.has_replay_error()).then_some(&props.state);
     html! {
         <Frame screen="vote" seat={lesson_seat(&room)} status={shared.text(status)} {is_turn}>
-            if let Some(reply) = reply_screen(&shared, &room, &props.state) {
+            if let Some(reply) = reply_screen(&shared, &room, mirrored) {
                 { reply }
             } else {
                 <SharedPage />
-                { cluster_table(&shared, props.state.cluster()) }
+                { mirrored.map(|state| cluster_table(&shared, state.cluster())) }
             }
         </Frame>
     }

@@ -20,8 +20,12 @@ use crate::ui::prose::prose;
 use crate::ui::shared::Shared;
 
 /// Renders the message, the server's state and the choices, or nothing if the poll is about
-/// something else.
-pub(super) fn reply_screen(shared: &Shared, room: &RoomState, state: &AppState) -> Option<Html> {
+/// something else. `state` is `None` if this tab cannot replay the room's run.
+pub(super) fn reply_screen(
+    shared: &Shared,
+    room: &RoomState,
+    state: Option<&AppState>,
+) -> Option<Html> {
     let client = room.client()?;
     let (vote, poll) = (reply_vote(&client)?, client.room().poll.as_ref()?);
     let (question, names) = reply_wording(&shared.texts, &vote);
@@ -33,8 +37,9 @@ pub(super) fn reply_screen(shared: &Shared, room: &RoomState, state: &AppState) 
             <Button name={name.clone()} pressed={chosen.is_some_and(|it| it.contains(&nth))} onclick={room.submit(vote)} />
         }
     };
-    let branch = state.history().branch();
-    let before = (vote.position <= branch.len()).then(|| branch.seek(vote.position));
+    let branch = state.map(|state| state.history().branch());
+    let branch = branch.filter(|branch| vote.position <= branch.len());
+    let before = branch.map(|branch| branch.seek(vote.position));
     let wrong =
         chosen.and_then(|it| names.get(usize::from(*it.first()?))).filter(|it| Some(*it) != right);
     let line = |key, answer: &String| shared.texts.with(key, &[("answer", answer.clone().into())]);
