@@ -258,8 +258,9 @@ impl Presenting {
         for action in room_actions {
             client.submit(action);
         }
-        // Any other action would dismiss the notice.
+        // Any other action would dismiss the notice, and so would the end of an animation.
         if actions.is_empty()
+            && state.playback().animation().is_none()
             && let Some(warning) =
                 self.groups.iter_mut().find_map(|group| group.follower.warning.take())
         {

@@ -1,7 +1,9 @@
 //! Whatever a room's stored stage contains, its presenter gets control and the phones follow.
 
 use app_state::sync::checksum;
-use app_state::{ClusterAction, LessonAction, Notice, RunAction};
+use app_state::{
+    Action, ClockAction, ClusterAction, LessonAction, Notice, RunAction, TravelAction,
+};
 use cluster::{Command, Settings};
 use lesson::Track;
 use proptest::prelude::*;
@@ -91,6 +93,30 @@ fn another_device_takes_over_such_a_stage_when_the_presenter_acts() {
     assert_eq!(class.tabs[device].state.history().branch().commands().len(), 6);
     assert!(warning(&class, device).is_some());
     assert_has_control(&mut class, device);
+}
+
+#[test]
+fn the_warning_outlasts_the_animation_of_the_action_that_took_over() {
+    let actions: [Action; 4] = [
+        ClockAction::Step.into(),
+        ClockAction::ToggleHold.into(),
+        TravelAction::Back.into(),
+        ClusterAction::Execute(Command::Timeout(s(1))).into(),
+    ];
+    let mut animations = 0;
+    for action in actions {
+        let mut class = Class::new(Track::ALL[0], 1);
+        let device = class.add_device();
+        class.apply(device, ClockAction::Animate(true));
+        leave_with(&mut class, earlier_stage());
+        class.apply(device, action.clone());
+        while let Some(animation) = class.tabs[device].state.playback().animation() {
+            class.apply(device, ClockAction::FinishStep(animation.number));
+            animations += 1;
+        }
+        assert!(warning(&class, device).is_some(), "{action:?}");
+    }
+    assert!(animations > 0);
 }
 
 /// Generates the stage from 0.1.12 with further faults in any of its parts.
