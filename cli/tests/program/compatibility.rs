@@ -102,6 +102,9 @@ fn saved_runs_keep_their_elections_commits_and_replies() {
         "rules-7/1-remove-then-write",
         "rules-7/2-script",
         "rules-7/3-lesson-members",
+        "rules-7-0.1.14/1-retry-after-a-crash",
+        "rules-7-0.1.14/2-script",
+        "rules-7-0.1.14/3-lesson-exactly-once",
     ] {
         let (events, stderr) = play(&fixture(&format!("{name}.json")));
         let lines = fs::read_to_string(fixture(&format!("{name}.story")));

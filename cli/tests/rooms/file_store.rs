@@ -535,6 +535,26 @@ fn a_stored_room_keeps_a_removal_followed_by_a_write() {
     assert_eq!(totals(&room, &play), [(1, 1, 1, 1), (2, 2, 0, 1)]);
 }
 
+/// The host has just rewritten the store, which has one revealed vote and a pending retry.
+#[test]
+fn a_rewritten_store_keeps_a_room_with_a_retried_write() {
+    let host = host_with_store(include_bytes!("fixtures/format-2-retry.rooms"));
+    let (room, journal) = room_and_journal(&host, "8JCJTC", "2cfc28a735dfa309138c81653b1634ce");
+    let names: Vec<_> = room.participants.values().map(|one| &*one.name).collect();
+    assert_eq!(names, ["Player 1", "Игрок 2"]);
+    assert_eq!((room.number, &room.poll, room.locked), (71, &None, false));
+    assert_eq!((journal.posts().len(), journal.scored().len()), (1, 1));
+    let (run, shown) = (&room.tables[0].run, &room.tables[0].shown);
+    assert_eq!((run.acts.len(), shown.place, &*shown.checksum), (4, 19, "67fc9b07dc4f697f"));
+    assert_eq!((shown.at_us, shown.holds), (255_220, false));
+    for command in ["pause S2", "pause S3", "x=1"] {
+        assert!(format!("{:?}", run.acts).contains(command), "{command}");
+    }
+    let mut play = RolePlay::default();
+    play.catch_up(&journal);
+    assert_eq!(totals(&room, &play), [(1, 1, 1, 1), (2, 2, 0, 1)]);
+}
+
 #[test]
 fn a_store_in_a_newer_format_is_rejected_and_left_alone() {
     let dir = TempDir::new("format-3");

@@ -135,6 +135,10 @@ fn rules_6_files_and_links_keep_their_outcomes() {
 #[test]
 fn rules_7_files_and_links_keep_their_outcomes() {
     assert_outcomes_kept("rules-7", ["1-remove-then-write", "2-script", "3-lesson-members"]);
+    assert_outcomes_kept(
+        "rules-7-0.1.14",
+        ["1-retry-after-a-crash", "2-script", "3-lesson-exactly-once"],
+    );
 }
 
 /// Opens a release's browser storage, and checks the outcome of its current branch.
@@ -148,6 +152,11 @@ fn checked_session(release: &str) -> Stored {
     let expected = parse(&fixture(&format!("{release}/expected.json")));
     assert_eq!(outcome, text(&expected["storage.json"]));
     session
+}
+
+#[test]
+fn the_storage_of_0_1_14_keeps_its_branches() {
+    assert_eq!(checked_session("rules-7-0.1.14").branches.len(), 2);
 }
 
 #[test]
