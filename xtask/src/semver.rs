@@ -9,7 +9,7 @@ use crate::{
 };
 
 /// The commit of the last release.
-const LAST_RELEASE: &str = "82d7db14";
+const LAST_RELEASE: &str = "fe0a1e98";
 
 /// The crates whose public API is stable.
 const LIBRARIES: [&str; 13] = [
