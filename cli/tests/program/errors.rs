@@ -1,10 +1,10 @@
 //! Tests the CLI's error messages and their exit codes.
 
-use std::process::Stdio;
-
 use expect_test::{expect, expect_file};
 
-use super::binary::{file, program, run_cli, run_cli_with_input, temp_dir};
+#[cfg(target_os = "linux")]
+use super::binary::program;
+use super::binary::{file, run_cli, run_cli_with_input, temp_dir};
 
 /// Runs each command, checks that it exits with 2 and prints nothing to standard output, and
 /// returns the commands with their errors. The temporary directory appears as `TMP`.
@@ -96,6 +96,8 @@ fn serve_reports_missing_and_invalid_files() {
 #[cfg(target_os = "linux")]
 #[test]
 fn failed_reads_and_writes_are_reported() {
+    use std::process::Stdio;
+
     // This file can be opened, but reading fails because address 0 is not mapped.
     let output = run_cli(&["play", "/proc/self/mem"]);
     assert_eq!(output.code, Some(2));

@@ -7,8 +7,7 @@ use redb::{Database, TableDefinition};
 use room::{FromHost, ToHost};
 use test_support::programs::TempDir;
 
-use super::file_store::end_room_with_guest;
-use crate::program::host::{Host, Process, ask, eventually, fetch_room, token};
+use crate::program::host::{Host, Process, ask, eventually, token};
 
 const PAGE_BYTES: usize = 4096;
 
@@ -77,8 +76,12 @@ fn is_refused(store: &[u8], context: &str) -> bool {
 }
 
 /// Ending a room makes the host rewrite the file, and nothing is written afterwards.
+#[cfg(unix)]
 #[test]
 fn damage_to_a_rewritten_store_never_erases_a_room_in_silence() {
+    use super::file_store::end_room_with_guest;
+    use crate::program::host::fetch_room;
+
     let mut host = Host::start("damaged-rewrite", &[]);
     let (mut presenter, code) = host.open_room();
     presenter.submit(1, ask(7));

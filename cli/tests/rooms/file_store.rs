@@ -13,8 +13,10 @@ use room::{
 };
 use test_support::programs::TempDir;
 
+#[cfg(unix)]
+use crate::program::host::fetch_room;
 use crate::program::host::{
-    Host, ask, enter, enter_as, eventually, fetch_room, read_message, startup_error, token,
+    Host, ask, enter, enter_as, eventually, read_message, startup_error, token,
 };
 
 /// A store written by a format 1 host. It has one room with five participants and 819 entries.
