@@ -169,9 +169,8 @@ impl<'a> PlaySource<'a> {
 
 /// Fails if writing the trace would overwrite the script.
 fn check_not_same_file(file: &Path, trace: &Path) -> Result<()> {
-    let paths = (fs::canonicalize(file), fs::canonicalize(trace));
-    match paths {
-        (Ok(file), Ok(trace)) if file == trace => {
+    match (fs::canonicalize(file), fs::canonicalize(trace)) {
+        (Ok(input), Ok(output)) if input == output => {
             bail!("cannot write the trace to {}: that would overwrite the script", trace.display())
         }
         _ => Ok(()),

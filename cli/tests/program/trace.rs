@@ -6,7 +6,7 @@ use std::path::Path;
 use expect_test::expect;
 use serde_json::Value;
 
-use super::binary::{file, run_cli, run_cli_with_input};
+use super::binary::{file, program, run_cli, run_cli_with_input, temp_dir};
 
 const SCRIPT: &[u8] = b"cluster 3\nset max-entries 1\ntimeout S1\n";
 
@@ -73,5 +73,25 @@ fn untraceable_input_is_reported() {
         error: cannot write the trace to SCRIPT: that would overwrite the script
     "#]]
     .assert_eq(&output.err.replace(&script, "SCRIPT"));
+    assert_eq!(fs::read(&script).ok().as_deref(), Some(SCRIPT));
+}
+
+#[test]
+fn a_trace_that_would_overwrite_its_script_is_named_as_it_was_typed() {
+    let script = file("typed.raft", SCRIPT);
+    for (command, flag) in [("trace", "--out"), ("play", "--trace")] {
+        for typed in ["typed.raft", "./typed.raft", &script] {
+            let output =
+                program(&[command, "typed.raft", flag, typed]).current_dir(temp_dir()).output();
+            let output = output.expect("the program starts");
+            assert_eq!(output.status.code(), Some(2), "{command} {typed}");
+            assert_eq!(
+                String::from_utf8_lossy(&output.stderr),
+                format!(
+                    "error: cannot write the trace to {typed}: that would overwrite the script\n"
+                )
+            );
+        }
+    }
     assert_eq!(fs::read(&script).ok().as_deref(), Some(SCRIPT));
 }
