@@ -26,13 +26,16 @@ const REPLAY_BATCH: u64 = 250;
 pub struct Request {
     /// The virtual time at which the client first sent the request.
     pub at: Micros,
-    /// The server that holds or has answered the request, or else the last one that had it.
+    /// The server that holds the request, has answered it or has failed to answer it. While the
+    /// request awaits a retry, this is the last server that had it.
     pub server: ServerId,
     /// The command, or `None` for a read.
     pub value: Option<Value>,
     /// The request's state from the client's point of view.
     pub state: RequestState,
     id: RequestId,
+    /// The last server that held the request, if any.
+    last_holder: Option<ServerId>,
 }
 
 /// The state of a client's request.
@@ -102,6 +105,8 @@ impl Request {
         let entries: Vec<EntryId> = request.into_iter().flat_map(PendingRequest::entries).collect();
         // Several writes can have the same value, so an answer counts only after the write's entry.
         let mut is_answer_due = was_sent;
+        // Even if the last attempt is rejected, an earlier one may have gone unanswered.
+        self.server = self.last_holder.unwrap_or(self.server);
         self.state = RequestState::Unanswered;
         for event in moment.events.iter() {
             match &event.kind {
@@ -123,22 +128,17 @@ impl Request {
                 {
                     self.state = RequestState::Rejected;
                 }
-                EventKind::Client(ClientEvent::Unanswered(..)) if was_sent => {
-                    self.state = RequestState::Unanswered
+                EventKind::Client(ClientEvent::Unanswered(server, _)) if was_sent => {
+                    (self.server, self.state) = (*server, RequestState::Unanswered);
                 }
                 EventKind::Client(ClientEvent::Read(id, server, read)) if *id == self.id.0 => {
                     let result = |text| Values::of_read(moment, *server, text);
-                    (self.server, self.state) = match read {
-                        ReadEvent::Answered(text) => {
-                            (*server, RequestState::Returned(result(text)))
-                        }
-                        ReadEvent::Stale(text) => (*server, RequestState::Stale(result(text))),
-                        ReadEvent::SentOn(_) | ReadEvent::NoLeaderKnown => {
-                            (*server, RequestState::Rejected)
-                        }
-                        ReadEvent::Asked | ReadEvent::Unanswered => {
-                            (self.server, RequestState::Unanswered)
-                        }
+                    self.server = *server;
+                    self.state = match read {
+                        ReadEvent::Answered(text) => RequestState::Returned(result(text)),
+                        ReadEvent::Stale(text) => RequestState::Stale(result(text)),
+                        ReadEvent::SentOn(_) | ReadEvent::NoLeaderKnown => RequestState::Rejected,
+                        ReadEvent::Asked | ReadEvent::Unanswered => RequestState::Unanswered,
                     };
                 }
                 _ => {}
@@ -197,7 +197,7 @@ impl RequestLog {
         for request in self.requests.iter_mut().filter(|request| request.is_pending()) {
             match after.clients().request(request.id).map(PendingRequest::holder) {
                 Some(Some((server, entry))) => {
-                    request.server = server;
+                    (request.server, request.last_holder) = (server, Some(server));
                     request.state = RequestState::Pending(entry.map(|entry| entry.index));
                 }
                 Some(None) => request.state = RequestState::AwaitsRetry,
@@ -233,7 +233,7 @@ impl RequestLog {
             Some(request) => request.server = server,
             None => {
                 let (at, state) = (moment.events[0].at, RequestState::Pending(None));
-                self.requests.push(Request { at, server, value, state, id });
+                self.requests.push(Request { at, server, value, state, id, last_holder: None });
             }
         }
         Some(id)

@@ -4,9 +4,9 @@ use std::collections::{BTreeSet, VecDeque};
 use std::rc::Rc;
 
 use cluster::history::Moment;
-use cluster::{Cluster, Command, Event, EventKind, ServerEvent, Settings};
+use cluster::{ClientEvent, Cluster, Command, Event, EventKind, ReadEvent, ServerEvent, Settings};
 use expect_test::expect;
-use explain::{RequestLog, RequestState};
+use explain::{Request, RequestLog, RequestState};
 use layout::{ClientRpc, latest_client_activity};
 use proptest::prelude::*;
 use proptest::strategy::ValueTree;
@@ -48,7 +48,12 @@ impl Observer {
             return;
         }
         let moment = Rc::new(Moment { place: 0, before, events: events.into() });
+        let earlier: Vec<Request> = self.log.requests().cloned().collect();
         self.log.record(&moment, after);
+        let unanswered = self.log.requests().filter(|row| row.state == RequestState::Unanswered);
+        for row in unanswered.filter(|row| !earlier.contains(row)) {
+            self.check_silent_server(row, events);
+        }
         // Only the latest client event matters to the box, so the search for it stays short.
         if events.iter().any(|event| matches!(event.kind, EventKind::Client(_))) {
             self.past = [moment].into();
@@ -65,6 +70,27 @@ impl Observer {
                 }
                 _ => {}
             }
+        }
+    }
+
+    /// Checks the server of a row that has just got no reply in `events`. If the last attempt was
+    /// rejected, the server must be one that appended the write earlier.
+    fn check_silent_server(&self, row: &Request, events: &[Event]) {
+        let silent = events.iter().find_map(|event| match &event.kind {
+            EventKind::Client(ClientEvent::Unanswered(server, written)) => {
+                (row.value == Some(*written)).then_some(*server)
+            }
+            EventKind::Client(ClientEvent::Read(_, server, ReadEvent::Unanswered)) => {
+                row.value.is_none().then_some(*server)
+            }
+            _ => None,
+        });
+        let has_appended = |(written, server, _): &(String, ServerId, Index)| {
+            (row.value, row.server) == (Some(value(written)), *server)
+        };
+        match silent {
+            Some(server) => assert_eq!(row.server, server, "{row:?}"),
+            None => assert!(self.appended.iter().any(has_appended), "{row:?}"),
         }
     }
 
@@ -233,11 +259,22 @@ fn a_retried_request_is_described_by_all_of_its_attempts() {
     let endings =
         scripts.map(|script| ending_of(&format!("cluster 3; timeout S1; until agreed; {script}")));
     expect![[r#"
-        Write “a” → S2: no reply, outcome unknown; None
+        Write “a” → S1: no reply, outcome unknown; None
         Write “a” → S1: pending at index 1; Some(Retry(ClientSession { client: ClientId(1), serial: 1 }, "a"))
         Write “a” → S1: awaits a retry; Some(Request("a"))
         Write “a” → S2: pending at index 2; Write “b” → S2: committed; Some(Unanswered)
         Write “b” → S3: committed; Write “a” → S2: no reply, outcome unknown; Some(Unanswered)
         Read → S3: returned “a”; Write “a” → S1: committed; Some(ReadResult("a"))
     "#]].assert_eq(&endings.concat());
+}
+
+#[test]
+fn a_redirected_request_names_the_leader_that_does_not_reply() {
+    for failure in ["crash", "pause"] {
+        for (request, label) in [(r#"request S1 "a""#, "Write “a”"), ("read S1", "Read")] {
+            let script = format!("cluster 3; timeout S3; until agreed; {failure} S3; {request}");
+            let expected = format!("{label} → S3: no reply, outcome unknown; Some(Unanswered)\n");
+            assert_eq!(ending_of(&script), expected, "{script}");
+        }
+    }
 }
