@@ -5,7 +5,7 @@ use std::rc::Rc;
 
 use app_state::{Action, AppState, ClockAction, ClusterAction, TravelAction};
 use cluster::history::Moment;
-use cluster::{ClientEvent, Command, EventKind, NetworkEvent, ServerEvent};
+use cluster::{ClientEvent, Command, EventKind, NetworkEvent, ReadEvent, ServerEvent};
 use raft::{Effect, Index, Reason, Rule, ServerId, StepEvent};
 use test_support::cases::{has_fresh_seeds, seeds};
 use text::Texts;
@@ -197,6 +197,28 @@ fn a_retry_that_reaches_the_leader_through_a_follower_is_said_to_be_redirected()
         !is_redirected || line.starts_with(&format!("{asked} redirects"))
     });
     assert!(retries > 0 || has_fresh_seeds());
+}
+
+/// A client also retries after a rejection, which is a reply.
+#[test]
+fn a_client_is_said_to_get_no_reply_only_if_its_request_goes_unanswered() {
+    let mut appended_retries = 0;
+    narrations(|steps, line| {
+        appended_retries += usize::from(line.contains("retried its command"));
+        let is_unanswered = steps.iter().flat_map(|step| step.events.iter()).any(|event| {
+            matches!(
+                event.kind,
+                EventKind::Client(
+                    ClientEvent::Unanswered(..) | ClientEvent::Read(_, _, ReadEvent::Unanswered)
+                )
+            )
+        });
+        is_unanswered
+            || !["client gets no reply", "client got no reply"]
+                .iter()
+                .any(|claim| line.contains(claim))
+    });
+    assert!(appended_retries > 0 || has_fresh_seeds());
 }
 
 fn between<'a>(text: &'a str, start: &str, end: &[char]) -> Option<&'a str> {
