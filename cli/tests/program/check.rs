@@ -346,7 +346,7 @@ fn a_lost_log_gets_a_warning_unless_the_options_name_etcd() {
     let output = check(&[]);
     assert_eq!(output.code, Some(0));
     assert!(
-        output.err.contains(":2: warning: server 1 loses its log from entry 1 on"),
+        output.err.contains(":2: warning: server 1 loses entry 1, and possibly others,"),
         "{}",
         output.err
     );
@@ -465,7 +465,7 @@ fn traces_from_the_go_lab_expose_its_bugs() {
         vote-reset-by-heartbeat: Some(1) -:12: server 1 forgets its vote for 0 in term 1 (§5.2; lesson restart) [TestElection]
         longer-log-wins: Some(1) -:85: server 2 votes for 0, whose log (last entry 2, term 1) is less up-to-date than its own (last entry 1, term 2) (§5.4.1; lesson leader-completeness) [TestOldTerms]
         old-term-committed: Some(1) -:91: server 2, the leader of term 4, commits entry 1 of the earlier term 2 by counting replicas (§5.4.2; lesson old-term) [TestOldTerms]
-        entry-not-persisted: Some(1) -:36: server 1 loses its log from entry 1 on in a restart; the log must be persisted (§5.3; lesson restart) [TestDelayedHeartbeats]
+        entry-not-persisted: Some(1) -:36: server 1 loses entry 1, and possibly others, in a restart; the log must be persisted (§5.3; lesson restart) [TestDelayedHeartbeats]
         snapshot-index-not-persisted: Some(1) -:213: server 2 restarts without its snapshot of the entries up to 2; the snapshot’s last index must be persisted (§5.4.3; lesson state-machine-safety) [TestSnapshots]
         majority-off-by-one: Some(1) -:31: server 0 commits entry 2, which only 2 of 5 logs contain (§5.3; lesson quorums) [TestDelayedHeartbeats]
         match-index-guessed: Some(1) -:33: server 0 commits entry 2, which only 2 of 5 logs contain (§5.3; lesson quorums) [TestDelayedHeartbeats]

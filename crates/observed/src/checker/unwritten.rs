@@ -11,7 +11,7 @@ use crate::model::options::{TraceOption, TraceOptions};
 use crate::model::reason::TraceReason;
 
 /// Records a line. If it is the first to show the log that a restart has loaded, returns the first
-/// lost entry. Call this before [`KnownServer::forget_unwritten`].
+/// entry that is known to be lost. Call this before [`KnownServer::forget_unwritten`].
 pub(super) fn track(known: &mut KnownServer, line: &Observation, is_complete: bool) -> Option<u64> {
     known.logged.awaits_log |= line.event == ObservedEvent::Restarted;
     let lost = known.logged.awaits_log.then(|| first_lost(known, line, is_complete)).flatten();

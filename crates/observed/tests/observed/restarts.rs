@@ -128,8 +128,34 @@ proptest! {
         prop_assert_eq!(places, [(Some(end - 1), 1)], "{}", reason);
         // The report of a lost snapshot gives its last entry instead of the first.
         if let Some(entry) = loss.entry().filter(|_| !reason.contains("snapshot")) {
-            let start = format!("server {} loses its log from entry {entry} on", loss.server);
+            let start = format!("server {} loses entry {entry},", loss.server);
             prop_assert!(found[0].sentence(&Texts::english()).starts_with(&start), "{reason}");
+        }
+    }
+}
+
+/// A line with only `lastIndex` and `lastTerm` shows that an entry is lost, but not that it is the first.
+#[test]
+fn a_loss_names_a_lost_entry_without_calling_it_the_first() {
+    let options = TraceOptions::default().with(TraceOption::Etcd, false);
+    for last in 1..=6_u64 {
+        for kept in 0..last {
+            let trace = format!(
+                "{}\n{}\n",
+                json!({"server": 1, "event": "commit", "term": 1, "lastIndex": last, "lastTerm": 1, "commit": last}),
+                json!({"server": 1, "event": "restart", "term": 1, "lastIndex": kept, "lastTerm": kept.min(1)}),
+            );
+            let reader = TraceReader::default().with_options(Some(options));
+            let strict = ObservedRun::read_with(reader, trace.as_bytes());
+            let loss = reported_loss(&strict, 2).expect("the loss is a violation");
+            let entry = loss.entry().expect("the violation names an entry");
+            assert!((kept + 1..=last).contains(&entry), "{trace}");
+
+            let start = format!("server 1 loses entry {entry}, and possibly others, in a restart");
+            let warning = warnings(&ObservedRun::of(&trace))[0].sentence(&Texts::english());
+            for sentence in [loss.sentence(&Texts::english()), warning] {
+                assert!(sentence.starts_with(&start), "{sentence}");
+            }
         }
     }
 }

@@ -358,7 +358,7 @@ fn each_disabled_rule_is_reported_at_the_offending_step() {
         current_term_commit: server S1, the leader of term 5, commits entry 2 of the earlier term 2 by counting replicas
         log_matching_check: server S2 accepts an AppendEntries from S1 although it has no entry at prevLogIndex 1 (prevLogTerm 1)
         majority: server S1 becomes leader of term 1 without a majority: its only votes are from S1, S3
-        persist_log: server S2 loses its log from entry 1 on in a restart; the log must be persisted
+        persist_log: server S2 loses entry 1, and possibly others, in a restart; the log must be persisted
         persist_vote: server S3 loses its term in a restart, going from term 1 to term 0; currentTerm must be persisted
         read_confirmation: server S1 answers read 3 as of entry 2, but a client had already seen entry 4 before the read arrived
         step_down_on_newer_term: server S1 sees the newer term 2 but does not step down to follower
