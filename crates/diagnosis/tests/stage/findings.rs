@@ -301,7 +301,7 @@ fn a_retried_command_is_applied_once_and_a_removed_leader_says_why_it_leaves() {
         S3 is elected leader of term 2: with S5’s vote it has 3 of 5, a majority. The write “a” survived: only a server that stores it can win.
         The log up to “a” cannot be lost. Leader S3 commits “a” only together with an entry of its own term.
         S3 is the leader of term 2. It reaches 4 of 5 voters, and any 3 are enough to commit. It keeps retrying the rest.
-        S3 appends “a” at index 2: the client got no confirmation and retried its command.
+        S3 appends “a” at index 2: the client got no successful reply and retried its command.
         S3 commits “a” at index 1. S3 skips the duplicate at index 2: a retry has the same client ID and request number, so it is applied only once.
         S3 appends C-old,new: every decision now needs a majority of S1, S2, S3, S4 and S5 and a majority of S1, S2, S4 and S5.
         S3 commits “C-old,new” at index 3: with S5, majorities of both C-old and C-new store the log that far.
