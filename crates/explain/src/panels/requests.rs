@@ -34,8 +34,8 @@ pub struct Request {
     /// The request's state from the client's point of view.
     pub state: RequestState,
     id: RequestId,
-    /// The last server that held the request, if any.
-    last_holder: Option<ServerId>,
+    /// The last server that appended the write, if any.
+    appended_by: Option<ServerId>,
 }
 
 /// The state of a client's request.
@@ -105,8 +105,6 @@ impl Request {
         let entries: Vec<EntryId> = request.into_iter().flat_map(PendingRequest::entries).collect();
         // Several writes can have the same value, so an answer counts only after the write's entry.
         let mut is_answer_due = was_sent;
-        // Even if the last attempt is rejected, an earlier one may have gone unanswered.
-        self.server = self.last_holder.unwrap_or(self.server);
         self.state = RequestState::Unanswered;
         for event in moment.events.iter() {
             match &event.kind {
@@ -124,9 +122,13 @@ impl Request {
                     return;
                 }
                 EventKind::Client(ClientEvent::SentOn(..) | ClientEvent::NoLeaderKnown(..))
-                    if was_sent && entries.is_empty() =>
+                    if was_sent =>
                 {
-                    self.state = RequestState::Rejected;
+                    // If an earlier attempt was appended, that is the one that got no reply.
+                    self.server = self.appended_by.unwrap_or(self.server);
+                    if entries.is_empty() {
+                        self.state = RequestState::Rejected;
+                    }
                 }
                 EventKind::Client(ClientEvent::Unanswered(server, _)) if was_sent => {
                     (self.server, self.state) = (*server, RequestState::Unanswered);
@@ -197,7 +199,7 @@ impl RequestLog {
         for request in self.requests.iter_mut().filter(|request| request.is_pending()) {
             match after.clients().request(request.id).map(PendingRequest::holder) {
                 Some(Some((server, entry))) => {
-                    (request.server, request.last_holder) = (server, Some(server));
+                    request.server = server;
                     request.state = RequestState::Pending(entry.map(|entry| entry.index));
                 }
                 Some(None) => request.state = RequestState::AwaitsRetry,
@@ -229,11 +231,20 @@ impl RequestLog {
         let (first, server, value) = attempts.next()?;
         let id = moment.before.clients().sent_by(first)?;
         let server = attempts.next_back().map_or(server, |(_, server, _)| server);
+        let appended_by = moment.events.iter().find_map(|event| match &event.kind {
+            EventKind::Server(ServerEvent::Acted(leader, acted)) => {
+                matches!(acted.effect, Effect::Appended { .. }).then_some(*leader)
+            }
+            _ => None,
+        });
         match self.requests.iter_mut().find(|request| request.id == id) {
-            Some(request) => request.server = server,
+            Some(request) => {
+                request.server = server;
+                request.appended_by = appended_by.or(request.appended_by);
+            }
             None => {
                 let (at, state) = (moment.events[0].at, RequestState::Pending(None));
-                self.requests.push(Request { at, server, value, state, id, last_holder: None });
+                self.requests.push(Request { at, server, value, state, id, appended_by });
             }
         }
         Some(id)

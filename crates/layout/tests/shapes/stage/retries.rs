@@ -90,7 +90,7 @@ impl Observer {
         };
         match silent {
             Some(server) => assert_eq!(row.server, server, "{row:?}"),
-            None => assert!(self.appended.iter().any(has_appended), "{row:?}"),
+            None => assert!(self.appended.iter().any(has_appended), "{row:?} after {events:#?}"),
         }
     }
 
@@ -240,6 +240,9 @@ fn a_retried_request_is_described_by_all_of_its_attempts() {
         // The last retry finds no leader, but the first attempt survives.
         r#"set client-retry 20ms; hold; request S1 "a"; deliver S1->S2 AppendEntries; crash S1;
            timeout S2; set client-retry off; run 21ms; settle"#,
+        // The same, but the leader stops in the step in which it appends the write.
+        r#"set client-retry 20ms; fail-write S1; request S1 "a"; hold; timeout S2;
+           set client-retry off; run 21ms"#,
         // The retry reaches a server that is down, while the old leader still holds the write.
         r#"set client-retry 20ms; partition S1 | S2 S3; crash S2; request S1 "a"; run 21ms"#,
         // No server holds the write.
@@ -260,6 +263,7 @@ fn a_retried_request_is_described_by_all_of_its_attempts() {
         scripts.map(|script| ending_of(&format!("cluster 3; timeout S1; until agreed; {script}")));
     expect![[r#"
         Write “a” → S1: no reply, outcome unknown; None
+        Write “a” → S1: no reply, outcome unknown; Some(NoLeader)
         Write “a” → S1: pending at index 1; Some(Retry(ClientSession { client: ClientId(1), serial: 1 }, "a"))
         Write “a” → S1: awaits a retry; Some(Request("a"))
         Write “a” → S2: pending at index 2; Write “b” → S2: committed; Some(Unanswered)
