@@ -16,7 +16,6 @@ mod fuzz;
 mod hooks;
 mod package;
 mod project;
-mod semver;
 mod serve;
 mod shell;
 mod test;
@@ -60,12 +59,6 @@ const COMMANDS: &[XtaskCommand] = &[
         about: "Run all checks and tests, or only the named steps; ARGUMENTS go to the test runners,\n      \
                 and --update rewrites snapshots and golden files",
         run: test::run,
-    },
-    XtaskCommand {
-        name: "semver",
-        arguments: "[CRATE]...",
-        about: "Check the public API of the library crates, or the named ones, against the last release",
-        run: semver::run,
     },
     XtaskCommand {
         name: "play",

@@ -32,7 +32,6 @@ pub(crate) enum Operation {
 }
 
 /// A request that has not been answered yet.
-#[doc(hidden)]
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct PendingRequest {
     pub(crate) id: RequestId,
@@ -95,21 +94,18 @@ impl Clients {
     }
 
     /// Returns the pending requests in the order of their IDs.
-    #[doc(hidden)]
     #[must_use]
     pub fn requests(&self) -> &[PendingRequest] {
         &self.pending
     }
 
     /// Returns a request if it is pending.
-    #[doc(hidden)]
     #[must_use]
     pub fn request(&self, id: RequestId) -> Option<&PendingRequest> {
         self.pending.get(self.pending.binary_search_by_key(&id, PendingRequest::id).ok()?)
     }
 
     /// Returns the request that the next step sends, given that step's first client event.
-    #[doc(hidden)]
     #[must_use]
     pub fn sent_by(&self, event: &ClientEvent) -> Option<RequestId> {
         match event {

@@ -71,7 +71,6 @@
 mod check;
 mod client;
 mod command;
-mod compat;
 mod disk;
 mod event;
 pub mod history;
@@ -89,7 +88,6 @@ pub use client::{Clients, MAX_CLIENTS, PendingRequest, RequestId};
 pub use command::{
     Command, Deviation, MAX_EVENTS_PER_RUN, MAX_INDEX, MAX_LOG_ENTRIES, MAX_TERM, MAX_TIME_US,
 };
-pub use compat::*;
 pub use disk::PendingWrite;
 pub use event::{
     ClientEvent, DiskEvent, Event, EventKind, Loss, NetworkEvent, OperatorEvent, ReadEvent,

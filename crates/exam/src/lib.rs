@@ -20,7 +20,6 @@
 //! that each kind of answer comes up about equally often.
 
 mod attempt;
-mod compat;
 mod judge;
 mod plan;
 mod questions;
@@ -30,7 +29,6 @@ mod task;
 mod topic;
 
 pub use attempt::Attempt;
-pub use compat::*;
 pub use judge::{ImpossibleLogs, check_logs};
 pub use plan::{ExamPlan, PlanError};
 pub use questions::balanced::next_number;

@@ -41,7 +41,6 @@
 //! separate WebAssembly module parses the Markdown ([`read_with`], [`pack_text`]).
 
 mod answers;
-mod compat;
 mod course;
 mod error;
 mod format;
@@ -54,7 +53,6 @@ mod shuffle;
 mod target;
 
 pub use self::answers::{Answers, PageAnswer};
-pub use self::compat::*;
 pub use self::course::catalog::{AnswerLocation, Catalog};
 pub use self::course::plan::{Curriculum, DroppedSlugs, MAX_PLAN, Plan, PlanProgress, minutes};
 pub use self::course::progress::{CompletedLessons, MAX_COMPLETED};

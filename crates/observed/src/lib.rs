@@ -15,7 +15,6 @@
 //! ```
 
 mod checker;
-mod compat;
 mod format;
 mod input;
 mod model;
@@ -30,7 +29,6 @@ pub use self::checker::rules::{RULES, RaftRule};
 use self::checker::session::Session;
 pub use self::checker::session::TraceFinding;
 pub use self::checker::states::MAX_STATES;
-pub use self::compat::*;
 pub use self::format::{
     MAX_DESCRIPTION_BYTES, MAX_NAMES, PatternSet, RecognizedFields, guess_format, is_parser,
     pattern_for,
@@ -83,7 +81,6 @@ pub fn check_with(
 
 /// The result of [`check_files`].
 #[derive(Debug)]
-#[non_exhaustive]
 pub struct TraceOutcome {
     /// A summary that includes the event and violation counts.
     pub summary: TraceSummary,

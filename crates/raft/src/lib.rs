@@ -189,7 +189,6 @@
 
 // Data types.
 mod breakable;
-mod compat;
 mod config;
 mod event;
 mod leadership;
@@ -209,7 +208,6 @@ mod server;
 mod snapshot;
 
 pub use breakable::{BreakableRule, BrokenRules};
-pub use compat::*;
 pub use config::{Config, ConfigError, MAX_PIPELINE, MAX_TIMER_US, MIN_PERIOD_US};
 pub use election::{TransferRefusal, is_up_to_date};
 pub use event::{Effect, Reason, Rule, StepEvent};

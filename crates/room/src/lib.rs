@@ -20,7 +20,6 @@
 //! format.
 
 mod client;
-mod compat;
 mod host;
 pub mod limits;
 mod model;
@@ -28,7 +27,6 @@ mod protocol;
 
 pub use client::watchdog::Watchdog;
 pub use client::{Client, Reception};
-pub use compat::*;
 pub use host::{HostConfig, PageId, PageMessage, PageQueues, RoomHost, StoreOp};
 pub use model::action::{
     Answering, GroupView, ParticipantId, Poll, RoomAction, RoomEntry, RoomQuestion, RoomSeat,

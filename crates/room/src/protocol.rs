@@ -45,7 +45,6 @@ pub const HEARTBEAT_INTERVAL_MS: u64 = 2_500;
 /// A temporary failure of the host's store. The host reports it as a WebSocket close code, so a
 /// page that does not recognize that close code sees an ordinary disconnection and reconnects.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub enum Outage {
     /// The store is out of space.
     StorageFull,

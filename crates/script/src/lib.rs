@@ -26,7 +26,6 @@
 //! If you print an [`Instruction`] and parse the text, you get the same instruction back. The same
 //! is true of [`Conditions`].
 
-mod compat;
 pub mod copy;
 mod language;
 mod limits;
@@ -36,7 +35,6 @@ pub mod switches;
 mod syntax;
 pub mod transcript;
 
-pub use compat::*;
 pub use language::action_limits::{ActionCounts, ActionKind, ActionLimits};
 pub use language::condition::{Condition, Conditions, Fact};
 pub use language::instruction::{ClockRates, Honesty, Instruction, MessageOp, Selector, Setting};

@@ -11,7 +11,6 @@ use cluster::{
 };
 use raft::{Effect, EntryId, Message, Micros, Reason, Rule, ServerId, Tallies, Timer};
 
-pub use crate::compat::transcript::*;
 use crate::language::instruction::Setting;
 use crate::language::notation::{MessageText, Span};
 use crate::language::print::Groups;

@@ -45,7 +45,6 @@
 //! finds nothing does not prove that the cluster is safe: [`Model::omissions`] lists what the
 //! search did not cover.
 
-mod compat;
 mod engine;
 mod event;
 mod explore;
@@ -57,7 +56,6 @@ mod state;
 #[cfg(all(test, not(target_arch = "wasm32")))]
 mod tests;
 
-pub use compat::*;
 pub use engine::{FoundSchedule, Limit, Outcome, Search, SearchProgress};
 pub use event::ScheduleEvent;
 pub use goal::SearchGoal;

@@ -27,7 +27,6 @@ const OTHER_RUN_WORK: (u64, u64) = (20_000, 20);
 /// Positions name their branch. In browser storage, that is a branch of the session. In a link or a
 /// file, it is [`Self::SAVED_RUN`] or one of the lesson's [other runs](AttachedLesson::other_runs).
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
-#[non_exhaustive]
 pub struct Attachments {
     /// The scripts, most important first.
     pub scripts: Vec<AttachedScript>,
@@ -37,7 +36,6 @@ pub struct Attachments {
 
 /// A script and the progress through it.
 #[derive(Clone, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub struct AttachedScript {
     /// The text of the script.
     pub source: Rc<str>,
@@ -47,7 +45,6 @@ pub struct AttachedScript {
 
 /// The part of a run that one step of a script produced.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub struct ScriptStep {
     /// The branch on which the step ran.
     pub branch: BranchId,
@@ -65,7 +62,6 @@ pub struct ScriptStep {
 
 /// A lesson and the progress through it.
 #[derive(Clone, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub struct AttachedLesson {
     /// The Markdown of a custom lesson. It is empty for a lesson of the course, which the progress
     /// names.

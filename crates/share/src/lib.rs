@@ -36,7 +36,6 @@
 
 mod attachments;
 mod codec;
-mod compat;
 mod export;
 pub mod file;
 pub mod lines;

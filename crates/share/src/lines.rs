@@ -12,7 +12,6 @@ use text::key;
 
 use crate::codec::script_line;
 use crate::codec::settings::settings_after;
-pub use crate::compat::lines::*;
 use crate::link::{LinkError, from_fragment, to_unstamped_fragment};
 use crate::saved::{Saved, Shown, View};
 

@@ -13,11 +13,9 @@
 
 mod arg;
 mod case;
-mod compat;
 #[cfg(feature = "ftl")]
 mod fluent;
 mod keys;
-mod language;
 mod locale;
 mod plural;
 mod table;
@@ -26,7 +24,6 @@ mod width;
 
 pub use self::arg::Arg;
 pub use self::case::{to_lowercase, to_lowercase_char};
-pub use self::compat::*;
 #[cfg(feature = "ftl")]
 pub use self::fluent::compile::{TextError, tables};
 #[cfg(feature = "ftl")]
@@ -34,7 +31,6 @@ pub use self::fluent::deferred::is_deferred;
 #[cfg(feature = "ftl")]
 pub use self::fluent::sources::{CHINESE, ENGLISH, RUSSIAN};
 pub use self::keys::Key;
-pub use self::language::Language;
 pub use self::locale::Locale;
 pub use self::table::TableError;
 pub use self::texts::Texts;

@@ -37,7 +37,6 @@ macro_rules! catalog {
 /// If the language has uppercase letters that are neither ASCII nor Cyrillic, also add them to the
 /// lowercasing function [`to_lowercase_char`](crate::to_lowercase_char). A test fails until you do.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub enum Locale {
     /// English.
     English,

@@ -29,7 +29,6 @@ pub fn truncate(text: &str, max: usize) -> String {
 }
 
 /// Replaces the full-width letters, digits, signs and spaces of a Chinese input method with ASCII.
-#[doc(hidden)]
 #[must_use]
 pub fn to_half_width(text: &str) -> String {
     let narrow = |character: char| match character {

@@ -1,10 +1,9 @@
-//! Checks the workspace's structure, public types and documentation.
+//! Checks the workspace's structure and documentation.
 
 mod tidy {
     mod cycles;
     mod documents;
     mod items;
     mod manifests;
-    mod public_types;
     mod seeds;
 }

@@ -214,16 +214,6 @@ pub static GECKODRIVER: Tool = Tool {
     install_time: "a few seconds with micromamba, otherwise a few minutes",
 };
 
-/// Each version reads the rustdoc output of only a few Rust releases, so upgrade it with Rust.
-pub static SEMVER_CHECKS: Tool = Tool {
-    name: "cargo-semver-checks",
-    version: Version::Pinned("0.51.0"),
-    source: ToolSource::Crate { features: "", is_on_conda_forge: false, optimized: &[] },
-    programs: &["cargo-semver-checks"],
-    purpose: "finds breaking API changes",
-    install_time: "about 5 minutes on 2 cores",
-};
-
 /// The font for testing the layout of the Chinese page. Without it, each character renders as an
 /// empty box about a third as wide as the real character.
 pub static CHINESE_FONT: Font = Font {

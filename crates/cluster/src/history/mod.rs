@@ -23,7 +23,6 @@ mod run;
 use std::rc::Rc;
 
 use super::{Cluster, Command, Event, Settings, StartingState};
-pub use crate::compat::history::*;
 pub use branch::{Bookmark, Branch, BranchId, Fork, MAX_KEYFRAMES, Moment};
 pub use mark::{Mark, MarkKind, servers_involved};
 use run::InitialConditions;

@@ -224,7 +224,6 @@ impl Cluster {
     ///
     /// # Errors
     /// Returns the reason the command was rejected, like [`Cluster::apply`].
-    #[doc(hidden)]
     pub fn apply_unchecked(
         &mut self,
         command: &Command,
@@ -433,7 +432,6 @@ impl Cluster {
 
     /// Returns whether Raft's safety proof covers the whole run: it began with empty servers, and
     /// has never had a wipe, a faulty server, a forged message or a disabled rule.
-    #[doc(hidden)]
     #[must_use]
     pub fn is_within_fault_model(&self) -> bool {
         self.is_within_fault_model

@@ -31,7 +31,6 @@ impl Cluster {
     }
 
     /// Returns the state that a server's disk is writing, if a write is in progress.
-    #[doc(hidden)]
     #[must_use]
     pub fn write_in_progress(&self, server: ServerId) -> Option<&Persistent> {
         let (state, _) = self.disks.as_ref()?.disks.get(server.slot())?.write.as_ref()?;

@@ -12,7 +12,6 @@ pub struct Glossary {
 
 /// A term and its definition.
 #[derive(Clone, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub struct GlossaryEntry {
     /// The ID that links use, which is the same in every language.
     pub id: String,

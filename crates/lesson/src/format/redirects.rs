@@ -7,7 +7,6 @@ pub struct Redirects(Vec<Redirect>);
 
 /// The new location of a retired lesson's content.
 #[derive(Clone, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub struct Redirect {
     /// The ID of the retired lesson.
     pub from: String,

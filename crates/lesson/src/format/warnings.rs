@@ -17,7 +17,6 @@ const MAX_QUOTED_CHARS: usize = 60;
 
 /// A likely mistake in a lesson file.
 #[derive(Clone, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub struct LessonWarning {
     /// The line number, starting at 1.
     pub line: usize,

@@ -17,4 +17,3 @@ pub use self::question::{
 };
 pub use self::score::{MAX_SCORED_TURNS, Points, Score};
 pub use self::turn::{Turn, may_reach};
-pub use crate::compat::seat::*;

@@ -20,7 +20,6 @@ const CONVINCING_LINES: usize = 10;
 /// A problem that is not a violation, such as input that could not be used or a cluster that makes
 /// no progress.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
-#[non_exhaustive]
 pub struct TraceWarning {
     /// A stable identifier, such as `unusable-value` or `repeated-rejection`.
     pub kind: String,
@@ -130,7 +129,6 @@ impl Coverage {
 /// The part of a trace that belongs to one test and one Raft group. Each run is checked
 /// independently of the others.
 #[derive(Clone, PartialEq, Eq, Debug, Default, Serialize, Deserialize)]
-#[non_exhaustive]
 pub struct TraceRun {
     /// The test's name, if the trace has one.
     pub test: Option<String>,
@@ -173,7 +171,6 @@ impl TraceRun {
     }
 
     /// Returns whether the run continues after its test's result, in a file without `=== RUN` lines.
-    #[doc(hidden)]
     #[must_use]
     pub fn may_include_next_test(&self) -> bool {
         self.may_include_next_test
@@ -192,7 +189,6 @@ impl TraceRun {
 /// The report on a checked trace. It says how many lines were used and which rules were checked,
 /// and it lists the warnings.
 #[derive(Clone, PartialEq, Eq, Debug, Default, Serialize, Deserialize)]
-#[non_exhaustive]
 pub struct TraceReport {
     /// The number of lines read, not counting blank ones.
     pub lines: usize,

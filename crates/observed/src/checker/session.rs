@@ -32,7 +32,6 @@ const EXCUSED_LOSS: &str = "restart-loses-entries";
 
 /// A violation and its location in a trace, which may span several files and runs.
 #[derive(Clone, Debug)]
-#[non_exhaustive]
 pub struct TraceFinding {
     /// The violation.
     #[doc(alias = "violation")]

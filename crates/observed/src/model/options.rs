@@ -42,7 +42,6 @@ impl TraceOption {
     }
 
     /// Returns whether a list for [`TraceOptions::of`] names this option. `all` names none.
-    #[doc(hidden)]
     #[must_use]
     pub fn is_named_in(self, names: &str) -> bool {
         names.split(',').any(|name| name.trim() == self.name())

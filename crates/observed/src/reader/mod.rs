@@ -64,7 +64,6 @@ impl TraceReader {
     }
 
     /// Sets whether the user has named the `etcd` option, and so needs no warning about what it allows.
-    #[doc(hidden)]
     #[must_use]
     pub fn expecting_etcd(self, expects_etcd: bool) -> Self {
         Self { expects_etcd, ..self }

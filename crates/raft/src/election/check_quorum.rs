@@ -48,14 +48,12 @@ impl Server {
 
     /// Returns when a server last replied to this leader, or the time of its election if that is
     /// later. The model checker needs it to tell states apart.
-    #[doc(hidden)]
     #[must_use]
     pub fn replied_at(&self, server: ServerId) -> Micros {
         self.leadership.replied_at[server.slot()]
     }
 
     /// Returns whether this is a leader that no majority has answered for an election timeout.
-    #[doc(hidden)]
     #[must_use]
     pub fn has_lost_quorum(&self, now: Micros) -> bool {
         let replied_at = |server| if server == self.id { now } else { self.replied_at(server) };

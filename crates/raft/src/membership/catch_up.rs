@@ -101,7 +101,6 @@ impl Server {
 
     /// Returns the index that ends the current round, the servers that have yet to acknowledge it,
     /// and the round's start time. The model checker needs them to tell states apart.
-    #[doc(hidden)]
     #[must_use]
     pub fn catch_up_round(&self) -> Option<(Index, ServerSet, Micros)> {
         let CatchUpRound { last_index, waiting_for, started_at, .. } = self.leadership.round;

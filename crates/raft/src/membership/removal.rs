@@ -15,7 +15,6 @@ impl Server {
     }
 
     /// Returns the entry that removed a server, or `None` if it has not been removed.
-    #[doc(hidden)]
     #[must_use]
     pub fn removal_of(&self, server: ServerId) -> Option<EntryId> {
         if self.receivers().with(self.id).contains(server) {

@@ -32,7 +32,6 @@ pub struct Journal {
 /// A question and its scored answers. The question is either a poll or a *seat question*, which
 /// asks the participants who control a server what that server should do.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
-#[non_exhaustive]
 pub struct ScoredQuestion {
     /// The poll's question, or `None` for a seat question.
     pub question: Option<RoomQuestion>,

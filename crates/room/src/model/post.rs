@@ -25,7 +25,6 @@ const CUE: &str = r#"{"cue":"#;
 /// A string that a member appended to the journal with [`RoomAction::post`](crate::RoomAction::post).
 /// Only pages interpret its content.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
-#[non_exhaustive]
 pub struct Post {
     /// The participant who posted it, or `None` if it came from a presenter page.
     pub by: Option<ParticipantId>,

@@ -31,7 +31,6 @@ pub enum Instruction {
     /// The list is never empty and never contains a command that has its own `Instruction` variant.
     /// Outside this crate, build this variant with [`Instruction::apply`] or
     /// [`Instruction::apply_to_each`].
-    #[non_exhaustive]
     Apply {
         /// The commands, at least one.
         commands: Vec<Command>,

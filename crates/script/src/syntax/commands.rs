@@ -11,7 +11,6 @@ use raft::{LearnerChange, ServerId, ServerSet};
 use text::{Key, key};
 
 use self::ButtonPlace::{More, Sheet};
-pub use crate::compat::commands::*;
 use crate::language::instruction::{Instruction, MessageOp};
 use crate::language::notation::{MessageText, Span};
 use crate::language::print::{Groups, PersistentText};

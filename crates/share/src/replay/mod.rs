@@ -152,7 +152,6 @@ pub(crate) fn reconcile(
 
 /// Returns the best-effort replay of a room's run, and its warning. Moves the shown `position` and
 /// its time into the new run. A room does not record its rules version, so the cause is a guess.
-#[doc(hidden)]
 pub fn retime_room_run(
     run: &Run,
     (position, at): (&mut u64, &mut Micros),

@@ -14,7 +14,6 @@ const MAX_QUOTED_COMMANDS: usize = 10;
 
 /// A description of how and why a replay may differ from the run that was saved.
 #[derive(Clone, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub struct ReplayWarning {
     /// The likely reason for the difference.
     pub cause: Cause,
@@ -54,7 +53,6 @@ pub enum Fidelity {
 
 /// A recorded command that the cluster rejected during a best-effort replay.
 #[derive(Clone, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub struct SkippedCommand {
     /// The command's number in the list of recorded commands, counting from 1.
     pub number: usize,

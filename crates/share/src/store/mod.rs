@@ -22,7 +22,6 @@ pub use self::seats::StoredSeats;
 use crate::attachments::Attachments;
 use crate::codec::bytes::{ByteReader, ByteWriter, FrameError, decode_frame, encode_frame};
 use crate::codec::run::{self as codec, StartSupport};
-pub use crate::compat::store::*;
 pub use crate::progress::{StoredCheckpoint, StoredLesson};
 use crate::replay::{self, ReplayWarning, Stamp, Waypoint};
 use crate::saved::Shown;

@@ -60,7 +60,6 @@ impl Cluster {
 impl Node {
     /// Returns this node as a wipe leaves it in the cluster of `nodes`. The model checker shares
     /// this rule with the simulator.
-    #[doc(hidden)]
     #[must_use]
     pub fn wiped_among<'a>(&self, nodes: impl Iterator<Item = &'a Node>) -> Self {
         let mut wiped = self.clone().wiped();
