@@ -244,9 +244,6 @@ fn table_row(argument: &clap::Arg) -> String {
             let _ = write!(help, " [default: {}]", default.display());
         }
     }
-    for alias in argument.get_aliases().unwrap_or_default() {
-        let _ = write!(help, " [old name: `--{alias}`]");
-    }
     let cell = |text: &str| text.replace('|', "\\|").replace('\n', " ");
     format!("| `{}` | {} |\n", cell(&argument.to_string()), cell(&help))
 }

@@ -61,7 +61,7 @@ pub struct SearchArguments {
     #[arg(long, value_name = "N", value_parser = at_least_one())]
     max_states: Option<usize>,
     /// Give up after using this much memory, in megabytes [default: 400]
-    #[arg(long = "max-memory-mb", alias = "max-mb", value_name = "N", value_parser = at_least_one())]
+    #[arg(long = "max-memory-mb", value_name = "N", value_parser = at_least_one())]
     max_mb: Option<usize>,
     /// Write the script to this file instead of standard output. If that fails, the script is
     /// printed so that it is not lost
@@ -91,13 +91,13 @@ struct BoundArguments {
     crashes: Option<u8>,
     /// Delayed messages. The search can delay AppendEntries requests, except heartbeats. With
     /// --reads, it can also delay ReadIndex requests and replies
-    #[arg(long, alias = "late", value_name = "N", value_parser = bound())]
+    #[arg(long, value_name = "N", value_parser = bound())]
     late_messages: Option<u8>,
     /// Client retries
-    #[arg(long, alias = "repeats", value_name = "N", value_parser = bound())]
+    #[arg(long, value_name = "N", value_parser = bound())]
     client_retries: Option<u8>,
     /// Membership changes
-    #[arg(long, alias = "changes", value_name = "N", value_parser = bound())]
+    #[arg(long, value_name = "N", value_parser = bound())]
     membership_changes: Option<u8>,
     /// Heartbeats (only with --single-events)
     #[arg(long, value_name = "N", value_parser = bound())]
@@ -109,19 +109,19 @@ struct BoundArguments {
     #[arg(long, value_name = "N", value_parser = bound())]
     lost_elections: Option<u8>,
     /// Lost replies to heartbeats (--single-events allows any number of them)
-    #[arg(long, alias = "unanswered", value_name = "N", value_parser = bound())]
+    #[arg(long, value_name = "N", value_parser = bound())]
     lost_replies: Option<u8>,
     /// Restarts with an empty disk
-    #[arg(long, alias = "wipes", value_name = "N", value_parser = bound())]
+    #[arg(long, value_name = "N", value_parser = bound())]
     disk_wipes: Option<u8>,
     /// Lease expirations (needs --lease)
-    #[arg(long, alias = "waits", value_name = "N", value_parser = bound(), requires = "lease")]
+    #[arg(long, value_name = "N", value_parser = bound(), requires = "lease")]
     lease_waits: Option<u8>,
     /// Client reads
     #[arg(long, value_name = "N", value_parser = bound())]
     reads: Option<u8>,
     /// Disk stalls. During a stall, replies are delayed and a crash loses any unwritten data
-    #[arg(long, alias = "stalls", value_name = "N", value_parser = bound())]
+    #[arg(long, value_name = "N", value_parser = bound())]
     disk_stalls: Option<u8>,
 }
 
@@ -427,28 +427,10 @@ mod tests {
     }
 
     #[test]
-    fn the_old_flag_names_still_work() {
-        for (old, new) in [
-            ("--late", "--late-messages"),
-            ("--repeats", "--client-retries"),
-            ("--changes", "--membership-changes"),
-            ("--unanswered", "--lost-replies"),
-            ("--wipes", "--disk-wipes"),
-            ("--waits", "--lease-waits"),
-            ("--stalls", "--disk-stalls"),
-            ("--max-mb", "--max-memory-mb"),
-        ] {
-            let with = |flag| model(&["--lease", flag, "7"]).expect(flag);
-            assert_eq!(with(old), with(new));
-            assert_ne!(Some(with(old)), model(&["--lease"]).ok(), "{old}");
-        }
-    }
-
-    #[test]
     fn delayed_reads_raise_only_the_default_number_of_requests() {
         let requests =
             |arguments: &[&str]| model(arguments).expect("the arguments are valid").bounds.requests;
-        assert_eq!(requests(&["--reads", "2", "--late", "2"]), 3);
-        assert_eq!(requests(&["--reads", "2", "--late", "2", "--requests", "1"]), 1);
+        assert_eq!(requests(&["--reads", "2", "--late-messages", "2"]), 3);
+        assert_eq!(requests(&["--reads", "2", "--late-messages", "2", "--requests", "1"]), 1);
     }
 }

@@ -25,7 +25,7 @@ pub struct CheckArguments {
     #[arg(required = true, value_name = "FILE")]
     pub(super) files: Vec<PathBuf>,
     /// Patterns for parsing a plain-text log (see docs/trace-format.md)
-    #[arg(long, alias = "words", value_name = "FILE")]
+    #[arg(long, value_name = "FILE")]
     pub(super) patterns: Option<PathBuf>,
     /// Raft extensions to allow: all, none, or a comma-separated list of pre-vote, no-op, batches,
     /// snapshots, single-server, joint-consensus, check-quorum, etcd. Overrides the trace's header
@@ -35,7 +35,7 @@ pub struct CheckArguments {
     #[arg(long, value_name = "FILE")]
     pub(super) compare: Option<PathBuf>,
     /// Maximum number of violations or differences to report
-    #[arg(long, alias = "most", value_name = "COUNT", default_value_t = 10)]
+    #[arg(long, value_name = "COUNT", default_value_t = 10)]
     pub(super) limit: usize,
     /// Output format; json prints one object per violation, then a summary object
     #[arg(long, value_enum, default_value_t)]

@@ -54,7 +54,7 @@ pub struct ServeArguments {
     #[arg(long, value_name = "URL", conflicts_with = "rooms")]
     nats: Option<String>,
     /// Delete a room after it has been empty for this many hours
-    #[arg(long, alias = "keep", value_name = "HOURS", default_value_t = 24, value_parser = clap::value_parser!(u32).range(1..=8760))]
+    #[arg(long, value_name = "HOURS", default_value_t = 24, value_parser = clap::value_parser!(u32).range(1..=8760))]
     retention_hours: u32,
     /// Serve HTTPS with this certificate chain (PEM)
     #[arg(long, value_name = "FILE", requires = "key")]

@@ -30,9 +30,8 @@ fn in_terminal(arguments: &[&str]) -> String {
 
 #[test]
 fn violations_are_reported_with_their_lines() {
-    let [output, alias] = ["--limit", "--most"]
-        .map(|flag| run_cli_with_input(&["check", "-", flag, "1"], TWO_LEADERS.as_bytes()));
-    assert_eq!((output.code, &output.out, &output.err), (Some(1), &alias.out, &alias.err));
+    let output = run_cli_with_input(&["check", "-", "--limit", "1"], TWO_LEADERS.as_bytes());
+    assert_eq!(output.code, Some(1));
     expect![[r#"
         Rules checked: 1 of 32; 3 of 3 lines used. See --details.
 
@@ -372,19 +371,16 @@ fn a_trace_without_usable_data_exits_with_2() {
 }
 
 #[test]
-fn several_files_are_read_with_patterns_under_either_flag() {
+fn several_files_are_read_with_patterns() {
     let patterns = file("won.txt", b"leader won term {term}\r");
     let [one, two] = [("n1.log", "10:00:02"), ("n2.log", "10:00:01")]
         .map(|(name, time)| file(name, format!("{time} won term 8\n").as_bytes()));
-    for flag in ["--patterns", "--words"] {
-        let output = run_cli(&["check", &one, &two, flag, &patterns, "--format", "json"]);
-        let first: Value =
-            output.out.lines().next().and_then(|it| it.parse().ok()).expect("a record");
-        assert_eq!(
-            (output.code, &first["file"], &first["server"]),
-            (Some(1), &one.as_str().into(), &"n1".into())
-        );
-    }
+    let output = run_cli(&["check", &one, &two, "--patterns", &patterns, "--format", "json"]);
+    let first: Value = output.out.lines().next().and_then(|it| it.parse().ok()).expect("a record");
+    assert_eq!(
+        (output.code, &first["file"], &first["server"]),
+        (Some(1), &one.as_str().into(), &"n1".into())
+    );
 }
 
 /// Builds the Go lab in `examples/trace/golab` with the tracing helper `trace.go`, after applying

@@ -99,7 +99,7 @@ fn is_runnable(line: &str) -> bool {
 fn expected_code(page: &str, line: &str) -> i32 {
     // The two example logs have a bug, which these commands are meant to report.
     let expects_findings = page == "trace-format.md"
-        && ["--compare", "--patterns", "--words"].iter().any(|flag| line.contains(flag));
+        && ["--compare", "--patterns"].iter().any(|flag| line.contains(flag));
     (expects_findings || line.ends_with("# exits with 1")).into()
 }
 

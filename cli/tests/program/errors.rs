@@ -44,7 +44,7 @@ fn usage_errors_name_the_argument_and_the_valid_values() {
         &["search", "--terms", "0"],
         &["search", "--terms", "27"],
         &["search", "--terms", "300"],
-        &["search", "--late", "-1"],
+        &["search", "--late-messages", "-1"],
         &["search", "--lease", "--drift", "101"],
         &["search", "--max-states", "0"],
         &["search", "--until", "S1 leads"],

@@ -4,7 +4,6 @@
 //! is a string that a member adds to the room's journal, for example to record a move in a
 //! role-play game.
 
-
 /// The maximum number of participants in a room.
 pub const MAX_PARTICIPANTS: usize = 2_000;
 

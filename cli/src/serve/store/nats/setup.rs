@@ -26,7 +26,7 @@ const DESCRIPTION: &str = "Raft Workshop rooms, format ";
 const REPLICAS: usize = 3;
 
 /// The age at which NATS deletes a message. This limit cleans up streams that no host maintains
-/// anymore. It never affects a live room, because it is longer than the largest `--keep` value plus
+/// anymore. It never affects a live room, because it is longer than the largest `--retention-hours` plus
 /// the maximum age of a snapshot.
 const MAX_AGE: Duration = Duration::from_secs(400 * 24 * 3_600);
 
