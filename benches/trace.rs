@@ -1,7 +1,7 @@
 //! Measures how quickly a large trace opens on the page, and how smoothly it scrolls. A trace is an
 //! event log from another Raft implementation.
 //!
-//! `cargo xtask bench trace` generates the traces with `crates/observed/benches/reading.rs`, builds
+//! `cargo xtask bench trace` generates the traces with `crates/trace-check/benches/reading.rs`, builds
 //! and serves the page, and runs this benchmark in Chromium. Each result is printed as
 //! `name: value`.
 

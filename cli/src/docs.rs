@@ -16,9 +16,9 @@ use std::fmt::Write;
 
 use clap::error::ErrorKind;
 use clap::{CommandFactory, Parser};
-use observed::{PatternSet, TraceReader, check_with};
 use room::{FromHost, ToHost};
 use test_support::docs::{CodeBlock, blocks, invocations_in, invocations_of};
+use trace_check::{PatternSet, TraceReader, check_with};
 
 use super::Cli;
 use crate::check::describe_violation;

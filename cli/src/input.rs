@@ -31,7 +31,7 @@ pub fn read(path: &Path) -> Result<String> {
             MAX_FILE_BYTES >> 20
         );
     }
-    let text = observed::decode_text(&bytes);
+    let text = trace_check::decode_text(&bytes);
     match reason_to_refuse(&text) {
         Some(reason) => bail!("{}: {reason}", path.display()),
         None if is_link_fragment(&text) => bail!(

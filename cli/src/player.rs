@@ -10,7 +10,7 @@ use anyhow::anyhow;
 use cluster::{Cluster, Event, Settings};
 use script::{Runner, Statement, transcript};
 use share::{Opened, ReplayWarning};
-use trace::Tracer;
+use tla_export::Tracer;
 
 use crate::json;
 use crate::output::{Format, print_diagnostic};
@@ -105,7 +105,7 @@ impl<'a> TraceWriter<'a> {
     }
 }
 
-fn untraceable(line: &Statement, reason: &trace::Untraceable) -> StopReason {
+fn untraceable(line: &Statement, reason: &tla_export::Untraceable) -> StopReason {
     StopReason::Untraceable(line.number, reason.to_string())
 }
 

@@ -45,7 +45,7 @@ async fn read(file: File) -> Result<Action, (String, Sentence)> {
     }
     let buffer = JsFuture::from(file.array_buffer()).await;
     let buffer = buffer.map_err(|_| (String::new(), Sentence::of(key!("file-unreadable"))))?;
-    let text = observed::decode_text(&Uint8Array::new(&buffer).to_vec());
+    let text = trace_check::decode_text(&Uint8Array::new(&buffer).to_vec());
     if let Some(reason) = reason_to_refuse(&text) {
         return Err((String::new(), reason));
     }

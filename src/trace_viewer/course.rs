@@ -4,8 +4,8 @@
 use std::rc::Rc;
 
 use lesson::CompletedLessons;
-use observed::{ObservedRun, RULES, exercise_explanation};
 use text::{Key, Texts, key};
+use trace_check::{ObservedRun, RULES, exercise_explanation};
 use web_sys::File;
 use yew::prelude::*;
 

@@ -135,12 +135,12 @@ mod tests {
 
     #[test]
     fn every_sample_trace_and_log_goes_to_the_viewer() {
-        for folder in ["crates/observed/tests/cases", "examples/lab/traces"] {
+        for folder in ["crates/trace-check/tests/cases", "examples/lab/traces"] {
             for entry in std::fs::read_dir(folder).expect("the folder exists") {
                 let path = entry.expect("the folder is readable").path();
                 if path.extension().is_some_and(|it| it == "jsonl" || it == "log") {
                     let bytes = std::fs::read(&path).expect("the file is readable");
-                    assert!(is_for_viewer(&observed::decode_text(&bytes)), "{}", path.display());
+                    assert!(is_for_viewer(&trace_check::decode_text(&bytes)), "{}", path.display());
                 }
             }
         }

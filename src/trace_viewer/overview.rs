@@ -1,7 +1,7 @@
 //! A thumbnail of a trace, shown in the list of exercises. It shows only the servers' terms,
 //! because votes, roles and logs could give the answer away.
 
-use observed::ObservedRun;
+use trace_check::ObservedRun;
 use yew::prelude::*;
 
 use crate::ui::names::term_class;

@@ -3,9 +3,9 @@
 
 use std::rc::Rc;
 
-use observed::{ObservedMoment, ObservedRun, TraceOptions, TraceViolation};
 use share::View;
 use text::{Texts, key};
+use trace_check::{ObservedMoment, ObservedRun, TraceOptions, TraceViolation};
 use web_sys::{File, HtmlElement};
 use yew::prelude::*;
 

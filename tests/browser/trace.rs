@@ -113,8 +113,8 @@ fn several_dropped_files_are_one_trace() {
     drop_file(&page, TRACE);
     page.until("the trace is open", |page| line(page).contains("restart"));
     let logs = [
-        include_str!("../../crates/observed/tests/cases/23a-hashicorp-n1.log"),
-        include_str!("../../crates/observed/tests/cases/23b-hashicorp-n2.log"),
+        include_str!("../../crates/trace-check/tests/cases/23a-hashicorp-n1.log"),
+        include_str!("../../crates/trace-check/tests/cases/23b-hashicorp-n2.log"),
     ];
     page.script::<()>(
         "const data = new DataTransfer();
@@ -134,7 +134,7 @@ fn several_dropped_files_are_one_trace() {
 #[test]
 fn the_log_table_opens_at_the_violating_entry() {
     let page = Page::open("seed=7&speed=1000");
-    drop_file(&page, include_str!("../../crates/observed/tests/cases/27-far-apart-logs.jsonl"));
+    drop_file(&page, include_str!("../../crates/trace-check/tests/cases/27-far-apart-logs.jsonl"));
     let marked = "return [...new Set([...document.querySelectorAll('td:has(.trace-at-issue)')].map((it) => it.dataset.index))];";
     page.until("the violation shows the entry", |page| {
         page.script::<Vec<String>>(marked, &[]) == ["3"]
@@ -438,7 +438,7 @@ fn nothing_overflows_or_covers_the_server_cards() {
 
     page.click(t!("button-close"));
     page.until("the viewer is closed", |page| status(page) == "own -");
-    drop_file(&page, include_str!("../../crates/observed/tests/cases/44-seven-servers.jsonl"));
+    drop_file(&page, include_str!("../../crates/trace-check/tests/cases/44-seven-servers.jsonl"));
     page.until("the message is shown", |page| page.count(".trace .message") == 1);
     check_layout(&page, "with a message between neighbors");
 }

@@ -194,7 +194,7 @@ fn diagram(toolbox: &Toolbox) -> Result<()> {
 
 /// Measures how quickly large traces load, natively and in the page.
 fn trace(toolbox: &Toolbox) -> Result<()> {
-    shell::run(&mut native_bench(toolbox, "observed", "reading"))?;
+    shell::run(&mut native_bench(toolbox, "trace-check", "reading"))?;
     in_browser(toolbox, "trace")
 }
 

@@ -4,8 +4,8 @@ use std::fs;
 use std::path::{Path, PathBuf};
 
 use anyhow::{Result, anyhow};
-use observed::{PatternSet, TraceError, TraceOption, TraceOptions, TraceReader, decode_text};
 use text::Texts;
+use trace_check::{PatternSet, TraceError, TraceOption, TraceOptions, TraceReader, decode_text};
 
 use crate::input::read_error;
 use crate::output::Format;

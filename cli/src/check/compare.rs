@@ -5,9 +5,9 @@ use std::path::Path;
 use std::process::ExitCode;
 
 use anyhow::{Result, bail};
-use observed::{ObservedMoment, ObservedRun};
 use serde_json::json;
 use text::Texts;
+use trace_check::{ObservedMoment, ObservedRun};
 
 use super::arguments::{CheckArguments, error_in_file};
 use crate::input::{open, read_error, reject_saved_run};

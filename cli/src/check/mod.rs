@@ -9,9 +9,9 @@ use std::io::Write;
 use std::process::ExitCode;
 
 use anyhow::{Result, anyhow, bail};
-use observed::{TraceFile, TraceFinding, TraceOutcome, TraceRun, TraceViolation, check_files};
 use serde_json::{Value, json};
 use text::Texts;
+use trace_check::{TraceFile, TraceFinding, TraceOutcome, TraceRun, TraceViolation, check_files};
 
 pub use self::arguments::CheckArguments;
 use self::arguments::error_in_file;

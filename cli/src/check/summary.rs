@@ -1,9 +1,9 @@
 //! The summary that `raft-workshop check` prints around the violations: the coverage and the
 //! warnings before them, and the verdict after them.
 
-use observed::{RaftRule, TraceOutcome, TraceRun, TraceWarning};
 use serde_json::{Value, json};
 use text::{Texts, key};
+use trace_check::{RaftRule, TraceOutcome, TraceRun, TraceWarning};
 
 use super::arguments::CheckArguments;
 

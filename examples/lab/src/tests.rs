@@ -3,9 +3,9 @@
 
 use std::path::Path;
 
-use observed::{check, exercise_explanation};
 use test_support::cases::{has_fresh_seeds, seeds};
 use test_support::golden;
+use trace_check::{check, exercise_explanation};
 
 use super::{BUGS, Run, Settings, run};
 

@@ -3,8 +3,8 @@
 
 use std::rc::Rc;
 
-use observed::{ObservedMoment, StateChange, TraceDifference};
 use text::{Texts, key};
+use trace_check::{ObservedMoment, StateChange, TraceDifference};
 use yew::prelude::*;
 
 use super::findings::interruption;

@@ -1,8 +1,8 @@
 //! The trace viewer's panels that show how thoroughly a trace was checked: the warnings, the runs
 //! (tests or Raft groups) in the trace, and the rules that could not be checked for lack of data.
 
-use observed::{ObservedRun, RaftRule, TraceReport, TraceRun, TraceWarning};
 use text::{Texts, key};
+use trace_check::{ObservedRun, RaftRule, TraceReport, TraceRun, TraceWarning};
 use yew::prelude::*;
 
 use crate::trace_viewer::playback::Playback;

@@ -1,8 +1,8 @@
 //! The results of checking a trace: the safety properties, the violations, and explanations of
 //! recent steps.
 
-use observed::{ObservedMoment, ObservedRun, RULES, TraceViolation};
 use text::{Key, Texts, key};
+use trace_check::{ObservedMoment, ObservedRun, RULES, TraceViolation};
 use yew::prelude::*;
 
 use super::coverage::is_failure_unexplained;

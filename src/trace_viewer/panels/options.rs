@@ -1,7 +1,7 @@
 //! Checkboxes for the extensions of basic Raft that a trace may use.
 
-use observed::{TraceOption, TraceOptions};
 use text::{Texts, key};
+use trace_check::{TraceOption, TraceOptions};
 use yew::prelude::*;
 
 /// Renders the collapsed list of options. When the user changes an option, the trace is checked

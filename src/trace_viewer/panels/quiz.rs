@@ -3,8 +3,8 @@
 
 use std::cmp::Ordering;
 
-use observed::{ObservedRun, RaftRule};
 use text::{Key, Texts, key};
+use trace_check::{ObservedRun, RaftRule};
 use yew::prelude::*;
 
 use crate::trace_viewer::playback::Playback;

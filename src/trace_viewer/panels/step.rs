@@ -2,8 +2,8 @@
 //! line. The functions here take a *moment*, which is a line together with the state of every
 //! server after it.
 
-use observed::{ObservedMoment, ObservedState, StateChange, TraceViolation};
 use text::{Key, Texts, key};
+use trace_check::{ObservedMoment, ObservedState, StateChange, TraceViolation};
 use yew::prelude::*;
 
 use crate::trace_viewer::reader::{LineSource, RawLine, SharedRun};

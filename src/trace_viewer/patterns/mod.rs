@@ -7,10 +7,10 @@ mod preview;
 use std::rc::Rc;
 use std::slice;
 
-use observed::{
+use text::{Key, Texts, key};
+use trace_check::{
     MAX_DESCRIPTION_BYTES, PatternSet, TraceReason, guess_format, is_known, is_parser, pattern_for,
 };
-use text::{Key, Texts, key};
 use wasm_bindgen_futures::spawn_local;
 use web_sys::{File, HtmlInputElement, HtmlSelectElement, Url};
 use yew::prelude::*;

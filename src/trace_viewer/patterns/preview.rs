@@ -4,8 +4,8 @@
 use std::rc::Rc;
 
 use js_sys::Date;
-use observed::{PatternSet, RecognizedFields, TraceReason};
 use text::{Texts, key};
+use trace_check::{PatternSet, RecognizedFields, TraceReason};
 use yew::prelude::*;
 
 /// The maximum number of lines in the preview.

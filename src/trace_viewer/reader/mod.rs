@@ -10,11 +10,11 @@ use std::rc::Rc;
 
 use gloo_events::EventListener;
 use js_sys::{Array, Uint8Array};
-use observed::{
+use text::{Texts, key};
+use trace_check::{
     ObservedMoment, ObservedRun, ReadRequest, SNIFF_BYTES, TraceChunk, TraceOption, TraceOptions,
     decode_prefix, is_known,
 };
-use text::{Texts, key};
 use wasm_bindgen::JsCast;
 use wasm_bindgen_futures::{JsFuture, spawn_local};
 use web_sys::{Blob, File, MessageEvent, Worker};

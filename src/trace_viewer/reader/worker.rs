@@ -6,7 +6,7 @@ use std::io::{self, BufReader, Read};
 
 use gloo_events::EventListener;
 use js_sys::{Array, Date, Uint8Array};
-use observed::{ReadRequest, TraceFile, TraceReading};
+use trace_check::{ReadRequest, TraceFile, TraceReading};
 use wasm_bindgen::{JsCast, JsValue};
 use web_sys::{Blob, DedicatedWorkerGlobalScope, DomException, File, FileReaderSync, MessageEvent};
 

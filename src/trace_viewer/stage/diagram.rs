@@ -5,8 +5,8 @@
 use std::rc::Rc;
 
 use layout::diagram::{Geometry, REACH, Sample, TraceDrawing, trace_strip};
-use observed::{ObservedMoment, ObservedState, TraceViolation, short_names};
 use text::{Key, Texts, key};
+use trace_check::{ObservedMoment, ObservedState, TraceViolation, short_names};
 use yew::prelude::*;
 
 use super::server_card::{role_kind, role_label};

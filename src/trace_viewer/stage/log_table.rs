@@ -4,8 +4,8 @@ use std::ops::RangeInclusive;
 use std::rc::Rc;
 
 use layout::Column;
-use observed::{ObservedLog, ObservedMoment, ObservedState, short_names};
 use text::{Texts, key};
+use trace_check::{ObservedLog, ObservedMoment, ObservedState, short_names};
 use yew::prelude::*;
 
 use crate::logs::table::{cell, gap, table};

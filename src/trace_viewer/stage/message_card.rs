@@ -1,8 +1,8 @@
 //! The trace viewer's card for the message that is sent, received or dropped on the current line of
 //! the trace.
 
-use observed::{ObservedEvent, ObservedMoment, ObservedRpc};
 use text::{Texts, key};
+use trace_check::{ObservedEvent, ObservedMoment, ObservedRpc};
 use yew::prelude::*;
 
 use crate::stage::entry::entry;

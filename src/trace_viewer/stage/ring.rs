@@ -4,9 +4,9 @@
 use std::rc::Rc;
 
 use layout::Layout;
-use observed::{ObservedMoment, ObservedState, short_names};
 use raft::{MAX_SERVERS, ServerId};
 use text::Texts;
+use trace_check::{ObservedMoment, ObservedState, short_names};
 use yew::prelude::*;
 
 use super::server_card::ServerCard;

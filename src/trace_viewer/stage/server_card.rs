@@ -2,9 +2,9 @@
 //! question marks.
 
 use cluster::NodeState;
-use observed::{ObservedLog, ObservedRole, ObservedState, StateChange, describe_vote, role_key};
 use raft::RoleKind;
 use text::{Texts, key};
+use trace_check::{ObservedLog, ObservedRole, ObservedState, StateChange, describe_vote, role_key};
 use yew::prelude::*;
 
 use super::log_table::log_entry;

@@ -1,4 +1,4 @@
-//! `cargo xtask lessons` and `cargo xtask texts`, which run `crates/pack`.
+//! `cargo xtask lessons` and `cargo xtask texts`, which run `tools/pack`.
 //!
 //! If xtask linked that code, every command would wait for the simulator to compile. An edited text
 //! would also make a hook replace the running xtask, which Windows does not allow.

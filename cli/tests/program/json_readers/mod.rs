@@ -45,7 +45,7 @@ fn commands() -> Vec<(&'static str, String)> {
     let scripts = files_in("crates/script/tests/scripts".as_ref());
     let scripts = scripts.iter().filter(|path| path.ends_with(".raft") && !path.contains("errors"));
     let lab = "examples/lab/traces";
-    let cases = "crates/observed/tests/cases";
+    let cases = "crates/trace-check/tests/cases";
     let mut commands = vec![
         ("search", "search --break vote-once".into()),
         ("search", "search --until split-vote".into()),
@@ -62,7 +62,7 @@ fn commands() -> Vec<(&'static str, String)> {
     commands.extend(checked.map(|name| ("check", format!("check {cases}/{name}.jsonl"))));
     commands.extend(scripts.map(|path| ("play", format!("play {path}"))));
     commands.iter_mut().for_each(|(_, command)| *command += " --format json");
-    commands.push(("trace", "trace crates/trace/tests/trace/golden.raft".into()));
+    commands.push(("trace", "trace crates/tla-export/tests/export/golden.raft".into()));
     commands
 }
 

@@ -5,12 +5,12 @@
 use std::ops::Range;
 
 use cluster::EnvelopeId;
-use observed::{
+use raft::{MessageKind, Term};
+use text::{Texts, key};
+use trace_check::{
     ObservedEvent, ObservedMessage, ObservedMoment, ObservedRole, ObservedRpc, ObservedState,
     StateChange, role_key,
 };
-use raft::{MessageKind, Term};
-use text::{Texts, key};
 
 use super::grid::Grid;
 use super::labels::add_labels;

@@ -7,8 +7,8 @@ use cluster::EnvelopeId;
 use layout::diagram::{
     Color, Geometry, Shape, Side, Stroke, TraceDrawing, draw_trace, trace_strip,
 };
-use observed::ObservedRun;
 use text::Texts;
+use trace_check::ObservedRun;
 
 /// Server 1 requests two votes and gets one. The trace reports neither when that vote was sent nor
 /// what happened to the other request.
