@@ -12,8 +12,8 @@ use crate::player::{Outputs, TraceWriter, play};
 
 /// Run a script and write a trace that can be validated against raft.tla
 ///
-/// The trace has one JSON object per line. The documentation of the `trace` crate maps each line to
-/// actions of raft.tla. The specification models only Figure 2 of the paper, so start the script
+/// The trace has one JSON object per line. Each line corresponds to actions of raft.tla (see
+/// docs/tla-export.md). The specification models only Figure 2 of the paper, so start the script
 /// with `set max-entries 1` and do not disable any rule. If a script line fails or cannot be
 /// traced, the error goes to standard error as FILE:LINE, and the partial trace is unusable.
 #[derive(Debug, clap::Args)]

@@ -1,65 +1,9 @@
 //! Exports a simulator run as a trace for [`raft.tla`](https://github.com/ongardie/raft.tla), so
-//! that the run can be validated against that specification. The trace has one JSON object per
-//! line.
+//! that the run can be validated against that specification. `docs/tla-export.md` describes the
+//! format and maps each line to the specification's actions.
 //!
-//! ```text
-//! {"e":"Timeout","i":"s1","st":{"term":2,"role":"candidate","voted":"s1","log":[],"commit":0}}
-//! {"e":"Send","i":"s1","m":{"mtype":"rv","from":"s1","to":"s2","term":2,"lastIndex":0,"lastTerm":0},"st":…}
-//! ```
-//!
-//! `e` is the event, `i` the acting server, `m` the message and `st` the state of `i` afterwards.
-//! One simulator step can produce several lines, and each line corresponds to one or more
-//! `raft.tla` actions. A line reports the state after those actions. A [`Tracer`] reconstructs the
-//! states from the event log and never inspects a server.
-//!
-//! # Lines and actions
-//!
-//! | line | `raft.tla` actions, in order | `st` |
-//! | --- | --- | --- |
-//! | `Timeout` | `Timeout(i)`, then the candidate's vote for itself: `RequestVote(i, i)`, `HandleRequestVoteRequest`, `HandleRequestVoteResponse` | includes the vote, because the simulator's candidate votes for itself without a message |
-//! | `Send` of `rv` | `RequestVote(i, j)`, including retries | unchanged |
-//! | `Send` of `ae` | `AppendEntries(i, j)`, including heartbeats and retries | unchanged |
-//! | `Recv` | `UpdateTerm` if the message's term is newer. For an `ae`: "return to follower state" if `i` is a candidate in that term, "conflict" for each entry that `i` removes, and "append" if `i` lacks the message's entry. Finally, the message's handler or `DropStaleResponse` | after all of these, but before `BecomeLeader` and `AdvanceCommitIndex` |
-//! | `BecomeLeader` | `BecomeLeader(i)`, after the `Recv` of the deciding vote, or after the `Timeout` in a single-server cluster | leader |
-//! | `Propose` | `ClientRequest(i, v)` | includes the new entry |
-//! | `Commit` | a leader's `AdvanceCommitIndex(i)`, only if the index advances. A follower commits in its `Recv` | the new commit index |
-//! | `Drop` | `DropMessage(m)`: the message was lost at random, blocked by a partition, dropped by a command or sent to a crashed server. A stale reply is also traced as a `Drop` (see below) | none; `i` is the receiver |
-//! | `Dup` | `DuplicateMessage(m)` | none; `i` is the sender |
-//! | `Restart` | `Restart(i)`. The crash has no line, because the server does nothing between the crash and the restart | follower with commit index 0 |
-//!
-//! Replies have no `Send` line, because in `raft.tla` the action that consumes a request also
-//! sends the reply. The specification does not model timers, pauses, partitions, clients or the
-//! state machine.
-//!
-//! # Differences in representation
-//!
-//! - Terms start at 1 in `raft.tla` and at 0 in the simulator, so every term in a trace is one
-//!   higher than in the simulator. Index 0 has term 0 in both (`LastTerm`, `mprevLogTerm`).
-//! - In `raft.tla`, the `commit` of an `ae` is `Min({commitIndex[i], lastEntry})`. The simulator
-//!   sends `commitIndex` unchanged and the follower takes the minimum, as in Figure 2. The trace
-//!   has the minimum in both `Send` and `Recv`.
-//! - In `raft.tla`, a stale reply moves `nextIndex` or `matchIndex` back. The simulator ignores the
-//!   reply. The specification has no action that receives such a reply and ignores it, so the trace
-//!   has a `Drop` instead. This applies to an acknowledgment below `matchIndex`, to a rejection
-//!   when `nextIndex` is already `matchIndex` + 1, and to a rejection of any index other than
-//!   `nextIndex` − 1. A reply that `raft.tla` would also ignore is traced as a `Recv`.
-//! - In the simulator, a server ignores RequestVote while it believes that the leader is alive
-//!   (§6). The ignored request is traced as a `Drop`. A forced election, such as one that an
-//!   operator triggers, overrides this rule. Its `rv` has `"forced":true` and is never ignored.
-//!
-//! # Differences in behavior
-//!
-//! - In `raft.tla`, an old `ae` can lower a follower's commit index ("This could make our
-//!   commitIndex decrease […] but that doesn't really affect anything"). The simulator follows
-//!   Figure 2, so the commit index in `st` does not decrease.
-//! - The simulator limits the number of messages in flight. A reply that is sent when this limit
-//!   has been reached is never received. This is valid in `raft.tla`, where a message may stay in
-//!   the message bag forever.
-//!
-//! # Limits
-//!
-//! `raft.tla` models only Figure 2, starts from empty logs and sends one entry at a time. Tracing
-//! fails with an [`Untraceable`] error if the run's settings go beyond this model, or if `raft.tla`
+//! A [`Tracer`] reconstructs the servers' states from the event log and never inspects a server. It
+//! fails with an [`Untraceable`] error if the run's settings go beyond Figure 2, or if `raft.tla`
 //! has no action for an event.
 
 mod record;
