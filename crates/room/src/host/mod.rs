@@ -19,6 +19,8 @@ mod page_queues;
 mod rate_limit;
 mod record;
 mod stored_room;
+#[cfg(test)]
+mod wire_names;
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::mem;
