@@ -92,9 +92,9 @@ fn main() {
 /// Returns a saved simulation of [`ROWS`] events without user actions. It opens in the diagram
 /// view, at the last event.
 fn long_run() -> Saved {
-    let run = Run { settings: Settings::default(), start: None, acts: Vec::new(), moments: ROWS };
+    let run = Run { settings: Settings::default(), start: None, commands: Vec::new(), steps: ROWS };
     let end = run.play(|_, _| ()).expect("a run without actions is valid");
-    let shown = Shown { place: ROWS, at: end.now(), mode: Mode::Flow, view: View::Diagram };
+    let shown = Shown { position: ROWS, at: end.now(), mode: Mode::Flow, view: View::Diagram };
     Saved { run, shown, bookmarks: Vec::new(), name: None }
 }
 

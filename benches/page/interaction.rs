@@ -91,8 +91,9 @@ pub fn measure(browser: &Browser) {
 
 /// Returns a saved simulation without user actions, which opens at its last event.
 fn run() -> Saved {
-    let run = Run { settings: Settings::default(), start: None, acts: Vec::new(), moments: EVENTS };
+    let run =
+        Run { settings: Settings::default(), start: None, commands: Vec::new(), steps: EVENTS };
     let end = run.play(|_, _| ()).expect("a run without actions is valid");
-    let shown = Shown { place: EVENTS, at: end.now(), mode: Mode::Flow, view: View::Table };
+    let shown = Shown { position: EVENTS, at: end.now(), mode: Mode::Flow, view: View::Cluster };
     Saved { run, shown, bookmarks: Vec::new(), name: None }
 }

@@ -144,7 +144,7 @@ impl Measurement {
 }
 
 /// Returns the text that identifies an action to the followers.
-fn marker(act: usize) -> String {
+fn marker(action: usize) -> String {
     format!("act {act:>200}")
 }
 
@@ -184,19 +184,19 @@ async fn measure(
     let start = Instant::now();
     let mut pace = time::interval(PAUSE / rooms.min(10) as u32);
     let mut delays = Vec::new();
-    for act in 0..ACTIONS {
+    for action in 0..ACTIONS {
         pace.tick().await;
         let text = if is_host {
-            let question = RoomQuestion::Page { lesson: marker(act), page: 0 };
+            let question = RoomQuestion::Page { lesson: marker(action), page: 0 };
             let poll = Poll { question, choices: 2, several: false };
-            let id = (act / rooms) as u64 + 1;
-            serde_json::to_string(&ToHost::Do { id, act: RoomAction::Ask(poll) })?
+            let id = (action / rooms) as u64 + 1;
+            serde_json::to_string(&ToHost::Do { id, action: RoomAction::StartPoll(poll) })?
         } else {
-            marker(act)
+            marker(action)
         };
         let sent = Instant::now();
-        presenters[act % rooms].send(Message::text(text)).await?;
-        let marker = marker(act);
+        presenters[action % rooms].send(Message::text(text)).await?;
+        let marker = marker(action);
         let mut last = sent;
         let mut missing = followers;
         while missing > 0 {

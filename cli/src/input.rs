@@ -6,7 +6,7 @@ use std::path::Path;
 
 use anyhow::{Result, anyhow, bail};
 use serde_json::Value;
-use share::file::{MAX_FILE_BYTES, reason_to_refuse};
+use share::file::{MAX_FILE_BYTES, reason_to_reject};
 
 /// The file name that means standard input.
 const STDIN: &str = "-";
@@ -32,7 +32,7 @@ pub fn read(path: &Path) -> Result<String> {
         );
     }
     let text = trace_check::decode_text(&bytes);
-    match reason_to_refuse(&text) {
+    match reason_to_reject(&text) {
         Some(reason) => bail!("{}: {reason}", path.display()),
         None if is_link_fragment(&text) => bail!(
             "{}: this is part of a share link; open the link in a browser, save the run as a file \

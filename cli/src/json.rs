@@ -43,7 +43,7 @@ fn network(event: &NetworkEvent) -> (&'static str, Value) {
             ("lost", json!({ "note": message(envelope), "loss": loss_name(*loss) }))
         }
         NetworkEvent::Sent(envelope) => ("sent", sent(envelope)),
-        NetworkEvent::NoRoom(server) => ("table-full", server_fields(*server)),
+        NetworkEvent::Overflow(server) => ("table-full", server_fields(*server)),
         NetworkEvent::Duplicated(envelope, copy) => {
             ("duplicated", json!({ "note": envelope.0, "copy": copy.0 }))
         }
@@ -56,7 +56,7 @@ fn server(event: &ServerEvent) -> (&'static str, Value) {
             ("timed-out", json!({ "server": id(*server), "timer": timer_name(*timer) }))
         }
         ServerEvent::Disk(server, update) => disk(*server, *update),
-        ServerEvent::Acted(server, step) => {
+        ServerEvent::Effect(server, step) => {
             let (name, mut fields) = effect(&step.effect);
             fields["server"] = id(*server);
             fields["rule"] = step.rule.name().into();
@@ -68,7 +68,7 @@ fn server(event: &ServerEvent) -> (&'static str, Value) {
 
 fn disk(server: ServerId, update: DiskEvent) -> (&'static str, Value) {
     let (name, data) = match update {
-        DiskEvent::Writes { what: data, .. } => ("writes", Some(data)),
+        DiskEvent::WriteStarted { what: data, .. } => ("writes", Some(data)),
         DiskEvent::Wrote(data) => ("wrote", Some(data)),
         DiskEvent::Failed => ("write-failed", None),
         DiskEvent::Lost(data) => ("lost-unwritten", Some(data)),
@@ -82,7 +82,7 @@ fn disk(server: ServerId, update: DiskEvent) -> (&'static str, Value) {
         Some(PendingWrite::Term(term)) => fields["term"] = term.into(),
         Some(PendingWrite::Removal) | None => {}
     }
-    if let DiskEvent::Writes { answers, .. } = update {
+    if let DiskEvent::WriteStarted { blocks_reply: answers, .. } = update {
         fields["answers"] = answers.into();
     }
     (name, fields)
@@ -113,19 +113,19 @@ fn operator(event: &OperatorEvent) -> (&'static str, Value) {
             ("link-healed", json!({ "from": id(*from), "to": id(*to) }))
         }
         OperatorEvent::Joined(server) => ("joined", server_fields(*server)),
-        OperatorEvent::MembersAsked(server, target) => {
+        OperatorEvent::MembersRequested(server, target) => {
             ("members-asked", json!({ "server": id(*server), "members": ids(*target) }))
         }
-        OperatorEvent::LearnerAsked(leader, change, server) => (
+        OperatorEvent::LearnerRequested(leader, change, server) => (
             "learner-asked",
             json!({ "server": id(*leader), "change": change.name(), "learner": id(*server) }),
         ),
-        OperatorEvent::TransferAsked(from, to) => {
+        OperatorEvent::TransferRequested(from, to) => {
             ("transfer-asked", json!({ "from": id(*from), "to": id(*to) }))
         }
-        OperatorEvent::SnapshotAsked(server) => ("snapshot-asked", server_fields(*server)),
+        OperatorEvent::SnapshotRequested(server) => ("snapshot-asked", server_fields(*server)),
         OperatorEvent::Broken(rule) => ("broken", json!({ "rule": rule.name() })),
-        OperatorEvent::Mended(rule) => ("mended", json!({ "rule": rule.name() })),
+        OperatorEvent::Restored(rule) => ("mended", json!({ "rule": rule.name() })),
         OperatorEvent::SplittingVote(term, candidates) => {
             ("splitting-vote", json!({ "term": term, "candidates": ids(*candidates) }))
         }
@@ -142,8 +142,8 @@ fn operator(event: &OperatorEvent) -> (&'static str, Value) {
 
 fn client(event: &ClientEvent) -> (&'static str, Value) {
     match event {
-        ClientEvent::Asked(server, value) => ("asked", request_fields(*server, value)),
-        ClientEvent::SentOn(server, leader, value) => {
+        ClientEvent::Requested(server, value) => ("asked", request_fields(*server, value)),
+        ClientEvent::Redirected(server, leader, value) => {
             let mut fields = request_fields(*server, value);
             fields["leader"] = id(*leader);
             ("sent-on", fields)
@@ -153,7 +153,7 @@ fn client(event: &ClientEvent) -> (&'static str, Value) {
         }
         ClientEvent::Answered(server, value) => ("answered", request_fields(*server, value)),
         ClientEvent::Unanswered(server, value) => ("unanswered", request_fields(*server, value)),
-        ClientEvent::AskedAgain(server, session, value) => {
+        ClientEvent::Retried(server, session, value) => {
             let mut fields = request_fields(*server, value);
             fields["session"] = session.to_string().into();
             ("asked-again", fields)
@@ -165,8 +165,8 @@ fn client(event: &ClientEvent) -> (&'static str, Value) {
 fn read(read: u64, server: ServerId, update: &ReadEvent) -> (&'static str, Value) {
     let mut fields = json!({ "read": read, "server": id(server) });
     let name = match update {
-        ReadEvent::Asked => "read-asked",
-        ReadEvent::SentOn(leader) => {
+        ReadEvent::Requested => "read-asked",
+        ReadEvent::Redirected(leader) => {
             fields["leader"] = id(*leader);
             "read-sent-on"
         }
@@ -202,7 +202,7 @@ fn effect(effect: &Effect) -> (&'static str, Value) {
             let fields = json!({ "voter": id(*voter), "votes": ids(*votes), "tallies": tallies });
             ("vote-counted", fields)
         }
-        Effect::RefusalCounted { voter } => ("refusal-counted", json!({ "voter": id(*voter) })),
+        Effect::RejectionCounted { voter } => ("refusal-counted", json!({ "voter": id(*voter) })),
         Effect::TimerStarted { timeout_us } => {
             ("timer-started", json!({ "timeout_us": timeout_us }))
         }
@@ -224,7 +224,7 @@ fn effect(effect: &Effect) -> (&'static str, Value) {
         Effect::SkippedDuplicate { id, session } => {
             ("skipped-duplicate", json!({ "entry": entry_id(*id), "session": session.to_string() }))
         }
-        Effect::KnowsAnswer { session, value } => {
+        Effect::AnsweredFromSession { session, value } => {
             let fields = json!({ "session": session.to_string(), "value": value.to_string() });
             ("knows-answer", fields)
         }
@@ -248,9 +248,9 @@ fn effect(effect: &Effect) -> (&'static str, Value) {
             ("transfer-started", json!({ "target": id(*target) }))
         }
         Effect::TransferEnded { target } => ("transfer-ended", json!({ "target": id(*target) })),
-        Effect::ReadTaken { id, index } => ("read-taken", json!({ "read": id, "index": index })),
+        Effect::ReadAccepted { id, index } => ("read-taken", json!({ "read": id, "index": index })),
         Effect::ReadReady { id, index } => ("read-ready", json!({ "read": id, "index": index })),
-        Effect::IndexAsked { id, leader } => {
+        Effect::ReadIndexRequested { id, leader } => {
             ("index-asked", json!({ "read": id, "leader": self::id(*leader) }))
         }
         Effect::ReadByLease { id, index, until } => {
@@ -259,7 +259,7 @@ fn effect(effect: &Effect) -> (&'static str, Value) {
         Effect::ReadFromApplied { id, index } => {
             ("read-from-applied", json!({ "read": id, "index": index }))
         }
-        Effect::ReadGivenUp { id } => ("read-given-up", json!({ "read": id })),
+        Effect::ReadAborted { id } => ("read-given-up", json!({ "read": id })),
         Effect::ReadRedirected { id, leader } => {
             ("read-redirected", json!({ "read": id, "leader": leader.map(self::id) }))
         }
@@ -268,7 +268,7 @@ fn effect(effect: &Effect) -> (&'static str, Value) {
             let fields = json!({ "follower": id(*follower), "next": next, "match": matching });
             ("progressed", fields)
         }
-        Effect::Refused { from, kind, reason } => {
+        Effect::Rejected { from, kind, reason } => {
             let reason = self::reason(*reason);
             ("refused", json!({ "from": id(*from), "kind": kind.name(), "reason": reason }))
         }
@@ -313,7 +313,7 @@ fn reason(reason: Reason) -> Value {
         Reason::NotLeader => json!({ "name": "not-leader" }),
         Reason::AlreadyMatched(index) => json!({ "name": "already-matched", "match": index }),
         Reason::AlreadyBackedUp(index) => json!({ "name": "already-backed-up", "at": index }),
-        Reason::LeadsItself => json!({ "name": "leads-itself" }),
+        Reason::ReceiverIsLeader => json!({ "name": "leads-itself" }),
         Reason::LeaderAlive(leader) => json!({ "name": "leader-alive", "leader": id(leader) }),
         Reason::NotAVoter => json!({ "name": "not-a-voter" }),
         Reason::StaleRequest => json!({ "name": "stale-request" }),
@@ -376,7 +376,7 @@ fn message_fields(message: &raft::Message) -> Value {
             | Field::Follower
             | Field::Granted
             | Field::Accepted
-            | Field::Refused
+            | Field::Rejected
             | Field::Done => true.into(),
         };
         object[field.name()] = value;
@@ -386,8 +386,8 @@ fn message_fields(message: &raft::Message) -> Value {
 
 fn loss_name(loss: Loss) -> &'static str {
     match loss {
-        Loss::ByChance => "by-chance",
-        Loss::AtWall => "at-wall",
+        Loss::Random => "by-chance",
+        Loss::Partition => "at-wall",
         Loss::ReceiverCrashed => "receiver-crashed",
         Loss::Dropped => "dropped",
     }

@@ -156,7 +156,7 @@ impl<'a> PlaySource<'a> {
                 Ok(ExitCode::FAILURE)
             }
             Err(StopReason::ScriptError(error)) => {
-                self.report(error.line, &error.sentence, |line| error.span(line));
+                self.report(error.line, &error.message, |line| error.span(line));
                 Ok(ExitCode::FAILURE)
             }
             Err(StopReason::Untraceable(line, reason)) => {

@@ -142,9 +142,9 @@ pub fn play(script: &str, mut outputs: Outputs<'_>) -> Result<(), StopReason> {
         lease_warning.check(runner.cluster());
         last_line = line.number;
     }
-    runner
-        .check_reachable()
-        .map_err(|sentence| StopReason::ScriptError(script::Error { line: last_line, sentence }))?;
+    runner.check_reachable().map_err(|sentence| {
+        StopReason::ScriptError(script::Error { line: last_line, message: sentence })
+    })?;
     outputs.trace_writer.map_or(Ok(()), |mut trace_writer| trace_writer.flush())
 }
 
@@ -178,8 +178,8 @@ fn lines(text: &str) -> Box<dyn Iterator<Item = Result<Statement, script::Error>
     }
     match lesson::read("lesson", text) {
         Ok(lesson) => Box::new(lesson.lines().cloned().map(Ok).collect::<Vec<_>>().into_iter()),
-        Err(lesson::LessonError { line, mistake: error }) => {
-            Box::new(iter::once(Err(script::Error { line, sentence: error.sentence() })))
+        Err(lesson::LessonError { line, kind: error }) => {
+            Box::new(iter::once(Err(script::Error { line, message: error.sentence() })))
         }
     }
 }
@@ -211,7 +211,7 @@ pub fn play_saved(file: &str, transcript: &mut TranscriptWriter<'_>) -> Result<(
 fn report_replay_warning(warning: &ReplayWarning) {
     print_diagnostic(format_args!("warning: {warning}"));
     for skipped in &warning.skipped {
-        let (index, line, rejection) = (skipped.number - 1, &skipped.line, skipped.refusal);
+        let (index, line, rejection) = (skipped.number - 1, &skipped.line, skipped.rejection);
         print_diagnostic(format_args!("warning: acts[{index}]: skipped `{line}`: {rejection}"));
     }
 }

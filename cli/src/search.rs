@@ -210,8 +210,8 @@ pub fn run(arguments: &SearchArguments) -> Result<ExitCode> {
     print_diagnostic(format_args!("{}", outcome.describe(&model, &goal)));
     let mut write_result = Ok(());
     if let Outcome::Found(found) = &outcome {
-        if model.grain == Granularity::Acts {
-            found.acts.iter().for_each(|action| print_diagnostic(format_args!("  {action}")));
+        if model.granularity == Granularity::Actions {
+            found.actions.iter().for_each(|action| print_diagnostic(format_args!("  {action}")));
         }
         write_result = arguments.out.as_ref().map_or(Ok(()), |file| write(file, &found.script));
         // If the file cannot be written, print the script: it may have taken an hour to find.
@@ -225,7 +225,7 @@ pub fn run(arguments: &SearchArguments) -> Result<ExitCode> {
     write_result?;
     Ok(match outcome {
         Outcome::Found(_) => ExitCode::SUCCESS,
-        Outcome::Nothing(_) | Outcome::GaveUp(..) => ExitCode::FAILURE,
+        Outcome::Exhausted(_) | Outcome::GaveUp(..) => ExitCode::FAILURE,
     })
 }
 
@@ -271,15 +271,15 @@ impl BoundArguments {
             (&mut bounds.terms, self.terms),
             (&mut bounds.requests, self.requests),
             (&mut bounds.crashes, self.crashes),
-            (&mut bounds.late, self.late_messages),
-            (&mut bounds.repeats, self.client_retries),
-            (&mut bounds.changes, self.membership_changes),
+            (&mut bounds.late_messages, self.late_messages),
+            (&mut bounds.client_retries, self.client_retries),
+            (&mut bounds.membership_changes, self.membership_changes),
             (&mut bounds.heartbeats, self.heartbeats),
             (&mut bounds.duplicates, self.duplicates),
             (&mut bounds.lost_elections, self.lost_elections),
-            (&mut bounds.unanswered, self.lost_replies),
+            (&mut bounds.lost_replies, self.lost_replies),
             (&mut bounds.wipes, self.disk_wipes),
-            (&mut bounds.waits, self.lease_waits),
+            (&mut bounds.lease_waits, self.lease_waits),
             (&mut bounds.reads, self.reads),
             (&mut bounds.stalls, self.disk_stalls),
         ] {
@@ -303,7 +303,7 @@ fn print(text: &str) -> Result<()> {
 fn to_json(outcome: &Outcome, model: &Model, goal: &SearchGoal) -> Value {
     let mut object = match outcome {
         Outcome::Found(found) => schedule_json(found),
-        Outcome::Nothing(progress) => {
+        Outcome::Exhausted(progress) => {
             json!({ "outcome": "nothing", "searched": progress_json(progress) })
         }
         Outcome::GaveUp(limit, progress) => json!({
@@ -330,7 +330,7 @@ fn to_json(outcome: &Outcome, model: &Model, goal: &SearchGoal) -> Value {
 fn schedule_json(found: &FoundSchedule) -> Value {
     let mut object = json!({
         "outcome": "found",
-        "acts": found.acts,
+        "acts": found.actions,
         "events": found.events.len(),
         "script": found.script,
         "searched": progress_json(&found.progress),
@@ -356,22 +356,22 @@ fn model_json(model: &Model) -> Value {
     json!({
         "servers": model.servers,
         "broken": model.broken.iter().map(BreakableRule::name).collect::<Vec<_>>(),
-        "steps": match model.grain {
-            Granularity::Acts => "acts",
+        "steps": match model.granularity {
+            Granularity::Actions => "acts",
             Granularity::SingleEvents => "single-events",
         },
         "terms": bounds.terms,
         "requests": bounds.requests,
         "crashes": bounds.crashes,
-        "late": bounds.late,
-        "repeats": bounds.repeats,
-        "changes": bounds.changes,
+        "late": bounds.late_messages,
+        "repeats": bounds.client_retries,
+        "changes": bounds.membership_changes,
         "heartbeats": bounds.heartbeats,
         "duplicates": bounds.duplicates,
         "lost_elections": bounds.lost_elections,
-        "unanswered": bounds.unanswered,
+        "unanswered": bounds.lost_replies,
         "wipes": bounds.wipes,
-        "waits": bounds.waits,
+        "waits": bounds.lease_waits,
         "reads": bounds.reads,
         "stalls": bounds.stalls,
         "lease": model.leases.is_some(),

@@ -21,7 +21,7 @@ pub(super) struct Field {
     /// Whether a notice is shown. Typing dismisses it.
     has_notice: bool,
     /// Whether that notice refuses the text. Leaving the field then dismisses it too.
-    is_refused: bool,
+    is_rejected: bool,
     /// The open lesson's ID and page index.
     lesson_page: Option<(String, usize)>,
 }
@@ -33,7 +33,7 @@ impl Field {
             typed: ui.typed_value().to_owned(),
             next_letter: ui.next_letter(),
             has_notice: ui.notice().is_some(),
-            is_refused: ui.notice().is_some_and(Notice::is_about_value),
+            is_rejected: ui.notice().is_some_and(Notice::is_about_value),
             lesson_page: reading.map(|reading| (reading.lesson().slug.clone(), reading.page())),
         }
     }
@@ -51,18 +51,19 @@ pub(super) struct RequestProps {
 pub(super) fn Request(props: &RequestProps) -> Html {
     let shared = use_shared();
     let node = use_node_ref();
-    let Field { ref typed, ref next_letter, has_notice, is_refused, ref lesson_page } = props.field;
+    let Field { ref typed, ref next_letter, has_notice, is_rejected, ref lesson_page } =
+        props.field;
     let value = use_draft(shared.draft(), typed);
     // A server's own button and the shortcut send the text too, so the focus follows the notice.
-    use_effect_with((node.clone(), is_refused), |(node, is_refused)| {
-        if *is_refused {
+    use_effect_with((node.clone(), is_rejected), |(node, is_rejected)| {
+        if *is_rejected {
             keep_keys(node);
         }
     });
     // A new page may put its own value into the field, and the arrows must go on through the lesson.
     use_effect_with(lesson_page.clone(), |_| leave_request_field());
     let is_invalid = parse_typed_value(&value).is_err();
-    let onblur = is_refused.then(|| {
+    let onblur = is_rejected.then(|| {
         let shared = shared.clone();
         Callback::from(move |event: FocusEvent| {
             let field: HtmlInputElement = event.target_unchecked_into();
@@ -98,7 +99,7 @@ pub(super) fn Request(props: &RequestProps) -> Html {
             <input class="request-value" type="text" autocomplete="off" autocapitalize="off" spellcheck="false"
                 aria-label={shared.text(key!("request-value"))}
                 aria-invalid={is_invalid.then_some("true")}
-                aria-describedby={is_refused.then_some(NOTICE)}
+                aria-describedby={is_rejected.then_some(NOTICE)}
                 data-keeps-focus="" ref={node} {style} {value} placeholder={next_letter.clone()}
                 {oninput} {onkeydown} {onblur} />
             <Button name={shared.text(key!("button-request"))} key_name="R" action="request"

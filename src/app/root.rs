@@ -35,7 +35,7 @@ use crate::status::safety::RuleRenderer;
 use crate::timeline::timeline;
 use crate::ui::browser;
 use crate::ui::draft::Draft;
-use crate::ui::field::{prevent_focus_on_click, return_to_refused_text};
+use crate::ui::field::{prevent_focus_on_click, return_to_rejected_text};
 use crate::ui::file_drop;
 use crate::ui::fit::use_fit;
 use crate::ui::language;
@@ -128,7 +128,7 @@ pub fn App(props: &AppProps) -> Html {
                 data-room-role={room_role.map(RoomRole::name)}
                 ondragover={drop_handlers.ondragover} ondragleave={drop_handlers.ondragleave}
                 ondrop={drop_handlers.ondrop} onpointerover={hold_list_still}
-                onmousedown={prevent_focus_on_click} onpointerup={return_to_refused_text}>
+                onmousedown={prevent_focus_on_click} onpointerup={return_to_rejected_text}>
                 if drop_handlers.is_dragging_over {
                     <p class="drop-here">{ shared.text(key!("share-drop")) }</p>
                 }
@@ -324,7 +324,7 @@ fn main_section(
     html! {
         <>
             { match view {
-                View::Table => stage(state, options, painter),
+                View::Cluster => stage(state, options, painter),
                 View::Diagram => part(Part::Diagram(DiagramProps {
                     history: state.history().clone(),
                     position: state.position(),

@@ -16,7 +16,7 @@ pub type RunKey = (BranchId, Option<u64>);
 
 impl DiagramRun {
     pub(super) fn key(&self) -> RunKey {
-        (self.0.id(), self.0.fork().map(|fork| fork.place))
+        (self.0.id(), self.0.fork().map(|fork| fork.position))
     }
 }
 

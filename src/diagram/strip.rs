@@ -126,8 +126,7 @@ pub fn Strip(props: &StripProps) -> Html {
 
 /// Describes a row for screen readers.
 fn label(shared: &Shared, row: &Row) -> String {
-    let lines =
-        explain::explain_step_with_state(&shared.texts, &row.moment.before, &row.moment.events);
+    let lines = explain::explain_step_with_state(&shared.texts, &row.step.before, &row.step.events);
     let sentences: Vec<String> = lines.into_iter().map(|line| line.text).collect();
     let args = [
         ("time", explain::time(&shared.texts, row.at()).into()),

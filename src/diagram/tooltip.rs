@@ -62,8 +62,7 @@ pub fn Tooltip(props: &TooltipProps) -> Html {
 }
 
 fn describe_event(shared: &Shared, row: &Row) -> Html {
-    let lines =
-        explain::explain_step_with_state(&shared.texts, &row.moment.before, &row.moment.events);
+    let lines = explain::explain_step_with_state(&shared.texts, &row.step.before, &row.step.events);
     let line = |line: &Explanation| {
         html! {
             <p>

@@ -17,14 +17,14 @@ pub(super) fn reasons(shared: &Shared, task: &Task) -> Vec<String> {
 fn proof(shared: &Shared, task: &Task) -> Vec<String> {
     let texts = &shared.texts;
     let servers = task.logs.len();
-    match &task.why {
-        Justification::Arose(elections) => {
+    match &task.justification {
+        Justification::Reachable(elections) => {
             elections.iter().map(|election| describe_term(shared, election)).collect()
         }
         Justification::Forbidden(ImpossibleLogs::Log(server)) => {
             vec![texts.with(key!("exam-why-log"), &[("server", (*server).into())])]
         }
-        Justification::Forbidden(ImpossibleLogs::Table(claim)) => {
+        Justification::Forbidden(ImpossibleLogs::Cluster(claim)) => {
             let reason = explain::sentence(texts, &(*claim).into());
             vec![texts.with(key!("exam-why-claim"), &[("why", reason.into())])]
         }
@@ -50,7 +50,7 @@ fn proof(shared: &Shared, task: &Task) -> Vec<String> {
         Justification::Known(copies) => {
             let counted = [("copies", (*copies).into()), ("majority", (servers / 2 + 1).into())];
             let is_reelected =
-                matches!(task.question, ExamQuestion::IsAnswered(it) if it.led_again);
+                matches!(task.question, ExamQuestion::IsAnswered(it) if it.reelected);
             let key = if is_reelected { key!("exam-why-again") } else { key!("exam-why-known") };
             vec![texts.with(key, &counted)]
         }

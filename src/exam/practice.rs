@@ -40,7 +40,7 @@ pub fn Practice(props: &PracticeProps) -> Html {
     });
     let args = [
         ("number", score.number.saturating_add(1).into()),
-        ("right", score.right.into()),
+        ("right", score.correct.into()),
         ("answered", score.answered.into()),
     ];
     html! {

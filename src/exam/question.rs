@@ -80,7 +80,7 @@ pub(crate) fn question(shared: &Shared, task: &Task, below: Html) -> Html {
 pub(crate) fn question_text(shared: &Shared, task: &Task) -> String {
     let args = [("servers", task.logs.len().into()), ("term", task.term.into())];
     let question = match task.question {
-        ExamQuestion::CanArise => shared.texts.with(key!("exam-can-arise"), &args),
+        ExamQuestion::CanOccur => shared.texts.with(key!("exam-can-arise"), &args),
         ExamQuestion::CanWin => shared.texts.with(key!("exam-can-win"), &args),
         ExamQuestion::IsSafe => shared.texts.with(key!("exam-is-safe"), &args),
         ExamQuestion::IsAnswered(copies) => {
@@ -90,7 +90,7 @@ pub(crate) fn question_text(shared: &Shared, task: &Task) -> String {
                 ("heard", copies.confirmed.into()),
             ];
             let reelected_key = key!("exam-is-answered-again");
-            let key = if copies.led_again { reelected_key } else { key!("exam-is-answered") };
+            let key = if copies.reelected { reelected_key } else { key!("exam-is-answered") };
             shared.texts.with(key, &args)
         }
     };

@@ -103,7 +103,7 @@ impl ListState {
 fn tag(cluster: &Cluster, envelope: &Envelope) -> Option<Key> {
     let (receiver, is_blocked) = (cluster.node(envelope.to), cluster.is_blocked(envelope));
     match () {
-        () if envelope.fate == Fate::LostAtWall => Some(key!("flight-lost")),
+        () if envelope.fate == Fate::LostToPartition => Some(key!("flight-lost")),
         () if receiver.is_some_and(Node::is_crashed) => Some(key!("flight-down")),
         () if is_blocked && receiver.is_some_and(Node::is_paused) => Some(key!("flight-paused")),
         () if is_blocked => Some(key!("flight-delayed")),

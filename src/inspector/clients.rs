@@ -4,7 +4,7 @@ use std::collections::VecDeque;
 use std::rc::Rc;
 
 use cluster::Cluster;
-use cluster::history::{Branch, Moment};
+use cluster::history::{Branch, RecordedStep};
 use explain::{Request, RequestLog, RequestState};
 use text::key;
 use yew::prelude::*;
@@ -17,7 +17,7 @@ pub struct ClientsProps {
     /// The current branch of the simulation's history.
     pub branch: Rc<Branch>,
     /// The most recent simulation steps, oldest first.
-    pub past: Rc<VecDeque<Rc<Moment>>>,
+    pub past: Rc<VecDeque<Rc<RecordedStep>>>,
     /// The cluster after those steps.
     pub cluster: Rc<Cluster>,
 }

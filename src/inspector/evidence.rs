@@ -42,14 +42,14 @@ impl PartialEq for EvidenceProps {
 pub fn Evidence(props: &EvidenceProps) -> Html {
     let shared = use_shared();
     let before = props.position.saturating_sub(1);
-    let moments = props.branch.moments(before..props.position);
-    let [moment] = &moments[..] else {
+    let steps = props.branch.steps(before..props.position);
+    let [step] = &steps[..] else {
         return html! {};
     };
     let DecidingValues { deciding, condition } =
-        explain::evidence(&shared.texts, moment, &props.explanation);
-    let disabled = moment.before.settings().raft.broken;
-    let rules = app_state::decisive_rules(&props.branch, moment);
+        explain::evidence(&shared.texts, step, &props.explanation);
+    let disabled = step.before.settings().raft.broken;
+    let rules = app_state::decisive_rules(&props.branch, step);
     html! {
         <div class="why-evidence">
             <Highlights targets={deciding} />

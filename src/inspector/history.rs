@@ -6,7 +6,7 @@ use std::collections::VecDeque;
 use std::rc::Rc;
 
 use app_state::TravelAction;
-use cluster::history::{Branch, Moment};
+use cluster::history::{Branch, RecordedStep};
 use explain::{HistoryCache, HistoryEntry, HistoryItem, HistoryQuery, HistoryTopic, Tense};
 use text::{Key, key};
 use wasm_bindgen::JsCast;
@@ -32,7 +32,7 @@ pub struct HistoryProps {
     /// The current position in the run, as a number of simulation steps.
     pub position: u64,
     /// The most recent simulation steps, oldest first.
-    pub past: Rc<VecDeque<Rc<Moment>>>,
+    pub past: Rc<VecDeque<Rc<RecordedStep>>>,
     /// Whether playback is slow enough to explain every step.
     pub readable: bool,
 }

@@ -60,7 +60,7 @@ fn Step(StepProps { subject }: &StepProps) -> Html {
         }
     };
     let inspection = explain::inspect_report(&shared.texts, step);
-    let time = step.moment.events.first().map(|event| explain::time(&shared.texts, event.at));
+    let time = step.step.events.first().map(|event| explain::time(&shared.texts, event.at));
     let separator = if inspection.section.is_empty() { "" } else { " · " };
     let caption =
         html! { <small>{ time.unwrap_or_default() }{ separator }{ inspection.section }</small> };

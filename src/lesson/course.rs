@@ -22,7 +22,10 @@ pub(crate) fn open_course(shared: &Shared, name: String) {
     let shared = shared.clone();
     spawn_local(async move {
         if let Err(sentence) = trace::open_course(&name, load_scenario(&shared)).await {
-            shared.dispatch(UiAction::Notify(Notice::File(FileError { place: name, sentence })));
+            shared.dispatch(UiAction::Notify(Notice::File(FileError {
+                path: name,
+                message: sentence,
+            })));
         }
     });
 }

@@ -99,7 +99,7 @@ pub(super) fn use_resume(shared: &Shared, source: Option<Rc<str>>) {
                     }
                     Err(error) => {
                         // If only the download failed, keep the lesson for the next reload.
-                        if error.mistake != LessonErrorKind::NoReader {
+                        if error.kind != LessonErrorKind::NoReader {
                             shared.dispatch(LessonAction::Resume(None));
                         }
                         shared.dispatch(UiAction::Notify(Notice::Lesson(error)));
@@ -158,7 +158,7 @@ fn label_blocks(blocks: &mut [Block], host_of: HostOf<'_>) {
             Block::Quote(inner) => label_blocks(inner, host_of),
             Block::Choices(choices) => choices.iter_mut().for_each(|choice| {
                 label_links(&mut choice.answer, host_of);
-                label_links(&mut choice.why, host_of);
+                label_links(&mut choice.feedback, host_of);
             }),
             Block::Code(_) => {}
         }

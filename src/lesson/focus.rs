@@ -34,11 +34,11 @@ impl Concept {
             Target::Server(_, Some(CardPart::Timer)) => Self::Timer,
             Target::Server(_, Some(CardPart::Vote)) => Self::Vote,
             Target::Server(_, Some(CardPart::Term)) => Self::Term,
-            Target::Server(_, Some(CardPart::Log | CardPart::Entry(_) | CardPart::Head))
-            | Target::Place(Landmark::Logs) => Self::Log,
-            Target::Place(Landmark::Clients) => Self::Client,
-            Target::Place(Landmark::Notes) => Self::Messages(None),
-            Target::Notes(_, _, kind) => Self::Messages(*kind),
+            Target::Server(_, Some(CardPart::Log | CardPart::Entry(_) | CardPart::Volatile))
+            | Target::Landmark(Landmark::Logs) => Self::Log,
+            Target::Landmark(Landmark::Clients) => Self::Client,
+            Target::Landmark(Landmark::Messages) => Self::Messages(None),
+            Target::Messages(_, _, kind) => Self::Messages(*kind),
             _ => return None,
         })
     }

@@ -58,7 +58,7 @@ pub fn selector(target: &Target) -> String {
                 CardPart::Timer => format!("{card} .card-timer"),
                 CardPart::Log => row,
                 CardPart::Entry(index) => format!("{row} [data-index=\"{index}\"]"),
-                CardPart::Head => format!("{row} .log-extra"),
+                CardPart::Volatile => format!("{row} .log-extra"),
                 CardPart::Crash
                 | CardPart::Restart
                 | CardPart::Pause
@@ -70,22 +70,28 @@ pub fn selector(target: &Target) -> String {
             }
         }
         Target::Leader => "[data-role=\"leader\"][data-alive=\"up\"]".to_owned(),
-        Target::Notes(from, to, kind) => {
+        Target::Messages(from, to, kind) => {
             let kind = kind.map(|kind| format!("[data-kind=\"{}\"]", kind.name()));
             format!("[data-from=\"{from}\"][data-to=\"{to}\"]{}", kind.unwrap_or_default())
         }
         // These buttons are inside the menu, so highlight the menu's button too.
         Target::Button(
-            Control::New | Control::Members | Control::Rules | Control::Settings | Control::Futures,
+            Control::New
+            | Control::Members
+            | Control::Rules
+            | Control::Settings
+            | Control::Branches,
         ) => format!("{}, .header-buttons > [popovertarget]", control_button(target)),
         Target::Button(_) => control_button(target),
-        Target::Lamp(property) => format!("[data-property=\"{}\"], .safety-chip", property.name()),
-        Target::Place(landmark) => match landmark {
-            Landmark::Tape => ".timeline".to_owned(),
-            Landmark::Why => ".why".to_owned(),
-            Landmark::Lamps => ".safety-chip".to_owned(),
+        Target::Property(property) => {
+            format!("[data-property=\"{}\"], .safety-chip", property.name())
+        }
+        Target::Landmark(landmark) => match landmark {
+            Landmark::Timeline => ".timeline".to_owned(),
+            Landmark::Inspector => ".why".to_owned(),
+            Landmark::Properties => ".safety-chip".to_owned(),
             Landmark::Clients => "[data-client]".to_owned(),
-            Landmark::Notes => "[data-note]".to_owned(),
+            Landmark::Messages => "[data-note]".to_owned(),
             Landmark::Diagram => format!("{}, .views > .button", button("diagram")),
             Landmark::Logs => ".log-table".to_owned(),
             Landmark::Roles => ".role-strip".to_owned(),

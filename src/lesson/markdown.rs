@@ -60,9 +60,9 @@ fn item(inner: &[Block]) -> Html {
 /// Renders one choice from a multiple-choice question, with its feedback and a symbol that shows
 /// whether it is correct. The presenter window and the handout show choices this way.
 fn graded_choice(choice: &PageChoice) -> Html {
-    let symbol = if choice.is_right { "✓ " } else { "✗ " };
-    let separator = (!choice.why.is_empty()).then_some(" — ");
-    html! { <li><b>{ symbol }{ line(&choice.answer) }</b>{ separator }{ line(&choice.why) }</li> }
+    let symbol = if choice.is_correct { "✓ " } else { "✗ " };
+    let separator = (!choice.feedback.is_empty()).then_some(" — ");
+    html! { <li><b>{ symbol }{ line(&choice.answer) }</b>{ separator }{ line(&choice.feedback) }</li> }
 }
 
 pub(crate) fn line(text: &[Inline]) -> Html {

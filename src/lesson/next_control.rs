@@ -27,7 +27,8 @@ pub(super) fn next_control(state: &AppState, task: &Instruction) -> String {
 
 /// Returns the task's button for the selected message, if the task is about that message.
 fn message_button(state: &AppState, task: &Instruction) -> Option<String> {
-    let Instruction::Notes(operation, Selector::Matching(filter) | Selector::Newest(filter)) = task
+    let Instruction::Messages(operation, Selector::Matching(filter) | Selector::Newest(filter)) =
+        task
     else {
         return None;
     };
@@ -54,7 +55,7 @@ fn panel_control(state: &AppState, task: &Instruction) -> Option<String> {
         Instruction::Set(setting) => button(&switch_action(changed_switch(cluster, *setting)?)),
         Instruction::Apply { commands, .. } => match commands.first()? {
             Command::ChangeMembers(wanted) => members_control(state, *wanted),
-            Command::Break(rule) | Command::Mend(rule) => {
+            Command::Break(rule) | Command::Restore(rule) => {
                 format!("[data-rule=\"{}\"] [role=switch]", rule.name())
             }
             Command::Split(sides) => match misplaced_server(state.ui().sides(), sides) {

@@ -43,14 +43,14 @@ fn PageQuestion(props: &PageQuestionProps) -> Html {
     let last_graded = use_last_graded(*answer);
     let choice = |(number, &nth): (usize, &usize)| {
         let choice = &choices[nth];
-        let is_revealed = answer.is_graded(nth) || (answer.is_shown && choice.is_right);
-        let (verdict, class) = match choice.is_right {
+        let is_revealed = answer.is_graded(nth) || (answer.is_shown && choice.is_correct);
+        let (verdict, class) = match choice.is_correct {
             true if answer.is_graded(nth) => (key!("lesson-choice-right"), "right"),
             true => (key!("lesson-choice-shown"), "right"),
             false => (key!("lesson-choice-wrong"), "wrong"),
         };
         let is_selected = answer.marked == Some(nth);
-        let has_feedback = if is_settled { choice.is_right } else { last_graded == Some(nth) };
+        let has_feedback = if is_settled { choice.is_correct } else { last_graded == Some(nth) };
         html! {
             <li class={is_revealed.then_some(class)}>
                 // Use `aria-disabled`, because a disabled button would lose the focus.
@@ -62,7 +62,7 @@ fn PageQuestion(props: &PageQuestionProps) -> Html {
                     <span>{ markdown::line(&choice.answer) }</span>
                 </button>
                 if is_revealed && has_feedback {
-                    <ChoiceVerdict verdict={shared.text(verdict)} feedback={choice.why.clone()} />
+                    <ChoiceVerdict verdict={shared.text(verdict)} feedback={choice.feedback.clone()} />
                 }
             </li>
         }

@@ -29,7 +29,7 @@ pub fn run() {
 pub async fn read(slug: &str, text: &str) -> Result<Lesson, LessonError> {
     let function = load_parser().await;
     let function =
-        function.map_err(|_| LessonError { line: 1, mistake: LessonErrorKind::NoReader })?;
+        function.map_err(|_| LessonError { line: 1, kind: LessonErrorKind::NoReader })?;
     read_with(slug, text, &|text| {
         let packed = function.call1(&JsValue::NULL, &text.into()).ok();
         unpack_text(&packed.and_then(|packed| packed.as_string()).unwrap_or_default())

@@ -62,12 +62,12 @@ fn load(read: Read<'_>) -> Records {
 fn from_session(read: Read<'_>, completed: &str) -> Records {
     let mut records = Records::default();
     let session = read(PREVIOUS_KEY).and_then(|text| share::store::open(&text).ok());
-    let reading = session.and_then(|it| it.stored.reading);
+    let reading = session.and_then(|it| it.stored.lesson);
     if let Some(reading) = reading.filter(|it| *it.slug != *lesson::FROM_A_FILE) {
         let is_completed = completed.split(',').any(|slug| *slug == *reading.slug);
         records.insert(Record {
             slug: reading.slug.to_string(),
-            page: reading.turns.last().map_or(0, |it| it.page),
+            page: reading.checkpoints.last().map_or(0, |it| it.page),
             completion: if is_completed { Completion::Completed } else { Completion::Started },
             answers: reading.answers.up_to(usize::MAX),
         });

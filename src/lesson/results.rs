@@ -29,12 +29,12 @@ pub(super) fn Results(props: &ResultsProps) -> Html {
             let lessons = track.plan(catalog).lessons(catalog).into_iter();
             lessons.filter_map(|it| Some((records.first_tries(&it)?, it))).collect::<Vec<_>>()
         });
-    let (right, count) = scores.iter().fold((0, 0), |sum, (it, _)| (sum.0 + it.0, sum.1 + it.1));
-    let total = [("right", right.into()), ("count", count.into())];
-    let retry = |((right, count), lesson): &((usize, usize), Rc<Lesson>)| {
-        let args = [("title", lesson.title.clone().into()), ("count", (count - right).into())];
+    let (correct, count) = scores.iter().fold((0, 0), |sum, (it, _)| (sum.0 + it.0, sum.1 + it.1));
+    let total = [("right", correct.into()), ("count", count.into())];
+    let retry = |((correct, count), lesson): &((usize, usize), Rc<Lesson>)| {
+        let args = [("title", lesson.title.clone().into()), ("count", (count - correct).into())];
         html! {
-            if right < count {
+            if correct < count {
                 <Button name={shared.texts.with(key!("track-missed"), &args)}
                     onclick={shared.callback(LessonAction::Review(lesson.clone()))} />
             }
@@ -43,7 +43,7 @@ pub(super) fn Results(props: &ResultsProps) -> Html {
     html! {
         <div class="track-results">
             if count > 0 { <p role="status">{ shared.texts.with(key!("lesson-first-tries"), &total) }</p> }
-            if right < count {
+            if correct < count {
                 <h3>{ shared.text(key!("lesson-repeat")) }</h3>
                 <div>{ for scores.iter().map(retry) }</div>
             }

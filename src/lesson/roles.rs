@@ -4,7 +4,7 @@
 use std::rc::Rc;
 
 use app_state::{AppState, Reading};
-use cluster::history::Moment;
+use cluster::history::RecordedStep;
 use cluster::{Cluster, Node};
 use layout::{RoleArrow, Roles, Transition};
 use lesson::{Landmark, Target};
@@ -19,7 +19,7 @@ use crate::ui::shared::{Shared, use_shared};
 pub(crate) fn role_strip(state: &AppState) -> Html {
     let is_about_roles = |reading: &&Reading| {
         let page = &reading.lesson().pages[reading.page()];
-        !reading.is_closed() && page.targets().contains(&Target::Place(Landmark::Roles))
+        !reading.is_closed() && page.targets().contains(&Target::Landmark(Landmark::Roles))
     };
     if state.lessons().reading().filter(is_about_roles).is_none() {
         return html! {};
@@ -30,7 +30,7 @@ pub(crate) fn role_strip(state: &AppState) -> Html {
 #[derive(Clone, PartialEq, Properties)]
 struct RoleStripProps {
     cluster: Rc<Cluster>,
-    latest: Option<Rc<Moment>>,
+    latest: Option<Rc<RecordedStep>>,
 }
 
 /// Renders the roles from left to right, with the transitions between them. Each role lists the

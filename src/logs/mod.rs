@@ -15,7 +15,7 @@ use std::rc::Rc;
 
 use app_state::{AppState, Reading};
 use cluster::Cluster;
-use cluster::history::Moment;
+use cluster::history::RecordedStep;
 use layout::LogRow;
 use raft::{EntryId, Index};
 use text::key;
@@ -36,7 +36,7 @@ pub struct LogsProps {
     pub cluster: Rc<Cluster>,
     /// The most recent simulation steps, oldest first.
     #[prop_or_default]
-    pub past: Rc<VecDeque<Rc<Moment>>>,
+    pub past: Rc<VecDeque<Rc<RecordedStep>>>,
     /// The number of latest steps whose changes are marked, or `None` if the clock is running.
     #[prop_or(Some(1))]
     pub stopped: Option<usize>,

@@ -6,7 +6,7 @@ pub(crate) mod waiting;
 use std::rc::Rc;
 
 use app_state::{AppState, UndoLabel};
-use cluster::{Command, Refusal};
+use cluster::{Command, Rejection};
 use diagnosis::{Durability, Milestone, Report, Summary};
 use explain::Narration;
 use text::{Texts, key};
@@ -29,7 +29,7 @@ pub(crate) fn reading_ms(texts: &Texts, state: &AppState) -> u32 {
 /// The entry, the step or the cluster that the line describes.
 enum Subject {
     Entry(Durability),
-    Refused(Box<(Command, Refusal)>),
+    Rejected(Box<(Command, Rejection)>),
     Step(Rc<Report>),
     Cluster(Summary, Rc<cluster::Cluster>),
 }
@@ -38,8 +38,8 @@ impl Subject {
     fn of(state: &AppState) -> Self {
         match state.report() {
             _ if let Some(entry) = state.durability() => Self::Entry(entry),
-            _ if let Some(refused) = state.timeline().refused_command() => {
-                Self::Refused(refused.into())
+            _ if let Some(rejected) = state.timeline().rejected_command() => {
+                Self::Rejected(rejected.into())
             }
             Some(report) => Self::Step(report),
             None => {
@@ -55,11 +55,15 @@ impl Subject {
     fn narrate(&self, texts: &Texts) -> Narration {
         match self {
             Self::Entry(entry) => explain::narrate_entry(texts, entry),
-            Self::Refused(refused) => {
-                let (command, refusal) = &**refused;
+            Self::Rejected(rejected) => {
+                let (command, rejection) = &**rejected;
                 let step = undo_label(texts, &UndoLabel::Command(command.clone().into()));
                 let headline = texts.with(key!("walkthrough-refuses"), &[("step", step.into())]);
-                Narration { headline, reason: explain::rejection(texts, refusal), milestone: None }
+                Narration {
+                    headline,
+                    reason: explain::rejection(texts, rejection),
+                    milestone: None,
+                }
             }
             Self::Step(report) => explain::narrate_step(texts, report),
             Self::Cluster(summary, cluster) => explain::narrate_summary(texts, cluster, summary),
@@ -69,7 +73,7 @@ impl Subject {
     fn name(&self) -> &'static str {
         match self {
             Self::Entry(_) => "entry",
-            Self::Refused(_) | Self::Step(_) => "step",
+            Self::Rejected(_) | Self::Step(_) => "step",
             Self::Cluster(..) => "state",
         }
     }
@@ -80,7 +84,7 @@ impl PartialEq for Subject {
     fn eq(&self, other: &Self) -> bool {
         match (self, other) {
             (Self::Entry(a), Self::Entry(b)) => a == b,
-            (Self::Refused(a), Self::Refused(b)) => a == b,
+            (Self::Rejected(a), Self::Rejected(b)) => a == b,
             (Self::Step(a), Self::Step(b)) => a == b,
             (Self::Cluster(a, one), Self::Cluster(b, other)) => {
                 a == b && one.violation() == other.violation()

@@ -35,7 +35,7 @@ pub(super) fn Bookmarks(props: &BookmarksProps) -> Html {
     let field = use_node_ref();
     let oninput = use_kept_input(&field, NEW_NAME);
     let bookmarks = props.branch.bookmarks();
-    let existing = bookmarks.iter().find(|bookmark| bookmark.place == props.position);
+    let existing = bookmarks.iter().find(|bookmark| bookmark.position == props.position);
     let suggested =
         existing.map_or_else(|| next_number(bookmarks), |existing| existing.name.to_string());
     let is_full = existing.is_none() && bookmarks.len() >= MAX_BOOKMARKS;
@@ -76,7 +76,7 @@ pub(super) fn Bookmarks(props: &BookmarksProps) -> Html {
             }
             <ul>
                 { for bookmarks.iter().map(|bookmark| html! {
-                    <BookmarkRow key={bookmark.place} bookmark={bookmark.clone()} />
+                    <BookmarkRow key={bookmark.position} bookmark={bookmark.clone()} />
                 }) }
             </ul>
         </>
@@ -98,7 +98,7 @@ struct BookmarkRowProps {
 #[component]
 fn BookmarkRow(props: &BookmarkRowProps) -> Html {
     let shared = use_shared();
-    let Bookmark { place: position, at, ref name } = props.bookmark;
+    let Bookmark { position, at, ref name } = props.bookmark;
     let name_arg = || [("name", name.to_string().into())];
     let onchange = {
         let shared = shared.clone();

@@ -127,8 +127,8 @@ fn stop_renaming(renaming: &UseStateHandle<Option<BranchId>>) -> Callback<()> {
 
 /// Describes the first event on `branch` after `position`.
 fn first_event(shared: &Shared, branch: &Branch, position: u64) -> Option<String> {
-    let moment = branch.moments(position..position + 1).pop()?;
-    let lines = explain::explain_step_with_state(&shared.texts, &moment.before, &moment.events);
+    let step = branch.steps(position..position + 1).pop()?;
+    let lines = explain::explain_step_with_state(&shared.texts, &step.before, &step.events);
     lines.into_iter().next().map(|line| line.text)
 }
 
@@ -149,7 +149,7 @@ fn describe(shared: &Shared, history: &History, branch: &Branch) -> String {
         Some(origin) => explain::branch_name(&shared.texts, origin),
         None => shared.texts.get(key!("branches-gone")),
     };
-    let first = first_event(shared, branch, fork.place);
+    let first = first_event(shared, branch, fork.position);
     let first = first.unwrap_or_else(|| shared.texts.get(key!("branches-nothing-done")));
     let at = ("at", explain::time(&shared.texts, fork.at).into());
     let args = [("from", from.into()), at, ("first", first.into()), events, until];

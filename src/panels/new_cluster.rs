@@ -4,7 +4,7 @@
 use std::rc::Rc;
 
 use app_state::RunAction;
-use cluster::{Refusal, Settings, SettingsError};
+use cluster::{Rejection, Settings, SettingsError};
 use raft::{ConfigError, MAX_SERVERS};
 use text::{Key, Texts, key};
 use web_sys::HtmlInputElement;
@@ -27,7 +27,7 @@ pub(super) struct NewClusterProps {
     /// The current settings, which are used to prefill the form.
     pub(super) settings: Settings,
     /// The reason why a new run cannot start from the current state, if there is one.
-    pub(super) stop_reason: Option<Refusal>,
+    pub(super) stop_reason: Option<Rejection>,
 }
 
 /// Renders the options to start from scratch or from the current state.
@@ -213,7 +213,7 @@ fn parse_settings(
 
 #[derive(Clone, PartialEq, Properties)]
 struct FromHereProps {
-    reason: Option<Refusal>,
+    reason: Option<Rejection>,
 }
 
 /// Renders the button that starts a new run from the current state.

@@ -86,7 +86,7 @@ fn number_key(switch: Switch) -> Key {
     match switch.unit() {
         _ if switch == Switch::Disk => key!("setting-disk-ms"),
         Unit::Milliseconds => key!("setting-after-ms"),
-        Unit::Notes => key!("setting-messages"),
+        Unit::Messages => key!("setting-messages"),
         Unit::None | Unit::Entries => key!("setting-at-entries"),
     }
 }

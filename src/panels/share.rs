@@ -272,10 +272,10 @@ fn save_callback(shared: &Shared, contents: &Rc<Contents>) -> Callback<MouseEven
     Callback::from(move |_| {
         let Contents { saved, attachments, .. } = &*contents;
         let result = to_json_with_attachments(saved, attachments).and_then(|json| {
-            let name = format!("raft-run-{}.json", saved.run.moments);
+            let name = format!("raft-run-{}.json", saved.run.steps);
             download::save_text(&json, "application/json", &name).map_err(|_| {
                 let sentence = Sentence::of(key!("share-not-saved"));
-                FileError { place: name, sentence }
+                FileError { path: name, message: sentence }
             })
         });
         if let Err(error) = result {

@@ -2,7 +2,7 @@
 //! takes clicks for both.
 
 use app_state::{AppState, ClusterAction, Notice, Preset, UiAction};
-use cluster::{Cluster, Command, Refusal};
+use cluster::{Cluster, Command, Rejection};
 use diagnosis::Side;
 use raft::{ServerId, ServerSet};
 use text::key;
@@ -23,7 +23,7 @@ pub(super) struct SplitProps {
     /// Whether these sides differ from the partition in effect.
     is_preview: bool,
     /// What each side could do after the split, or the reason why the split is impossible.
-    outcome: Result<Vec<(ServerSet, Side)>, Refusal>,
+    outcome: Result<Vec<(ServerSet, Side)>, Rejection>,
     /// For each predefined partition, the reason why it is unavailable, if there is one.
     presets: [(Preset, Option<Notice>); 3],
     cuts_one_way: bool,

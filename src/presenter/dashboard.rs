@@ -351,7 +351,7 @@ fn screen_buttons(
     };
     html! {
         <div role="group" aria-label={props.text(key!("presenter-screen"))}>
-            { view(key!("view-cluster"), None, View::Table) }
+            { view(key!("view-cluster"), None, View::Cluster) }
             { view(key!("view-diagram"), Some("D"), View::Diagram) }
             { view(key!("view-logs"), Some("L"), View::Logs) }
             { switch(key!("presenter-reveal"), Some("A"), report.is_revealed, PresenterCommand::Reveal) }
@@ -380,7 +380,7 @@ fn CommandLine(props: &CommandLineProps) -> Html {
                 field.set_value("");
             }
             syntax_error
-                .set(error.as_ref().map(|error| explain::sentence(&props.texts, &error.sentence)));
+                .set(error.as_ref().map(|error| explain::sentence(&props.texts, &error.message)));
             error.is_none()
         })
     };

@@ -70,7 +70,7 @@ fn lines(shared: &Shared, room: &RoomState, client: &Client) -> Vec<String> {
         Some((round, nth)) => {
             vec![line(nth, group_status(shared, client, &round, &round.groups[nth]))]
         }
-        None => (0..client.room().tables.len())
+        None => (0..client.room().groups.len())
             .filter_map(|nth| Some(line(nth, group_waiting_text(shared, client, nth as u8)?)))
             .take(MAX_LINES)
             .collect(),

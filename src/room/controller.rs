@@ -16,7 +16,7 @@ use cluster::Cluster;
 use gloo_events::EventListener;
 use gloo_timers::callback::Interval;
 use role_play::{RolePlay, Round};
-use room::{Client, HostError, RoomAction, RoomRefusal, RoomSeat};
+use room::{Client, HostError, RoomAction, RoomRejection, RoomSeat};
 use text::{Key, key};
 use yew::prelude::*;
 
@@ -158,7 +158,7 @@ impl RoomState {
             return players.map(|id| name(id).unwrap_or_default().into()).collect();
         }
         let group = match self.role() {
-            Some(RoomRole::Seat(seat)) => usize::from(seat.table),
+            Some(RoomRole::Seat(seat)) => usize::from(seat.group),
             Some(RoomRole::Follower) => self.client().map_or(0, |it| it.room().stage.into()),
             _ => self.shown_group(),
         };
@@ -178,7 +178,7 @@ impl RoomState {
             .iter()
             .filter(|(id, _)| Some(**id) != client.participant_id());
         for (id, it) in others {
-            let seat = it.seat.filter(|seat| usize::from(seat.table) == group);
+            let seat = it.seat.filter(|seat| usize::from(seat.group) == group);
             if let Some(slot) = seat.and_then(|seat| usize::from(seat.server).checked_sub(1)) {
                 names.resize(names.len().max(slot + 1), Vec::new());
                 names[slot].push(name_by_id(shared, client.room(), *id));
@@ -216,7 +216,7 @@ impl RoomState {
 
     /// Returns whether the room has ended, so that only its results remain.
     pub(super) fn is_over(&self) -> bool {
-        self.client().is_some_and(|client| client.room().over)
+        self.client().is_some_and(|client| client.room().has_ended)
     }
 
     /// Returns the room's role-play games.
@@ -304,7 +304,7 @@ impl RoomState {
     #[must_use]
     pub fn has_active_lesson(&self) -> bool {
         let has_lesson = |client: Ref<'_, Client>| {
-            client.room().tables.iter().any(|group| group.shown.lesson.is_some())
+            client.room().groups.iter().any(|group| group.shown.lesson.is_some())
         };
         self.client().is_some_and(has_lesson)
     }
@@ -322,7 +322,7 @@ impl RoomState {
         let is_disconnected =
             self.is_disconnected() && self.client().is_some_and(|client| client.is_presenter());
         let has_sync_error = || self.session().is_some_and(|it| it.has_sync_error());
-        let was_superseded = || self.rejection() == Some(RoomRefusal::NotConducting);
+        let was_superseded = || self.rejection() == Some(RoomRejection::NotConducting);
         match is_disconnected {
             true => self.tab.get().connection.outage().or(Some(key!("room-lost"))),
             false if was_superseded() => Some(key!("room-not-conducting")),
@@ -366,7 +366,7 @@ impl RoomState {
 
     /// Returns the reason why the last action was rejected.
     #[must_use]
-    pub fn rejection(&self) -> Option<RoomRefusal> {
+    pub fn rejection(&self) -> Option<RoomRejection> {
         self.session()?.rejection()
     }
 
@@ -396,7 +396,7 @@ impl RoomState {
             return self.tab.show_results(client);
         }
         if code.is_empty() {
-            return self.tab.leave(Some(RoomError::Host(HostError::NoRoom)));
+            return self.tab.leave(Some(RoomError::Host(HostError::NoSuchRoom)));
         }
         let newcomer = || Client::newcomer(random_token(), &code, name.trim());
         self.tab.enter(Session::new(take_offered_membership(&code).unwrap_or_else(newcomer), None));
@@ -415,8 +415,8 @@ impl RoomState {
     }
 
     /// Reveals the answer to the exam question.
-    pub(super) fn reveal_exam(&self, right: BTreeSet<u8>) {
-        self.tab.update(|session| session.reveal_exam(right, now_ms()));
+    pub(super) fn reveal_exam(&self, correct: BTreeSet<u8>) {
+        self.tab.update(|session| session.reveal_exam(correct, now_ms()));
     }
 
     /// Resumes following the presenter.

@@ -23,7 +23,7 @@ pub(super) fn Devices() -> Html {
     let Some(client) = state.client() else {
         return html! {};
     };
-    let others = client.room().leading.iter().filter(|id| Some(**id) != client.participant_id());
+    let others = client.room().presenters.iter().filter(|id| Some(**id) != client.participant_id());
     let device = |(nth, id): (usize, &ParticipantId)| {
         let (state, id) = (state.clone(), *id);
         let name = shared.texts.with(key!("room-device"), &[("number", (nth + 2).into())]);
@@ -52,7 +52,7 @@ pub(super) fn Devices() -> Html {
             <Button name={shared.text(key!("room-add-device"))} pressed={secret.is_some()} onclick={toggle} />
             <ul class="room-people">{ for others.enumerate().map(device) }</ul>
             if let Some(secret) = *secret {
-                <PresenterLink {secret} link={presenter_link(&client, secret)} devices={client.room().leading.len()}
+                <PresenterLink {secret} link={presenter_link(&client, secret)} devices={client.room().presenters.len()}
                     onclose={close} />
             }
         </div>

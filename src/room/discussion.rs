@@ -49,7 +49,7 @@ pub(super) fn discussion(shared: &Shared, room: &RoomState, round: &Round) -> Ht
                 { tally_text(shared, Tally::of(decisions(round))) }
             </p>
             if let Some(button) = resume_button(shared, room) { <div class="panel-row">{ button }</div> }
-            if decisions(round).all(Decision::is_right) {
+            if decisions(round).all(Decision::is_correct) {
                 { final_logs(shared, round) }
             } else {
                 <h3>{ shared.text(key!("room-missed")) }</h3>

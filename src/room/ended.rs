@@ -25,7 +25,7 @@ fn parse(text: &str) -> Option<Client> {
         serde_json::from_str(text).ok()?;
     let mut client = Client::returning(token, &code, you, is_presenter);
     client.receive(&snapshot);
-    client.room().over.then_some(client)
+    client.room().has_ended.then_some(client)
 }
 
 fn serialize(client: &Client) -> Option<String> {

@@ -81,8 +81,8 @@ fn PresentedExam(props: &PresentedExamProps) -> Html {
         Callback::from(move |_: MouseEvent| ask_room(&state, exam::next_number(number)))
     };
     let onreveal = {
-        let right = task.correct_choices();
-        Callback::from(move |_: MouseEvent| state.reveal_exam(right.clone()))
+        let correct = task.correct_choices();
+        Callback::from(move |_: MouseEvent| state.reveal_exam(correct.clone()))
     };
     let progress = shared.texts.with(key!("exam-number"), &[("number", (number + 1).into())]);
     html! {
@@ -105,7 +105,7 @@ fn ask_room(state: &RoomState, number: u64) {
     if let Some(task) = exam::task(number) {
         let choices = task.choices().len().try_into().unwrap_or(u8::MAX);
         let (question, several) = (RoomQuestion::Exam(number), task.is_multiple_choice());
-        state.conduct(RoomAction::Ask(Poll { question, choices, several }));
+        state.conduct(RoomAction::StartPoll(Poll { question, choices, several }));
     }
 }
 

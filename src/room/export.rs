@@ -32,9 +32,9 @@ pub(super) fn results_csv(
                 decision.server.to_string(),
                 texts.get(question_and_rule(topic).0),
                 choice_text(shared, topic, &decision.given),
-                choice_text(shared, topic, &decision.question.right),
+                choice_text(shared, topic, &decision.question.correct),
             ];
-            answers.push((decision.player, cells, decision.is_right()));
+            answers.push((decision.player, cells, decision.is_correct()));
         }
     }
     for (number, scored) in (1_usize..).zip(client.journal().scored()) {
@@ -44,7 +44,7 @@ pub(super) fn results_csv(
         };
         for (player, chosen, is_correct) in &scored.answers {
             let (activity, question) = (labels.activity.clone(), labels.question.clone());
-            let [given, correct] = [chosen, &scored.right].map(|it| labels.answer(it));
+            let [given, correct] = [chosen, &scored.correct].map(|it| labels.answer(it));
             let cells = [activity, String::new(), String::new(), question, given, correct];
             answers.push((*player, cells, *is_correct));
         }

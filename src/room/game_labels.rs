@@ -151,7 +151,7 @@ pub(super) fn outcome_name(group: &Group) -> Option<&'static str> {
 }
 
 pub(super) fn tally_text(shared: &Shared, tally: Tally) -> String {
-    let args = [("right", tally.right.into()), ("answered", tally.answered.into())];
+    let args = [("right", tally.correct.into()), ("answered", tally.answered.into())];
     shared.texts.with(key!("room-tally"), &args)
 }
 

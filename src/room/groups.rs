@@ -65,10 +65,10 @@ pub(super) fn Groups(props: &GroupsProps) -> Html {
 
 /// Returns a group's score as `correct/total`, or `None` if nobody in the group has answered yet.
 fn score(room: &Room, group: usize) -> Option<String> {
-    let is_in_group = |it: &&Participant| it.seat.is_some_and(|at| usize::from(at.table) == group);
+    let is_in_group = |it: &&Participant| it.seat.is_some_and(|at| usize::from(at.group) == group);
     let people = room.participants.values().filter(is_in_group);
     let (correct, answered) =
-        people.fold((0, 0), |(correct, all), it| (correct + it.right, all + it.answered));
+        people.fold((0, 0), |(correct, all), it| (correct + it.correct, all + it.answered));
     (answered > 0).then(|| format!("{correct}/{answered}"))
 }
 
@@ -82,7 +82,7 @@ fn row(
     node: &Node,
 ) -> Html {
     let server = ServerView::new(cluster, node);
-    let asked = client.room().tables.get(group).map(|it| it.shown.waits.as_str());
+    let asked = client.room().groups.get(group).map(|it| it.shown.pending_question.as_str());
     let is_prompted =
         asked.and_then(|it| it.split(' ').next()).is_some_and(|it| it == server.id.to_string());
     let log: Vec<String> = node.persistent().log.entries().map(entry_text).collect();

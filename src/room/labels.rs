@@ -1,7 +1,7 @@
 //! The localized text for participants' names, "Waiting for" notices and room errors.
 
 use app_state::sync::RoomError;
-use room::{Client, HostError, ParticipantId, Room, RoomRefusal, RoomSeat};
+use room::{Client, HostError, ParticipantId, Room, RoomRejection, RoomSeat};
 use text::{Key, key};
 
 use crate::ui::shared::Shared;
@@ -50,8 +50,9 @@ pub(super) fn waiting_for(shared: &Shared, names: &[String]) -> String {
 /// for anyone's answer.
 pub(super) fn group_waiting_text(shared: &Shared, client: &Client, group: u8) -> Option<String> {
     let room = client.room();
-    let (server, _) = room.tables.get(usize::from(group))?.shown.waits.split_once(' ')?;
-    let is_prompted = |seat: RoomSeat| seat.table == group && format!("S{}", seat.server) == server;
+    let (server, _) =
+        room.groups.get(usize::from(group))?.shown.pending_question.split_once(' ')?;
+    let is_prompted = |seat: RoomSeat| seat.group == group && format!("S{}", seat.server) == server;
     let players = room.participants.iter().filter(|(_, it)| it.seat.is_some_and(is_prompted));
     let name = |(id, _): (&ParticipantId, _)| {
         format!("{} ({server})", name_with_presence(shared, client, *id))
@@ -66,26 +67,26 @@ pub(super) fn retention_notice(shared: &Shared, client: &Client) -> String {
 }
 
 /// Returns the key of the message that explains why an action was rejected.
-pub(super) fn rejection_text(reason: RoomRefusal) -> Key {
+pub(super) fn rejection_text(reason: RoomRejection) -> Key {
     match reason {
-        RoomRefusal::OnlyPresenter => key!("room-only-presenter"),
-        RoomRefusal::NotConducting => key!("room-not-conducting"),
-        RoomRefusal::NotInvited => key!("room-not-invited"),
-        RoomRefusal::OnlyParticipant => key!("room-only-participant"),
-        RoomRefusal::NoSeat => key!("room-no-seat"),
-        RoomRefusal::SeatTaken => key!("room-seat-taken"),
-        RoomRefusal::Locked => key!("room-locked"),
-        RoomRefusal::SentOut => key!("room-sent-out"),
-        RoomRefusal::Over => key!("room-over"),
-        RoomRefusal::Nobody => key!("room-gone"),
-        RoomRefusal::Name => key!("room-bad-name"),
-        RoomRefusal::TooLate => key!("room-too-late"),
-        RoomRefusal::NoSuchChoice => key!("room-no-choice"),
-        RoomRefusal::Revealed => key!("room-revealed"),
-        RoomRefusal::Full => key!("room-full"),
-        RoomRefusal::TooLong => key!("room-too-long"),
-        RoomRefusal::TooFast => key!("room-too-fast"),
-        RoomRefusal::TooMuch => key!("room-too-much"),
+        RoomRejection::OnlyPresenter => key!("room-only-presenter"),
+        RoomRejection::NotConducting => key!("room-not-conducting"),
+        RoomRejection::NotInvited => key!("room-not-invited"),
+        RoomRejection::OnlyParticipant => key!("room-only-participant"),
+        RoomRejection::NoSeat => key!("room-no-seat"),
+        RoomRejection::SeatTaken => key!("room-seat-taken"),
+        RoomRejection::Locked => key!("room-locked"),
+        RoomRejection::Removed => key!("room-sent-out"),
+        RoomRejection::Ended => key!("room-over"),
+        RoomRejection::NoSuchMember => key!("room-gone"),
+        RoomRejection::Name => key!("room-bad-name"),
+        RoomRejection::TooLate => key!("room-too-late"),
+        RoomRejection::NoSuchChoice => key!("room-no-choice"),
+        RoomRejection::Revealed => key!("room-revealed"),
+        RoomRejection::Full => key!("room-full"),
+        RoomRejection::TooLong => key!("room-too-long"),
+        RoomRejection::TooFast => key!("room-too-fast"),
+        RoomRejection::QuotaExceeded => key!("room-too-much"),
     }
 }
 
@@ -96,9 +97,9 @@ pub(super) fn error_text(error: RoomError) -> Key {
     };
     match error {
         HostError::Version => key!("room-version"),
-        HostError::NoRoom => key!("room-no-room"),
-        HostError::Elsewhere => key!("room-elsewhere"),
-        HostError::Refused(reason) => rejection_text(reason),
+        HostError::NoSuchRoom => key!("room-no-room"),
+        HostError::Replaced => key!("room-elsewhere"),
+        HostError::Rejected(reason) => rejection_text(reason),
         HostError::TooManyRooms => key!("room-too-many"),
         HostError::TooManyTries => key!("room-too-many-tries"),
         HostError::Unreadable => key!("room-version"),

@@ -23,7 +23,7 @@ pub(super) fn all(client: &Client) -> Vec<MissedVote> {
         if let (Some(question), Some((.., false))) = (&scored.question, own)
             && missed.iter().all(|(other, _)| other != question)
         {
-            missed.push((question.clone(), scored.right.clone()));
+            missed.push((question.clone(), scored.correct.clone()));
         }
     }
     missed

@@ -134,7 +134,7 @@ fn turn(shared: &Shared, room: &RoomState, seat: RoomSeat, is_prompted: bool) ->
     if is_prompted {
         return shared.texts.get(key!("room-answer-now"));
     }
-    let waiting = room.client().and_then(|client| group_waiting_text(shared, &client, seat.table));
+    let waiting = room.client().and_then(|client| group_waiting_text(shared, &client, seat.group));
     waiting.unwrap_or_else(|| shared.texts.get(key!("room-waiting-for-presenter")))
 }
 
@@ -144,10 +144,9 @@ fn free_seats(shared: &Shared, state: &RoomState, cluster: &Cluster) -> Option<H
     let client = state.client()?;
     let room = client.room();
     let you = client.participant_id()?;
-    let group = room.seat_of(you).map_or(room.stage, |seat| seat.table);
+    let group = room.seat_of(you).map_or(room.stage, |seat| seat.group);
     let row = |server: ServerId| {
-        let (state, seat) =
-            (state.clone(), RoomSeat { table: group, server: server.number() as u8 });
+        let (state, seat) = (state.clone(), RoomSeat { group, server: server.number() as u8 });
         let onclick = Callback::from(move |_: MouseEvent| state.ask(RoomAction::Sit(seat)));
         room.can_take(you, seat).then(|| html! {
             <div key={seat.server} role="group" aria-label={server.to_string()}>
@@ -202,14 +201,15 @@ fn Outbox(props: &OutboxProps) -> Html {
     }
     let is_requested = |id: u64| {
         let client = room.client();
-        let group = client.as_ref().and_then(|it| it.room().tables.get(usize::from(seat.table)));
+        let group = client.as_ref().and_then(|it| it.room().groups.get(usize::from(seat.group)));
         group.is_some_and(|group| {
-            group.wishes.iter().any(|it| it.act == RoomAction::Hand { note: id })
+            group.requests.iter().any(|it| it.action == RoomAction::Deliver { message: id })
         })
     };
     let row = |envelope: &Rc<Envelope>| {
         let (room, id) = (room.clone(), envelope.id.0);
-        let onclick = Callback::from(move |_: MouseEvent| room.ask(RoomAction::Hand { note: id }));
+        let onclick =
+            Callback::from(move |_: MouseEvent| room.ask(RoomAction::Deliver { message: id }));
         let name = format!("{} → {}", envelope.message.kind().name(), envelope.to);
         let label = shared.texts.with(key!("room-hand"), &[("note", name.clone().into())]);
         let reason = is_requested(id).then(|| shared.text(key!("room-handed")));

@@ -53,9 +53,9 @@ impl PollLabels {
             }
             Question::Page { lesson, page } => {
                 let wording = find(&lesson).and_then(|it| page_wording(it, page));
-                let right = find(&lesson)
-                    .and_then(|it| it.pages.get(page)?.choices().iter().find(|it| it.is_right));
-                (locate(&lesson, page), wording, right.map(|it| plain_text(&it.why)))
+                let correct = find(&lesson)
+                    .and_then(|it| it.pages.get(page)?.choices().iter().find(|it| it.is_correct));
+                (locate(&lesson, page), wording, correct.map(|it| plain_text(&it.feedback)))
             }
         };
         let (question, wording, choices) = match wording {

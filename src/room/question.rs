@@ -78,7 +78,7 @@ pub(super) fn SharedPage() -> Html {
     if room.exam_number().is_some() || reply_vote(&client).is_some() {
         return html! {};
     }
-    let shown = room.tables.get(usize::from(room.stage)).and_then(|it| it.shown.lesson.as_deref());
+    let shown = room.groups.get(usize::from(room.stage)).and_then(|it| it.shown.lesson.as_deref());
     let page_question = shown.map(ShownLesson::question);
     let question = room.poll.as_ref().map(|poll| poll.question.clone()).or(page_question);
     let Some((lesson, index)) = question.as_ref().and_then(|it| find(&library, &state, it)) else {
@@ -152,7 +152,7 @@ fn choices(shared: &Shared, state: &RoomState, client: &Client, texts: &[PageCho
     let choice = |(number, nth): (usize, u8)| {
         let text = texts.get(usize::from(nth));
         let revealed = text.filter(|_| room.revealed);
-        let class = revealed.map(|choice| if choice.is_right { "right" } else { "wrong" });
+        let class = revealed.map(|choice| if choice.is_correct { "right" } else { "wrong" });
         let question = room.poll.as_ref().map(|poll| poll.question.clone());
         let vote = question.map(|question| RoomAction::Vote { question, chosen: [nth].into() });
         let state = state.clone();
@@ -167,7 +167,7 @@ fn choices(shared: &Shared, state: &RoomState, client: &Client, texts: &[PageCho
                     <b aria-hidden="true">{ number }</b>
                     <span>{ text.map(|choice| markdown::line(&choice.answer)) }</span>
                 </button>
-                if let Some(choice) = revealed { <p>{ markdown::line(&choice.why) }</p> }
+                if let Some(choice) = revealed { <p>{ markdown::line(&choice.feedback) }</p> }
             </li>
         }
     };
@@ -245,7 +245,7 @@ pub(super) fn RoomAnswers(props: &RoomAnswersProps) -> Html {
     let bar = |(number, nth): (usize, u8)| {
         let chosen = room.votes.values().filter(|chosen| chosen.contains(&nth)).count();
         let share = 100 * chosen / answered.max(1);
-        let is_correct = room.right.as_ref().is_some_and(|correct| correct.contains(&nth));
+        let is_correct = room.correct.as_ref().is_some_and(|correct| correct.contains(&nth));
         let name = props.names.get(usize::from(nth)).cloned();
         html! {
             <li class={is_correct.then_some("right")}>

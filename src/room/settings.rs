@@ -86,8 +86,8 @@ pub(super) fn games(shared: &Shared, state: &RoomState, room: &Room) -> Html {
         <section>
             <div class="lobby-heading">
                 <h3>{ shared.text(key!("game-games")) }</h3>
-                <Toggle name={shared.text(key!("room-happens"))} on={room.answering.happens}
-                    onclick={change(state, room, |it| it.happens = !it.happens)} />
+                <Toggle name={shared.text(key!("room-happens"))} on={room.answering.applies_wrong_answers}
+                    onclick={change(state, room, |it| it.applies_wrong_answers = !it.applies_wrong_answers)} />
             </div>
             <div class="panel-row">{ for Game::ALL.map(start) }{ resume_button(shared, state) }</div>
         </section>
@@ -119,7 +119,7 @@ pub(super) fn seats(
 }
 
 fn answer_settings(shared: &Shared, state: &RoomState, room: &Room) -> Html {
-    let uses_majority = room.answering.together == SharedSeatRule::Majority;
+    let uses_majority = room.answering.shared_seat_rule == SharedSeatRule::Majority;
     let other_rule = if uses_majority { SharedSeatRule::First } else { SharedSeatRule::Majority };
     let limit = |seconds: u16| {
         let name = match seconds {
@@ -134,7 +134,7 @@ fn answer_settings(shared: &Shared, state: &RoomState, room: &Room) -> Html {
             <span id="room-time-limit">{ shared.text(key!("room-time-limit")) }</span>
             <div class="segmented" role="group" aria-labelledby="room-time-limit">{ for LIMITS_S.map(limit) }</div>
             <Toggle name={shared.text(key!("room-most"))} on={uses_majority}
-                onclick={change(state, room, |it| it.together = other_rule)} />
+                onclick={change(state, room, |it| it.shared_seat_rule = other_rule)} />
         </div>
     }
 }
@@ -176,8 +176,8 @@ fn person(
             if let Some(seat) = it.seat { <b>{ format!("S{}", seat.server) }</b> }
             <bdi>{ name }</bdi>
             if !is_connected { <small>{ shared.text(key!("room-offline")) }</small> }
-            if let Some(tally) = tally { <small>{ format!("{}/{}", tally.right, tally.answered) }</small> }
-            if it.has_differed { <small>{ shared.text(key!("room-has-differed")) }</small> }
+            if let Some(tally) = tally { <small>{ format!("{}/{}", tally.correct, tally.answered) }</small> }
+            if it.has_diverged { <small>{ shared.text(key!("room-has-differed")) }</small> }
             <Button name={remove} icon={Icon::Cross} compact=true {onclick} />
         </li>
     }
@@ -193,7 +193,7 @@ fn random_seats(
     let mut people: Vec<_> = people.iter().map(|id| (js_sys::Math::random(), *id)).collect();
     people.sort_by(|(one, _), (other, _)| one.total_cmp(other));
     let seats_for = |server: ServerId| {
-        (0..groups).map(move |group| RoomSeat { table: group as u8, server: server.number() as u8 })
+        (0..groups).map(move |group| RoomSeat { group: group as u8, server: server.number() as u8 })
     };
     let seats = servers.iter().flat_map(seats_for).cycle();
     people.into_iter().zip(seats).map(|((_, id), seat)| (id, Some(seat))).collect()

@@ -103,7 +103,7 @@ impl Tab {
                 }
             }
             Effect::ParseLesson(source) => self.clone().parse_lesson(source),
-            Effect::Leave(RoomError::Host(HostError::NoRoom))
+            Effect::Leave(RoomError::Host(HostError::NoSuchRoom))
                 if let Some(results) = self.last_results() =>
             {
                 save_membership(None);
@@ -119,7 +119,7 @@ impl Tab {
         spawn_local(async move {
             let lesson = custom::read(source.clone()).await;
             let lacks_parser =
-                lesson.as_ref().is_err_and(|it| it.mistake == LessonErrorKind::NoReader);
+                lesson.as_ref().is_err_and(|it| it.kind == LessonErrorKind::NoReader);
             self.update(|session| {
                 session.set_parsed_lesson(&source, lesson.ok());
                 vec![Effect::Render]
@@ -141,7 +141,7 @@ impl Tab {
     pub(super) fn suspend(&self, is_closed: bool) {
         offer_membership(is_closed);
         let tab = self.get();
-        let open = tab.session.as_ref().filter(|session| !session.client().room().over);
+        let open = tab.session.as_ref().filter(|session| !session.client().room().has_ended);
         if let Some(results) = open.and_then(Session::last_results) {
             ended::save_interim(&results);
         }
@@ -174,7 +174,7 @@ impl Tab {
         // The room can still be resumed if another tab has taken it over, or after a retry.
         let is_gone = matches!(
             error,
-            None | Some(RoomError::Host(HostError::NoRoom | HostError::Refused(_)))
+            None | Some(RoomError::Host(HostError::NoSuchRoom | HostError::Rejected(_)))
         );
         if let Some(session) = self.get().session.as_ref().filter(|_| is_gone) {
             forget_presenter(Some(session.client().token()));
@@ -216,7 +216,7 @@ impl Tab {
                 SessionEvent::Closed { is_outage: self.get().connection.outage().is_some() }
             }
             ConnectionEvent::Reconnect => {
-                if self.get().session.as_ref().is_some_and(|it| !it.client().room().over) {
+                if self.get().session.as_ref().is_some_and(|it| !it.client().room().has_ended) {
                     self.get_mut().connection.connect(&self.on_event());
                 }
                 return;

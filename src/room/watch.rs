@@ -31,8 +31,8 @@ impl Watch {
         let group = round.groups.get(nth)?;
         let copied = group.commands().len();
         let is_live = group.outcome().is_none() && !round.is_stopped;
-        let place = if is_live { copied } else { group.setup_len() } as u64;
-        let shown = Shown { place, at: 0, mode: Mode::Hold, view: View::Table };
+        let position = if is_live { copied } else { group.setup_len() } as u64;
+        let shown = Shown { position, at: 0, mode: Mode::Hold, view: View::Cluster };
         let saved = Saved { run: group.run(), shown, bookmarks: Vec::new(), name: None };
         shared.dispatch(LessonAction::Leave);
         shared.dispatch(SeatAction::TakeOnly(ServerSet::default()));

@@ -95,8 +95,8 @@ impl SearchRequest {
     #[must_use]
     pub fn from_cluster(cluster: &Cluster) -> Option<Self> {
         let (settings, start) = search::flush_disks(cluster).0.starting_state().ok()?;
-        let shown = Shown { place: 0, at: start.now, mode: start.mode, view: View::default() };
-        let run = Run { settings, start: Some(start.into()), acts: Vec::new(), moments: 0 };
+        let shown = Shown { position: 0, at: start.now, mode: start.mode, view: View::default() };
+        let run = Run { settings, start: Some(start.into()), commands: Vec::new(), steps: 0 };
         let saved = Saved { run, shown, bookmarks: Vec::new(), name: None };
         Some(Self { start: link::to_fragment(&saved).ok()?, ..Self::default() })
     }
@@ -184,9 +184,9 @@ impl From<&Outcome> for SearchReport {
                 property: found.violation.map(|violation| violation.property()),
                 script: found.script.clone(),
                 events: found.events.len(),
-                stats: SearchStats { depth: found.acts.len(), ..found.progress.into() },
+                stats: SearchStats { depth: found.actions.len(), ..found.progress.into() },
             },
-            Outcome::Nothing(progress) => Self::Nothing((*progress).into()),
+            Outcome::Exhausted(progress) => Self::Nothing((*progress).into()),
             Outcome::GaveUp(limit, progress) => Self::GaveUp((*limit).into(), (*progress).into()),
         }
     }

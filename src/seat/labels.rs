@@ -53,13 +53,13 @@ pub(super) fn answer_text(shared: &Shared, turn: &Turn, answer: &Answer) -> Stri
 fn client_answer_text(shared: &Shared, turn: &Turn, service: ClientHandling) -> String {
     let texts = &shared.texts;
     match (service, turn.input()) {
-        (ClientHandling::Take, SeatInput::Read) => texts.get(key!("seat-client-make-sure")),
-        (ClientHandling::Take, _) => texts.get(key!("seat-client-append")),
-        (ClientHandling::AtOnce, _) => texts.get(key!("seat-client-at-once")),
-        (ClientHandling::SendOn(Some(leader)), _) => {
+        (ClientHandling::Accept, SeatInput::Read) => texts.get(key!("seat-client-make-sure")),
+        (ClientHandling::Accept, _) => texts.get(key!("seat-client-append")),
+        (ClientHandling::ReplyNow, _) => texts.get(key!("seat-client-at-once")),
+        (ClientHandling::Redirect(Some(leader)), _) => {
             texts.with(key!("seat-client-send-on"), &[("leader", leader.into())])
         }
-        (ClientHandling::SendOn(None), _) => texts.get(key!("seat-client-no-leader")),
+        (ClientHandling::Redirect(None), _) => texts.get(key!("seat-client-no-leader")),
     }
 }
 
@@ -79,6 +79,6 @@ pub(super) fn score_text(
 ) -> String {
     let name = server.map(|server| server.to_string()).unwrap_or_default();
     let args =
-        [("server", name.into()), ("right", points.right.into()), ("asked", points.asked.into())];
+        [("server", name.into()), ("right", points.correct.into()), ("asked", points.asked.into())];
     shared.texts.with(key, &args)
 }

@@ -74,7 +74,7 @@ fn QuestionRow(props: &QuestionRowProps) -> Html {
             <p {id}>{ prose(&label) }</p>
             <div class="panel-row">
                 if question.choices.is_empty() {
-                    <Stepper nth={*nth} number={number_of(answer)} present={number_of(&question.present)} {label} />
+                    <Stepper nth={*nth} number={number_of(answer)} present={number_of(&question.previous)} {label} />
                 }
                 { for question.choices.iter().map(choice) }
             </div>

@@ -19,12 +19,7 @@ pub(super) fn result(shared: &Shared, verdict: &Verdict) -> String {
         return shared.texts.with(key!("seat-shown"), &[("server", server.into())]);
     };
     let correct = answers.iter().filter(|(_, is_correct)| *is_correct).count();
-    score_text(
-        shared,
-        key!("seat-result"),
-        Some(server),
-        Points { right: correct, asked: answers.len() },
-    )
+    score_text(shared, key!("seat-result"), Some(server), Points { correct, asked: answers.len() })
 }
 
 /// Renders each question with the user's answer and the correct answer. An explanation follows the
@@ -75,7 +70,7 @@ fn comparison_item(
     let wrong = answer.filter(|(_, is_correct)| !is_correct);
     // A question can have two correct answers. Show the one that the user gave.
     let correct =
-        answer.filter(|(_, is_correct)| *is_correct).map_or(&question.right, |(given, _)| given);
+        answer.filter(|(_, is_correct)| *is_correct).map_or(&question.correct, |(given, _)| given);
     html! {
         <li class={class}>
             <span class="seat-sign" aria-hidden="true">{ symbol }</span>

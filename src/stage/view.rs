@@ -6,7 +6,7 @@ use std::collections::VecDeque;
 use std::rc::Rc;
 
 use app_state::{AppState, Pace, Reading, UiAction};
-use cluster::history::Moment;
+use cluster::history::RecordedStep;
 use cluster::{Cluster, Envelope, EnvelopeId, Event, EventKind, NetworkEvent, Node};
 use layout::{
     ClientTraffic, Contest, Flight, Layout, Membership, Quorum, Scene, ServerView, TimerDetail,
@@ -67,7 +67,7 @@ pub struct StageOptions {
 pub struct StageProps {
     cluster: Rc<Cluster>,
     /// The most recent simulation steps, oldest first.
-    past: Rc<VecDeque<Rc<Moment>>>,
+    past: Rc<VecDeque<Rc<RecordedStep>>>,
     is_playing: bool,
     /// Whether a script or a recording is playing while the clock is stopped.
     plays_held_script: bool,
@@ -368,7 +368,7 @@ impl StageProps {
     fn losses(&self, layout: &Layout, texts: &Texts) -> Html {
         let recent =
             self.past.iter().rev().take(if self.is_playing { LOSS_MARKER_STEPS } else { 1 });
-        let events = recent.flat_map(|moment| moment.events.iter());
+        let events = recent.flat_map(|step| step.events.iter());
         let label = |event: &Event| match &event.kind {
             EventKind::Network(NetworkEvent::Lost(envelope, loss)) => {
                 let text = texts.get(key!("dot-lost"));

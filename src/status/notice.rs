@@ -4,8 +4,8 @@
 use app_state::{
     ClusterAction, Notice, RunAction, RunLimit, StorageError, Unattainable, UrlParameterError,
 };
-use cluster::history::{Branch, MAX_BOOKMARKS, MAX_COMMANDS, MAX_MOMENTS};
-use cluster::{Cluster, Refusal};
+use cluster::history::{Branch, MAX_BOOKMARKS, MAX_COMMANDS, MAX_STEPS};
+use cluster::{Cluster, Rejection};
 use text::{Texts, key};
 use yew::prelude::*;
 
@@ -21,7 +21,7 @@ pub struct NoticeProps {
     /// The notice to show, if any.
     pub notice: Option<Notice>,
     /// The reason why a new run cannot start from the current state, if there is one.
-    pub stop_reason: Option<Refusal>,
+    pub stop_reason: Option<Rejection>,
     /// Additional CSS classes.
     #[prop_or_default]
     pub class: Classes,
@@ -109,7 +109,7 @@ pub(crate) fn notice_text(texts: &Texts, notice: &Notice) -> String {
             Unattainable::NoTie => key!("rejection-split-vote-no-tie"),
         }),
         Notice::Script(error) => {
-            let sentence = explain::sentence(texts, &error.sentence);
+            let sentence = explain::sentence(texts, &error.message);
             let args = [("line", error.line.into()), sentence_arg(sentence)];
             with_one_final_mark(texts.with(key!("notice-script"), &args))
         }
@@ -118,7 +118,7 @@ pub(crate) fn notice_text(texts: &Texts, notice: &Notice) -> String {
             texts.with(key!("notice-no-such-lesson"), &[("slug", slug.clone().into())])
         }
         Notice::Lesson(error) => {
-            let sentence = explain::sentence(texts, &error.mistake.sentence());
+            let sentence = explain::sentence(texts, &error.kind.sentence());
             let args = [("line", error.line.into()), sentence_arg(sentence)];
             with_one_final_mark(texts.with(key!("notice-lesson"), &args))
         }
@@ -181,7 +181,7 @@ pub(crate) fn notice_text(texts: &Texts, notice: &Notice) -> String {
             texts.with(key!("notice-full-actions"), &[("most", MAX_COMMANDS.into())])
         }
         Notice::LimitReached(RunLimit::Steps) => {
-            texts.with(key!("notice-full-events"), &[("most", MAX_MOMENTS.into())])
+            texts.with(key!("notice-full-events"), &[("most", MAX_STEPS.into())])
         }
         Notice::Value(error) => explain::value_error(texts, *error),
         Notice::LongValue(fitting) => {

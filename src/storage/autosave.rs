@@ -154,7 +154,8 @@ impl Autosave {
         let encoded = stored.to_text_with_attachments(state.history(), &attachments);
         let (checked, all_fit) = encoded.map_err(to_save_error)?;
         let left_out = || (!all_fit).then(|| Sentence::of(key!("share-not-stored")));
-        let (text, error) = (&checked.text, checked.warning(stored.here).or_else(left_out));
+        let (text, error) =
+            (&checked.text, checked.warning(stored.current_branch).or_else(left_out));
         let write = |storage: Option<Storage>| {
             storage.is_some_and(|storage| storage.set_item(SESSION_KEY, text).is_ok())
         };

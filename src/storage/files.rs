@@ -4,7 +4,7 @@ use app_state::{Action, LessonAction, Notice, UiAction};
 use js_sys::{Array, Uint8Array};
 use lesson::{LessonError, LessonErrorKind};
 use script::Sentence;
-use share::file::{FileError, MAX_FILE_BYTES, reason_to_refuse};
+use share::file::{FileError, MAX_FILE_BYTES, reason_to_reject};
 use text::key;
 use wasm_bindgen_futures::{JsFuture, spawn_local};
 use web_sys::{File, FileList};
@@ -29,7 +29,10 @@ pub fn open(shared: &Shared, files: &FileList) {
         };
         shared.dispatch(result.unwrap_or_else(|(location, sentence)| {
             let location = if location.is_empty() { name } else { format!("{name}: {location}") };
-            Action::Ui(UiAction::Notify(Notice::File(FileError { place: location, sentence })))
+            Action::Ui(UiAction::Notify(Notice::File(FileError {
+                path: location,
+                message: sentence,
+            })))
         }));
     });
 }
@@ -46,7 +49,7 @@ async fn read(file: File) -> Result<Action, (String, Sentence)> {
     let buffer = JsFuture::from(file.array_buffer()).await;
     let buffer = buffer.map_err(|_| (String::new(), Sentence::of(key!("file-unreadable"))))?;
     let text = trace_check::decode_text(&Uint8Array::new(&buffer).to_vec());
-    if let Some(reason) = reason_to_refuse(&text) {
+    if let Some(reason) = reason_to_reject(&text) {
         return Err((String::new(), reason));
     }
     if lesson::is_lesson(&text) {
@@ -56,7 +59,7 @@ async fn read(file: File) -> Result<Action, (String, Sentence)> {
         return Ok(Action::play_script(&text));
     }
     let opened = share::file::open_with_attachments(text.as_bytes());
-    let (opened, attachments) = opened.map_err(|error| (error.place, error.sentence))?;
+    let (opened, attachments) = opened.map_err(|error| (error.path, error.message))?;
     Ok(Action::open(opened, attachments))
 }
 
@@ -65,7 +68,7 @@ async fn open_lesson(file_name: String, text: &str) -> Action {
     let checked = custom::read(text.into()).await.and_then(|lesson| {
         let to_lesson_error = |error: script::Error| LessonError {
             line: error.line,
-            mistake: LessonErrorKind::Script(error.sentence),
+            kind: LessonErrorKind::Script(error.message),
         };
         lesson.check().map_err(to_lesson_error).map(|()| lesson)
     });

@@ -214,10 +214,10 @@ pub(super) fn Marks(props: &MarksProps) -> Html {
     let marker = |(nth, marker): (usize, &MarkGroup)| {
         let label = marker_label(&shared, marker);
         html! {
-            <button type="button" class={classes!("timeline-sign", class(marker.mark.kind), later(marker.mark.place))}
+            <button type="button" class={classes!("timeline-sign", class(marker.mark.kind), later(marker.mark.position))}
                 style={at(marker.x)} tabindex={tab(nth)} aria-label={label.clone()}
                 data-count={(marker.count > 1).then(|| marker.count.to_string())}
-                onfocus={onfocus(nth)} onclick={shared.callback(TravelAction::Seek(marker.mark.place))}>
+                onfocus={onfocus(nth)} onclick={shared.callback(TravelAction::Seek(marker.mark.position))}>
                 { icon(marker.mark.kind).draw() }
                 <span class="timeline-tip" aria-hidden="true">{ label }</span>
             </button>
@@ -292,7 +292,7 @@ fn icon(kind: MarkKind) -> Icon {
         MarkKind::Violated(_) => Icon::Alarm,
         MarkKind::Crashed(_) => Icon::Crash,
         MarkKind::Split(_) => Icon::Split,
-        MarkKind::Cut(..) | MarkKind::Refused(_) => Icon::Cross,
+        MarkKind::Cut(..) | MarkKind::Rejected(_) => Icon::Cross,
         MarkKind::SplittingVote(_) => Icon::SplitVote,
         MarkKind::Elected(..) => Icon::Star,
         MarkKind::Restarted(_) => Icon::Restart,
@@ -302,9 +302,9 @@ fn icon(kind: MarkKind) -> Icon {
         MarkKind::Members(_) => Icon::Person,
         MarkKind::Transfer(..) => Icon::Transfer,
         MarkKind::Settings => Icon::Switches,
-        MarkKind::Asked(_) => Icon::Request,
+        MarkKind::Requested(_) => Icon::Request,
         MarkKind::Committed(..) => Icon::Check,
-        MarkKind::Term(_) | MarkKind::Stood(..) => Icon::Timeout,
+        MarkKind::Term(_) | MarkKind::Campaigned(..) => Icon::Timeout,
     }
 }
 
@@ -315,7 +315,7 @@ fn class(kind: MarkKind) -> Option<&'static str> {
         }
         // The term bands and the log table already show these events, so their markers appear only
         // while the user interacts with the timeline.
-        MarkKind::Elected(..) | MarkKind::Asked(_) | MarkKind::Committed(..) => Some("routine"),
+        MarkKind::Elected(..) | MarkKind::Requested(_) | MarkKind::Committed(..) => Some("routine"),
         _ => None,
     }
 }

@@ -229,7 +229,7 @@ impl Gesture {
         let position = window.time(x, width).min(window.to - 1);
         let action = match unit.target(position) {
             SeekTarget::Time(at) => TravelAction::SeekTime(at),
-            SeekTarget::Moment(position) => TravelAction::Seek(position),
+            SeekTarget::Step(position) => TravelAction::Seek(position),
         };
         if self.pending_seek.replace(Some(action)).is_some() {
             return;

@@ -43,7 +43,7 @@ impl CourseTrace {
         Some(Self {
             name: name.to_owned(),
             text: text.to_owned(),
-            description: violated.says,
+            description: violated.description_key,
             order,
             overview: TraceOverview::of(&run),
         })

@@ -4,7 +4,7 @@
 use js_sys::{Function, Promise, Reflect, global};
 use lesson::is_lesson;
 use script::{Sentence, parse_line};
-use share::file::reason_to_refuse;
+use share::file::reason_to_reject;
 use text::key;
 use wasm_bindgen::prelude::Closure;
 use wasm_bindgen::{JsCast, JsValue};
@@ -71,7 +71,7 @@ fn looks_like_log(text: &str) -> bool {
     let is_command = |line| matches!(parse_line(line), Ok(Some(_)));
     let has_clock = |line: &str| line.contains(" {\"") && parse_line(line).is_err();
     lines().nth(1).is_some()
-        && reason_to_refuse(text).is_none()
+        && reason_to_reject(text).is_none()
         && (!text.trim_start().starts_with('{') || lines().take(2).all(is_object))
         && (lines().any(has_clock) || !lines().any(is_command))
 }

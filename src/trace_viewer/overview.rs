@@ -14,11 +14,11 @@ pub(super) struct TraceOverview {
 
 impl TraceOverview {
     pub(super) fn of(run: &ObservedRun) -> Self {
-        let moments = run.between(0..run.len());
+        let steps = run.between(0..run.len());
         let terms_of = |server: &String| {
-            let terms = moments.iter().map(|moment| {
-                let term = moment.state(server).and_then(|state| state.term).unwrap_or(0);
-                (!moment.is_crashed(server)).then_some(term)
+            let terms = steps.iter().map(|step| {
+                let term = step.state(server).and_then(|state| state.term).unwrap_or(0);
+                (!step.is_crashed(server)).then_some(term)
             });
             terms.collect()
         };

@@ -5,7 +5,7 @@ use std::rc::Rc;
 
 use share::View;
 use text::{Texts, key};
-use trace_check::{ObservedMoment, ObservedRun, TraceOptions, TraceViolation};
+use trace_check::{ObservedRun, ObservedStep, TraceOptions, TraceViolation};
 use web_sys::{File, HtmlElement};
 use yew::prelude::*;
 
@@ -73,10 +73,10 @@ pub fn TraceView(props: &TraceViewProps) -> Html {
     let drop_handlers = use_file_drop(&props.onopen);
     let run = props.run.borrow();
     let has_clocks = run.progress().summary.has_clocks;
-    let chosen = use_state_eq(|| View::Table);
+    let chosen = use_state_eq(|| View::Cluster);
     let view = if has_clocks { View::Diagram } else { *chosen };
     let toggle_view =
-        Callback::from(move |to| chosen.set(if to == view { View::Table } else { to }));
+        Callback::from(move |to| chosen.set(if to == view { View::Cluster } else { to }));
     let mut violations: Vec<usize> =
         run.violations().iter().map(|(position, _)| *position).collect();
     violations.dedup();
@@ -94,7 +94,7 @@ pub fn TraceView(props: &TraceViewProps) -> Html {
         step: &quiz_step,
     });
     let onenter = quiz.as_ref().map_or_else(Callback::noop, Quiz::guess);
-    let moment = run.at(at).map(Rc::new);
+    let step = run.at(at).map(Rc::new);
     let verdict = use_verdict(&run, is_revealed);
     html! {
         <div class="trace" ref={dialog} tabindex="-1" role="dialog" aria-label={props.name.clone()}
@@ -113,12 +113,12 @@ pub fn TraceView(props: &TraceViewProps) -> Html {
                 <Button name={texts.get(key!("button-close"))} icon={Icon::Cross}
                     onclick={props.onclose.reform(|_| ())} />
             </header>
-            { main_view(props, moment.as_ref(), &playback, view) }
+            { main_view(props, step.as_ref(), &playback, view) }
             <aside class="trace-side" tabindex="0">
                 { props.onoptions.as_ref().filter(|_| !has_clocks).map(|it| option_list(texts, props.run.options(), it)) }
                 { failures(texts, &props.run, &playback) }
                 { quiz.map(|quiz| quiz.render()) }
-                { moment.as_ref().map(|moment| current_line(props, moment, &playback)) }
+                { step.as_ref().map(|step| current_line(props, step, &playback)) }
                 if props.exercise.is_none() {
                     <TraceComparison texts={texts.clone()} run={props.run.clone()}
                         is_done_reading={status != ReadStatus::Running} playback={playback.clone()} />
@@ -134,13 +134,13 @@ pub fn TraceView(props: &TraceViewProps) -> Html {
 /// Returns the position of the first test failure, or else of the first warning about a run.
 fn first_problem(run: &ObservedRun) -> Option<usize> {
     let warnings = || run.report().warnings.iter().filter(|warning| warning.run.is_some());
-    warnings().find(|warning| warning.is_test_failure()).or_else(|| warnings().next())?.place
+    warnings().find(|warning| warning.is_test_failure()).or_else(|| warnings().next())?.position
 }
 
 /// Returns the names of the servers to show. A trace can have several *runs*, one for each test or
 /// Raft group. In that case, we show only the servers of the run that contains the current line.
-fn names_at(run: &ObservedRun, moment: &ObservedMoment) -> Rc<Vec<String>> {
-    Rc::new(if run.report().runs.len() > 1 { moment.names() } else { run.names().to_vec() })
+fn names_at(run: &ObservedRun, step: &ObservedStep) -> Rc<Vec<String>> {
+    Rc::new(if run.report().runs.len() > 1 { step.names() } else { run.names().to_vec() })
 }
 
 /// Returns the current line's violations, unless an unsolved exercise hides them.
@@ -156,7 +156,7 @@ fn current_violations<'a>(
 }
 
 /// Renders the current line, its violations and the "Continue in the simulator" button.
-fn current_line(props: &TraceViewProps, moment: &Rc<ObservedMoment>, playback: &Playback) -> Html {
+fn current_line(props: &TraceViewProps, moment: &Rc<ObservedStep>, playback: &Playback) -> Html {
     let (texts, run) = (&props.texts, props.run.borrow());
     let names = names_at(&run, moment);
     let onplay = props.onplay.as_ref().filter(|_| !run.progress().summary.has_clocks);
@@ -254,27 +254,27 @@ pub(super) fn set_page_attribute(name: &str, value: Option<&str>) {
 /// Renders the selected view: the stage, the log table or the diagram.
 fn main_view(
     props: &TraceViewProps,
-    moment: Option<&Rc<ObservedMoment>>,
+    step: Option<&Rc<ObservedStep>>,
     playback: &Playback,
     view: View,
 ) -> Html {
-    let Some(moment) = moment.cloned() else { return html! { <div></div> } };
+    let Some(step) = step.cloned() else { return html! { <div></div> } };
     let (texts, run) = (props.texts.clone(), props.run.borrow());
-    let names = names_at(&run, &moment);
+    let names = names_at(&run, &step);
     let entry = current_violations(&run, playback).find_map(TraceViolation::entry);
     match view {
         View::Logs => {
-            html! { <div class="trace-main"><TraceLogs {texts} {names} {moment} {entry} /></div> }
+            html! { <div class="trace-main"><TraceLogs {texts} {names} {step} {entry} /></div> }
         }
         View::Diagram => {
             let (len, names) = (run.len(), Rc::new(run.names().to_vec()));
-            html! { <TraceDiagram {texts} run={props.run.clone()} {len} {names} {moment} playback={playback.clone()} /> }
+            html! { <TraceDiagram {texts} run={props.run.clone()} {len} {names} {step} playback={playback.clone()} /> }
         }
         _ => html! {
             <div class="trace-main">
-                <TraceStage texts={texts.clone()} names={names.clone()} moment={moment.clone()} />
-                <div class="trace-message">{ message_card(&texts, &moment) }</div>
-                <TraceLogs {texts} {names} {moment} {entry} />
+                <TraceStage texts={texts.clone()} names={names.clone()} step={step.clone()} />
+                <div class="trace-message">{ message_card(&texts, &step) }</div>
+                <TraceLogs {texts} {names} {step} {entry} />
             </div>
         },
     }

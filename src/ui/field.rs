@@ -173,7 +173,7 @@ pub(crate) fn prevent_focus_on_click(event: MouseEvent) {
 
 /// Returns the focus to the refused text in a dialog after a click on a disabled button there. Such
 /// a click takes the focus away, and has no mouse event that could prevent that.
-pub(crate) fn return_to_refused_text(event: PointerEvent) {
+pub(crate) fn return_to_rejected_text(event: PointerEvent) {
     let field = || {
         let button = event.target_dyn_into::<Element>()?.closest("button:disabled").ok()??;
         let field = button.closest(DIALOG).ok()??.query_selector("[aria-invalid=true]").ok()??;

@@ -216,7 +216,7 @@ pub(crate) mod tests {
     }
 
     #[test]
-    fn anything_else_is_refused() {
+    fn anything_else_is_rejected() {
         let texts = Texts::english();
         let malformed = [
             "", ".", ",", "ms", "-5", "1 5", "1,5,0", "1.000,5", "12,34.5", "1e3", "5 min", "1-2-3",

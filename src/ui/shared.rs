@@ -99,7 +99,7 @@ impl Store {
             && !next.is_readable()
             && elapsed.saturating_mul(next.pace().slowdown.into()) < MAX_CALM_US
             && moments.len() == steps
-            && moments.all(|moment| diagnosis::is_uneventful(&moment.events))
+            && moments.all(|step| diagnosis::is_uneventful(&step.events))
     }
 }
 

@@ -30,14 +30,14 @@ pub fn Views(props: &ViewsProps) -> Html {
         let onclick =
             if chosen { Callback::noop() } else { shared.callback(UiAction::ToggleView(view)) };
         let action = match view {
-            View::Table => None,
+            View::Cluster => None,
             View::Diagram => Some("diagram"),
             View::Logs => Some("logs"),
         };
         html! { <Button name={shared.text(key)} {key_name} {action} pressed={chosen} popover={VIEWS} {onclick} /> }
     };
     let views = [
-        (View::Table, key!("view-cluster"), None),
+        (View::Cluster, key!("view-cluster"), None),
         (View::Diagram, key!("view-diagram"), Some("D".into())),
         (View::Logs, key!("view-logs"), Some("L".into())),
     ];

@@ -114,7 +114,7 @@ fn a_workshop_can_be_run_by_keyboard() {
 }
 
 #[test]
-fn refused_text_keeps_the_focus_and_accepted_text_hands_the_keys_back() {
+fn rejected_text_keeps_the_focus_and_accepted_text_hands_the_keys_back() {
     let page = Page::open("seed=42&speed=20");
     page.wait_for_leader();
     let space_plays = |plays: bool| {

@@ -61,8 +61,8 @@ fn deny() -> &'static str {
     t!("seat-no", kind = "RequestVote")
 }
 
-fn score(right: u32, asked: u32) -> &'static str {
-    t!("seat-result", server = "S3", right = right, asked = asked)
+fn score(correct: u32, asked: u32) -> &'static str {
+    t!("seat-result", server = "S3", right = correct, asked = asked)
 }
 
 #[test]

@@ -4,8 +4,8 @@
 use app_state::{
     Action, AppState, ClockAction, ClusterAction, Notice, RunLimit, TravelAction, UiAction,
 };
-use cluster::history::{MAX_COMMANDS, MAX_MOMENTS};
-use cluster::{Command, Refusal};
+use cluster::history::{MAX_COMMANDS, MAX_STEPS};
+use cluster::{Command, Rejection};
 use raft_workshop::app::controls::action_bar;
 use test_support::{s, servers};
 
@@ -145,7 +145,7 @@ fn step_explains_that_nothing_can_happen() {
 #[test]
 fn a_violation_disables_every_button_that_would_continue() {
     let rendered = render(&violated());
-    let rejection = Refusal::Stopped(cluster::Property::ElectionSafety);
+    let rejection = Rejection::Stopped(cluster::Property::ElectionSafety);
     let stopped = explain::rejection(&text::Texts::english(), &rejection);
     for button in
         [en!("button-play"), en!("button-step"), en!("button-split-vote"), en!("button-request")]
@@ -209,11 +209,11 @@ fn a_run_at_its_limit_offers_to_continue_in_a_new_cluster() {
     assert_eq!(commands.plain_text("[role=status]"), [notice, en!("new-from-here")].concat());
     assert_eq!(commands.reason(en!("new-from-here")), None);
     let events = with_notice(Notice::LimitReached(RunLimit::Steps));
-    let notice = en!("notice-full-events", most = MAX_MOMENTS);
+    let notice = en!("notice-full-events", most = MAX_STEPS);
     assert_eq!(events.plain_text("[role=status]"), [notice, en!("new-from-here")].concat());
     assert_eq!(events.reason(en!("new-from-here")), None);
-    let time = with_notice(Notice::Rejected(Refusal::TimeTooLong));
+    let time = with_notice(Notice::Rejected(Rejection::TimeTooLong));
     assert_eq!(time.reason(en!("new-from-here")), None);
-    let other = with_notice(Notice::Rejected(Refusal::NoLeader));
+    let other = with_notice(Notice::Rejected(Rejection::NoLeader));
     assert!(!other.html().contains(en!("new-from-here")));
 }

@@ -17,9 +17,9 @@ use super::walkthrough::{frames, script_without};
 fn mirrored(presenter: &AppState) -> AppState {
     let mut room = Room::default();
     let step = Conductor::new(0).next(presenter, &room, &[], presenter.cluster().now(), 1_000);
-    let act = step.and_then(|step| step.room_action).expect("the run is published");
-    room.apply(&RoomEntry { number: 1, at_ms: 0, by: None, act });
-    RunMirror::default().follow(&fresh(3), &room.tables[0], None).expect("the run replays")
+    let action = step.and_then(|step| step.room_action).expect("the run is published");
+    room.apply(&RoomEntry { number: 1, at_ms: 0, by: None, action });
+    RunMirror::default().follow(&fresh(3), &room.groups[0], None).expect("the run replays")
 }
 
 fn show_what_breaks(state: AppState, rule: BreakableRule) -> AppState {

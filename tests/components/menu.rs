@@ -2,7 +2,7 @@
 //! and the legend.
 
 use app_state::{AppState, ClusterAction, Panel, UiAction};
-use cluster::{Command, Refusal};
+use cluster::{Command, Rejection};
 use raft::MessageKind::{InstallSnapshot, PreVote, ReadIndex, TimeoutNow};
 use raft::ServerId;
 use test_support::s;
@@ -72,7 +72,7 @@ fn the_details_use_the_papers_names() {
 fn an_action_that_the_cluster_would_reject_says_why() {
     let rendered =
         menu(apply(with_leader_s1(), [ClusterAction::Execute(Command::Pause(s(1)))]), s(1));
-    let paused = explain::rejection(&Texts::english(), &Refusal::IsPaused(s(1)));
+    let paused = explain::rejection(&Texts::english(), &Rejection::IsPaused(s(1)));
     assert_eq!(reason(rendered.one("[data-action=S1-request]")), Some(paused.as_str()));
     assert_eq!(reason(rendered.one("[data-action=S1-resume]")), None);
 }

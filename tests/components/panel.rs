@@ -3,7 +3,7 @@
 use app_state::{
     Action, AppState, BranchAction, ClockAction, ClusterAction, Notice, TravelAction, UiAction,
 };
-use cluster::{Command, Refusal, Settings};
+use cluster::{Command, Rejection, Settings};
 use expect_test::expect;
 use raft::{BreakableRule, Config, MAX_SERVERS};
 use raft_workshop::panels::keys::KEYS;
@@ -72,7 +72,7 @@ fn a_partition_is_set_up_by_preset_or_server_by_server() {
             en!("split-cut"),
         ]
     );
-    let one_side = explain::rejection(&Texts::english(), &Refusal::OneSideOnly);
+    let one_side = explain::rejection(&Texts::english(), &Rejection::OneSideOnly);
     assert_eq!(render(&state).reason(en!("split-apply")), Some(one_side.as_str()));
     let state = apply(
         state,
@@ -236,7 +236,7 @@ fn a_new_cluster_can_start_from_here_unless_a_property_is_violated() {
     let rendered = render(&state);
     let reason = rendered.reason(name).expect("the button is disabled");
     let violated = state.cluster().violation().expect("a property is violated").property();
-    assert_eq!(reason, explain::rejection(&Texts::english(), &Refusal::Stopped(violated)));
+    assert_eq!(reason, explain::rejection(&Texts::english(), &Rejection::Stopped(violated)));
 }
 
 #[test]

@@ -2,7 +2,7 @@
 //! indicator.
 
 use app_state::{AppState, ClockAction, ClusterAction, UiAction};
-use cluster::{Command, EnvelopeId, Refusal, Settings};
+use cluster::{Command, EnvelopeId, Rejection, Settings};
 use test_support::{s, servers};
 use text::Texts;
 
@@ -213,7 +213,7 @@ fn a_message_to_a_paused_server_says_why_it_cannot_be_delivered() {
     let state = apply(election(), [ClusterAction::Execute(Command::Pause(s(2)))]);
     let rendered = page(&apply(state, [UiAction::SelectMessage(Some(EnvelopeId(1)))]));
     let paused =
-        explain::rejection(&Texts::english(), &Refusal::ReceiverPaused(EnvelopeId(1), s(2)));
+        explain::rejection(&Texts::english(), &Rejection::ReceiverPaused(EnvelopeId(1), s(2)));
     assert_eq!(rendered.plain_text(".message-tag[data-tag-of='1']"), en!("message-waiting"));
     assert_eq!(rendered.reason(en!("message-deliver")), Some(paused.as_str()));
     assert_eq!(

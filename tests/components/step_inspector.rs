@@ -153,10 +153,10 @@ fn the_evidence_shows_the_deciding_values_the_condition_and_the_alternative() {
     }
     state = apply(state, vec![ClockAction::Step; 4]);
     let branch = state.history().branch().clone();
-    let position = branch.marks().find(|mark| mark.kind == MarkKind::Refused(s(3)));
-    let position = position.expect("S3 denies a vote").place;
-    let moment = &branch.moments(position - 1..position)[0];
-    let lines = explain::explain_step_with_state(&Texts::english(), &moment.before, &moment.events);
+    let position = branch.marks().find(|mark| mark.kind == MarkKind::Rejected(s(3)));
+    let position = position.expect("S3 denies a vote").position;
+    let step = &branch.steps(position - 1..position)[0];
+    let lines = explain::explain_step_with_state(&Texts::english(), &step.before, &step.events);
     let explanation = lines[0].clone();
     let rendered =
         render::fragment(&state, html! { <Evidence {branch} {position} {explanation} /> });
@@ -219,7 +219,7 @@ fn heartbeats_reach_neither_the_inspector_nor_the_narration_while_the_clock_runs
         let line = render::fragment(&state, narration(&state));
         assert_eq!(line.attr(".narration", "data-narration"), Some("state"));
     }
-    assert!(state.past().iter().all(|moment| diagnosis::is_uneventful(&moment.events)));
+    assert!(state.past().iter().all(|step| diagnosis::is_uneventful(&step.events)));
 }
 
 #[test]

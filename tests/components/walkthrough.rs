@@ -193,10 +193,7 @@ fn every_rule_has_a_walkthrough_of_its_failure_and_of_the_rule_at_work() {
                 matches!(event.kind, cluster::EventKind::Network(cluster::NetworkEvent::Lost(..)))
             };
             assert!(
-                !after
-                    .timeline()
-                    .latest()
-                    .is_some_and(|moment| moment.events.iter().all(is_cleanup))
+                !after.timeline().latest().is_some_and(|step| step.events.iter().all(is_cleanup))
             );
             let back = apply(after.clone(), [LessonAction::Backward]);
             assert_eq!(sentences(&back), sentences(before), "{rule:?}");
@@ -247,13 +244,13 @@ fn the_loss_after_a_false_vote_is_shown_although_the_leader_is_cut_off() {
 }
 
 #[test]
-fn a_refused_step_is_the_caption() {
+fn a_rejected_step_is_the_caption() {
     let script = script_without(BreakableRule::CommitBeforeChange);
     let mut frames = frames(apply(fresh(5), [Action::play_script(&script)]));
-    frames.retain(|frame| frame.timeline().refused_command().is_some());
+    frames.retain(|frame| frame.timeline().rejected_command().is_some());
     let [frame] = &frames[..] else { panic!("{} steps are refused", frames.len()) };
-    let (_, refusal) = frame.timeline().refused_command().expect("the step is refused");
-    let reason = explain::rejection(&text::Texts::english(), &refusal);
+    let (_, rejection) = frame.timeline().rejected_command().expect("the step is refused");
+    let reason = explain::rejection(&text::Texts::english(), &rejection);
     assert!(render(frame).plain_text(".narration").contains(&reason));
     assert!(!render(frame).plain_text(".walkthrough-note").contains(&reason));
 }

@@ -7,7 +7,7 @@ use std::process::ExitCode;
 use anyhow::{Result, bail};
 use serde_json::json;
 use text::Texts;
-use trace_check::{ObservedMoment, ObservedRun};
+use trace_check::{ObservedRun, ObservedStep};
 
 use super::arguments::{CheckArguments, error_in_file};
 use crate::input::{open, read_error, reject_saved_run};
@@ -20,7 +20,7 @@ pub(super) fn compare(arguments: &CheckArguments, other: &Path) -> Result<ExitCo
         open(path)?.read_to_end(&mut trace).map_err(|error| read_error(path, error))?;
         reject_saved_run(path, &mut &trace[..])?;
         let run = ObservedRun::read_with(arguments.reader()?, &trace);
-        if let Some(error) = &run.progress().mistake {
+        if let Some(error) = &run.progress().error {
             return Err(error_in_file(path, error));
         }
         if run.is_empty() {
@@ -70,17 +70,17 @@ pub(super) fn compare(arguments: &CheckArguments, other: &Path) -> Result<ExitCo
 /// descriptions would hide the difference, so in that case we return the raw lines from the traces
 /// instead.
 fn describe_sides(
-    descriptions: [(Option<ObservedMoment>, String); 2],
+    descriptions: [(Option<ObservedStep>, String); 2],
     traces: [&[u8]; 2],
 ) -> [(Option<usize>, String); 2] {
     [0, 1].map(|nth| match &descriptions[nth] {
-        (Some(moment), description) if *description == descriptions[1 - nth].1 => {
-            let line = moment.text.clone().unwrap_or_else(|| {
-                let bytes = moment.bytes.start as usize..moment.bytes.end as usize;
+        (Some(step), description) if *description == descriptions[1 - nth].1 => {
+            let line = step.text.clone().unwrap_or_else(|| {
+                let bytes = step.bytes.start as usize..step.bytes.end as usize;
                 String::from_utf8_lossy(&traces[nth][bytes]).into_owned()
             });
-            (Some(moment.number), line.trim().to_owned())
+            (Some(step.number), line.trim().to_owned())
         }
-        (moment, description) => (moment.as_ref().map(|moment| moment.number), description.clone()),
+        (step, description) => (step.as_ref().map(|step| step.number), description.clone()),
     })
 }

@@ -77,7 +77,8 @@ fn check(arguments: &CheckArguments, interrupt: &Interrupt) -> Result<ExitCode> 
         match arguments.format {
             _ if count > arguments.limit || written.is_err() => {}
             Format::Text => {
-                let (path, violation) = (arguments.files[finding.file].display(), &finding.breach);
+                let (path, violation) =
+                    (arguments.files[finding.file].display(), &finding.violation);
                 may_have_early_line |= run.may_include_next_test();
                 may_have_late_line |=
                     violation.rule.name == "term-never-falls" && run.follows_test();
@@ -162,7 +163,7 @@ fn violation_json(
     run: &TraceRun,
     texts: &Texts,
 ) -> Value {
-    let (violation, rule) = (&finding.breach, finding.breach.rule);
+    let (violation, rule) = (&finding.violation, finding.violation.rule);
     let mut record = json!({
         "line": violation.line, "server": violation.server, "rule": rule.name,
         "section": rule.section, "lesson": rule.lesson, "reason": violation.sentence(texts),

@@ -38,7 +38,7 @@ fn pluralize(count: usize, noun: &str) -> String {
 
 impl Summary<'_> {
     pub(super) fn verdict(&self) -> Verdict {
-        match self.outcome.summary.breaches {
+        match self.outcome.summary.violations {
             0 if self.outcome.report.is_unchecked() => Verdict::Unchecked,
             0 => Verdict::Ok,
             _ => Verdict::Violated,
@@ -131,7 +131,8 @@ impl Summary<'_> {
             self.partly_checked(),
         );
         if report.system().is_some() {
-            let unchecked = report.rules(false).map(|rule| (rule.name, texts.get(rule.says)));
+            let unchecked =
+                report.rules(false).map(|rule| (rule.name, texts.get(rule.description_key)));
             let unchecked: Vec<_> = unchecked.collect();
             list(
                 "Not checked, because the log does not show it:",
@@ -157,7 +158,7 @@ impl Summary<'_> {
     pub(super) fn conclusion(&self) -> String {
         let (totals, warnings) = (&self.outcome.summary, self.outcome.report.warnings.len());
         let events = pluralize(totals.lines, "event");
-        let mut line = match totals.breaches {
+        let mut line = match totals.violations {
             0 => format!("no violations of the checked rules in {events}"),
             count => format!("{} in {events}", pluralize(count, "violation")),
         };
@@ -167,8 +168,8 @@ impl Summary<'_> {
         if warnings > 0 {
             line += &format!(", {}", pluralize(warnings, "warning"));
         }
-        if totals.breaches > self.arguments.limit {
-            line += &format!("; use --limit {} to see all violations", totals.breaches);
+        if totals.violations > self.arguments.limit {
+            line += &format!("; use --limit {} to see all violations", totals.violations);
         }
         line
     }
@@ -212,7 +213,7 @@ impl Summary<'_> {
             Verdict::Unchecked => "unchecked",
         };
         json!({ "summary": {
-            "verdict": verdict, "violations": totals.breaches, "events": totals.lines,
+            "verdict": verdict, "violations": totals.violations, "events": totals.lines,
             "lines": report.lines, "skipped": report.skipped, "caveat": totals.caveat(texts),
             "unknownFields": report.unknown_fields, "unknownEvents": report.unknown_events,
             "checked": report.rules(true).map(|rule| rule.name).collect::<Vec<_>>(),

@@ -264,7 +264,7 @@ fn apply(input: &Input, host: &mut RoomHost, queues: &mut Queues) {
         Input::Received { page, from, message } => {
             let (page, from, message) = (*page, *from, message.clone());
             let random = getrandom::u64().unwrap_or_default();
-            host.handle(PageMessage { now_ms: now_ms(), page, from, message, chance: random });
+            host.handle(PageMessage { now_ms: now_ms(), page, from, message, entropy: random });
         }
         Input::Disconnected(page) => {
             queues.0.remove(page);

@@ -120,9 +120,11 @@ async fn serve(arguments: &ServeArguments, site: Site) -> Result<ExitCode> {
     let link_url = public_url.clone().filter(|_| arguments.address.is_some() || !has_host_name);
     let (store, store_name) = open_store(arguments).await?;
     let address = link_url.clone().unwrap_or_default();
-    let host =
-        HostHandle::start(store, HostConfig { address, kept_hours: arguments.retention_hours })
-            .await?;
+    let host = HostHandle::start(
+        store,
+        HostConfig { address, retention_hours: arguments.retention_hours },
+    )
+    .await?;
     let local_url = format!("{scheme}://127.0.0.1:{port}/");
     let mut banner = banner(arguments, &local_url, public_url.as_deref(), site.has_page());
     banner.push(format!("Rooms are stored in {store_name}."));

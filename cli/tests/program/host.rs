@@ -260,10 +260,10 @@ impl Page {
 
     /// Submits an action and returns its entry number.
     pub fn submit(&mut self, id: u64, action: RoomAction) -> u64 {
-        self.send(&ToHost::Do { id, act: action });
+        self.send(&ToHost::Do { id, action });
         self.wait_for(|message| match message {
             FromHost::Accepted { id: accepted, number } if *accepted == id => Some(*number),
-            FromHost::Refused { why, .. } => panic!("{why:?}"),
+            FromHost::Rejected { reason, .. } => panic!("{reason:?}"),
             _ => None,
         })
     }
@@ -271,7 +271,7 @@ impl Page {
     /// Waits for a snapshot of the room.
     pub fn snapshot(&mut self) -> Room {
         self.wait_for(|message| match message {
-            FromHost::Short(room) => Some((**room).clone()),
+            FromHost::Snapshot(room) => Some((**room).clone()),
             _ => None,
         })
     }
@@ -305,7 +305,11 @@ pub fn enter_as(room: &str, token: RoomToken, name: &str) -> ToHost {
 }
 
 pub fn ask(question: u64) -> RoomAction {
-    RoomAction::Ask(Poll { question: RoomQuestion::Exam(question), choices: 2, several: false })
+    RoomAction::StartPoll(Poll {
+        question: RoomQuestion::Exam(question),
+        choices: 2,
+        several: false,
+    })
 }
 
 /// Enters a room with this token and returns the snapshot that the host sends.

@@ -34,7 +34,7 @@ impl Participant {
                 self.page.send(&self.client.greeting());
                 continue;
             };
-            if let FromHost::News(entries) = &message {
+            if let FromHost::Entries(entries) = &message {
                 self.entries.extend_from_slice(entries);
             }
             self.client.handle(message);
@@ -72,7 +72,7 @@ fn two_hosts_share_a_room_and_survive_the_loss_of_one() {
     for id in 1..=ACTIONS {
         if id == ACTIONS / 2 {
             anna.read_until(&first, id);
-            presenter.send(&room::ToHost::Do { id, act: ask(id) });
+            presenter.send(&room::ToHost::Do { id, action: ask(id) });
             first.kill();
             presenter = second.connect();
             presenter.send(&enter(&code, 1));
@@ -86,8 +86,10 @@ fn two_hosts_share_a_room_and_survive_the_loss_of_one() {
     for participant in [&mut anna, &mut boris] {
         participant.read_until(&second, room.number);
         assert_eq!(*participant.client.room(), room);
-        let questions =
-            participant.entries.iter().filter(|entry| matches!(entry.act, RoomAction::Ask(_)));
+        let questions = participant
+            .entries
+            .iter()
+            .filter(|entry| matches!(entry.action, RoomAction::StartPoll(_)));
         assert_eq!(questions.count() as u64, ACTIONS, "each action is applied once");
     }
 }

@@ -7,7 +7,7 @@ use std::{env, fs, process};
 
 use expect_test::expect;
 use room::limits::MAX_MESSAGE_BYTES;
-use room::{FromHost, GroupView, HostError, RoomAction, RoomRefusal, RunEdit};
+use room::{FromHost, GroupView, HostError, RoomAction, RoomRejection, RunEdit};
 use test_support::programs::{Nats, TempDir, start_host};
 use tungstenite::Message;
 
@@ -62,7 +62,7 @@ fn malformed_input_gets_an_error_and_has_no_effect() {
         let mut sender = host.connect();
         sender.socket.send(input.clone()).expect("the message is sent");
         let answer = sender.receive();
-        assert_eq!(answer, Some(FromHost::Trouble(HostError::Unreadable)), "{input:?}");
+        assert_eq!(answer, Some(FromHost::Error(HostError::Unreadable)), "{input:?}");
         assert_eq!(sender.receive(), None, "{input:?}");
     }
     let mut sender = host.connect();
@@ -70,12 +70,12 @@ fn malformed_input_gets_an_error_and_has_no_effect() {
         .socket
         .send(Message::text("a".repeat(MAX_MESSAGE_BYTES + 1)))
         .expect("the message is sent");
-    let too_long = HostError::Refused(RoomRefusal::TooLong);
-    assert_eq!(sender.receive(), Some(FromHost::Trouble(too_long)));
+    let too_long = HostError::Rejected(RoomRejection::TooLong);
+    assert_eq!(sender.receive(), Some(FromHost::Error(too_long)));
     let mut sender = host.connect();
     // The host may close the connection before it has read the whole message.
     let _ = sender.socket.send(Message::text("a".repeat(100 * MAX_MESSAGE_BYTES)));
-    assert_eq!(sender.receive(), Some(FromHost::Trouble(too_long)));
+    assert_eq!(sender.receive(), Some(FromHost::Error(too_long)));
     assert_eq!(fetch_room(&host, &code, 2), before);
     assert_eq!(presenter.submit(1, ask(1)), 2);
 }
@@ -106,7 +106,7 @@ fn check_slow_reader(host: &Host) {
     let mut last = 0;
     for id in 1..=MANY_ACTIONS {
         let commands = vec!["a".repeat(40_000)];
-        let edit = Some(RunEdit { beginning: None, keep: 0, acts: commands, moments: id });
+        let edit = Some(RunEdit { header: None, keep: 0, commands, steps: id });
         last = presenter.submit(id, RoomAction::Show(GroupView { edit, ..GroupView::default() }));
         quick.wait_for(|message| (last_entry_in(message) == Some(last)).then_some(()));
         // On a busy machine this loop can outlast the host's timeout for a page that sends nothing.
@@ -122,8 +122,8 @@ fn check_slow_reader(host: &Host) {
 /// Returns the number of the last entry that a message contains.
 fn last_entry_in(message: &FromHost) -> Option<u64> {
     match message {
-        FromHost::News(entries) => entries.last().map(|entry| entry.number),
-        FromHost::Short(room) => Some(room.number),
+        FromHost::Entries(entries) => entries.last().map(|entry| entry.number),
+        FromHost::Snapshot(room) => Some(room.number),
         _ => None,
     }
 }

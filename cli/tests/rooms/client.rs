@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 use std::thread;
 use std::time::{Duration, Instant};
 
-use room::{Client, FromHost, GroupView, Reception, RoomAction, RoomEntry, RoomRefusal, RunEdit};
+use room::{Client, FromHost, GroupView, Reception, RoomAction, RoomEntry, RoomRejection, RunEdit};
 
 use crate::program::host::{Host, Page, TIMEOUT, token};
 
@@ -41,11 +41,11 @@ impl Member {
         loop {
             match self.receive() {
                 FromHost::Accepted { number, .. } => return number,
-                FromHost::Refused { why: RoomRefusal::TooFast, .. } => {
+                FromHost::Rejected { reason: RoomRejection::TooFast, .. } => {
                     thread::sleep(Duration::from_millis(50));
                     self.client.submit(action.clone());
                 }
-                FromHost::Refused { why, .. } => panic!("{why:?}"),
+                FromHost::Rejected { reason, .. } => panic!("{reason:?}"),
                 _ => {}
             }
         }
@@ -71,12 +71,12 @@ impl Member {
                 page.send(&message);
             }
             if let Some(message) = page.receive() {
-                if let FromHost::News(entries) = &message {
+                if let FromHost::Entries(entries) = &message {
                     self.log.extend(entries.iter().map(|entry| (entry.number, entry.clone())));
                 }
                 let reception = self.client.handle(message.clone());
                 assert!(
-                    matches!(reception, Reception::News | Reception::Refused(..)),
+                    matches!(reception, Reception::Updated | Reception::Rejected(..)),
                     "{reception:?}"
                 );
                 return message;
@@ -93,6 +93,6 @@ impl Member {
 /// command. The text is not ASCII, so that a fragment boundary can fall inside a character.
 pub fn large_edit(keep: usize) -> RoomAction {
     let commands = vec!["任期a".repeat(50_000 / 7)];
-    let edit = Some(RunEdit { beginning: None, keep, acts: commands, moments: 0 });
+    let edit = Some(RunEdit { header: None, keep, commands, steps: 0 });
     RoomAction::Show(GroupView { edit, ..GroupView::default() })
 }

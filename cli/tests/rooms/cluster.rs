@@ -49,12 +49,12 @@ fn concurrent_actions_are_neither_lost_nor_duplicated() {
     presenter.read_until(last);
     let room = presenter.client.room().clone();
     assert_eq!(room.number, last);
-    assert!(room.participants.values().all(|it| it.acts == 1 + ACTIONS_EACH), "{room:?}");
+    assert!(room.participants.values().all(|it| it.action_count == 1 + ACTIONS_EACH), "{room:?}");
     for writer in &mut writers {
         writer.read_until(last);
         assert_eq!(*writer.client.room(), room);
         for (number, entry) in writer.log.range(u64::from(WRITERS) + 1..) {
-            assert_eq!(acknowledged.get(number), Some(&entry.act));
+            assert_eq!(acknowledged.get(number), Some(&entry.action));
         }
     }
     let fresh_host = Host::on_nats(&servers[2].url());
@@ -132,5 +132,5 @@ fn a_single_replica_stream_is_scaled_up_and_holds_a_large_room() {
     });
     let fresh_host = Host::on_nats(&servers[1].url());
     let visitor = Member::participant(&fresh_host, presenter.client.code(), 2);
-    assert!(visitor.client.room().tables == presenter.client.room().tables);
+    assert!(visitor.client.room().groups == presenter.client.room().groups);
 }

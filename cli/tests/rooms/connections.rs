@@ -4,7 +4,7 @@ use std::io::{Read, Write};
 use std::net::TcpStream;
 
 use room::limits::{MAX_MESSAGE_BYTES, WRONG_CODE_BURST};
-use room::{FromHost, HostError, RoomRefusal};
+use room::{FromHost, HostError, RoomRejection};
 use tungstenite::Message;
 
 use crate::program::host::{Host, Page, TIMEOUT, ask, enter, read_message};
@@ -49,7 +49,7 @@ fn an_oversized_message_gets_a_reason_and_a_close_code() {
         let mut page = host.connect();
         // The host may close the connection before it has read the whole message.
         let _ = page.socket.send(Message::text("a".repeat(bytes)));
-        let too_long = FromHost::Trouble(HostError::Refused(RoomRefusal::TooLong));
+        let too_long = FromHost::Error(HostError::Rejected(RoomRejection::TooLong));
         assert_eq!(page.receive(), Some(too_long), "{bytes} bytes");
         assert_eq!((page.receive(), page.close_code), (None, Some(1009)), "{bytes} bytes");
     }
@@ -62,7 +62,7 @@ fn wrong_codes_do_not_lock_out_others_at_the_same_address() {
     let is_limited = |_: &u64| {
         let mut page = host.connect();
         page.send(&enter("AAAAAA", 2));
-        page.receive() == Some(FromHost::Trouble(HostError::TooManyTries))
+        page.receive() == Some(FromHost::Error(HostError::TooManyTries))
     };
     assert!((0..10 * WRONG_CODE_BURST).find(is_limited).is_some());
     for number in 10..70 {
@@ -88,7 +88,7 @@ fn the_host_keeps_no_snapshot_copy_per_connection() {
     }
     let join = |number| {
         let mut page = host.join(&code, number);
-        assert_eq!(page.snapshot().tables[0].run.acts.len(), 8);
+        assert_eq!(page.snapshot().groups[0].run.commands.len(), 8);
         page
     };
     let _warm_up: Vec<Page> = (2..10).map(join).collect();

@@ -56,17 +56,17 @@ fn no_damaged_page_aborts_the_host() {
     host.kill();
     let killed = fs::read(host.store()).expect("the store is readable");
     for (name, store, byte) in [("killed", killed, 0), ("closed", closed(&host.store()), 1)] {
-        let mut refusals = 0;
+        let mut rejections = 0;
         for page in 0..store.len() / PAGE_BYTES {
             let context = format!("page {page} of the {name} store");
-            refusals += usize::from(is_refused(&with_page_filled(&store, page, byte), &context));
+            rejections += usize::from(is_rejected(&with_page_filled(&store, page, byte), &context));
         }
-        assert!((2..store.len() / PAGE_BYTES).contains(&refusals), "{name}: {refusals}");
+        assert!((2..store.len() / PAGE_BYTES).contains(&rejections), "{name}: {rejections}");
     }
 }
 
 /// Asserts that a host either works with this store or reports damage. Returns whether it reports damage.
-fn is_refused(store: &[u8], context: &str) -> bool {
+fn is_rejected(store: &[u8], context: &str) -> bool {
     match start(store) {
         Ok(host) if opens_a_room(&host) => return false,
         Ok(mut host) => assert_reports_damage(&mut host.process, context),
@@ -88,7 +88,7 @@ fn damage_to_a_rewritten_store_never_erases_a_room_in_silence() {
     end_room_with_guest(&host, "Zenobia");
     host.kill();
     let store = fs::read(host.store()).expect("the store is readable");
-    let mut refusals = 0;
+    let mut rejections = 0;
     for (page, bytes) in store.chunks(PAGE_BYTES).enumerate() {
         let Some(used) = bytes.iter().position(|byte| *byte != 0) else { continue };
         let mut damaged = store.clone();
@@ -99,19 +99,19 @@ fn damage_to_a_rewritten_store_never_erases_a_room_in_silence() {
             }
             Err(mut process) => {
                 assert_reports_damage(&mut process, &format!("page {page}"));
-                refusals += 1;
+                rejections += 1;
             }
         }
     }
-    assert!(refusals >= 2, "{refusals}");
+    assert!(rejections >= 2, "{rejections}");
 }
 
 #[test]
 fn a_store_that_is_cut_short_gets_advice() {
     let lengths = (PAGE_BYTES / 2..STORE.len()).step_by(PAGE_BYTES / 2);
-    let refused =
-        lengths.filter(|length| is_refused(&STORE[..*length], &format!("{length} bytes")));
-    assert!(refused.count() > STORE.len() / PAGE_BYTES);
+    let rejected =
+        lengths.filter(|length| is_rejected(&STORE[..*length], &format!("{length} bytes")));
+    assert!(rejected.count() > STORE.len() / PAGE_BYTES);
 }
 
 #[test]
@@ -122,12 +122,12 @@ fn a_database_with_other_tables_or_an_old_header_gets_advice() {
     transaction.open_table(TableDefinition::<u64, u64>::new("rooms")).expect("the table is new");
     transaction.commit().expect("the database is writable");
     drop(database);
-    assert!(is_refused(&closed(&dir.0.join("other")), "other types"));
+    assert!(is_rejected(&closed(&dir.0.join("other")), "other types"));
 
     const REDB_VERSION_OFFSET: usize = 64;
     let mut store = STORE.to_vec();
     store[REDB_VERSION_OFFSET] = 1;
-    assert!(is_refused(&store, "an old version of redb"));
+    assert!(is_rejected(&store, "an old version of redb"));
 }
 
 #[test]

@@ -95,8 +95,11 @@ fn a_format_1_store_is_migrated() {
     host.kill();
     assert_eq!(format_of(&host.store()).expect("the store is readable"), Some(2));
     host.restart();
-    let actions = expected.acts + 1;
-    assert_eq!(rejoin(&host).0, Room { number: 820, acts: actions, locked: true, ..expected });
+    let actions = expected.action_count + 1;
+    assert_eq!(
+        rejoin(&host).0,
+        Room { number: 820, action_count: actions, locked: true, ..expected }
+    );
 }
 
 fn host_with_store(store: &[u8]) -> Host {
@@ -110,7 +113,7 @@ fn totals(room: &Room, play: &RolePlay) -> Vec<(u32, usize, usize, usize)> {
     let ranking = results::ranking(room, play);
     ranking
         .iter()
-        .map(|row| (row.player.0, row.rank, row.tally.right, row.tally.answered))
+        .map(|row| (row.player.0, row.rank, row.tally.correct, row.tally.answered))
         .collect()
 }
 
@@ -138,13 +141,13 @@ fn room_and_journal(host: &Host, code: &str, presenter: &str) -> (Room, Journal)
 fn a_format_2_store_keeps_a_game_in_progress_and_an_open_vote() {
     let host = host_with_store(include_bytes!("fixtures/format-2-in-progress.rooms"));
     let (game, journal) = room_and_journal(&host, "PPNKK2", "e008dfc7fb6bfd4f0cb65b8968ceb988");
-    let scores: Vec<_> = game.participants.values().map(|it| (&*it.name, it.right)).collect();
+    let scores: Vec<_> = game.participants.values().map(|it| (&*it.name, it.correct)).collect();
     assert_eq!(scores, [("Player 1", 0), ("Игрок, \"2\"", 1), ("=1+1", 0)]);
-    assert_eq!((game.number, game.locked, game.over), (29, false, false));
+    assert_eq!((game.number, game.locked, game.has_ended), (29, false, false));
     assert_eq!((journal.posts().len(), journal.scored().len()), (14, 1));
 
     let (vote, journal) = room_and_journal(&host, "68KNX8", "8a7079489d096fd0be2136f85b3a8ef6");
-    let scores: Vec<_> = vote.participants.values().map(|it| (&*it.name, it.right)).collect();
+    let scores: Vec<_> = vote.participants.values().map(|it| (&*it.name, it.correct)).collect();
     assert_eq!(scores, [("Player 1", 1), ("Player 2", 1)]);
     assert_eq!((vote.number, vote.poll.is_some(), vote.revealed), (22, true, false));
     assert_eq!((vote.votes.len(), journal.posts().len()), (1, 1));
@@ -155,9 +158,9 @@ fn a_format_2_store_keeps_a_game_in_progress_and_an_open_vote() {
 fn a_format_2_store_keeps_its_room_and_journal() {
     let host = host_with_store(include_bytes!("fixtures/format-2.rooms"));
     let (room, journal) = room_and_journal(&host, "PRJ7DD", "9d5365220d9976e43a7aca7739cabfa9");
-    let scores: Vec<_> = room.participants.values().map(|it| (&*it.name, it.right)).collect();
+    let scores: Vec<_> = room.participants.values().map(|it| (&*it.name, it.correct)).collect();
     assert_eq!(scores, [("Anna", 2), ("Борис, \"Б\"", 1), ("=1+1", 1)]);
-    assert_eq!((room.number, room.locked, room.over, room.revealed), (42, false, false, true));
+    assert_eq!((room.number, room.locked, room.has_ended, room.revealed), (42, false, false, true));
     assert_eq!((room.votes.len(), journal.posts().len(), journal.scored().len()), (3, 24, 2));
 }
 
@@ -172,15 +175,15 @@ fn a_format_2_store_keeps_its_scored_and_unscored_votes() {
     let host = host_with_store(KEPT_VOTES);
     let (room, journal) = room_and_journal(&host, KEPT_VOTES_CODE, KEPT_VOTES_PRESENTER);
     let scores: Vec<_> =
-        room.participants.values().map(|it| (&*it.name, it.right, it.answered)).collect();
+        room.participants.values().map(|it| (&*it.name, it.correct, it.answered)).collect();
     assert_eq!(scores, [("Player 1", 1, 2), ("Игрок, \"2\"", 1, 2), ("=1+1", 1, 2)]);
     assert_eq!((room.number, &room.poll, journal.posts().len()), (57, &None, 8));
-    let (run, shown) = (&room.tables[0].run, &room.tables[0].shown);
-    assert_eq!((run.acts.len(), shown.place, &*shown.checksum), (4, 1, "e111e111b2bd8923"));
+    let (run, shown) = (&room.groups[0].run, &room.groups[0].shown);
+    assert_eq!((run.commands.len(), shown.position, &*shown.checksum), (4, 1, "e111e111b2bd8923"));
     let page = |lesson: &str, page| RoomQuestion::Page { lesson: lesson.to_owned(), page };
     let scored = journal.scored().iter().map(|it| {
         let chosen = it.answers.iter().flat_map(|(_, chosen, _)| chosen.clone());
-        (it.question.clone(), it.right.clone(), chosen.collect())
+        (it.question.clone(), it.correct.clone(), chosen.collect())
     });
     assert_eq!(
         scored.collect::<Vec<_>>(),
@@ -194,7 +197,7 @@ fn a_format_2_store_keeps_its_scored_and_unscored_votes() {
     let mut presenter = host.connect();
     presenter.send(&enter_as(KEPT_VOTES_CODE, token, ""));
     let poll = Poll { question: page("your-sheet", 1), choices: 3, several: false };
-    presenter.submit(10_000, RoomAction::Ask(poll));
+    presenter.submit(10_000, RoomAction::StartPoll(poll));
     let (room, _) = room_and_journal(&host, KEPT_VOTES_CODE, KEPT_VOTES_PRESENTER);
     assert_eq!((room.votes.keys().map(|id| id.0).collect(), room.revealed), (vec![1], false));
 }
@@ -212,8 +215,9 @@ fn finish_game(play: &mut RolePlay) {
     let next_task = |play: &RolePlay| {
         play.current()?.groups.iter().find_map(|group| group.tasks().next().cloned())
     };
-    let correct =
-        |question: &Question| question.choices.iter().position(|choice| *choice == question.right);
+    let correct = |question: &Question| {
+        question.choices.iter().position(|choice| *choice == question.correct)
+    };
     while let Some(task) = next_task(play) {
         let answers = task.questions.iter().filter_map(correct).map(|nth| nth as u8).collect();
         play.apply(Some(task.player), Move::Play { round: 0, task: task.id, answers });
@@ -247,19 +251,19 @@ fn room_with_latecomers() -> (Room, Journal) {
 #[test]
 fn a_format_2_store_keeps_its_revealed_vote() {
     let (room, journal) = room_with_latecomers();
-    let scores: Vec<_> = room.participants.values().map(|one| (&*one.name, one.right)).collect();
+    let scores: Vec<_> = room.participants.values().map(|one| (&*one.name, one.correct)).collect();
     assert_eq!(
         scores,
         [("Player 1", 1), ("Игрок, \"2\"", 0), ("=1+1", 1), ("<b>x</b>", 0), ("", 1)]
     );
-    assert_eq!((room.number, room.revealed, room.locked, room.over), (49, true, false, false));
-    let (run, shown) = (&room.tables[0].run, &room.tables[0].shown);
-    assert_eq!((run.acts.len(), shown.place, &*shown.checksum), (3, 2, "8ab7d2a00c14d039"));
+    assert_eq!((room.number, room.revealed, room.locked, room.has_ended), (49, true, false, false));
+    let (run, shown) = (&room.groups[0].run, &room.groups[0].shown);
+    assert_eq!((run.commands.len(), shown.position, &*shown.checksum), (3, 2, "8ab7d2a00c14d039"));
     let question = RoomQuestion::Page { lesson: "game-0#3/RequestVote/2/1".to_owned(), page: 1 };
     assert_eq!(room.poll.map(|poll| poll.question), Some(question.clone()));
     let [scored] = journal.scored() else { panic!("the vote was scored once") };
     let chosen: Vec<u8> = scored.answers.iter().flat_map(|(_, chosen, _)| chosen.clone()).collect();
-    assert_eq!((&scored.question, &scored.right), (&Some(question), &[0].into()));
+    assert_eq!((&scored.question, &scored.correct), (&Some(question), &[0].into()));
     assert_eq!((chosen, journal.posts().len()), (vec![0, 1, 0, 2, 0], 11));
 }
 
@@ -308,12 +312,12 @@ fn a_stored_game_with_latecomers_and_an_expired_timer_resumes_and_reaches_its_go
 fn a_stored_game_with_a_held_timer_continues_and_reaches_its_goal() {
     let host = host_with_store(include_bytes!("fixtures/format-2-held-timer.rooms"));
     let (room, journal) = room_and_journal(&host, "DPFNJJ", "2507cb1fea9ea312f787ae78d0feae7d");
-    let scores: Vec<_> = room.participants.values().map(|one| (&*one.name, one.right)).collect();
+    let scores: Vec<_> = room.participants.values().map(|one| (&*one.name, one.correct)).collect();
     assert_eq!(scores, [("Player 1", 2), ("Игрок, \"2\"", 1), ("=1+1", 1), ("", 0)]);
-    assert_eq!((room.number, &room.poll, room.locked, room.over), (282, &None, false, false));
+    assert_eq!((room.number, &room.poll, room.locked, room.has_ended), (282, &None, false, false));
     assert_eq!((journal.posts().len(), journal.scored().len()), (11, 2));
-    let (run, shown) = (&room.tables[0].run, &room.tables[0].shown);
-    assert_eq!((run.acts.len(), shown.place, &*shown.checksum), (3, 0, "8be9c6f559b2a317"));
+    let (run, shown) = (&room.groups[0].run, &room.groups[0].shown);
+    assert_eq!((run.commands.len(), shown.position, &*shown.checksum), (3, 0, "8be9c6f559b2a317"));
 
     let mut play = RolePlay::default();
     play.catch_up(&journal);
@@ -335,12 +339,15 @@ fn a_stored_game_with_a_held_timer_continues_and_reaches_its_goal() {
 fn a_stored_locked_room_keeps_its_scores_and_its_stopped_game() {
     let host = host_with_store(include_bytes!("fixtures/format-2-locked.rooms"));
     let (room, journal) = room_and_journal(&host, "MXN492", "4abf6610572cb811ee80f2f5fcd1743c");
-    let scores: Vec<_> = room.participants.values().map(|one| (&*one.name, one.right)).collect();
+    let scores: Vec<_> = room.participants.values().map(|one| (&*one.name, one.correct)).collect();
     assert_eq!(scores, [("<b>x</b>", 2), ("=1+1", 2)]);
-    assert_eq!((room.number, &room.poll, room.locked, room.over), (411, &None, true, false));
+    assert_eq!((room.number, &room.poll, room.locked, room.has_ended), (411, &None, true, false));
     assert_eq!((journal.posts().len(), journal.scored().len()), (33, 5));
-    let (run, shown) = (&room.tables[0].run, &room.tables[0].shown);
-    assert_eq!((run.acts.len(), shown.place, &*shown.checksum), (10, 40, "735d45e82309826a"));
+    let (run, shown) = (&room.groups[0].run, &room.groups[0].shown);
+    assert_eq!(
+        (run.commands.len(), shown.position, &*shown.checksum),
+        (10, 40, "735d45e82309826a")
+    );
 
     let mut play = RolePlay::default();
     play.catch_up(&journal);
@@ -356,12 +363,12 @@ fn a_stored_locked_room_keeps_its_scores_and_its_stopped_game() {
 fn a_stored_blocked_game_reaches_its_goal_after_the_repair() {
     let host = host_with_store(include_bytes!("fixtures/format-2-blocked.rooms"));
     let (room, journal) = room_and_journal(&host, "79T8F7", "ebdd2bd29b8c4b02d66284fb38b0928a");
-    let scores: Vec<_> = room.participants.values().map(|one| (&*one.name, one.right)).collect();
+    let scores: Vec<_> = room.participants.values().map(|one| (&*one.name, one.correct)).collect();
     assert_eq!(scores, [("Player 1", 1), ("Игрок 2", 2)]);
     assert_eq!((room.number, &room.poll, room.locked), (254, &None, false));
     assert_eq!((journal.posts().len(), journal.scored().len()), (48, 3));
-    let (run, shown) = (&room.tables[0].run, &room.tables[0].shown);
-    assert_eq!((run.acts.len(), shown.place, &*shown.checksum), (5, 1, "e111e111b2bd8923"));
+    let (run, shown) = (&room.groups[0].run, &room.groups[0].shown);
+    assert_eq!((run.commands.len(), shown.position, &*shown.checksum), (5, 1, "e111e111b2bd8923"));
 
     let mut play = RolePlay::default();
     play.catch_up(&journal);
@@ -378,17 +385,17 @@ fn a_stored_blocked_game_reaches_its_goal_after_the_repair() {
 fn a_stored_room_keeps_its_votes_and_its_stage_after_a_lesson() {
     let host = host_with_store(include_bytes!("fixtures/format-2-left-lesson.rooms"));
     let (room, journal) = room_and_journal(&host, "NNTHWN", "30932f9bc23e8fadda49088eb18691e6");
-    let scores: Vec<_> = room.participants.values().map(|one| (&*one.name, one.right)).collect();
+    let scores: Vec<_> = room.participants.values().map(|one| (&*one.name, one.correct)).collect();
     assert_eq!(scores, [("Player 1", 1), ("Игрок 2", 2)]);
     assert_eq!((room.number, &room.poll, room.locked), (49, &None, false));
     assert_eq!(journal.posts().len(), 3);
-    let (run, shown) = (&room.tables[0].run, &room.tables[0].shown);
-    assert_eq!((run.acts.len(), shown.place, &*shown.checksum), (7, 43, "feb595832076ed80"));
+    let (run, shown) = (&room.groups[0].run, &room.groups[0].shown);
+    assert_eq!((run.commands.len(), shown.position, &*shown.checksum), (7, 43, "feb595832076ed80"));
 
     let page = |page| Some(RoomQuestion::Page { lesson: "redirect".to_owned(), page });
     let votes = journal.scored().iter().map(|vote| {
         let chosen = vote.answers.iter().flat_map(|(_, chosen, _)| chosen.clone());
-        (vote.question.clone(), vote.right.clone(), chosen.collect())
+        (vote.question.clone(), vote.correct.clone(), chosen.collect())
     });
     assert_eq!(
         votes.collect::<Vec<_>>(),
@@ -404,13 +411,16 @@ fn a_stored_room_keeps_its_votes_and_its_stage_after_a_lesson() {
 fn a_stored_room_keeps_its_typed_values_and_its_seats_answers() {
     let host = host_with_store(include_bytes!("fixtures/format-2-typed-values.rooms"));
     let (room, journal) = room_and_journal(&host, "5NP975", "3942159e3f3ca68e7acd00158e02f4d5");
-    let scores: Vec<_> = room.participants.values().map(|one| (&*one.name, one.right)).collect();
+    let scores: Vec<_> = room.participants.values().map(|one| (&*one.name, one.correct)).collect();
     assert_eq!(scores, [("Player 1", 2), ("玩家 2", 1)]);
     assert_eq!((room.number, &room.poll, room.locked), (337, &None, false));
     assert_eq!((journal.posts().len(), journal.scored().len()), (5, 3));
-    let (run, shown) = (&room.tables[0].run, &room.tables[0].shown);
-    assert_eq!((run.acts.len(), shown.place, &*shown.checksum), (13, 221, "7e418e10bbcfb69c"));
-    for (action, value) in run.acts.iter().skip(10).zip(["aput_k_7", "да_нет", "你好_世界"])
+    let (run, shown) = (&room.groups[0].run, &room.groups[0].shown);
+    assert_eq!(
+        (run.commands.len(), shown.position, &*shown.checksum),
+        (13, 221, "7e418e10bbcfb69c")
+    );
+    for (action, value) in run.commands.iter().skip(10).zip(["aput_k_7", "да_нет", "你好_世界"])
     {
         assert!(format!("{action:?}").contains(value), "{action:?}");
     }
@@ -428,9 +438,12 @@ fn a_stored_room_keeps_the_values_that_follow_a_request_task() {
     assert_eq!(names, ["Player 1", "Игрок 2"]);
     assert_eq!((room.number, &room.poll, room.locked), (28, &None, false));
     assert_eq!((journal.posts().len(), journal.scored().len()), (3, 2));
-    let (run, shown) = (&room.tables[0].run, &room.tables[0].shown);
-    assert_eq!((run.acts.len(), shown.place, &*shown.checksum), (13, 13, "c66bffd3754af34d"));
-    for (action, value) in run.acts.iter().skip(10).zip(["R", "x=5", "y_7"]) {
+    let (run, shown) = (&room.groups[0].run, &room.groups[0].shown);
+    assert_eq!(
+        (run.commands.len(), shown.position, &*shown.checksum),
+        (13, 13, "c66bffd3754af34d")
+    );
+    for (action, value) in run.commands.iter().skip(10).zip(["R", "x=5", "y_7"]) {
         assert!(format!("{action:?}").contains(value), "{action:?}");
     }
     let mut play = RolePlay::default();
@@ -447,9 +460,12 @@ fn a_stored_room_keeps_the_work_of_reloaded_tabs() {
     assert_eq!(names, ["Player 1", "玩家 2"]);
     assert_eq!((room.number, &room.poll, room.locked), (20, &None, false));
     assert_eq!((journal.posts().len(), journal.scored().len()), (3, 1));
-    let (run, shown) = (&room.tables[0].run, &room.tables[0].shown);
-    assert_eq!((run.acts.len(), shown.place, &*shown.checksum), (13, 15, "c662f4d46257e973"));
-    for (action, value) in run.acts.iter().skip(10).zip(["R", "x=6", "y_8"]) {
+    let (run, shown) = (&room.groups[0].run, &room.groups[0].shown);
+    assert_eq!(
+        (run.commands.len(), shown.position, &*shown.checksum),
+        (13, 15, "c662f4d46257e973")
+    );
+    for (action, value) in run.commands.iter().skip(10).zip(["R", "x=6", "y_8"]) {
         assert!(format!("{action:?}").contains(value), "{action:?}");
     }
     let mut play = RolePlay::default();
@@ -466,11 +482,14 @@ fn a_stored_room_keeps_its_time_between_two_events() {
     assert_eq!(names, ["Player 1", "Игрок 2"]);
     assert_eq!((room.number, &room.poll, room.locked), (26, &None, false));
     assert_eq!((journal.posts().len(), journal.scored().len()), (1, 1));
-    let (run, shown) = (&room.tables[0].run, &room.tables[0].shown);
-    assert_eq!((run.acts.len(), shown.place, &*shown.checksum), (22, 21, "e05b14521ec214a1"));
-    assert_eq!((shown.at_us, shown.slowness, shown.holds), (2714, 0, false));
+    let (run, shown) = (&room.groups[0].run, &room.groups[0].shown);
+    assert_eq!(
+        (run.commands.len(), shown.position, &*shown.checksum),
+        (22, 21, "e05b14521ec214a1")
+    );
+    assert_eq!((shown.at_us, shown.slowdown, shown.holds), (2714, 0, false));
     for value in ["x=1", "balance=70", "y=2"] {
-        assert!(format!("{:?}", run.acts).contains(value), "{value}");
+        assert!(format!("{:?}", run.commands).contains(value), "{value}");
     }
     let mut play = RolePlay::default();
     play.catch_up(&journal);
@@ -486,11 +505,14 @@ fn a_stored_room_keeps_playing_from_its_own_time() {
     assert_eq!(names, ["Player 1", "Игрок 2"]);
     assert_eq!((room.number, &room.poll, room.locked), (112, &None, false));
     assert_eq!((journal.posts().len(), journal.scored().len()), (1, 1));
-    let (run, shown) = (&room.tables[0].run, &room.tables[0].shown);
-    assert_eq!((run.acts.len(), shown.place, &*shown.checksum), (14, 41, "85850908dcfda333"));
-    assert_eq!((shown.at_us, shown.slowness, shown.holds), (193_025, 88, false));
+    let (run, shown) = (&room.groups[0].run, &room.groups[0].shown);
+    assert_eq!(
+        (run.commands.len(), shown.position, &*shown.checksum),
+        (14, 41, "85850908dcfda333")
+    );
+    assert_eq!((shown.at_us, shown.slowdown, shown.holds), (193_025, 88, false));
     for value in ["x=1", "y=2"] {
-        assert!(format!("{:?}", run.acts).contains(value), "{value}");
+        assert!(format!("{:?}", run.commands).contains(value), "{value}");
     }
     let mut play = RolePlay::default();
     play.catch_up(&journal);
@@ -506,11 +528,11 @@ fn a_stored_room_keeps_holding_its_messages() {
     assert_eq!(names, ["Player 1", "Игрок 2"]);
     assert_eq!((room.number, &room.poll, room.locked), (27, &None, false));
     assert_eq!((journal.posts().len(), journal.scored().len()), (1, 1));
-    let (run, shown) = (&room.tables[0].run, &room.tables[0].shown);
-    assert_eq!((run.acts.len(), shown.place, &*shown.checksum), (9, 9, "edd75f24a6113236"));
+    let (run, shown) = (&room.groups[0].run, &room.groups[0].shown);
+    assert_eq!((run.commands.len(), shown.position, &*shown.checksum), (9, 9, "edd75f24a6113236"));
     assert_eq!((shown.at_us, shown.holds), (10_210, true));
     for value in ["x=1", "y=2"] {
-        assert!(format!("{:?}", run.acts).contains(value), "{value}");
+        assert!(format!("{:?}", run.commands).contains(value), "{value}");
     }
     let mut play = RolePlay::default();
     play.catch_up(&journal);
@@ -526,11 +548,11 @@ fn a_stored_room_keeps_a_removal_followed_by_a_write() {
     assert_eq!(names, ["Player 1", "Игрок 2"]);
     assert_eq!((room.number, &room.poll, room.locked), (86, &None, false));
     assert_eq!((journal.posts().len(), journal.scored().len()), (1, 1));
-    let (run, shown) = (&room.tables[0].run, &room.tables[0].shown);
-    assert_eq!((run.acts.len(), shown.place, &*shown.checksum), (8, 30, "9d7292bc16fa2aeb"));
+    let (run, shown) = (&room.groups[0].run, &room.groups[0].shown);
+    assert_eq!((run.commands.len(), shown.position, &*shown.checksum), (8, 30, "9d7292bc16fa2aeb"));
     assert_eq!((shown.at_us, shown.holds), (168_362, false));
     for command in ["members S1 S2", "x=1"] {
-        assert!(format!("{:?}", run.acts).contains(command), "{command}");
+        assert!(format!("{:?}", run.commands).contains(command), "{command}");
     }
     let mut play = RolePlay::default();
     play.catch_up(&journal);
@@ -546,11 +568,11 @@ fn a_rewritten_store_keeps_a_room_with_a_retried_write() {
     assert_eq!(names, ["Player 1", "Игрок 2"]);
     assert_eq!((room.number, &room.poll, room.locked), (71, &None, false));
     assert_eq!((journal.posts().len(), journal.scored().len()), (1, 1));
-    let (run, shown) = (&room.tables[0].run, &room.tables[0].shown);
-    assert_eq!((run.acts.len(), shown.place, &*shown.checksum), (4, 19, "67fc9b07dc4f697f"));
+    let (run, shown) = (&room.groups[0].run, &room.groups[0].shown);
+    assert_eq!((run.commands.len(), shown.position, &*shown.checksum), (4, 19, "67fc9b07dc4f697f"));
     assert_eq!((shown.at_us, shown.holds), (255_220, false));
     for command in ["pause S2", "pause S3", "x=1"] {
-        assert!(format!("{:?}", run.acts).contains(command), "{command}");
+        assert!(format!("{:?}", run.commands).contains(command), "{command}");
     }
     let mut play = RolePlay::default();
     play.catch_up(&journal);
@@ -586,7 +608,7 @@ fn an_unreadable_room_is_set_aside_and_the_others_keep_working() {
         assert_eq!(host.join(&healthy, 1).submit(1, ask(1)), 1);
         let mut page = host.connect();
         page.send(&enter(&damaged, 9));
-        assert_eq!(page.receive(), Some(FromHost::Trouble(HostError::NoRoom)));
+        assert_eq!(page.receive(), Some(FromHost::Error(HostError::NoSuchRoom)));
 
         #[cfg(unix)]
         {
@@ -631,9 +653,9 @@ fn the_host_reports_a_full_disk_and_recovers_without_a_restart() {
     presenter.submit(1, ask(1));
 
     limit(0).expect("the limit can be lowered");
-    presenter.send(&ToHost::Do { id: 2, act: ask(2) });
+    presenter.send(&ToHost::Do { id: 2, action: ask(2) });
     while let Some(message) = presenter.receive() {
-        assert!(matches!(message, FromHost::Here(_)), "{message:?}");
+        assert!(matches!(message, FromHost::Presence(_)), "{message:?}");
     }
     let mut late = host.connect();
     late.send(&enter(&code, 1));

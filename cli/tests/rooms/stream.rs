@@ -98,7 +98,7 @@ fn an_unreadable_room_is_set_aside_and_the_others_keep_working() {
     let admin = Admin::connect(&server);
     let entry = r#"{"entry":{"number":1,"at_ms":0,"act":{"lock":true}},"id":1,"unknown":true}"#;
     admin.publish(&damaged, entry, false);
-    victim.wait_for(|message| (*message == FromHost::Trouble(HostError::NoRoom)).then_some(()));
+    victim.wait_for(|message| (*message == FromHost::Error(HostError::NoSuchRoom)).then_some(()));
     assert_eq!(presenter.submit(1, ask(1)), 1);
 
     host.restart();
@@ -106,7 +106,7 @@ fn an_unreadable_room_is_set_aside_and_the_others_keep_working() {
     assert_eq!(host.join(&healthy, 1).submit(2, ask(2)), 2);
     let mut page = host.connect();
     page.send(&enter(&damaged, 9));
-    assert_eq!(page.receive(), Some(FromHost::Trouble(HostError::NoRoom)));
+    assert_eq!(page.receive(), Some(FromHost::Error(HostError::NoSuchRoom)));
     assert_eq!(admin.payloads(&damaged).len(), 2, "its records are preserved");
 }
 
@@ -145,7 +145,7 @@ fn a_full_stream_is_reported_and_discards_nothing() {
     let (mut presenter, _) = host.open_room();
     presenter.submit(1, ask(1));
     admin.update(|config| config.max_bytes = 10_000);
-    presenter.send(&ToHost::Do { id: 2, act: large_edit(0) });
+    presenter.send(&ToHost::Do { id: 2, action: large_edit(0) });
     while presenter.receive().is_some() {}
     assert_eq!(presenter.close_code, Some(4507));
     admin.update(|config| config.max_bytes = 1 << 20);

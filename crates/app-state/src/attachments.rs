@@ -31,8 +31,10 @@ impl AppState {
             let progress = self.lessons.stored().filter(|it| *it.slug != *FROM_A_FILE)?;
             Some((Rc::from(""), progress))
         };
-        let open =
-            self.custom_lesson(source_of).or_else(of_course).filter(|(_, progress)| !progress.shut);
+        let open = self
+            .custom_lesson(source_of)
+            .or_else(of_course)
+            .filter(|(_, progress)| !progress.is_closed);
         let resumed_at = self.cursor_after_reload().filter(|_| open.is_some());
         let (branch, cursor) = match resumed_at {
             Some(cursor) => (cursor.branch, cursor.clone()),
@@ -110,10 +112,10 @@ impl AppState {
         let mut lesson = AttachedLesson::new(source);
         let mut others = Vec::new();
         let saved_len = self.history().get(saved_branch).map_or(0, |branch| branch.len());
-        progress.turns.retain(|turn| self.history().get(turn.branch).is_some());
-        for turn in progress.turns.iter_mut().rev() {
+        progress.checkpoints.retain(|turn| self.history().get(turn.branch).is_some());
+        for turn in progress.checkpoints.iter_mut().rev() {
             // The cursor of a fork without moments of its own refers to the parent.
-            let is_inherited = turn.branch == cursor.branch && turn.place <= saved_len;
+            let is_inherited = turn.branch == cursor.branch && turn.position <= saved_len;
             if turn.branch == saved_branch || is_inherited {
                 turn.branch = Attachments::SAVED_RUN;
                 continue;
@@ -174,15 +176,15 @@ fn resumable(
     branch_of: &dyn Fn(BranchId) -> Option<BranchId>,
     &Cursor { branch, position, at, mode }: &Cursor,
 ) -> StoredLesson {
-    let saved_turns = saved.map(|it| &it.turns[..]).unwrap_or_default();
+    let saved_turns = saved.map(|it| &it.checkpoints[..]).unwrap_or_default();
     let translate =
         |it: &StoredCheckpoint| Some(StoredCheckpoint { branch: branch_of(it.branch)?, ..*it });
     let turns = if saved_turns.last().and_then(translate).is_some() {
         saved_turns.iter().filter_map(translate).collect()
     } else {
         let (page, line) = (saved_turns.last().map_or(0, |turn| turn.page), MISSING_LINE);
-        vec![StoredCheckpoint { page, line, branch, place: position, at, mode }]
+        vec![StoredCheckpoint { page, line, branch, position, at, mode }]
     };
     let answers = saved.map_or_else(Answers::default, |it| it.answers.clone());
-    StoredLesson { slug: FROM_A_FILE.into(), shut: false, turns, answers }
+    StoredLesson { slug: FROM_A_FILE.into(), is_closed: false, checkpoints: turns, answers }
 }

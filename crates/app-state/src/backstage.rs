@@ -3,7 +3,7 @@
 
 use std::rc::Rc;
 
-use cluster::history::Moment;
+use cluster::history::RecordedStep;
 use cluster::{Cluster, Node, Settings};
 use diagnosis::{OutcomeKind, Outlook, Report, is_routine_step, message_of, starts_idle_round};
 use script::{Instruction, Selector};
@@ -34,14 +34,14 @@ impl AppState {
     /// is narrated as if the user had picked it.
     pub(crate) fn narrates_lesson_step(&self) -> bool {
         let step = self.lessons.open_reading().and_then(Reading::last_step);
-        let is_picked = matches!(step, Some(Instruction::You(task)) if matches!(**task, Instruction::Notes(..)));
+        let is_picked = matches!(step, Some(Instruction::You(task)) if matches!(**task, Instruction::Messages(..)));
         !is_picked && (self.is_following_lesson() || self.room.mirrors_lesson())
     }
 
     /// Returns the timeline without a lesson's staging, and without the traffic that follows the
     /// result of its latest step. Returns `None` if there is neither.
     pub(crate) fn narrated_timeline(&self) -> Option<Timeline> {
-        let recent = self.past().front()?.place..self.end_of_lesson_steps()?;
+        let recent = self.past().front()?.position..self.end_of_lesson_steps()?;
         let narrated = self.lessons.reading().and_then(Reading::narrated_staging);
         let mut positions: Vec<u64> = Vec::new();
         for timed in self.timeline.commands_in(recent.clone()) {
@@ -55,7 +55,7 @@ impl AppState {
         } else if let Some(result) = self.latest_result(&positions) {
             positions.extend(result + 1..self.position());
         }
-        (!positions.is_empty()).then(|| self.timeline.without_moments(&positions))
+        (!positions.is_empty()).then(|| self.timeline.without_steps(&positions))
     }
 
     /// Returns the position of the message that the lesson's latest step singles out. `staging` has
@@ -63,8 +63,8 @@ impl AppState {
     fn picked_message(&self, staging: &[u64]) -> Option<u64> {
         let reading = self.lessons.reading().filter(|_| self.is_following_lesson())?;
         let is_picked = match reading.last_step()? {
-            Instruction::Notes(_, Selector::Matching(filter)) => filter.servers().len() == 2,
-            Instruction::Notes(..) => true,
+            Instruction::Messages(_, Selector::Matching(filter)) => filter.servers().len() == 2,
+            Instruction::Messages(..) => true,
             _ => !self.narrates_lesson_step(),
         };
         let mut steps = reading.opening_position()?..reading.cursor().position;
@@ -80,21 +80,21 @@ impl AppState {
         // A request that the script delivers by name is the subject of its step.
         let skips_requests = match reading.last_step()? {
             Instruction::Settle | Instruction::Run(_) | Instruction::Until(_) => true,
-            Instruction::Notes(..) => false,
+            Instruction::Messages(..) => false,
             _ => return None,
         };
         let (opening, mut after) = (reading.opening_position()?, self.cluster());
-        for moment in self.past().iter().rev().take_while(|moment| moment.place >= opening) {
-            let is_reply = message_of(moment).is_some_and(|sent| sent.message.kind().is_reply());
-            let is_skipped = staging.contains(&moment.place)
-                || ((skips_requests || is_reply) && adds_nothing(moment, after));
+        for step in self.past().iter().rev().take_while(|step| step.position >= opening) {
+            let is_reply = message_of(step).is_some_and(|sent| sent.message.kind().is_reply());
+            let is_skipped = staging.contains(&step.position)
+                || ((skips_requests || is_reply) && adds_nothing(step, after));
             if !is_skipped {
                 // Replies that the script delivers together yield only to another reply.
-                let is_result = (skips_requests || is_reply)
-                    && Report::new(moment, after).holds(self.cluster());
-                return is_result.then_some(moment.place);
+                let is_result =
+                    (skips_requests || is_reply) && Report::new(step, after).holds(self.cluster());
+                return is_result.then_some(step.position);
             }
-            after = &moment.before;
+            after = &step.before;
         }
         None
     }
@@ -111,18 +111,18 @@ impl AppState {
 }
 
 /// Returns whether a moment is routine, or only follows up on an election or a commit.
-fn adds_nothing(moment: &Rc<Moment>, after: &Rc<Cluster>) -> bool {
-    if starts_idle_round(moment) {
+fn adds_nothing(step: &Rc<RecordedStep>, after: &Rc<Cluster>) -> bool {
+    if starts_idle_round(step) {
         // Its caption says what is stuck.
         return Outlook::of(after).is_healthy();
     }
-    let follows_up = match OutcomeKind::of(moment) {
+    let follows_up = match OutcomeKind::of(step) {
         OutcomeKind::Routine | OutcomeKind::Heard | OutcomeKind::Followed => true,
         OutcomeKind::Replicated(index) => {
-            let leader = message_of(moment).and_then(|reply| moment.before.node(reply.to));
+            let leader = message_of(step).and_then(|reply| step.before.node(reply.to));
             leader.and_then(Node::up).is_some_and(|leader| index <= leader.volatile().commit_index)
         }
         _ => false,
     };
-    is_routine_step(moment, after) || (follows_up && !Report::new(moment, after).needs_reading())
+    is_routine_step(step, after) || (follows_up && !Report::new(step, after).needs_reading())
 }

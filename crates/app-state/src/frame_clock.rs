@@ -90,12 +90,12 @@ impl AppState {
                 && matches!(
                     event.kind,
                     EventKind::Client(
-                        ClientEvent::Asked(..) | ClientEvent::Read(_, _, ReadEvent::Asked)
+                        ClientEvent::Requested(..) | ClientEvent::Read(_, _, ReadEvent::Requested)
                     )
                 )
         };
-        self.timeline.latest().is_some_and(|moment| {
-            moment.events.iter().any(is_request) && !self.timeline.is_scripted(moment.place)
+        self.timeline.latest().is_some_and(|step| {
+            step.events.iter().any(is_request) && !self.timeline.is_scripted(step.position)
         })
     }
 }

@@ -51,7 +51,7 @@ pub use self::action::{
 pub use self::attachments::SourceOf;
 pub use self::frame_clock::{Frame, FrameClock};
 pub use self::history::{
-    DeviatingReply, Goal, MAX_NAME_CHARS, MAX_RESTORED_MOMENTS, Preset, Program, RECENT_MOMENTS,
+    DeviatingReply, Goal, MAX_NAME_CHARS, MAX_RESTORED_STEPS, Preset, Program, RECENT_STEPS,
     Timeline, decides, decisive_rules, elects_unopposed, goal_from, overwriting_commands,
 };
 pub use self::lesson::{

@@ -3,7 +3,7 @@
 use std::rc::Rc;
 
 use ::lesson::LessonError;
-use cluster::Refusal;
+use cluster::Rejection;
 use cluster::history::{Branch, RunError};
 use script::Sentence;
 use share::file::FileError;
@@ -19,7 +19,7 @@ const MAX_QUOTED_CHARS: usize = 40;
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum Notice {
     /// The cluster rejected the command.
-    Rejected(Refusal),
+    Rejected(Rejection),
     /// The cluster would accept the command, but the outcome would not be what its control names.
     Unattainable(Unattainable),
     /// The value that the user typed is invalid.
@@ -96,7 +96,7 @@ impl Notice {
     /// Returns whether the user can continue only by starting a new run from the current cluster.
     #[must_use]
     pub fn requires_new_run(&self) -> bool {
-        matches!(self, Self::LimitReached(_) | Self::Rejected(Refusal::TimeTooLong))
+        matches!(self, Self::LimitReached(_) | Self::Rejected(Rejection::TimeTooLong))
     }
 }
 
@@ -118,7 +118,7 @@ pub enum Unattainable {
 pub enum RunLimit {
     /// The limit of [`MAX_COMMANDS`](cluster::history::MAX_COMMANDS) commands. The clock can still run.
     Commands,
-    /// The limit of [`MAX_MOMENTS`](cluster::history::MAX_MOMENTS) simulation steps. The run can
+    /// The limit of [`MAX_STEPS`](cluster::history::MAX_STEPS) simulation steps. The run can
     /// still be viewed and shared.
     Steps,
 }

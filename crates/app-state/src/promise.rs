@@ -3,7 +3,7 @@
 //! The reducer and the buttons both ask here, so a button is disabled exactly if its shortcut would
 //! show a notice. Scripts and replays do not: they can issue any command that the cluster accepts.
 
-use cluster::{Cluster, Command, Node, Refusal};
+use cluster::{Cluster, Command, Node, Rejection};
 use diagnosis::{Outlook, SplitVote, expects_entry};
 use raft::{BreakableRule, ServerSet, Value, is_up_to_date};
 
@@ -31,8 +31,8 @@ impl ClusterAction {
         self.plan(cluster).map_err(|notice| {
             // "There is no leader" would contradict the card of a paused leader.
             match (notice, cluster.nodes().iter().find(|node| node.is_leader())) {
-                (Notice::Rejected(Refusal::NoLeader), Some(paused)) => {
-                    Notice::Rejected(Refusal::IsPaused(paused.id()))
+                (Notice::Rejected(Rejection::NoLeader), Some(paused)) => {
+                    Notice::Rejected(Rejection::IsPaused(paused.id()))
                 }
                 (notice, _) => notice,
             }
@@ -40,7 +40,7 @@ impl ClusterAction {
     }
 
     fn plan(&self, cluster: &Cluster) -> Result<Vec<Command>, Notice> {
-        let leader = || cluster.leader().ok_or(Notice::Rejected(Refusal::NoLeader));
+        let leader = || cluster.leader().ok_or(Notice::Rejected(Rejection::NoLeader));
         let command = match self {
             Self::Execute(command) => command.clone(),
             Self::Deliver(message) => Command::Deliver(*message),

@@ -40,7 +40,8 @@ impl AppState {
         let id = BranchId(1);
         let branch = StoredBranch { id, name, fork: None, run, bookmarks };
         let seats = StoredSeats::default();
-        let stored = Stored { branches: vec![branch], here: id, shown, seats, reading: None };
+        let stored =
+            Stored { branches: vec![branch], current_branch: id, shown, seats, lesson: None };
         Ok(Self::restored(&stored)?.0)
     }
 
@@ -58,11 +59,11 @@ impl AppState {
         let seats = StoredSeats {
             taken: self.seats.taken(),
             score: Score::clone(self.seats.score()),
-            asked: prompt.map(|prompt| prompt.turn.command().clone()),
+            pending: prompt.map(|prompt| prompt.turn.command().clone()),
         };
         let branches = self.timeline.stored_branches();
         let reading = self.lessons.stored_with_score();
-        Stored { branches, here: current, shown, seats, reading }
+        Stored { branches, current_branch: current, shown, seats, lesson: reading }
     }
 
     /// Restores a stored state. Also returns the number of branches that could not be restored.
@@ -70,7 +71,7 @@ impl AppState {
     /// # Errors
     /// Fails if the current branch cannot be replayed.
     pub fn restored(stored: &Stored) -> Result<(Self, usize), RunError> {
-        let is_current = |branch: &&StoredBranch| branch.id == stored.here;
+        let is_current = |branch: &&StoredBranch| branch.id == stored.current_branch;
         let current = stored.branches.iter().find(is_current).ok_or(RunError::OutOfOrder(0))?;
         let mut state = Self::new(current.run.settings).map_err(RunError::Settings)?;
         let (timeline, skipped) = Timeline::restored(current, &stored.branches)?;
@@ -78,15 +79,15 @@ impl AppState {
         show_saved_moment(&mut state, &stored.shown);
         set_seats(&mut state, stored.seats.taken);
         state.seats.restore_score(stored.seats.score.clone());
-        if let Some(command) = &stored.seats.asked {
+        if let Some(command) = &stored.seats.pending {
             prompt_before(&mut state, command, false);
         }
-        state.lessons.set_progress_to_resume(stored.reading.clone());
+        state.lessons.set_progress_to_resume(stored.lesson.clone());
         Ok((state, skipped))
     }
 
     fn shown_at(&self, &Cursor { position, at, mode, .. }: &Cursor) -> Shown {
-        Shown { place: position, at, mode, view: self.ui.view() }
+        Shown { position, at, mode, view: self.ui.view() }
     }
 
     /// Returns the cursor to resume from after a reload, or `None` to resume from the position on

@@ -44,10 +44,10 @@ impl AppState {
     /// Returns whether a timeline is at a stop, or just after a decision of a server that the user plays.
     fn stops_at(&self, timeline: &Timeline) -> bool {
         timeline.is_at_stop()
-            || timeline.latest().is_some_and(|moment| {
-                let delivered = timeline.deliveries_in(moment.place..moment.place + 1).next();
+            || timeline.latest().is_some_and(|step| {
+                let delivered = timeline.deliveries_in(step.position..step.position + 1).next();
                 let command = delivered.map_or(Command::Step, Command::Deliver);
-                self.seats.turn_before(&moment.before, &command, true).is_some()
+                self.seats.turn_before(&step.before, &command, true).is_some()
             })
     }
 

@@ -41,7 +41,7 @@ pub(crate) struct Spotlight {
     /// The refusals that the running clock has stopped for since the last command.
     explained: Explained,
     /// The latest step that has been considered.
-    seen: Option<Rc<cluster::history::Moment>>,
+    seen: Option<Rc<cluster::history::RecordedStep>>,
 }
 
 impl Spotlight {
@@ -62,7 +62,7 @@ impl Spotlight {
     pub(crate) fn unread(&self) -> Option<Caption> {
         match &self.report {
             _ if self.is_read => None,
-            Some(report) => Some(Caption::Step(report.moment.place)),
+            Some(report) => Some(Caption::Step(report.step.position)),
             None => self.summary.clone().map(Caption::Summary),
         }
     }
@@ -121,7 +121,7 @@ impl Spotlight {
                     let has_candidate = || after.nodes().iter().any(|node| node.is_candidate());
                     let may_matter = !is_uneventful(&moment.events) || has_candidate();
                     if may_matter && !is_routine_step(moment, after) {
-                        let is_command = timeline.history().branch().is_command(moment.place);
+                        let is_command = timeline.history().branch().is_command(moment.position);
                         self.offer(Report::new(moment, after), is_command);
                     }
                 }
@@ -155,7 +155,7 @@ impl Spotlight {
             self.show(Rc::unwrap_or_clone(waiting), false);
         } else if self.admits(&new, is_command, is_vacant) {
             self.explained.add(&new);
-            let is_action = is_command && message_of(&new.moment).is_none();
+            let is_action = is_command && message_of(&new.step).is_none();
             self.show(new, is_action);
         }
     }
@@ -179,7 +179,7 @@ impl Spotlight {
             return false;
         }
         // A delivery can be seen on the stage, so it needs no caption that would hold up the clock.
-        is_vacant || message_of(&new.moment).is_none() || !new.is_fleeting()
+        is_vacant || message_of(&new.step).is_none() || !new.is_fleeting()
     }
 
     /// Adds a step to the unread report if the two belong together. Returns whether it did.

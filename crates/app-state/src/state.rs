@@ -8,7 +8,7 @@
 use std::collections::VecDeque;
 use std::rc::Rc;
 
-use cluster::history::{History, Moment};
+use cluster::history::{History, RecordedStep};
 use cluster::{Cluster, Settings, SettingsError};
 use raft::ServerId;
 
@@ -143,7 +143,7 @@ impl AppState {
 
     /// Returns [`Timeline::past`].
     #[must_use]
-    pub fn past(&self) -> &Rc<VecDeque<Rc<Moment>>> {
+    pub fn past(&self) -> &Rc<VecDeque<Rc<RecordedStep>>> {
         self.timeline.past()
     }
 

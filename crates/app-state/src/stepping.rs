@@ -61,14 +61,14 @@ impl AppState {
     /// Returns the messages that the narration is about: those that its server has just sent.
     #[must_use]
     pub fn narrated_messages(&self) -> Vec<EnvelopeId> {
-        let Some(report) = self.report().filter(|report| report.moments.len() == 1) else {
+        let Some(report) = self.report().filter(|report| report.steps.len() == 1) else {
             return Vec::new();
         };
-        let (cluster, moment) = (self.cluster(), &report.moment);
-        let answers_routine = is_routine_step(moment, &report.after)
-            && diagnosis::message_of(moment)
-                .is_some_and(|request| !is_last_heartbeat(&moment.before, request));
-        let sent = moment.events.iter().filter_map(|event| match &event.kind {
+        let (cluster, step) = (self.cluster(), &report.step);
+        let answers_routine = is_routine_step(step, &report.after)
+            && diagnosis::message_of(step)
+                .is_some_and(|request| !is_last_heartbeat(&step.before, request));
+        let sent = step.events.iter().filter_map(|event| match &event.kind {
             EventKind::Network(NetworkEvent::Sent(message)) => {
                 cluster.network().envelope(message.id)
             }
@@ -124,11 +124,11 @@ impl AppState {
     /// of a batch, or else one, and those after them that a lesson does not narrate.
     #[must_use]
     pub fn marked_steps(&self) -> usize {
-        let moments = self.spotlight.inspected().map_or(&[][..], |it| &it.moments);
+        let steps = self.spotlight.inspected().map_or(&[][..], |it| &it.steps);
         let end = self.narrated_timeline().map_or(self.position(), |seen| seen.position());
         let is_latest =
-            moments.first().is_some_and(|first| first.place + moments.len() as u64 >= end);
-        (self.position() - end) as usize + if is_latest { moments.len() } else { 1 }
+            steps.first().is_some_and(|first| first.position + steps.len() as u64 >= end);
+        (self.position() - end) as usize + if is_latest { steps.len() } else { 1 }
     }
 
     /// Adds the real time of one frame to `timer`. Returns whether the caller should now dispatch
@@ -192,7 +192,7 @@ impl AppState {
         step: &PendingStep,
         message: EnvelopeId,
     ) -> Vec<StepDelivery> {
-        let moments = match step {
+        let steps = match step {
             PendingStep::Deliveries(messages) => {
                 return StepDelivery::manual(self.cluster(), messages);
             }
@@ -204,7 +204,7 @@ impl AppState {
             },
             PendingStep::Command(_) | PendingStep::Line | PendingStep::Lesson => 0,
         };
-        let upcoming = StepDelivery::upcoming(&self.timeline, moments);
+        let upcoming = StepDelivery::upcoming(&self.timeline, steps);
         if upcoming.is_empty() {
             StepDelivery::manual(self.cluster(), &[message])
         } else {

@@ -51,15 +51,15 @@ mod history {
     fn with_requests(events: u64) -> Run {
         let settings = Settings::default();
         let mut cluster = Cluster::new(settings).expect("the settings are valid");
-        let (mut actions, mut moments, mut request_at) = (Vec::new(), 0, 2_000_000);
-        while moments < events {
+        let (mut actions, mut steps, mut request_at) = (Vec::new(), 0, 2_000_000);
+        while steps < events {
             let next = cluster.next().map_or(u64::MAX, |(at, _)| at);
             let command = if next > request_at && actions.len() < REQUESTS {
                 cluster.apply(&Command::Run(request_at), &mut Vec::new()).expect("nothing is due");
                 request_at += REQUEST_EVERY_US;
                 let command = Command::Request(None, Value::new("x").expect("the value is valid"));
                 actions.push(TimedCommand {
-                    after: moments,
+                    after: steps,
                     at: cluster.now(),
                     command: command.clone(),
                 });
@@ -68,9 +68,9 @@ mod history {
                 Command::Step
             };
             cluster.apply(&command, &mut Vec::new()).expect("the command is valid");
-            moments += 1;
+            steps += 1;
         }
-        Run { settings, start: None, acts: actions, moments }
+        Run { settings, start: None, commands: actions, steps }
     }
 
     /// Returns the durations of random seeks, in microseconds.

@@ -28,7 +28,7 @@ pub(crate) enum Operation {
     /// Reads the state machine on the leader.
     Read,
     /// Like `Read`, but a follower serves the read instead of redirecting it.
-    ReadHere,
+    FollowerRead,
 }
 
 /// A request that has not been answered yet.
@@ -109,9 +109,9 @@ impl Clients {
     #[must_use]
     pub fn sent_by(&self, event: &ClientEvent) -> Option<RequestId> {
         match event {
-            ClientEvent::Asked(..) => Some(RequestId(self.requests + 1)),
-            ClientEvent::AskedAgain(..) => self.next_retry().map(|(_, id)| id),
-            ClientEvent::Read(id, _, ReadEvent::Asked) => Some(RequestId(*id)),
+            ClientEvent::Requested(..) => Some(RequestId(self.requests + 1)),
+            ClientEvent::Retried(..) => self.next_retry().map(|(_, id)| id),
+            ClientEvent::Read(id, _, ReadEvent::Requested) => Some(RequestId(*id)),
             _ => None,
         }
     }
@@ -202,7 +202,7 @@ impl Clients {
                     }
                 }
                 Effect::SteppedDown { .. } => client_events.extend(self.abandon_all(server.id())),
-                Effect::ReadGivenUp { id } => {
+                Effect::ReadAborted { id } => {
                     client_events
                         .extend(self.abandon(server.id(), |request| request.id == RequestId(id)));
                 }
@@ -241,7 +241,7 @@ impl Clients {
     ) {
         let first = session.and_then(|session| safety?.applied_index(session));
         if let Some(index) = first.or(entry) {
-            self.record_answer(ClientAnswer { server, at: now, to_read: false, index });
+            self.record_answer(ClientAnswer { server, at: now, is_read: false, index });
         }
     }
 
@@ -263,7 +263,7 @@ impl Clients {
         let contents = server.volatile().state_machine.text();
         self.last_read = Some(contents.clone());
         let (server, index) = (server.id(), server.volatile().last_applied);
-        let answer = ClientAnswer { server, at: now, to_read: true, index };
+        let answer = ClientAnswer { server, at: now, is_read: true, index };
         self.record_answer(answer);
         let verdict = safety.map_or(Ok(()), |safety| safety.check_read(answer, prior_answer));
         let outcome = if verdict.is_ok() { ReadEvent::Answered } else { ReadEvent::Stale };
@@ -309,7 +309,7 @@ impl PendingRequest {
     pub fn value(&self) -> Option<Value> {
         match self.operation {
             Operation::Write(_, value) => Some(value),
-            Operation::Read | Operation::ReadHere => None,
+            Operation::Read | Operation::FollowerRead => None,
         }
     }
 
@@ -328,7 +328,7 @@ impl PendingRequest {
     pub(crate) fn unanswered_event(&self, server: ServerId) -> EventKind {
         match self.operation {
             Operation::Write(_, value) => EventKind::Client(ClientEvent::Unanswered(server, value)),
-            Operation::Read | Operation::ReadHere => {
+            Operation::Read | Operation::FollowerRead => {
                 EventKind::Client(ClientEvent::Read(self.id.0, server, ReadEvent::Unanswered))
             }
         }
@@ -337,11 +337,13 @@ impl PendingRequest {
     pub(crate) fn redirect_event(&self, server: ServerId, leader: ServerId) -> EventKind {
         match self.operation {
             Operation::Write(_, value) => {
-                EventKind::Client(ClientEvent::SentOn(server, leader, value))
+                EventKind::Client(ClientEvent::Redirected(server, leader, value))
             }
-            Operation::Read | Operation::ReadHere => {
-                EventKind::Client(ClientEvent::Read(self.id.0, server, ReadEvent::SentOn(leader)))
-            }
+            Operation::Read | Operation::FollowerRead => EventKind::Client(ClientEvent::Read(
+                self.id.0,
+                server,
+                ReadEvent::Redirected(leader),
+            )),
         }
     }
 
@@ -350,7 +352,7 @@ impl PendingRequest {
             Operation::Write(_, value) => {
                 EventKind::Client(ClientEvent::NoLeaderKnown(server, value))
             }
-            Operation::Read | Operation::ReadHere => {
+            Operation::Read | Operation::FollowerRead => {
                 EventKind::Client(ClientEvent::Read(self.id.0, server, ReadEvent::NoLeaderKnown))
             }
         }
@@ -358,9 +360,9 @@ impl PendingRequest {
 
     pub(crate) fn request_event(&self, server: ServerId) -> EventKind {
         match self.operation {
-            Operation::Write(_, value) => EventKind::Client(ClientEvent::Asked(server, value)),
-            Operation::Read | Operation::ReadHere => {
-                EventKind::Client(ClientEvent::Read(self.id.0, server, ReadEvent::Asked))
+            Operation::Write(_, value) => EventKind::Client(ClientEvent::Requested(server, value)),
+            Operation::Read | Operation::FollowerRead => {
+                EventKind::Client(ClientEvent::Read(self.id.0, server, ReadEvent::Requested))
             }
         }
     }
@@ -368,7 +370,7 @@ impl PendingRequest {
     pub(crate) fn retry_event(&self, server: ServerId) -> EventKind {
         match self.operation {
             Operation::Write(Some(session), value) => {
-                EventKind::Client(ClientEvent::AskedAgain(server, session, value))
+                EventKind::Client(ClientEvent::Retried(server, session, value))
             }
             _ => self.request_event(server),
         }
@@ -379,7 +381,7 @@ impl PendingRequest {
             Operation::Write(None, value) => Input::Request(value),
             Operation::Write(Some(session), value) => Input::Command(session, value),
             Operation::Read => Input::Read(self.id.0),
-            Operation::ReadHere => Input::ReadHere(self.id.0),
+            Operation::FollowerRead => Input::FollowerRead(self.id.0),
         }
     }
 }

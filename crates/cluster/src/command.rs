@@ -79,8 +79,7 @@ pub enum Command {
     Read(Option<ServerId>),
     /// Submits a client read to this server, which serves it even if it is a follower (dissertation
     /// §6.4).
-    #[doc(alias = "FollowerRead")]
-    ReadHere(ServerId),
+    FollowerRead(ServerId),
     /// Asks the leader to change the voters to this set (§6). Any of these servers that do not
     /// exist yet are started, provided that their IDs are the next unused ones.
     ChangeMembers(ServerSet),
@@ -97,8 +96,7 @@ pub enum Command {
     /// Disables a rule.
     Break(BreakableRule),
     /// Restores a disabled rule.
-    #[doc(alias = "Restore")]
-    Mend(BreakableRule),
+    Restore(BreakableRule),
     /// Erases a server's disk. A running or paused server is restarted, and a crashed one stays
     /// down. A server that is no longer a voter also forgets the initial configuration.
     Wipe(ServerId),
@@ -122,7 +120,7 @@ impl Command {
             | Self::Restart(server)
             | Self::Pause(server)
             | Self::Resume(server)
-            | Self::ReadHere(server)
+            | Self::FollowerRead(server)
             | Self::TakeSnapshot(server)
             | Self::Wipe(server)
             | Self::FailWrite(server)

@@ -46,8 +46,7 @@ pub enum ServerEvent {
     TimedOut(ServerId, Timer),
     /// One of the server's steps had an effect. Outgoing messages are reported as
     /// [`NetworkEvent::Sent`] instead.
-    #[doc(alias = "Effect")]
-    Acted(ServerId, raft::StepEvent),
+    Effect(ServerId, raft::StepEvent),
     /// The server's disk started, finished or lost a write.
     Disk(ServerId, DiskEvent),
 }
@@ -56,13 +55,11 @@ pub enum ServerEvent {
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum DiskEvent {
     /// A write started.
-    #[doc(alias = "WriteStarted")]
-    Writes {
+    WriteStarted {
         /// The change being written.
         what: PendingWrite,
         /// Whether a reply or a vote request is waiting for the write.
-        #[doc(alias = "blocks_reply")]
-        answers: bool,
+        blocks_reply: bool,
     },
     /// This change became durable.
     Wrote(PendingWrite),
@@ -84,8 +81,7 @@ pub enum NetworkEvent {
     /// A message from this server was discarded because [`MAX_ENVELOPES`](crate::MAX_ENVELOPES)
     /// messages were already in flight, or because 100 were already waiting for its paused receiver
     /// or for the sender's disk.
-    #[doc(alias = "Overflow")]
-    NoRoom(ServerId),
+    Overflow(ServerId),
     /// A message was duplicated. The fields are the IDs of the original and the copy.
     Duplicated(EnvelopeId, EnvelopeId),
 }
@@ -94,11 +90,9 @@ pub enum NetworkEvent {
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum ClientEvent {
     /// A client submitted a command to a server.
-    #[doc(alias = "Requested")]
-    Asked(ServerId, Value),
+    Requested(ServerId, Value),
     /// The first server redirected the client to the second.
-    #[doc(alias = "Redirected")]
-    SentOn(ServerId, ServerId, Value),
+    Redirected(ServerId, ServerId, Value),
     /// The server could not redirect the client because it does not know who the leader is.
     NoLeaderKnown(ServerId, Value),
     /// The server acknowledged that the command is committed and applied.
@@ -106,8 +100,7 @@ pub enum ClientEvent {
     /// The server can no longer respond. The command may or may not be committed eventually.
     Unanswered(ServerId, Value),
     /// A client timed out and retried its command on this server (§8).
-    #[doc(alias = "Retried")]
-    AskedAgain(ServerId, ClientSession, Value),
+    Retried(ServerId, ClientSession, Value),
     /// A read made progress. The fields are the read's ID, the server involved and what happened.
     Read(u64, ServerId, ReadEvent),
 }
@@ -142,22 +135,17 @@ pub enum OperatorEvent {
     /// A new server was started. It is not a member yet.
     Joined(ServerId),
     /// A leader was asked to change the voters (§6).
-    #[doc(alias = "MembersRequested")]
-    MembersAsked(ServerId, ServerSet),
+    MembersRequested(ServerId, ServerSet),
     /// A leader was asked to add, remove, promote or demote a learner.
-    #[doc(alias = "LearnerRequested")]
-    LearnerAsked(ServerId, LearnerChange, ServerId),
+    LearnerRequested(ServerId, LearnerChange, ServerId),
     /// A leader was asked to transfer leadership to another server.
-    #[doc(alias = "TransferRequested")]
-    TransferAsked(ServerId, ServerId),
+    TransferRequested(ServerId, ServerId),
     /// A server was asked to take a snapshot.
-    #[doc(alias = "SnapshotRequested")]
-    SnapshotAsked(ServerId),
+    SnapshotRequested(ServerId),
     /// A rule was disabled.
     Broken(BreakableRule),
     /// A rule was restored.
-    #[doc(alias = "Restored")]
-    Mended(BreakableRule),
+    Restored(BreakableRule),
     /// A server's disk was erased.
     Wiped(ServerId),
     /// A server's next write was set to fail.
@@ -175,11 +163,9 @@ pub enum OperatorEvent {
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum ReadEvent {
     /// A client sent the read to the server.
-    #[doc(alias = "Requested")]
-    Asked,
+    Requested,
     /// The server redirected the client to the given leader.
-    #[doc(alias = "Redirected")]
-    SentOn(ServerId),
+    Redirected(ServerId),
     /// The server could not redirect the client because it does not know who the leader is.
     NoLeaderKnown,
     /// The server returned these values, concatenated into one string.
@@ -194,11 +180,9 @@ pub enum ReadEvent {
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 pub enum Loss {
     /// Random packet loss.
-    #[doc(alias = "Random")]
-    ByChance,
+    Random,
     /// A partition or a cut link.
-    #[doc(alias = "Partition")]
-    AtWall,
+    Partition,
     /// The receiver had crashed.
     ReceiverCrashed,
     /// An operator dropped the message.

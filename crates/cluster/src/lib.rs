@@ -54,7 +54,7 @@
 //! caller of this crate has to:
 //!
 //! - Check [`Cluster::violation`]. A command that causes a safety violation still returns `Ok`, but
-//!   later attempts to advance the run fail with [`Refusal::Stopped`].
+//!   later attempts to advance the run fail with [`Rejection::Stopped`].
 //! - Clear the event buffer when the events are no longer needed. [`Cluster::apply`] only appends
 //!   to the buffer.
 //! - Record the settings, the commands and their times if the run will be replayed. The [`history`]
@@ -95,7 +95,7 @@ pub use event::{
 };
 pub use network::{Envelope, EnvelopeId, Fate, MAX_ENVELOPES, Network, Origin};
 pub use node::{Node, NodeState};
-pub use rejection::Refusal;
+pub use rejection::Rejection;
 pub use settings::{CLOCK_PERCENT, ClockDrifts, MAX_LATENCY_US, Settings, SettingsError};
 pub use simulator::{
     Cluster, DEFAULT_FAULT_PERCENT, MAX_START_ID, MAX_START_US, Mode, Next, ProcessState,

@@ -69,11 +69,9 @@ pub enum Fate {
     /// It will arrive.
     Arrives,
     /// It will be lost at random, halfway to its receiver.
-    #[doc(alias = "LostAtRandom")]
-    LostByChance,
+    LostAtRandom,
     /// A partition or a cut link will stop it halfway to its receiver.
-    #[doc(alias = "LostToPartition")]
-    LostAtWall,
+    LostToPartition,
 }
 
 impl Envelope {
@@ -88,7 +86,7 @@ impl Envelope {
     pub fn ends_at(&self) -> Micros {
         match self.fate {
             Fate::Arrives => self.arrives_at,
-            Fate::LostByChance | Fate::LostAtWall => self.halfway_at(),
+            Fate::LostAtRandom | Fate::LostToPartition => self.halfway_at(),
         }
     }
 }
@@ -204,11 +202,11 @@ impl Network {
     /// only those messages that are not yet past the midpoint of their flight.
     fn update_fates(&mut self, now: Micros) {
         let mut envelopes = std::mem::take(&mut self.envelopes);
-        for envelope in envelopes.iter_mut().filter(|envelope| envelope.fate != Fate::LostByChance)
+        for envelope in envelopes.iter_mut().filter(|envelope| envelope.fate != Fate::LostAtRandom)
         {
             let is_blocked =
                 self.is_cut(envelope.from, envelope.to) && now <= envelope.halfway_at();
-            let fate = if is_blocked { Fate::LostAtWall } else { Fate::Arrives };
+            let fate = if is_blocked { Fate::LostToPartition } else { Fate::Arrives };
             if envelope.fate != fate {
                 Rc::make_mut(envelope).fate = fate;
             }
@@ -235,9 +233,9 @@ impl Network {
         self.next_id += 1;
         let latency = self.random_between(settings.latency_min_us, settings.latency_max_us);
         let fate = if self.is_cut(from, to) {
-            Fate::LostAtWall
+            Fate::LostToPartition
         } else if self.with_probability(settings.loss_percent) {
-            Fate::LostByChance
+            Fate::LostAtRandom
         } else {
             Fate::Arrives
         };
@@ -258,7 +256,7 @@ impl Network {
     /// Exempts a manually delivered message from random loss. A partition still stops it.
     pub(crate) fn exempt_from_loss(&mut self, id: EnvelopeId) {
         let envelope = self.position(id).map(|position| &mut self.envelopes[position]);
-        if let Some(envelope) = envelope.filter(|envelope| envelope.fate == Fate::LostByChance) {
+        if let Some(envelope) = envelope.filter(|envelope| envelope.fate == Fate::LostAtRandom) {
             Rc::make_mut(envelope).fate = Fate::Arrives;
         }
     }

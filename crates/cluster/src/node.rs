@@ -20,8 +20,7 @@ pub enum Node {
         /// The server's ID.
         id: ServerId,
         /// The cluster's initial voters.
-        #[doc(alias = "initial_members")]
-        first_members: ServerSet,
+        initial_members: ServerSet,
         /// The state that survived the crash.
         persistent: Persistent,
         /// The random number generator that the server will use for its election timeouts after it
@@ -65,10 +64,10 @@ impl Node {
 
     /// Returns the cluster's initial voters, or the empty set for a server that joined later.
     #[must_use]
-    pub fn first_members(&self) -> ServerSet {
+    pub fn initial_members(&self) -> ServerSet {
         match self {
-            Self::Up(server) | Self::Paused(server) => server.first_members(),
-            Self::Crashed { first_members, .. } => *first_members,
+            Self::Up(server) | Self::Paused(server) => server.initial_members(),
+            Self::Crashed { initial_members, .. } => *initial_members,
         }
     }
 
@@ -144,8 +143,8 @@ impl Node {
     pub fn configuration(&self) -> Configuration {
         match self {
             Self::Up(server) | Self::Paused(server) => server.configuration(),
-            Self::Crashed { first_members, persistent, .. } => {
-                persistent.configuration_at(*first_members, Index::MAX).0
+            Self::Crashed { initial_members, persistent, .. } => {
+                persistent.configuration_at(*initial_members, Index::MAX).0
             }
         }
     }
@@ -175,9 +174,9 @@ impl Node {
     pub fn crashed(self) -> Self {
         match self {
             Self::Up(server) | Self::Paused(server) => {
-                let (id, first_members) = (server.id(), server.first_members());
+                let (id, initial_members) = (server.id(), server.initial_members());
                 let (persistent, random) = server.crash();
-                Self::Crashed { id, first_members, persistent, random }
+                Self::Crashed { id, initial_members, persistent, random }
             }
             Self::Crashed { .. } => self,
         }
@@ -186,8 +185,8 @@ impl Node {
     /// Crashes the server and erases its persistent state.
     pub fn wiped(self) -> Self {
         match self.crashed() {
-            Self::Crashed { id, first_members, random, .. } => {
-                Self::Crashed { id, first_members, persistent: Persistent::default(), random }
+            Self::Crashed { id, initial_members, random, .. } => {
+                Self::Crashed { id, initial_members, persistent: Persistent::default(), random }
             }
             other => other,
         }
@@ -196,8 +195,8 @@ impl Node {
     /// Restarts a crashed server. Has no effect on a running or paused one.
     pub fn restarted(self, config: Config, now: Micros) -> Self {
         match self {
-            Self::Crashed { id, first_members, persistent, random } => {
-                Self::Up(Server::start(id, first_members, config, persistent, random, now))
+            Self::Crashed { id, initial_members, persistent, random } => {
+                Self::Up(Server::start(id, initial_members, config, persistent, random, now))
             }
             Self::Up(_) | Self::Paused(_) => self,
         }

@@ -2,7 +2,7 @@
 
 use std::fmt;
 
-use raft::{BreakableRule, ChangeRefusal, MAX_TIMER_US, ServerId, TransferRefusal};
+use raft::{BreakableRule, ChangeRejection, MAX_TIMER_US, ServerId, TransferRejection};
 
 use crate::check::Property;
 use crate::client::MAX_CLIENTS;
@@ -11,9 +11,9 @@ use crate::network::{EnvelopeId, MAX_ENVELOPES};
 use crate::settings::SettingsError;
 
 /// The reason a [`Command`](crate::Command) was rejected. A rejected command leaves the cluster
-/// unchanged, unless the reason is [`Refusal::TooManyEvents`].
+/// unchanged, unless the reason is [`Rejection::TooManyEvents`].
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub enum Refusal {
+pub enum Rejection {
     /// The settings are invalid.
     Settings(SettingsError),
     /// The server does not exist.
@@ -55,8 +55,7 @@ pub enum Refusal {
     /// The timer's duration exceeds [`MAX_TIMER_US`].
     TimerTooLong,
     /// The time is in the past.
-    #[doc(alias = "TimeInPast")]
-    TimeGoesOnlyForward,
+    TimeInPast,
     /// The time exceeds [`MAX_TIME_US`].
     TimeTooLong,
     /// A [`Command::Run`](crate::Command::Run) stopped early, after processing
@@ -86,16 +85,15 @@ pub enum Refusal {
     /// a leader.
     SplitVotePreVote,
     /// A forced split vote is already in progress.
-    #[doc(alias = "SplitVoteInProgress")]
-    SplitVoteUnderWay,
+    SplitVoteInProgress,
     /// The server is not a voter and cannot start an election.
     NotAVoter(ServerId),
     /// The leader rejected the membership change.
-    Change(ChangeRefusal),
+    Change(ChangeRejection),
     /// A new server was not given the next unused ID. The field holds the ID that it must have.
     NextServer(ServerId),
     /// The server rejected the leadership transfer.
-    Transfer(ServerId, TransferRefusal),
+    Transfer(ServerId, TransferRejection),
     /// The server cannot take a snapshot. Either it has applied no entries since its last snapshot,
     /// or it does not know the cluster's configuration yet.
     NothingToCompact(ServerId),
@@ -113,7 +111,7 @@ pub enum Refusal {
     DiskLies(ServerId),
 }
 
-impl fmt::Display for Refusal {
+impl fmt::Display for Rejection {
     #[expect(clippy::too_many_lines, reason = "one match arm per variant")]
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
@@ -156,7 +154,7 @@ impl fmt::Display for Refusal {
             Self::TimerTooLong => {
                 write!(f, "a timer cannot exceed {} s", MAX_TIMER_US / 1_000_000)
             }
-            Self::TimeGoesOnlyForward => write!(f, "the clock cannot run backward"),
+            Self::TimeInPast => write!(f, "the clock cannot run backward"),
             Self::TimeTooLong => {
                 write!(f, "the clock cannot advance past {} h", MAX_TIME_US / 3_600_000_000)
             }
@@ -187,7 +185,7 @@ impl fmt::Display for Refusal {
                 f,
                 "cannot split the vote while pre-vote is on and there is a leader: crash it first"
             ),
-            Self::SplitVoteUnderWay => write!(f, "a split vote is already in progress"),
+            Self::SplitVoteInProgress => write!(f, "a split vote is already in progress"),
             Self::NotAVoter(server) => {
                 write!(f, "{server} is not a voter and cannot start an election")
             }
@@ -215,15 +213,15 @@ impl fmt::Display for Refusal {
     }
 }
 
-impl std::error::Error for Refusal {}
+impl std::error::Error for Rejection {}
 
-impl From<ChangeRefusal> for Refusal {
-    fn from(rejection: ChangeRefusal) -> Self {
+impl From<ChangeRejection> for Rejection {
+    fn from(rejection: ChangeRejection) -> Self {
         Self::Change(rejection)
     }
 }
 
-impl From<SettingsError> for Refusal {
+impl From<SettingsError> for Rejection {
     fn from(error: SettingsError) -> Self {
         Self::Settings(error)
     }

@@ -82,7 +82,8 @@ impl<'a> Past<'a> {
     fn new(branch: &'a Branch, position: u64) -> Self {
         let violation = branch.marks().find(|mark| matches!(mark.kind, MarkKind::Violated(_)));
         // A violation in the starting state has no mark.
-        let stopped_at = branch.start().violation().map(|_| 0).or(violation.map(|mark| mark.place));
+        let stopped_at =
+            branch.start().violation().map(|_| 0).or(violation.map(|mark| mark.position));
         let end = position.min(stopped_at.unwrap_or(position));
         // The first boots belong to the starting state, and are not moments.
         let count = branch.commands().partition_point(|action| {
@@ -147,7 +148,7 @@ impl<'a> Past<'a> {
     /// Returns one cluster for each set of settings under which a step was taken.
     fn settings_in_effect(&self) -> Vec<Rc<Cluster>> {
         let changes = self.actions.iter().filter(|action| {
-            matches!(action.command, Command::Set(_) | Command::Break(_) | Command::Mend(_))
+            matches!(action.command, Command::Set(_) | Command::Break(_) | Command::Restore(_))
         });
         let mut clusters: Vec<_> = changes.map(|change| self.before(change)).collect();
         clusters.push(self.end.clone());

@@ -29,7 +29,7 @@ impl Votes {
         let (granted, denied) = match server.role() {
             Role::Follower { .. } => return None,
             Role::PreCandidate(it) | Role::Candidate(it) => {
-                (it.votes.intersection(voters), it.refusals)
+                (it.votes.intersection(voters), it.rejections)
             }
             // Count every vote that the leader won, even from servers that have since been removed.
             Role::Leader(leader) => (leader.votes, ServerSet::default()),
@@ -80,7 +80,8 @@ impl SplitVote {
         let held = held_voters(cluster).intersection(group);
         // A voter that has not voted makes the tie look open, so everyone else must have answered.
         let has_all_answers = |rival: &Server| {
-            let denials = rival.role().as_candidate().map(|role| role.refusals).unwrap_or_default();
+            let denials =
+                rival.role().as_candidate().map(|role| role.rejections).unwrap_or_default();
             let asked = rival.configuration().voters().intersection(group).difference(held);
             asked.difference(received_votes(rival).union(denials)).is_empty()
         };
@@ -115,7 +116,7 @@ pub fn held_voters(cluster: &Cluster) -> ServerSet {
     let Some(forced) = cluster.split_vote() else { return ServerSet::default() };
     let Some(candidate) = forced.candidates.iter().next() else { return ServerSet::default() };
     let unassigned = servers_where(cluster, |voter| {
-        forced.first_caller[voter.id().slot()].is_none() && can_still_vote(voter, forced.term)
+        forced.first_candidate[voter.id().slot()].is_none() && can_still_vote(voter, forced.term)
     });
     let voters = unassigned.difference(forced.candidates).intersection(cluster.members());
     voters.intersection(reached(cluster, candidate))

@@ -32,7 +32,7 @@ impl Explained {
     #[must_use]
     pub fn is_first_denial(&self, report: &Report) -> bool {
         let denials = report.outcomes.iter().filter(|outcome| outcome.denies_vote_for_log());
-        let term = message_of(&report.moment).map(|envelope| envelope.message.term());
+        let term = message_of(&report.step).map(|envelope| envelope.message.term());
         denials.filter_map(topic_of).any(|topic| !self.0.contains(&topic))
             && report.after.leaders().all(|leader| Some(leader.current_term()) < term)
             && !report.is_distraction()
@@ -62,7 +62,7 @@ fn topics(report: &Report) -> impl Iterator<Item = Option<Topic>> {
 
 fn topic_of(outcome: &Outcome) -> Option<Topic> {
     let (callers, reason) = match outcome.kind {
-        OutcomeKind::Refused(reason) => (outcome.senders, reason),
+        OutcomeKind::Rejected(reason) => (outcome.senders, reason),
         OutcomeKind::Denied(reason) => (outcome.receivers, reason?),
         OutcomeKind::SkippedDuplicate(index) => return index.map(Topic::Duplicate),
         _ => return None,

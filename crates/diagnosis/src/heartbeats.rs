@@ -1,7 +1,7 @@
 //! Decides when heartbeats are the subject although they are routine: in an idle cluster, and when
 //! they are the last ones before a timeout.
 
-use cluster::history::Moment;
+use cluster::history::RecordedStep;
 use cluster::{Cluster, Command, Envelope, Event, EventKind, Fate, Node, ServerEvent};
 use raft::{Message, Server, Timer};
 
@@ -32,20 +32,20 @@ fn has_news(cluster: &Cluster) -> bool {
 /// Returns whether a step gets a press and a sentence of its own even if it is routine. The leftovers
 /// of an election never do.
 #[must_use]
-pub fn features_heartbeat(moment: &Moment) -> bool {
-    let cluster = &moment.before;
-    let Some(envelope) = message_of(moment) else { return is_idle(cluster) };
+pub fn features_heartbeat(step: &RecordedStep) -> bool {
+    let cluster = &step.before;
+    let Some(envelope) = message_of(step) else { return is_idle(cluster) };
     matches!(envelope.message, Message::AppendEntries(_) | Message::AppendEntriesReply(_))
         && (is_last_heartbeat(cluster, envelope) || is_idle(cluster))
 }
 
 /// Returns whether a step fired a leader's heartbeat timer in an idle cluster.
 #[must_use]
-pub fn starts_idle_round(moment: &Moment) -> bool {
+pub fn starts_idle_round(step: &RecordedStep) -> bool {
     let is_heartbeat_timer = |event: &Event| {
         matches!(event.kind, EventKind::Server(ServerEvent::TimedOut(_, Timer::Heartbeat)))
     };
-    moment.events.first().is_some_and(is_heartbeat_timer) && is_idle(&moment.before)
+    step.events.first().is_some_and(is_heartbeat_timer) && is_idle(&step.before)
 }
 
 /// Returns whether a message is the last one in flight that resets the timer of a server that has

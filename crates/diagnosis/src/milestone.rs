@@ -1,7 +1,7 @@
-//! Classifies simulation steps ([`Moment`]s) by importance, so that the narration can favor the
+//! Classifies simulation steps ([`RecordedStep`]s) by importance, so that the narration can favor the
 //! important ones.
 
-use cluster::history::Moment;
+use cluster::history::RecordedStep;
 use cluster::{Event, EventKind, Loss, NetworkEvent, OperatorEvent};
 
 /// A kind of step that the audience must not miss. The variants are in increasing order of
@@ -42,10 +42,10 @@ pub enum Milestone {
 
 impl Milestone {
     /// Returns the milestone of a step in which the user intervened, or `None` for any other step.
-    pub(crate) fn of_intervention(moment: &Moment) -> Option<Self> {
+    pub(crate) fn of_intervention(step: &RecordedStep) -> Option<Self> {
         // A wipe restarts the server at once.
         let is_down = |id| {
-            !moment
+            !step
                 .events
                 .iter()
                 .any(|event| event.kind == EventKind::Operator(OperatorEvent::Restarted(id)))
@@ -53,7 +53,7 @@ impl Milestone {
         let of_event = |event: &Event| {
             Some(match &event.kind {
                 EventKind::Operator(OperatorEvent::Crashed(id))
-                    if moment.before.leader() == Some(*id) && is_down(*id) =>
+                    if step.before.leader() == Some(*id) && is_down(*id) =>
                 {
                     Self::LeaderDown
                 }
@@ -66,7 +66,7 @@ impl Milestone {
                 _ => return None,
             })
         };
-        moment.events.iter().filter_map(of_event).max()
+        step.events.iter().filter_map(of_event).max()
     }
 
     /// Returns a short identifier for the milestone, such as `split-vote`.

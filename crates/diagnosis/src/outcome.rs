@@ -3,7 +3,7 @@
 use std::mem::discriminant;
 use std::rc::Rc;
 
-use cluster::history::Moment;
+use cluster::history::RecordedStep;
 use cluster::{DiskEvent, Envelope, Event, EventKind, Loss, NetworkEvent, Origin, ServerEvent};
 use raft::{Effect, EntryId, Index, Message, Reason, Rule, ServerId, ServerSet};
 
@@ -16,7 +16,7 @@ pub struct Outcome {
     /// What happened.
     pub kind: OutcomeKind,
     /// The step, or the last of the steps.
-    pub moment: Rc<Moment>,
+    pub step: Rc<RecordedStep>,
     /// The receivers of the messages.
     pub receivers: ServerSet,
     /// The senders of the messages.
@@ -49,7 +49,7 @@ pub enum OutcomeKind {
     /// A candidate received a denial. A forged denial has no reason.
     Denied(Option<Reason>),
     /// A server rejected or ignored a request.
-    Refused(Reason),
+    Rejected(Reason),
     /// A leader lowered a follower's `nextIndex` after a rejection (§5.3).
     BackedUp,
     /// A candidate received a vote or a pre-vote.
@@ -70,21 +70,23 @@ pub enum OutcomeKind {
 impl OutcomeKind {
     /// Classifies one step.
     #[must_use]
-    pub fn of(moment: &Moment) -> Self {
+    pub fn of(step: &RecordedStep) -> Self {
         if let Some(EventKind::Network(NetworkEvent::Lost(_, loss))) =
-            moment.events.first().map(|it| &it.kind)
+            step.events.first().map(|it| &it.kind)
         {
             return Self::Lost(*loss);
         }
-        let envelope = message_of(moment);
-        let kinds = server_events(moment).filter_map(|(_, it)| Self::of_event(it, envelope));
+        let envelope = message_of(step);
+        let kinds = server_events(step).filter_map(|(_, it)| Self::of_event(it, envelope));
         let main = kinds.reduce(|main, next| match (main, next) {
             (Self::Appended(first, _), Self::Appended(_, last)) => Self::Appended(first, last),
-            _ if (next.is_refusal(), next.weight()) > (main.is_refusal(), main.weight()) => next,
+            _ if (next.is_rejection(), next.weight()) > (main.is_rejection(), main.weight()) => {
+                next
+            }
             _ => main,
         });
         main.unwrap_or_else(|| match envelope.map(|it| &it.message) {
-            _ if !is_uneventful(&moment.events) => Self::Other,
+            _ if !is_uneventful(&step.events) => Self::Other,
             Some(Message::PreVote(_)) => Self::Voted,
             Some(Message::AppendEntries(request)) if request.entries.is_empty() => Self::Heard,
             Some(Message::AppendEntriesReply(reply)) if reply.accepted => Self::Acknowledged,
@@ -96,14 +98,14 @@ impl OutcomeKind {
     fn of_event(event: &raft::StepEvent, envelope: Option<&Envelope>) -> Option<Self> {
         Some(match event.effect {
             Effect::SkippedDuplicate { id, .. } => Self::SkippedDuplicate(Some(id.index)),
-            Effect::KnowsAnswer { .. } => Self::SkippedDuplicate(None),
-            Effect::ReadTaken { index: None, .. } => Self::ReadDelayed,
+            Effect::AnsweredFromSession { .. } => Self::SkippedDuplicate(None),
+            Effect::ReadAccepted { index: None, .. } => Self::ReadDelayed,
             _ if envelope.is_none() => return None,
             Effect::Ignored { kind, reason, .. } if kind.is_reply() => Self::Late(reason),
-            Effect::Refused { reason, .. } | Effect::Ignored { reason, .. } => {
-                Self::Refused(reason)
+            Effect::Rejected { reason, .. } | Effect::Ignored { reason, .. } => {
+                Self::Rejected(reason)
             }
-            Effect::RefusalCounted { .. } => Self::Denied(envelope?.reason.as_deref().copied()),
+            Effect::RejectionCounted { .. } => Self::Denied(envelope?.reason.as_deref().copied()),
             Effect::Voted { .. } if event.rule == Rule::GrantVote => Self::Voted,
             Effect::VoteCounted { .. } => Self::Counted,
             Effect::Appended { id, .. } if event.rule == Rule::AppendEntries => {
@@ -128,11 +130,11 @@ impl OutcomeKind {
 
     /// Returns whether Raft said no.
     #[must_use]
-    pub fn is_refusal(self) -> bool {
+    pub fn is_rejection(self) -> bool {
         matches!(
             self,
             Self::Denied(_)
-                | Self::Refused(_)
+                | Self::Rejected(_)
                 | Self::BackedUp
                 | Self::SkippedDuplicate(_)
                 | Self::ReadDelayed
@@ -144,7 +146,7 @@ impl OutcomeKind {
     /// with an explanation of its own.
     pub(crate) fn needs_explaining(self) -> bool {
         match self {
-            Self::Refused(reason) | Self::Denied(Some(reason)) => {
+            Self::Rejected(reason) | Self::Denied(Some(reason)) => {
                 !matches!(reason, Reason::AlreadyVoted(_) | Reason::StaleTerm { .. })
             }
             other => matches!(other, Self::SkippedDuplicate(_) | Self::ReadDelayed),
@@ -159,7 +161,7 @@ impl OutcomeKind {
             Self::Late(_) => 2,
             Self::Followed | Self::Confirmed | Self::Replicated(_) => 3,
             Self::Denied(_) | Self::BackedUp => 4,
-            Self::Refused(_) | Self::SkippedDuplicate(_) | Self::ReadDelayed => 5,
+            Self::Rejected(_) | Self::SkippedDuplicate(_) | Self::ReadDelayed => 5,
             Self::LearnedCommit(..) | Self::Counted => 6,
             Self::Other => 7,
             Self::Voted | Self::Appended(..) => 8,
@@ -169,11 +171,11 @@ impl OutcomeKind {
 
 impl Outcome {
     /// Classifies one step.
-    pub(crate) fn of(moment: &Rc<Moment>) -> Self {
-        let envelope = message_of(moment);
+    pub(crate) fn of(step: &Rc<RecordedStep>) -> Self {
+        let envelope = message_of(step);
         Self {
-            kind: OutcomeKind::of(moment),
-            moment: moment.clone(),
+            kind: OutcomeKind::of(step),
+            step: step.clone(),
             receivers: envelope.iter().map(|it| it.to).collect(),
             senders: envelope.iter().map(|it| it.from).collect(),
             steps: 1,
@@ -181,10 +183,10 @@ impl Outcome {
     }
 
     /// Classifies consecutive steps. A server's appends count as one, and equal outcomes are merged.
-    pub(crate) fn of_batch(moments: &[Rc<Moment>]) -> Vec<Self> {
+    pub(crate) fn of_batch(steps: &[Rc<RecordedStep>]) -> Vec<Self> {
         let mut singles: Vec<Self> = Vec::new();
-        for moment in moments {
-            let mut outcome = Self::of(moment);
+        for step in steps {
+            let mut outcome = Self::of(step);
             singles.retain(|earlier| !outcome.continue_append(earlier));
             singles.push(outcome);
         }
@@ -200,12 +202,12 @@ impl Outcome {
     /// Returns whether this is a RequestVote that is denied because of the candidate's log, or the
     /// reply to one.
     pub(crate) fn denies_vote_for_log(&self) -> bool {
-        use OutcomeKind::{Denied, Refused};
-        let message = message_of(&self.moment).map(|envelope| &envelope.message);
+        use OutcomeKind::{Denied, Rejected};
+        let message = message_of(&self.step).map(|envelope| &envelope.message);
         matches!(message, Some(Message::RequestVote(_) | Message::RequestVoteReply(_)))
             && matches!(
                 self.kind,
-                Refused(Reason::LogBehind { .. }) | Denied(Some(Reason::LogBehind { .. }))
+                Rejected(Reason::LogBehind { .. }) | Denied(Some(Reason::LogBehind { .. }))
             )
     }
 
@@ -240,8 +242,8 @@ impl Outcome {
     }
 
     fn is_like(&self, other: &Self) -> bool {
-        use OutcomeKind::{BackedUp, Denied, Late, Lost, Other, ReadDelayed, Refused, Routine};
-        let Some((a, b)) = message_of(&self.moment).zip(message_of(&other.moment)) else {
+        use OutcomeKind::{BackedUp, Denied, Late, Lost, Other, ReadDelayed, Rejected, Routine};
+        let Some((a, b)) = message_of(&self.step).zip(message_of(&other.step)) else {
             return false;
         };
         let round = |it: &Envelope| {
@@ -253,7 +255,7 @@ impl Outcome {
             (Lost(one), Lost(other)) => one == other,
             (Routine | Late(_) | BackedUp | ReadDelayed | Other, _) => false,
             _ if round(a) != round(b) => false,
-            (Refused(one), Refused(other)) => is_same_reason((a.to, one), (b.to, other)),
+            (Rejected(one), Rejected(other)) => is_same_reason((a.to, one), (b.to, other)),
             (Denied(Some(one)), Denied(Some(other))) => {
                 is_same_reason((a.from, one), (b.from, other))
             }
@@ -278,8 +280,8 @@ fn is_same_reason((a, one): (ServerId, Reason), (b, other): (ServerId, Reason)) 
 
 /// Returns the message that a step delivered or lost.
 #[must_use]
-pub fn message_of(moment: &Moment) -> Option<&Envelope> {
-    match &moment.events.first()?.kind {
+pub fn message_of(step: &RecordedStep) -> Option<&Envelope> {
+    match &step.events.first()?.kind {
         EventKind::Network(NetworkEvent::Delivered(it) | NetworkEvent::Lost(it, _)) => Some(it),
         _ => None,
     }
@@ -290,16 +292,16 @@ pub fn message_of(moment: &Moment) -> Option<&Envelope> {
 #[must_use]
 pub fn is_uneventful(events: &[Event]) -> bool {
     events.iter().all(|event| match &event.kind {
-        EventKind::Server(ServerEvent::Acted(_, acted)) => match acted.effect {
-            Effect::Progressed { .. } => acted.rule != Rule::BackUp,
+        EventKind::Server(ServerEvent::Effect(_, effect)) => match effect.effect {
+            Effect::Progressed { .. } => effect.rule != Rule::BackUp,
             Effect::TimerStarted { .. }
             | Effect::FoundLeader { .. }
-            | Effect::RefusalCounted { .. }
+            | Effect::RejectionCounted { .. }
             | Effect::Ignored { .. } => true,
             _ => false,
         },
         EventKind::Server(ServerEvent::Disk(_, disk_event)) => {
-            matches!(disk_event, DiskEvent::Writes { .. } | DiskEvent::Wrote(_))
+            matches!(disk_event, DiskEvent::WriteStarted { .. } | DiskEvent::Wrote(_))
         }
         EventKind::Server(ServerEvent::TimedOut(..)) => true,
         EventKind::Network(NetworkEvent::Lost(_, loss)) => *loss != Loss::Dropped,

@@ -128,7 +128,8 @@ impl<'a> Copies<'a> {
         let (nodes, holders) = (self.cluster.nodes(), self.durable_holders());
         let is_majority_for = |node: &Node| {
             [self.entry.index, Index::MAX].into_iter().any(|up_to| {
-                let (members, _) = node.persistent().configuration_at(node.first_members(), up_to);
+                let (members, _) =
+                    node.persistent().configuration_at(node.initial_members(), up_to);
                 holders.contains(node.id()) && members.has_quorum(holders, BrokenRules::default())
             })
         };
@@ -185,7 +186,7 @@ impl<'a> Copies<'a> {
             for state in self.states(node) {
                 let end = if self.is_in(state) { self.entry.index } else { Index::MAX };
                 if state.log.start().index < end {
-                    configurations.push(state.configuration_at(node.first_members(), 0).0);
+                    configurations.push(state.configuration_at(node.initial_members(), 0).0);
                 }
                 let entries = state.log.iter().take_while(|(id, _)| id.index < end);
                 configurations.extend(entries.filter_map(|(_, entry)| entry.payload.members()));
@@ -216,7 +217,7 @@ impl<'a> Copies<'a> {
     /// It must first commit its current one, for which their earlier acknowledgments count (§6).
     fn may_change_members_without(self, leader: &Server, holders: ServerSet) -> bool {
         let (members, index) =
-            leader.persistent().configuration_at(leader.first_members(), Index::MAX);
+            leader.persistent().configuration_at(leader.initial_members(), Index::MAX);
         let is_ack = |envelope: &Envelope| {
             matches!(envelope.message, Message::AppendEntriesReply(reply)
                 if reply.accepted && reply.term == leader.current_term() && reply.match_index >= index)

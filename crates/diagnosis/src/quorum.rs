@@ -191,7 +191,7 @@ fn configuration_sent(cluster: &Cluster, envelope: &Envelope) -> Option<Configur
 fn next_configuration(cluster: &Cluster, server: &Server) -> Option<Configuration> {
     let (leader, joint, id) = (server.role().as_leader()?, server.configuration(), server.id());
     let new = joint.new_members()?;
-    let (_, index) = server.persistent().configuration_at(server.first_members(), Index::MAX);
+    let (_, index) = server.persistent().configuration_at(server.initial_members(), Index::MAX);
     let acknowledges = |it: &Rc<Envelope>| {
         matches!(it.message, Message::AppendEntriesReply(reply) if reply.accepted && reply.match_index >= index)
             && (it.to, it.fate) == (id, Fate::Arrives)

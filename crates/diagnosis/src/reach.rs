@@ -102,7 +102,7 @@ pub(crate) fn received_votes(candidate: &Server) -> ServerSet {
 /// Returns the voters whose votes a candidate has received or may still receive in its term.
 pub(crate) fn attainable_votes(cluster: &Cluster, candidate: &Server) -> ServerSet {
     let (id, term, network) = (candidate.id(), candidate.current_term(), cluster.network());
-    let denied = candidate.role().as_candidate().map(|it| it.refusals).unwrap_or_default();
+    let denied = candidate.role().as_candidate().map(|it| it.rejections).unwrap_or_default();
     let is_in_flight = |from: ServerId, to: ServerId| {
         let is_vote_or_request = |it: &Envelope| match it.message {
             Message::RequestVote(request) => request.term == term && from == id,
@@ -115,7 +115,7 @@ pub(crate) fn attainable_votes(cluster: &Cluster, candidate: &Server) -> ServerS
     let can_vote = |voter: &Node| {
         let (state, voter_id) = (voter.persistent(), voter.id());
         let is_held_back = cluster.split_vote().is_some_and(|forced| {
-            forced.term == term && forced.first_caller[voter_id.slot()] != Some(id)
+            forced.term == term && forced.first_candidate[voter_id.slot()] != Some(id)
         });
         let is_undecided = (state.current_term, state.voted_for.is_some()) < (term, true);
         let has_voted = (state.current_term, state.voted_for) == (term, Some(id));

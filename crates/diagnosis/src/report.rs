@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use cluster::history::Moment;
+use cluster::history::RecordedStep;
 use cluster::{
     ClientEvent, Cluster, Command, Event, EventKind, Node, OperatorEvent, ReadEvent, ServerEvent,
 };
@@ -28,9 +28,9 @@ const MAX_STEPS_AHEAD: usize = 40;
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Report {
     /// The step that the inspector shows.
-    pub moment: Rc<Moment>,
+    pub step: Rc<RecordedStep>,
     /// All steps that the report covers, oldest first.
-    pub moments: Vec<Rc<Moment>>,
+    pub steps: Vec<Rc<RecordedStep>>,
     /// The cluster just after the last of them.
     pub after: Rc<Cluster>,
     /// The servers that acted, crashed or restarted, and the candidates of a split vote.
@@ -49,35 +49,35 @@ pub struct Report {
 impl Report {
     /// Reports on a step. `after` is the cluster just after the step.
     #[must_use]
-    pub fn new(moment: &Rc<Moment>, after: &Rc<Cluster>) -> Self {
+    pub fn new(step: &Rc<RecordedStep>, after: &Rc<Cluster>) -> Self {
         let subject = |event: &Event| match event.kind {
-            EventKind::Server(ServerEvent::Acted(id, _) | ServerEvent::TimedOut(id, _))
+            EventKind::Server(ServerEvent::Effect(id, _) | ServerEvent::TimedOut(id, _))
             | EventKind::Operator(OperatorEvent::Crashed(id) | OperatorEvent::Restarted(id)) => {
                 Some(id)
             }
             _ => None,
         };
-        let turning_points = TurningPoint::all(moment, after);
-        let mut servers: ServerSet = moment.events.iter().filter_map(subject).collect();
+        let turning_points = TurningPoint::all(step, after);
+        let mut servers: ServerSet = step.events.iter().filter_map(subject).collect();
         if let Some(TurningPoint::SplitVote(split)) = turning_points.last() {
             servers = servers.union(split.candidates);
         }
         Self {
-            moment: moment.clone(),
+            step: step.clone(),
             after: after.clone(),
-            moments: vec![moment.clone()],
+            steps: vec![step.clone()],
             servers,
-            intervention: Milestone::of_intervention(moment),
-            outcomes: narrated(&turning_points, &[Outcome::of(moment)]),
+            intervention: Milestone::of_intervention(step),
+            outcomes: narrated(&turning_points, &[Outcome::of(step)]),
             turning_points,
-            consequence: consequence(moment, after),
+            consequence: consequence(step, after),
         }
     }
 
     /// Reports on consecutive steps that each delivered or dropped a message. `after` is the cluster
     /// after the last one. Returns `None` if there are no steps.
     #[must_use]
-    pub fn of_batch(moments: &[Rc<Moment>], after: &Rc<Cluster>) -> Option<Self> {
+    pub fn of_batch(moments: &[Rc<RecordedStep>], after: &Rc<Cluster>) -> Option<Self> {
         let clusters = moments.get(1..)?.iter().map(|it| &it.before).chain([after]);
         let mut steps: Vec<Self> =
             moments.iter().zip(clusters).map(|(it, after)| Self::new(it, after)).collect();
@@ -89,7 +89,7 @@ impl Report {
         let (nth, main) = steps.iter().enumerate().rev().max_by_key(|(_, it)| rank(it))?;
         let outcomes = narrated(&main.turning_points, &outcomes);
         let mut report = match main.turning_points.is_empty() {
-            true => steps.iter().find(|it| Rc::ptr_eq(&it.moment, &outcomes[0].moment))?.clone(),
+            true => steps.iter().find(|it| Rc::ptr_eq(&it.step, &outcomes[0].step))?.clone(),
             false => main.clone(),
         };
         for step in &steps[nth + 1..] {
@@ -100,7 +100,7 @@ impl Report {
         }
         let arrivals = outcomes.iter().filter(|it| !matches!(it.kind, OutcomeKind::Lost(_)));
         Some(Self {
-            moments: moments.to_vec(),
+            steps: moments.to_vec(),
             after: after.clone(),
             servers: arrivals.fold(report.servers, |all, it| all.union(it.receivers)),
             outcomes,
@@ -112,7 +112,7 @@ impl Report {
     /// Returns the most important kind of event in the report.
     #[must_use]
     pub fn milestone(&self) -> Option<Milestone> {
-        let timeout = starts_election(&self.moment).then_some(Milestone::Timeout);
+        let timeout = starts_election(&self.step).then_some(Milestone::Timeout);
         let points = self.turning_points.iter().map(TurningPoint::milestone);
         points.chain(self.intervention).chain(timeout).max()
     }
@@ -120,7 +120,7 @@ impl Report {
     /// Returns whether the report says more than that heartbeats or retries went by.
     #[must_use]
     pub fn is_notable(&self) -> bool {
-        self.needs_reading() || !is_uneventful(&self.moment.events)
+        self.needs_reading() || !is_uneventful(&self.step.events)
     }
 
     /// Returns whether the report has a turning point, or a refusal that needs its reason.
@@ -137,11 +137,11 @@ impl Report {
             TurningPoint::Defeated(id, _) => is_notable_defeat(&self.after, id),
             _ => true,
         };
-        let is_urgent_refusal =
+        let is_urgent_rejection =
             |outcome: &Outcome| outcome.kind.needs_explaining() && !outcome.denies_vote_for_log();
         self.turning_points.iter().any(is_urgent_point)
-            || self.outcomes.iter().any(is_urgent_refusal)
-            || self.moment.events.iter().any(|event| read_answered_by(event).is_some())
+            || self.outcomes.iter().any(is_urgent_rejection)
+            || self.step.events.iter().any(|event| read_answered_by(event).is_some())
     }
 
     /// Returns whether this report and a later one both start an election, and can share this one's
@@ -151,9 +151,9 @@ impl Report {
     pub fn covers_timeout(&self, later: &Self) -> bool {
         let first_arrival = self.after.now() + self.after.settings().latency_min_us;
         // The cluster's clock may have run on to the end of the frame, but the events have the step's time.
-        let is_close = later.moment.events.iter().all(|event| event.at < first_arrival);
+        let is_close = later.step.events.iter().all(|event| event.at < first_arrival);
         self.milestone() == Some(Milestone::Timeout)
-            && starts_election(&later.moment)
+            && starts_election(&later.step)
             && matches!(later.milestone(), Some(Milestone::Timeout | Milestone::SplitVote))
             && (!later.is_urgent() || is_close)
             && self.holds(&later.after)
@@ -222,13 +222,13 @@ impl Report {
     pub fn lasts_from(&self, now: &Rc<Cluster>) -> bool {
         let end = now.now() + 2 * now.settings().latency_max_us;
         let mut before = now.clone();
-        for place in (self.moment.place + 1..).take(MAX_STEPS_AHEAD) {
+        for position in (self.step.position + 1..).take(MAX_STEPS_AHEAD) {
             let (mut after, mut events) = (Cluster::clone(&before), Vec::new());
             if after.apply(&Command::Step, &mut events).is_err() || after.now() > end {
                 break;
             }
-            let moment = Rc::new(Moment { place, before, events: events.into() });
-            let later = Self::new(&moment, &Rc::new(after));
+            let step = Rc::new(RecordedStep { position, before, events: events.into() });
+            let later = Self::new(&step, &Rc::new(after));
             if later.is_urgent() || !self.holds(&later.after) {
                 return false;
             }
@@ -243,7 +243,7 @@ impl Report {
     /// to that card ends it. Only a denial because of the log outlasts a vote for another candidate.
     #[must_use]
     pub fn holds(&self, now: &Cluster) -> bool {
-        let counts_votes = server_events(&self.moment)
+        let counts_votes = server_events(&self.step)
             .any(|(_, event)| matches!(event.effect, Effect::VoteCounted { .. }));
         let is_about_log = matches!(&self.outcomes[..], [only] if only.denies_vote_for_log());
         let card = |cluster: &Cluster, id: ServerId| {
@@ -270,7 +270,7 @@ impl Report {
     #[must_use]
     pub fn merged(&self, later: &Self) -> Option<Self> {
         if later.turning_points.is_empty() {
-            return self.with_same_refusal(later);
+            return self.with_same_rejection(later);
         }
         let is_mergeable = |it: &Self| {
             it.intervention.is_none()
@@ -296,18 +296,18 @@ impl Report {
     }
 
     /// Adds a later step to the refusal that this report ends with, if it has the same reason.
-    fn with_same_refusal(&self, later: &Self) -> Option<Self> {
+    fn with_same_rejection(&self, later: &Self) -> Option<Self> {
         let mut report = self.extended(later);
-        let refusal = report.outcomes.last_mut().filter(|it| it.kind.is_refusal())?;
-        let named = (refusal.receivers, refusal.senders);
-        let is_added = refusal.absorb(later.outcomes.first()?)
-            && named != (refusal.receivers, refusal.senders);
+        let rejection = report.outcomes.last_mut().filter(|it| it.kind.is_rejection())?;
+        let named = (rejection.receivers, rejection.senders);
+        let is_added = rejection.absorb(later.outcomes.first()?)
+            && named != (rejection.receivers, rejection.senders);
         (is_added && self.holds(&later.after)).then_some(report)
     }
 
     fn extended(&self, later: &Self) -> Self {
         Self {
-            moments: [&self.moments[..], &later.moments].concat(),
+            steps: [&self.steps[..], &later.steps].concat(),
             after: later.after.clone(),
             servers: self.servers.union(later.servers),
             ..self.clone()
@@ -322,7 +322,7 @@ fn narrated(points: &[TurningPoint], outcomes: &[Outcome]) -> Vec<Outcome> {
         let eligible = outcomes.iter().filter(|it| is_eligible(it.kind));
         eligible.max_by_key(|it| (it.kind.weight(), it.kind.needs_explaining(), it.steps))
     };
-    let refusal = best(&|kind| match points {
+    let rejection = best(&|kind| match points {
         // The verdict on an election makes its denials irrelevant.
         [.., TurningPoint::Elected(..) | TurningPoint::SplitVote(_)] => false,
         [.., TurningPoint::Defeated(..)] => {
@@ -331,23 +331,23 @@ fn narrated(points: &[TurningPoint], outcomes: &[Outcome]) -> Vec<Outcome> {
         _ => kind.needs_explaining(),
     });
     let main = best(&|kind| match points {
-        [] => !kind.is_refusal() || refusal.is_none(),
+        [] => !kind.is_rejection() || rejection.is_none(),
         [TurningPoint::SteppedDown(..)] => kind == OutcomeKind::Voted,
         [TurningPoint::CommittedEverywhere(..) | TurningPoint::Rejoined(..)] => {
             matches!(kind, OutcomeKind::Appended(..))
         }
         _ => false,
     });
-    let main = main.filter(|it| refusal.is_none_or(|no| it.kind.weight() > no.kind.weight()));
+    let main = main.filter(|it| rejection.is_none_or(|no| it.kind.weight() > no.kind.weight()));
     // A server that has gone on to append entries is past its rejection.
-    let is_past = |refusal: &&Outcome| {
+    let is_past = |rejection: &&Outcome| {
         main.is_some_and(|main| {
             matches!(main.kind, OutcomeKind::Appended(..))
-                && main.moment.place > refusal.moment.place
-                && refusal.receivers.difference(main.receivers).is_empty()
+                && main.step.position > rejection.step.position
+                && rejection.receivers.difference(main.receivers).is_empty()
         })
     };
-    let refusal = refusal.filter(|refusal| !is_past(refusal));
+    let rejection = rejection.filter(|rejection| !is_past(rejection));
     // Votes are only half of the picture if a rival gets some too, and so are entries if other
     // servers append different ones.
     let is_rival = |other: &&Outcome| {
@@ -359,30 +359,30 @@ fn narrated(points: &[TurningPoint], outcomes: &[Outcome]) -> Vec<Outcome> {
             _ => false,
         })
     };
-    let rival = outcomes.iter().find(is_rival).filter(|_| refusal.is_none());
-    [rival, main, refusal].into_iter().flatten().cloned().collect()
+    let rival = outcomes.iter().find(is_rival).filter(|_| rejection.is_none());
+    [rival, main, rejection].into_iter().flatten().cloned().collect()
 }
 
 fn is_timing_out(cluster: &Cluster) -> bool {
     ShortTimeout::of(cluster).is_some() && cluster.leader().is_none()
 }
 
-fn starts_election(moment: &Moment) -> bool {
-    server_events(moment).any(|(_, event)| {
+fn starts_election(step: &RecordedStep) -> bool {
+    server_events(step).any(|(_, event)| {
         matches!(event.effect, Effect::BecameCandidate { .. } | Effect::BecamePreCandidate { .. })
     })
 }
 
-fn consequence(moment: &Moment, after: &Cluster) -> Option<Outlook> {
-    if let Some(timing) = SlowHeartbeat::behind(moment) {
+fn consequence(step: &RecordedStep, after: &Cluster) -> Option<Outlook> {
+    if let Some(timing) = SlowHeartbeat::behind(step) {
         return Some(Outlook::SlowHeartbeat(timing));
     }
-    let mut affects_progress = starts_election(moment);
+    let mut affects_progress = starts_election(step);
     let mut asked = None;
-    for event in moment.events.iter() {
+    for event in step.events.iter() {
         match event.kind {
             EventKind::Client(
-                ClientEvent::Asked(id, _) | ClientEvent::Read(_, id, ReadEvent::Asked),
+                ClientEvent::Requested(id, _) | ClientEvent::Read(_, id, ReadEvent::Requested),
             ) => asked = after.node(id),
             EventKind::Client(ClientEvent::Read(_, _, ReadEvent::Answered(_))) => asked = None,
             EventKind::Operator(

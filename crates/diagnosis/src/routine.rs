@@ -1,7 +1,7 @@
 //! Decides which messages are *routine*. Unless the cluster is [idle](crate::is_idle), the stage draws
 //! those gray, Step passes over them, and they do not replace a conclusion in the narration.
 
-use cluster::history::Moment;
+use cluster::history::RecordedStep;
 use cluster::{
     Cluster, Envelope, Event, EventKind, Fate, Loss, Mode, NetworkEvent, Node, Origin, ServerEvent,
 };
@@ -20,7 +20,7 @@ use crate::turning_point::TurningPoint;
 #[must_use]
 pub fn is_routine(cluster: &Cluster, envelope: &Envelope) -> bool {
     let receiver = cluster.node(envelope.to).and_then(Node::server);
-    let Some(receiver) = receiver.filter(|_| envelope.fate != Fate::LostAtWall) else {
+    let Some(receiver) = receiver.filter(|_| envelope.fate != Fate::LostToPartition) else {
         return true;
     };
     // A duplicate, a forgery and an overridden reply are faults that the user wants to watch.
@@ -36,24 +36,24 @@ pub fn is_routine(cluster: &Cluster, envelope: &Envelope) -> bool {
 /// Returns whether a step changed nothing, and delivered, lost or sent only routine messages. `after`
 /// is the cluster just after it.
 #[must_use]
-pub fn is_routine_step(moment: &Moment, after: &Cluster) -> bool {
+pub fn is_routine_step(step: &RecordedStep, after: &Cluster) -> bool {
     let is_routine_event = |event: &Event| match &event.kind {
         EventKind::Network(NetworkEvent::Lost(_, Loss::Dropped))
         | EventKind::Server(ServerEvent::Disk(..)) => false,
         EventKind::Network(NetworkEvent::Delivered(message) | NetworkEvent::Lost(message, _)) => {
-            is_routine(&moment.before, message)
+            is_routine(&step.before, message)
         }
         EventKind::Network(NetworkEvent::Sent(message)) => is_routine(after, message),
-        EventKind::Server(ServerEvent::Acted(_, acted))
-            if matches!(acted.effect, Effect::Refused { .. })
-                || (matches!(acted.effect, Effect::VoteCounted { .. })
-                    && message_of(moment).is_some()) =>
+        EventKind::Server(ServerEvent::Effect(_, effect))
+            if matches!(effect.effect, Effect::Rejected { .. })
+                || (matches!(effect.effect, Effect::VoteCounted { .. })
+                    && message_of(step).is_some()) =>
         {
             true
         }
         _ => is_uneventful(std::slice::from_ref(event)),
     };
-    moment.events.iter().all(is_routine_event) && TurningPoint::all(moment, after).is_empty()
+    step.events.iter().all(is_routine_event) && TurningPoint::all(step, after).is_empty()
 }
 
 /// Returns a message's place in the order of delivery.
@@ -71,7 +71,7 @@ pub fn ahead_of<'a>(
     let all = cluster.network().envelopes().iter().map(|other| &**other);
     all.filter(move |other| {
         other.to == envelope.to
-            && other.fate != Fate::LostAtWall
+            && other.fate != Fate::LostToPartition
             && arrival_order(cluster, other) < arrival_order(cluster, envelope)
             && (!cluster.is_held_back(other) || cluster.is_held_back(envelope))
     })

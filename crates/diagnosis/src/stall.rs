@@ -163,7 +163,7 @@ fn abandoned(cluster: &Cluster, leader: &Server) -> Option<Stall> {
     let has_never_joined = |node: &&Node| {
         let adds_it =
             |it: &Payload| it.members().is_some_and(|it| it.everyone().contains(node.id()));
-        node.is_up() && node.first_members().is_empty() && !safety.committed().any(adds_it)
+        node.is_up() && node.initial_members().is_empty() && !safety.committed().any(adds_it)
     };
     let outsiders = cluster.servers().difference(leader.configuration().everyone());
     let server = outsiders.iter().filter_map(|id| cluster.node(id)).find(has_never_joined)?;

@@ -1,6 +1,6 @@
 //! Detects timing that keeps a cluster from electing or keeping a leader (§5.2, §5.6).
 
-use cluster::history::Moment;
+use cluster::history::RecordedStep;
 use cluster::{Cluster, Event, EventKind, Mode, ServerEvent};
 use raft::{BreakableRule, Micros, Timer};
 
@@ -51,8 +51,8 @@ impl SlowHeartbeat {
 
     /// Returns the timing if it explains a step: a follower's timeout ran its full course, although
     /// its leader was running and could reach it.
-    pub(crate) fn behind(moment: &Moment) -> Option<Self> {
-        let cluster = &*moment.before;
+    pub(crate) fn behind(step: &RecordedStep) -> Option<Self> {
+        let cluster = &*step.before;
         let timing = Self::of(cluster)?;
         let is_starved = |event: &Event| {
             let EventKind::Server(ServerEvent::TimedOut(id, Timer::Election)) = event.kind else {
@@ -68,7 +68,7 @@ impl SlowHeartbeat {
                 is_reached && has_expired && (timing.timeout.0..=timing.interval).contains(&waited),
             )
         };
-        moment.events.iter().any(|event| is_starved(event) == Some(true)).then_some(timing)
+        step.events.iter().any(|event| is_starved(event) == Some(true)).then_some(timing)
     }
 }
 

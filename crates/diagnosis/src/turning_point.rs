@@ -1,6 +1,6 @@
 //! Finds the turning points of a step: the events that the audience must have time to read about.
 
-use cluster::history::Moment;
+use cluster::history::RecordedStep;
 use cluster::{Cluster, EventKind, NetworkEvent, Node, ServerEvent};
 use raft::{
     Effect, Index, Payload, Reason, RoleKind, Rule, Server, ServerId, ServerSet, StepEvent, Term,
@@ -68,31 +68,36 @@ pub enum TurningPoint {
 
 impl TurningPoint {
     /// Returns a step's turning points, in the order in which they happened.
-    pub(crate) fn all(moment: &Moment, after: &Cluster) -> Vec<Self> {
-        if moment.events.iter().any(|event| matches!(event.kind, EventKind::Violated(_))) {
+    pub(crate) fn all(step: &RecordedStep, after: &Cluster) -> Vec<Self> {
+        if step.events.iter().any(|event| matches!(event.kind, EventKind::Violated(_))) {
             return vec![Self::Violation];
         }
         let mut all: Vec<Self> = Vec::new();
         // The sentence about an intervention already covers its immediate effects.
-        if Milestone::of_intervention(moment).is_none() {
-            for (id, event) in server_events(moment) {
-                let point = Self::of_event(moment, after, id, event).filter(|it| it.holds(after));
+        if Milestone::of_intervention(step).is_none() {
+            for (id, event) in server_events(step) {
+                let point = Self::of_event(step, after, id, event).filter(|it| it.holds(after));
                 all.extend(point.filter(|it| !all.contains(it)));
             }
-            if let Some(change) = members_committed(moment, after) {
-                let has_writes = applied(moment).iter().any(|payload| payload.value().is_some());
+            if let Some(change) = members_committed(step, after) {
+                let has_writes = applied(step).iter().any(|payload| payload.value().is_some());
                 all.retain(|point| has_writes || !matches!(point, Self::Committed(..)));
                 all.insert(0, change);
             }
-            all.extend(committed_everywhere(moment, after).filter(|_| all.is_empty()));
+            all.extend(committed_everywhere(step, after).filter(|_| all.is_empty()));
         }
-        let was_split = |term| SplitVote::of(&moment.before).is_some_and(|old| old.term == term);
+        let was_split = |term| SplitVote::of(&step.before).is_some_and(|old| old.term == term);
         all.extend(SplitVote::of(after).filter(|it| !was_split(it.term)).map(Self::SplitVote));
         all
     }
 
-    fn of_event(moment: &Moment, after: &Cluster, id: ServerId, event: &StepEvent) -> Option<Self> {
-        let (before, server) = (moment.before.node(id)?, after.node(id)?.server()?);
+    fn of_event(
+        step: &RecordedStep,
+        after: &Cluster,
+        id: ServerId,
+        event: &StepEvent,
+    ) -> Option<Self> {
+        let (before, server) = (step.before.node(id)?, after.node(id)?.server()?);
         let term = server.current_term();
         Some(match event.effect {
             Effect::BecameCandidate { .. } | Effect::BecamePreCandidate { .. }
@@ -126,8 +131,8 @@ impl TurningPoint {
             Effect::FoundLeader { .. } if is_former_leader(after, before, term) => {
                 Self::Rejoined(id, server.known_leader()?, term)
             }
-            Effect::RefusalCounted { .. }
-                if is_denial_for_log(moment) && may_win(&moment.before, before.server()?) =>
+            Effect::RejectionCounted { .. }
+                if is_denial_for_log(step) && may_win(&step.before, before.server()?) =>
             {
                 Self::Defeated(id, term)
             }
@@ -150,11 +155,11 @@ impl TurningPoint {
                     servers: [id].into_iter().collect(),
                     index: first.index,
                     old: old.map(|(_, entry)| entry.payload).collect(),
-                    new: payloads(moment, |effect| match effect {
+                    new: payloads(step, |effect| match effect {
                         Effect::Appended { payload, .. } => Some(*payload),
                         _ => None,
                     }),
-                    was_committed: committed_term(&moment.before, first.index) == Some(first.term),
+                    was_committed: committed_term(&step.before, first.index) == Some(first.term),
                 }
             }
             _ => return None,
@@ -233,9 +238,9 @@ impl TurningPoint {
 }
 
 /// Iterates over what the servers did in a step.
-pub(crate) fn server_events(moment: &Moment) -> impl Iterator<Item = (ServerId, &StepEvent)> {
-    moment.events.iter().filter_map(|event| match &event.kind {
-        EventKind::Server(ServerEvent::Acted(id, event)) => Some((*id, event)),
+pub(crate) fn server_events(step: &RecordedStep) -> impl Iterator<Item = (ServerId, &StepEvent)> {
+    step.events.iter().filter_map(|event| match &event.kind {
+        EventKind::Server(ServerEvent::Effect(id, event)) => Some((*id, event)),
         _ => None,
     })
 }
@@ -257,35 +262,35 @@ fn knows_majority(server: &Server, index: Index) -> bool {
         && server.configuration().has_quorum(followers.with(server.id()), server.config().broken)
 }
 
-fn is_denial_for_log(moment: &Moment) -> bool {
-    moment.events.iter().any(|event| {
+fn is_denial_for_log(step: &RecordedStep) -> bool {
+    step.events.iter().any(|event| {
         matches!(&event.kind, EventKind::Network(NetworkEvent::Delivered(reply))
             if matches!(reply.reason.as_deref(), Some(Reason::LogBehind { .. })))
     })
 }
 
-fn payloads(moment: &Moment, select: fn(&Effect) -> Option<Payload>) -> Vec<Payload> {
-    server_events(moment).filter_map(|(_, event)| select(&event.effect)).collect()
+fn payloads(step: &RecordedStep, select: fn(&Effect) -> Option<Payload>) -> Vec<Payload> {
+    server_events(step).filter_map(|(_, event)| select(&event.effect)).collect()
 }
 
 /// Returns the payloads that the step applied. No-ops are left out, since they mean nothing to a
 /// client.
-fn applied(moment: &Moment) -> Vec<Payload> {
-    payloads(moment, |effect| match effect {
+fn applied(step: &RecordedStep) -> Vec<Payload> {
+    payloads(step, |effect| match effect {
         Effect::Applied { payload, .. } if *payload != Payload::NoOp => Some(*payload),
         _ => None,
     })
 }
 
-fn committed_everywhere(moment: &Moment, after: &Cluster) -> Option<TurningPoint> {
+fn committed_everywhere(step: &RecordedStep, after: &Cluster) -> Option<TurningPoint> {
     // The answer to a read is the more important news.
     let answers_read = |effect: &Effect| {
         matches!(effect, Effect::ReadReady { .. } | Effect::ReadFromApplied { .. })
     };
-    if server_events(moment).any(|(_, event)| answers_read(&event.effect)) {
+    if server_events(step).any(|(_, event)| answers_read(&event.effect)) {
         return None;
     }
-    let payloads = applied(moment);
+    let payloads = applied(step);
     let index = commit_index(after.nodes().first())?;
     let is_everywhere = after.nodes().iter().all(|node| commit_index(Some(node)) == Some(index));
     (is_everywhere && payloads.iter().any(|it| it.value().is_some()))
@@ -293,15 +298,15 @@ fn committed_everywhere(moment: &Moment, after: &Cluster) -> Option<TurningPoint
 }
 
 /// Returns the change of the voters that a step completed by committing its last configuration.
-fn members_committed(moment: &Moment, after: &Cluster) -> Option<TurningPoint> {
-    let was_committed = moment.before.safety()?.committed_len() as Index;
-    let (leader, index, members) = server_events(moment).find_map(|(leader, event)| {
+fn members_committed(step: &RecordedStep, after: &Cluster) -> Option<TurningPoint> {
+    let was_committed = step.before.safety()?.committed_len() as Index;
+    let (leader, index, members) = server_events(step).find_map(|(leader, event)| {
         let Effect::Applied { id, payload } = event.effect else { return None };
         let members = payload.members().filter(|members| !members.is_joint())?;
         (id.index > was_committed).then_some((leader, id.index, members))
     })?;
-    let leader = moment.before.node(leader)?;
-    let (previous, _) = leader.persistent().configuration_at(leader.first_members(), index - 1);
+    let leader = step.before.node(leader)?;
+    let (previous, _) = leader.persistent().configuration_at(leader.initial_members(), index - 1);
     let voters = members.voters();
     (voters != previous.old()).then(|| TurningPoint::MembersCommitted {
         voters,

@@ -15,8 +15,7 @@ pub enum ImpossibleLogs {
     /// decrease.
     Log(ServerId),
     /// The logs together violate one of Raft's guarantees.
-    #[doc(alias = "Cluster")]
-    Table(Unreachable),
+    Cluster(Unreachable),
 }
 
 /// Checks whether these logs can occur with all servers in `term`. Returns the reason why they
@@ -32,7 +31,7 @@ pub fn check_logs(term: Term, logs: &[Vec<Term>]) -> Option<ImpossibleLogs> {
             return Some(ImpossibleLogs::Log(server));
         }
     }
-    cluster.reason_unreachable().map(ImpossibleLogs::Table)
+    cluster.reason_unreachable().map(ImpossibleLogs::Cluster)
 }
 
 /// Builds a persistent state whose log has one entry for each element of `terms`. All entries have

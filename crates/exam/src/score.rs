@@ -13,8 +13,7 @@ pub struct ExamScore {
     /// The number of the current question, starting at 0.
     pub number: u64,
     /// The number of correct answers.
-    #[doc(alias = "correct")]
-    pub right: u64,
+    pub correct: u64,
     /// The total number of answers.
     pub answered: u64,
     /// Whether the current question was answered correctly, or `None` if it is unanswered.
@@ -32,8 +31,8 @@ impl ExamScore {
         if self.verdict.is_some() {
             return self;
         }
-        let right = self.right + u64::from(is_correct);
-        Self { right, answered: self.answered + 1, verdict: Some(is_correct), ..self }
+        let correct = self.correct + u64::from(is_correct);
+        Self { correct, answered: self.answered + 1, verdict: Some(is_correct), ..self }
     }
 
     /// Moves to question `number`, which starts out unanswered.
@@ -45,8 +44,8 @@ impl ExamScore {
 
 impl fmt::Display for ExamScore {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let Self { number, right, answered, verdict } = self;
-        write!(f, "{number} {right} {answered}")?;
+        let Self { number, correct, answered, verdict } = self;
+        write!(f, "{number} {correct} {answered}")?;
         verdict.map_or(Ok(()), |is_correct| write!(f, " {is_correct}"))
     }
 }
@@ -57,11 +56,11 @@ impl FromStr for ExamScore {
     fn from_str(text: &str) -> Result<Self, ParseScoreError> {
         let mut words = text.split(' ');
         let mut next_number = || words.next()?.parse().ok();
-        let (number, right, answered) = (next_number(), next_number(), next_number());
+        let (number, correct, answered) = (next_number(), next_number(), next_number());
         let verdict = words.next().map(str::parse).transpose().map_err(|_| ParseScoreError)?;
-        match (number, right, answered) {
-            (Some(number), Some(right), Some(answered)) if right <= answered => {
-                Ok(Self { number, right, answered, verdict })
+        match (number, correct, answered) {
+            (Some(number), Some(correct), Some(answered)) if correct <= answered => {
+                Ok(Self { number, correct, answered, verdict })
             }
             _ => Err(ParseScoreError),
         }

@@ -13,8 +13,7 @@ use crate::scenario::simulation::{Election, LAST_PART, Simulation};
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum ExamQuestion {
     /// Can these logs occur?
-    #[doc(alias = "CanOccur")]
-    CanArise,
+    CanOccur,
     /// Which servers can win the next election, assuming that the logs stay as they are?
     CanWin,
     /// Up to which index are the entries safe from being overwritten by a future leader?
@@ -38,8 +37,7 @@ pub enum ExamAnswer {
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum Justification {
     /// The logs result from this sequence of elections.
-    #[doc(alias = "Reachable")]
-    Arose(Vec<Election>),
+    Reachable(Vec<Election>),
     /// The logs cannot occur.
     Forbidden(ImpossibleLogs),
     /// For each server, the election result that it would get if it became the next candidate.
@@ -66,7 +64,7 @@ pub struct Task {
     /// The correct answer.
     pub answer: ExamAnswer,
     /// The justification for the answer.
-    pub why: Justification,
+    pub justification: Justification,
     /// A script that produces these logs, or `None` if they cannot occur.
     pub script: Option<String>,
 }
@@ -138,33 +136,34 @@ impl Task {
         {
             return None;
         }
-        if question == ExamQuestion::CanArise {
-            let (answer, why) = (ExamAnswer::Is(true), Justification::Arose(past_elections));
-            return Some(Self::from_simulation(question, simulation, answer, why));
+        if question == ExamQuestion::CanOccur {
+            let (answer, justification) =
+                (ExamAnswer::Is(true), Justification::Reachable(past_elections));
+            return Some(Self::from_simulation(question, simulation, answer, justification));
         }
         let elections = next_elections(&simulation).ok()?;
         let won = elections.iter().filter(|election| election.is_won(servers));
         let winners = won.map(|election| election.leader).collect();
         let (safe, lacks_next) = safe_up_to(&simulation.logs(), winners);
-        let (answer, why) = match question {
+        let (answer, justification) = match question {
             ExamQuestion::CanWin => {
                 (ExamAnswer::Servers(winners), Justification::Elections(elections))
             }
             _ => (ExamAnswer::UpTo(safe), Justification::Winners(winners, lacks_next)),
         };
-        Some(Self::from_simulation(question, simulation, answer, why))
+        Some(Self::from_simulation(question, simulation, answer, justification))
     }
 
     /// Builds a question that asks whether the client got a reply.
     pub(super) fn from_replication(copies: Copies) -> Option<Self> {
         let mut simulation = Simulation::new(copies.servers).ok()?;
         let is_answered = copies.play(&mut simulation).ok()?;
-        let why = Justification::Known(copies.confirmed + 1);
+        let justification = Justification::Known(copies.confirmed + 1);
         Some(Self::from_simulation(
             ExamQuestion::IsAnswered(copies),
             simulation,
             ExamAnswer::Is(is_answered),
-            why,
+            justification,
         ))
     }
 
@@ -172,18 +171,18 @@ impl Task {
         question: ExamQuestion,
         simulation: Simulation,
         answer: ExamAnswer,
-        why: Justification,
+        justification: Justification,
     ) -> Self {
         let (term, logs) = (simulation.term(), simulation.logs());
         let script = Some(simulation.into_script());
-        Self { question, figure: None, term, logs, answer, why, script }
+        Self { question, figure: None, term, logs, answer, justification, script }
     }
 
     /// Builds a question that asks whether these logs can occur when all servers are in `term`.
     /// Returns `None` unless we can prove that the logs are impossible.
     pub(super) fn impossible(term: Term, logs: Vec<Vec<Term>>) -> Option<Self> {
-        let why = Justification::Forbidden(check_logs(term, &logs)?);
-        let (question, answer) = (ExamQuestion::CanArise, ExamAnswer::Is(false));
-        Some(Self { question, figure: None, term, logs, answer, why, script: None })
+        let justification = Justification::Forbidden(check_logs(term, &logs)?);
+        let (question, answer) = (ExamQuestion::CanOccur, ExamAnswer::Is(false));
+        Some(Self { question, figure: None, term, logs, answer, justification, script: None })
     }
 }

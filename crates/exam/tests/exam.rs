@@ -65,16 +65,16 @@ fn in_figure_8_c_s5_can_overwrite_an_entry_that_is_on_a_majority() {
     let entry = EntryId { index: 2, term: 2 };
     assert_eq!(task.first_unsafe_entry(), Some((entry, ServerSet::first(3))));
     assert!(
-        matches!(task.why, Justification::Winners(_, by) if by == ServerId::new(5)),
+        matches!(task.justification, Justification::Winners(_, by) if by == ServerId::new(5)),
         "{:?}",
-        task.why
+        task.justification
     );
 }
 
 #[test]
 fn the_server_that_overwrites_an_entry_can_win_and_lacks_it() {
     for task in all_tasks() {
-        let Justification::Winners(winners, overwriter) = task.why else { continue };
+        let Justification::Winners(winners, overwriter) = task.justification else { continue };
         assert_eq!(overwriter.is_some(), task.first_unsafe_entry().is_some());
         if let Some((server, (_, holders))) = overwriter.zip(task.first_unsafe_entry()) {
             assert!(winners.contains(server) && !holders.contains(server), "{task:?}");
@@ -105,10 +105,10 @@ fn assert_balanced(tasks: impl Iterator<Item = Task>) {
     for task in tasks {
         let kind = match task.question {
             ExamQuestion::CanWin => ("elections", 22),
-            ExamQuestion::CanArise => ("logs", 60),
+            ExamQuestion::CanOccur => ("logs", 60),
             ExamQuestion::IsSafe => ("safety", 45),
             ExamQuestion::IsAnswered(copies) => {
-                assert!(!copies.led_again, "questions with a restarted leader are never selected");
+                assert!(!copies.reelected, "questions with a restarted leader are never selected");
                 ("clients", 60)
             }
         };
@@ -227,7 +227,7 @@ fn the_correct_answer_is_among_the_choices() {
 #[test]
 fn a_score_counts_each_question_once_and_survives_a_reload() {
     let score = ExamScore::default().after(true).after(false).at(7).after(false);
-    assert_eq!(score, ExamScore { number: 7, right: 1, answered: 2, verdict: Some(false) });
+    assert_eq!(score, ExamScore { number: 7, correct: 1, answered: 2, verdict: Some(false) });
     assert_eq!(score.to_string().parse(), Ok(score));
     assert_eq!(score.at(8).to_string().parse(), Ok(score.at(8)));
     for text in ["", "1 2", "1 2 1", "a b c", "1 1 1 maybe"] {

@@ -56,9 +56,9 @@ impl Setup {
     /// # Errors
     /// See [`Setup::trial`].
     pub fn replay(&self, number: u32) -> Result<Replay, Error> {
-        let (Simulation { cluster, actions, moments, .. }, trial) = Simulation::run(self, number)?;
+        let (Simulation { cluster, actions, steps, .. }, trial) = Simulation::run(self, number)?;
         let crash_position = actions.last().map_or(0, |crash| crash.after + 1);
-        let run = Run { settings: *cluster.settings(), start: None, acts: actions, moments };
+        let run = Run { settings: *cluster.settings(), start: None, commands: actions, steps };
         Ok(Replay { run, crash_position, trial })
     }
 
@@ -96,7 +96,7 @@ impl Setup {
 struct Simulation {
     cluster: Cluster,
     actions: Vec<TimedCommand>,
-    moments: u64,
+    steps: u64,
     /// The events caused by the most recent command.
     events: Vec<Event>,
 }
@@ -108,7 +108,7 @@ impl Simulation {
         // Use only 48 bits, so that JSON parsers and spreadsheets do not round the seed.
         let settings = setup.settings(random >> 16);
         let cluster = Cluster::new(settings).expect("a valid setup has valid settings");
-        let mut simulation = Self { cluster, actions: Vec::new(), moments: 0, events: Vec::new() };
+        let mut simulation = Self { cluster, actions: Vec::new(), steps: 0, events: Vec::new() };
         let leader = ServerId::new(1).expect("S1 exists");
         if setup.logs == Logs::Unequal {
             simulation.boot_unequal_logs(leader);
@@ -132,8 +132,8 @@ impl Simulation {
 
     fn record(&mut self, command: Command) {
         self.apply(&command);
-        let action = TimedCommand { after: self.moments, at: self.cluster.now(), command };
-        self.moments += u64::from(action.is_moment());
+        let action = TimedCommand { after: self.steps, at: self.cluster.now(), command };
+        self.steps += u64::from(action.is_step());
         self.actions.push(action);
     }
 
@@ -191,14 +191,16 @@ impl Simulation {
                 return Ok(None);
             }
             self.apply(&Command::Step);
-            self.moments += 1;
+            self.steps += 1;
             for event in &self.events {
                 match &event.kind {
-                    EventKind::Server(ServerEvent::Acted(server, step)) => {
+                    EventKind::Server(ServerEvent::Effect(server, step)) => {
                         elections.observe(*server, &step.effect);
                         found_leader |= matches!(step.effect, Effect::FoundLeader { .. });
                     }
-                    EventKind::Network(NetworkEvent::NoRoom(_)) => return Err(Error::NetworkFull),
+                    EventKind::Network(NetworkEvent::Overflow(_)) => {
+                        return Err(Error::NetworkFull);
+                    }
                     _ => {}
                 }
             }

@@ -121,7 +121,7 @@ fn at_the_crash_the_logs_differ_and_only_the_two_longest_can_win() {
     for number in 1..=50 {
         let mut replay = Setup::FIGURE_16.replay(number).expect("the preset is valid");
         winners.extend(replay.run.play(|_, _| ()).expect("the recording is valid").leader());
-        replay.run.moments = replay.crash_position;
+        replay.run.steps = replay.crash_position;
         let crashed = replay.run.play(|_, _| ()).expect("the recording is valid");
         assert!(crashed.nodes()[0].is_crashed() && crashed.now() < 75_000);
         let length = |node: &Node| node.persistent().log.last_index();

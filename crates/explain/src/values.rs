@@ -3,7 +3,7 @@
 
 use std::fmt;
 
-use cluster::history::Moment;
+use cluster::history::RecordedStep;
 use cluster::{Cluster, EventKind, Node, ServerEvent};
 use raft::{Effect, EntryId, Payload, ServerId, StateMachine, Value};
 use text::{Arg, Texts, key};
@@ -87,17 +87,17 @@ impl Values {
 
     /// Returns the state that `server` returned as `text` to a read in this moment.
     #[must_use]
-    pub fn of_read(moment: &Moment, server: ServerId, text: &str) -> Self {
-        let applied = moment.events.iter().filter_map(|event| match &event.kind {
-            EventKind::Server(ServerEvent::Acted(actor, acted)) if *actor == server => {
-                match &acted.effect {
+    pub fn of_read(step: &RecordedStep, server: ServerId, text: &str) -> Self {
+        let applied = step.events.iter().filter_map(|event| match &event.kind {
+            EventKind::Server(ServerEvent::Effect(actor, effect)) if *actor == server => {
+                match &effect.effect {
                     Effect::Applied { payload, .. } => Some(payload),
                     _ => None,
                 }
             }
             _ => None,
         });
-        Self::of_result(Some(&moment.before), server, applied.collect(), text)
+        Self::of_result(Some(&step.before), server, applied.collect(), text)
     }
 
     /// Divides a read's result into its values. The event has only their concatenation `text`, so

@@ -5,7 +5,7 @@ use std::collections::VecDeque;
 use std::ops::RangeInclusive;
 use std::rc::Rc;
 
-use cluster::history::Moment;
+use cluster::history::RecordedStep;
 use cluster::{Cluster, Node, Violation};
 use explain::Values;
 use raft::{EntryId, Index, Log, Micros, Payload, Server, ServerId, Term};
@@ -167,7 +167,7 @@ impl Logs {
     pub fn new(
         cluster: &Cluster,
         window: LogWindow,
-        past: &VecDeque<Rc<Moment>>,
+        past: &VecDeque<Rc<RecordedStep>>,
         stopped: Option<usize>,
     ) -> Self {
         let before = Self::before_changes(cluster, past, stopped).map_or(cluster, Rc::as_ref);
@@ -198,16 +198,15 @@ impl Logs {
     #[must_use]
     pub fn before_changes<'a>(
         cluster: &Cluster,
-        past: &'a VecDeque<Rc<Moment>>,
+        past: &'a VecDeque<Rc<RecordedStep>>,
         stopped: Option<usize>,
     ) -> Option<&'a Rc<Cluster>> {
-        let is_recent = |moment: &&Rc<Moment>| {
+        let is_recent = |step: &&Rc<RecordedStep>| {
             let age = |at| cluster.now().saturating_sub(at);
-            stopped.is_some()
-                || moment.events.first().is_some_and(|event| age(event.at) < RECENT_US)
+            stopped.is_some() || step.events.first().is_some_and(|event| age(event.at) < RECENT_US)
         };
         let recent = past.iter().rev().take(stopped.unwrap_or(RECENT_STEPS));
-        recent.take_while(is_recent).last().map(|moment| &moment.before)
+        recent.take_while(is_recent).last().map(|step| &step.before)
     }
 
     /// Returns the visible entry that comes before `entry`, or the last one if `entry` is `None`. Entries

@@ -198,8 +198,8 @@ fn last_transition_in_step(
     let mut last = None;
     for event in events {
         let changed = match &event.kind {
-            EventKind::Server(ServerEvent::Acted(id, acted)) if *id == server => {
-                role_after(&acted.effect).map(|role| (role, acted.rule))
+            EventKind::Server(ServerEvent::Effect(id, effect)) if *id == server => {
+                role_after(&effect.effect).map(|role| (role, effect.rule))
             }
             EventKind::Operator(OperatorEvent::Crashed(id)) if *id == server => {
                 role = None;

@@ -3,11 +3,11 @@
 
 use super::markdown::PageChoice;
 
-/// The bit of [`PageAnswer::judged`] that records a correct answer in an exercise. No choice uses
+/// The bit of [`PageAnswer::graded`] that records a correct answer in an exercise. No choice uses
 /// it, because a question has at most [`MAX_CHOICES`](crate::MAX_CHOICES) choices.
 const EXERCISE_PASSED: u8 = 1 << 6;
 
-/// The bit of [`PageAnswer::judged`] that records a wrong answer in an exercise.
+/// The bit of [`PageAnswer::graded`] that records a wrong answer in an exercise.
 const EXERCISE_FAILED: u8 = 1 << 7;
 
 /// All answers given in a lesson.
@@ -24,8 +24,7 @@ pub struct PageAnswer {
     pub is_repeated: bool,
     /// A bit mask of the graded choices. Bit `n` is set once choice `n` has been selected and
     /// graded. The two highest bits record the results of the page's exercises.
-    #[doc(alias = "graded")]
-    pub judged: u8,
+    pub graded: u8,
     /// A choice that is selected but will not be graded until the solution is shown.
     pub marked: Option<usize>,
     /// Whether the solution has been shown.
@@ -71,27 +70,27 @@ impl PageAnswer {
     /// graded choice.
     #[must_use]
     pub fn is_graded(&self, nth: usize) -> bool {
-        self.judged & (1 << nth) != 0
+        self.graded & (1 << nth) != 0
     }
 
     /// Returns this answer with the `nth` choice graded.
     #[must_use]
     pub fn with(self, nth: usize) -> Self {
-        Self { judged: self.judged | (1 << nth), ..self }
+        Self { graded: self.graded | (1 << nth), ..self }
     }
 
     /// Returns this answer with the result of one of the page's exercises added.
     #[must_use]
     pub fn with_exercise(self, is_correct: bool) -> Self {
         let result = if is_correct { EXERCISE_PASSED } else { EXERCISE_FAILED };
-        Self { judged: self.judged | result, ..self }
+        Self { graded: self.graded | result, ..self }
     }
 
     /// Returns whether the page's question and exercises were answered without a mistake, or `None`
     /// if nothing on the page has been graded.
     #[must_use]
     pub fn is_flawless(&self, choices: &[PageChoice]) -> Option<bool> {
-        (self.judged != 0).then(|| self.judged & EXERCISE_FAILED == 0 && !self.is_missed(choices))
+        (self.graded != 0).then(|| self.graded & EXERCISE_FAILED == 0 && !self.is_missed(choices))
     }
 
     /// Returns this answer with the solution shown and any pending choice graded.
@@ -116,6 +115,6 @@ impl PageAnswer {
 
     fn has_graded_choice(&self, choices: &[PageChoice], is_correct: bool) -> bool {
         let mut choices = choices.iter().enumerate();
-        choices.any(|(nth, choice)| choice.is_right == is_correct && self.is_graded(nth))
+        choices.any(|(nth, choice)| choice.is_correct == is_correct && self.is_graded(nth))
     }
 }

@@ -14,8 +14,7 @@ pub struct LessonError {
     /// The line number, starting at 1.
     pub line: usize,
     /// The kind of error.
-    #[doc(alias = "kind")]
-    pub mistake: LessonErrorKind,
+    pub kind: LessonErrorKind,
 }
 
 /// A kind of error in a lesson file.
@@ -26,32 +25,27 @@ pub enum LessonErrorKind {
     /// The lesson has more than [`MAX_PAGES`] pages.
     TooManyPages,
     /// The front matter is missing.
-    #[doc(alias = "NoFrontMatter")]
-    NoFront,
+    NoFrontMatter,
     /// The front matter has no closing `---`.
-    #[doc(alias = "UnclosedFrontMatter")]
-    FrontWithoutEnd,
+    UnclosedFrontMatter,
     /// A line of the front matter has no colon.
     NoKey,
     /// The front matter has an unknown key.
     UnknownKey(String),
     /// This front matter key or glossary ID occurs twice.
-    #[doc(alias = "Duplicate")]
-    Twice(String),
+    Duplicate(String),
     /// This required key is missing.
     Missing(&'static str),
     /// This value is not an integer in the allowed range.
-    #[doc(alias = "InvalidNumber")]
-    NoNumber(String),
+    InvalidNumber(String),
     /// A question refers to a page that does not exist.
     NoSuchPage(usize),
     /// A fenced code block is not closed.
-    #[doc(alias = "UnclosedFence")]
-    FenceWithoutEnd,
+    UnclosedFence,
     /// The speaker notes contain commands.
     CommandsInNotes,
     /// A page has more than one `???` line, the marker that starts the speaker notes.
-    NotesTwice,
+    DuplicateNotes,
     /// A page has no text.
     EmptyPage,
     /// A link's destination is not a web page, a lesson, a glossary entry or an element of the UI.
@@ -59,15 +53,13 @@ pub enum LessonErrorKind {
     /// A `#name` link refers to an unknown element of the UI.
     NoSuchTarget(String),
     /// The text contains an image, which is not supported.
-    #[doc(alias = "Image")]
-    Picture,
+    Image,
     /// Lists or block quotes are nested too deeply.
     TooDeep,
     /// A question has too few or too many choices, or no correct one.
     ChoiceCount,
     /// An incorrect choice has no feedback to explain why it is wrong.
-    #[doc(alias = "MissingFeedback")]
-    ChoiceWithoutWhy,
+    MissingFeedback,
     /// A list of choices is nested in another block, contains ordinary list items, or is the second
     /// such list on its page.
     ChoicesMixed,
@@ -83,7 +75,7 @@ pub enum LessonErrorKind {
 #[cfg(feature = "english")]
 impl fmt::Display for LessonError {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        write!(f, "{}: {}", self.line, self.mistake)
+        write!(f, "{}: {}", self.line, self.kind)
     }
 }
 
@@ -103,13 +95,13 @@ impl LessonErrorKind {
             Self::TooManyPages => {
                 Sentence::with(key!("lesson-error-too-many-pages"), [("most", MAX_PAGES.into())])
             }
-            Self::NoFront => Sentence::of(key!("lesson-error-no-front")),
-            Self::FrontWithoutEnd => Sentence::of(key!("lesson-error-front-without-end")),
+            Self::NoFrontMatter => Sentence::of(key!("lesson-error-no-front")),
+            Self::UnclosedFrontMatter => Sentence::of(key!("lesson-error-front-without-end")),
             Self::NoKey => Sentence::of(key!("lesson-error-no-key")),
             Self::UnknownKey(key) => with_arg(key!("lesson-error-unknown-key"), "key", key),
-            Self::Twice(key) => with_arg(key!("lesson-error-twice"), "key", key),
+            Self::Duplicate(key) => with_arg(key!("lesson-error-twice"), "key", key),
             Self::Missing(key) => with_arg(key!("lesson-error-missing"), "key", key),
-            Self::NoNumber(text) => {
+            Self::InvalidNumber(text) => {
                 let parts =
                     [("most", u64::from(MAX_MINUTES).into()), ("found", text.as_str().into())];
                 Sentence::with(key!("lesson-error-no-number"), parts)
@@ -117,18 +109,18 @@ impl LessonErrorKind {
             Self::NoSuchPage(page) => {
                 Sentence::with(key!("lesson-error-no-such-page"), [("page", (*page).into())])
             }
-            Self::FenceWithoutEnd => Sentence::of(key!("lesson-error-fence-without-end")),
+            Self::UnclosedFence => Sentence::of(key!("lesson-error-fence-without-end")),
             Self::CommandsInNotes => Sentence::of(key!("lesson-error-commands-in-notes")),
-            Self::NotesTwice => Sentence::of(key!("lesson-error-notes-twice")),
+            Self::DuplicateNotes => Sentence::of(key!("lesson-error-notes-twice")),
             Self::EmptyPage => Sentence::of(key!("lesson-error-empty-page")),
             Self::Link(to) => with_arg(key!("lesson-error-link"), "to", to),
             Self::NoSuchTarget(name) => with_arg(key!("lesson-error-no-such-target"), "name", name),
-            Self::Picture => Sentence::of(key!("lesson-error-image")),
+            Self::Image => Sentence::of(key!("lesson-error-image")),
             Self::TooDeep => Sentence::of(key!("lesson-error-too-deep")),
             Self::ChoiceCount => {
                 Sentence::with(key!("lesson-error-choice-count"), [("most", MAX_CHOICES.into())])
             }
-            Self::ChoiceWithoutWhy => Sentence::of(key!("lesson-error-choice-without-why")),
+            Self::MissingFeedback => Sentence::of(key!("lesson-error-choice-without-why")),
             Self::ChoicesMixed => Sentence::of(key!("lesson-error-choices-mixed")),
             Self::LimitWithoutGoal => Sentence::of(key!("lesson-error-limit-without-goal")),
             Self::NoReader => Sentence::of(key!("lesson-error-no-reader")),

@@ -31,8 +31,7 @@ pub struct Lesson {
     /// The sections of the paper that the lesson covers, such as `§5.2`, or an empty string.
     pub paper: String,
     /// Additional search keywords, such as `commit index`.
-    #[doc(alias = "keywords")]
-    pub words: Vec<String>,
+    pub keywords: Vec<String>,
     /// Whether the lesson is a story: a guided demo that advances automatically and ends when the
     /// user takes over.
     pub is_story: bool,
@@ -206,7 +205,7 @@ impl Page {
             }
             if limits.exceeded_by(&counts).is_some() {
                 let sentence = Sentence::of(key!("lesson-error-over-limit"));
-                return Err(Error { line: line.number, sentence });
+                return Err(Error { line: line.number, message: sentence });
             }
         }
         Ok(())

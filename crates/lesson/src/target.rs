@@ -6,7 +6,7 @@ use std::fmt;
 
 use cluster::{Command, Property};
 use raft::{Index, MessageKind, ServerId};
-use script::commands::{self, ButtonPlace};
+use script::commands::{self, ButtonLocation};
 use script::{Instruction, Selector, Setting};
 use text::{Key, key};
 
@@ -19,16 +19,13 @@ pub enum Target {
     Leader,
     /// The messages from one server to another, optionally of one kind: `#S1-S2`,
     /// `#S1-S2-AppendEntries`.
-    #[doc(alias = "Messages")]
-    Notes(ServerId, ServerId, Option<MessageKind>),
+    Messages(ServerId, ServerId, Option<MessageKind>),
     /// A button: `#button-crash-leader`.
     Button(Control),
     /// The indicator for a safety property: `#election-safety`.
-    #[doc(alias = "Property")]
-    Lamp(Property),
+    Property(Property),
     /// An area of the UI, such as the timeline: `#timeline`.
-    #[doc(alias = "Area")]
-    Place(Landmark),
+    Landmark(Landmark),
 }
 
 /// A part of a server card.
@@ -45,8 +42,7 @@ pub enum CardPart {
     /// The entry at this index in the server's log.
     Entry(Index),
     /// The server's volatile state.
-    #[doc(alias = "Volatile")]
-    Head,
+    Volatile,
     /// The server's election timer.
     Timer,
     /// The button that crashes the server.
@@ -86,8 +82,7 @@ pub enum Control {
     Members,
     Rules,
     Settings,
-    #[doc(alias = "Branches")]
-    Futures,
+    Branches,
     Share,
 }
 
@@ -95,19 +90,15 @@ pub enum Control {
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Landmark {
     /// The timeline.
-    #[doc(alias = "Timeline")]
-    Tape,
+    Timeline,
     /// The column that explains each step.
-    #[doc(alias = "Inspector")]
-    Why,
+    Inspector,
     /// The safety property indicators.
-    #[doc(alias = "Properties")]
-    Lamps,
+    Properties,
     /// The clients.
     Clients,
     /// All messages in flight.
-    #[doc(alias = "Messages")]
-    Notes,
+    Messages,
     /// The control that opens the space-time diagram.
     Diagram,
     /// The control that opens the log table.
@@ -122,8 +113,8 @@ const CARD_PARTS: [(&str, CardPart); 15] = [
     ("term", CardPart::Term),
     ("vote", CardPart::Vote),
     ("log", CardPart::Log),
-    ("head", CardPart::Head),
-    ("volatile", CardPart::Head),
+    ("head", CardPart::Volatile),
+    ("volatile", CardPart::Volatile),
     ("timer", CardPart::Timer),
     ("crash", CardPart::Crash),
     ("restart", CardPart::Restart),
@@ -150,18 +141,18 @@ const COMMAND_BUTTONS: [(Key, Control); 8] = [
 
 /// The areas with their link names. Where an area has two, the first is the one that we print.
 const LANDMARKS: [(&str, Landmark); 12] = [
-    ("tape", Landmark::Tape),
-    ("why", Landmark::Why),
-    ("lamps", Landmark::Lamps),
+    ("tape", Landmark::Timeline),
+    ("why", Landmark::Inspector),
+    ("lamps", Landmark::Properties),
     ("clients", Landmark::Clients),
-    ("notes", Landmark::Notes),
+    ("notes", Landmark::Messages),
     ("diagram", Landmark::Diagram),
     ("logs", Landmark::Logs),
     ("roles", Landmark::Roles),
-    ("timeline", Landmark::Tape),
-    ("inspector", Landmark::Why),
-    ("properties", Landmark::Lamps),
-    ("messages", Landmark::Notes),
+    ("timeline", Landmark::Timeline),
+    ("inspector", Landmark::Inspector),
+    ("properties", Landmark::Properties),
+    ("messages", Landmark::Messages),
 ];
 
 impl Control {
@@ -182,7 +173,7 @@ impl Control {
         ("members", Self::Members),
         ("rules", Self::Rules),
         ("settings", Self::Settings),
-        ("futures", Self::Futures),
+        ("futures", Self::Branches),
         ("share", Self::Share),
     ];
 }
@@ -206,10 +197,10 @@ impl Target {
             Instruction::Apply { commands, .. } => {
                 commands.iter().filter_map(Self::of_cluster_command).collect()
             }
-            Instruction::Notes(_, Selector::Matching(filter) | Selector::Newest(filter)) => {
+            Instruction::Messages(_, Selector::Matching(filter) | Selector::Newest(filter)) => {
                 match (filter.from, filter.to) {
-                    (Some(from), Some(to)) => vec![Self::Notes(from, to, filter.kind)],
-                    _ => vec![Self::Place(Landmark::Notes)],
+                    (Some(from), Some(to)) => vec![Self::Messages(from, to, filter.kind)],
+                    _ => vec![Self::Landmark(Landmark::Messages)],
                 }
             }
             Instruction::Step(_) => button(Control::Step),
@@ -227,13 +218,13 @@ impl Target {
     fn of_cluster_command(command: &Command) -> Option<Self> {
         match commands::button(command)? {
             // A card button's link name is the same as its script command.
-            (ButtonPlace::Sheet(server), _) => {
+            (ButtonLocation::Card(server), _) => {
                 let (_, part) =
                     CARD_PARTS.iter().find(|(name, _)| *name == commands::name(command))?;
                 Some(Self::Server(server, Some(*part)))
             }
-            (ButtonPlace::More(server), _) => Some(Self::Server(server, Some(CardPart::More))),
-            (ButtonPlace::Note, _) => Some(Self::Place(Landmark::Notes)),
+            (ButtonLocation::More(server), _) => Some(Self::Server(server, Some(CardPart::More))),
+            (ButtonLocation::Message, _) => Some(Self::Landmark(Landmark::Messages)),
             (_, label) => {
                 let (_, control) = COMMAND_BUTTONS.iter().find(|(key, _)| *key == label)?;
                 Some(Self::Button(*control))
@@ -252,10 +243,10 @@ impl Target {
             return find_by_name(&Control::ALL, button).map(Self::Button);
         }
         if let Some(landmark) = find_by_name(&LANDMARKS, name) {
-            return Some(Self::Place(landmark));
+            return Some(Self::Landmark(landmark));
         }
         if let Some(property) = Property::ALL.into_iter().find(|property| property.name() == name) {
-            return Some(Self::Lamp(property));
+            return Some(Self::Property(property));
         }
         let (server, rest) = match name.split_once('-') {
             Some((server, rest)) => (server, Some(rest)),
@@ -277,11 +268,11 @@ impl fmt::Display for Target {
                 write!(f, "{server}-{}", name_of(&CARD_PARTS, part))
             }
             Self::Leader => f.write_str("leader"),
-            Self::Notes(from, to, None) => write!(f, "{from}-{to}"),
-            Self::Notes(from, to, Some(kind)) => write!(f, "{from}-{to}-{}", kind.name()),
+            Self::Messages(from, to, None) => write!(f, "{from}-{to}"),
+            Self::Messages(from, to, Some(kind)) => write!(f, "{from}-{to}-{}", kind.name()),
             Self::Button(button) => write!(f, "button-{}", name_of(&Control::ALL, button)),
-            Self::Lamp(property) => f.write_str(property.name()),
-            Self::Place(landmark) => f.write_str(name_of(&LANDMARKS, landmark)),
+            Self::Property(property) => f.write_str(property.name()),
+            Self::Landmark(landmark) => f.write_str(name_of(&LANDMARKS, landmark)),
         }
     }
 }
@@ -303,10 +294,10 @@ fn server_target(server: ServerId, rest: Option<&str>) -> Option<Target> {
         return Some(Target::Server(server, Some(CardPart::Entry(index))));
     }
     match rest.split_once('-') {
-        None => Some(Target::Notes(server, parse_server(rest)?, None)),
+        None => Some(Target::Messages(server, parse_server(rest)?, None)),
         Some((to, kind)) => {
             let kind = MessageKind::ALL.into_iter().find(|known| known.name() == kind)?;
-            Some(Target::Notes(server, parse_server(to)?, Some(kind)))
+            Some(Target::Messages(server, parse_server(to)?, Some(kind)))
         }
     }
 }

@@ -97,7 +97,8 @@ pub enum PresenterCommand {
 #[derive(Serialize, Deserialize)]
 #[serde(remote = "View")]
 enum ViewDef {
-    Table,
+    #[serde(rename = "Table")]
+    Cluster,
     Diagram,
     Logs,
 }

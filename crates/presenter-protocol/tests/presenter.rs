@@ -75,7 +75,7 @@ fn messages_round_trip() {
         PresenterCommand::Read,
         PresenterCommand::Undo,
         PresenterCommand::Redo,
-        PresenterCommand::ToggleView(View::Table),
+        PresenterCommand::ToggleView(View::Cluster),
         PresenterCommand::ToggleView(View::Diagram),
         PresenterCommand::ToggleView(View::Logs),
         PresenterCommand::Blank,

@@ -71,8 +71,7 @@ pub enum Effect {
         tallies: Tallies,
     },
     /// A candidate or pre-candidate recorded that a server denied it a vote.
-    #[doc(alias = "RejectionCounted")]
-    RefusalCounted {
+    RejectionCounted {
         /// The server that denied its vote.
         voter: ServerId,
     },
@@ -126,8 +125,7 @@ pub enum Effect {
     },
     /// A client retried a command that was already applied, so the leader answered immediately
     /// (§8).
-    #[doc(alias = "AnsweredFromSession")]
-    KnowsAnswer {
+    AnsweredFromSession {
         /// The command's client and serial number.
         session: ClientSession,
         /// The command.
@@ -183,8 +181,7 @@ pub enum Effect {
         target: ServerId,
     },
     /// The server accepted a read, or learned the read index of a pending one (§8).
-    #[doc(alias = "ReadAccepted")]
-    ReadTaken {
+    ReadAccepted {
         /// The read's ID.
         id: u64,
         /// The read index. The server must apply its log up to this index before it answers. `None`
@@ -215,8 +212,7 @@ pub enum Effect {
         match_index: Index,
     },
     /// A follower asked the leader for a read index in order to serve a read (dissertation §6.4).
-    #[doc(alias = "ReadIndexRequested")]
-    IndexAsked {
+    ReadIndexRequested {
         /// The read's ID.
         id: u64,
         /// The leader.
@@ -241,14 +237,12 @@ pub enum Effect {
         index: Index,
     },
     /// The server abandoned a follower read because it no longer has a leader to ask.
-    #[doc(alias = "ReadAborted")]
-    ReadGivenUp {
+    ReadAborted {
         /// The read's ID.
         id: u64,
     },
     /// The server rejected a request.
-    #[doc(alias = "Rejected")]
-    Refused {
+    Rejected {
         /// The sender of the request.
         from: ServerId,
         /// The kind of request.
@@ -306,8 +300,7 @@ pub enum Rule {
     GrantVote,
     /// A server denies its vote if it has already voted, or if the candidate's log is less
     /// up-to-date.
-    #[doc(alias = "DenyVote")]
-    RefuseVote,
+    DenyVote,
     /// A candidate that receives votes from a majority becomes leader.
     CountVotes,
     /// A new leader sends heartbeats immediately to prevent further elections.
@@ -350,8 +343,7 @@ pub enum Rule {
     GrantPreVote,
     /// A server denies a pre-vote if it has recently heard from a leader, or if the candidate's log
     /// is less up-to-date than its own.
-    #[doc(alias = "DenyPreVote")]
-    RefusePreVote,
+    DenyPreVote,
     /// A pre-candidate that receives pre-votes from a majority becomes a candidate.
     CountPreVotes,
     /// A leader steps down when a majority stops replying.
@@ -394,7 +386,7 @@ impl Rule {
         Self::StaleTerm,
         Self::ElectionTimeout,
         Self::GrantVote,
-        Self::RefuseVote,
+        Self::DenyVote,
         Self::CountVotes,
         Self::BecomeLeader,
         Self::RecognizeLeader,
@@ -414,7 +406,7 @@ impl Rule {
         Self::LateReply,
         Self::PreVote,
         Self::GrantPreVote,
-        Self::RefusePreVote,
+        Self::DenyPreVote,
         Self::CountPreVotes,
         Self::CheckQuorum,
         Self::StickToLeader,
@@ -441,7 +433,7 @@ impl Rule {
             Self::StaleTerm => "StaleTerm",
             Self::ElectionTimeout => "ElectionTimeout",
             Self::GrantVote => "GrantVote",
-            Self::RefuseVote => "RefuseVote",
+            Self::DenyVote => "RefuseVote",
             Self::CountVotes => "CountVotes",
             Self::BecomeLeader => "BecomeLeader",
             Self::RecognizeLeader => "RecognizeLeader",
@@ -461,7 +453,7 @@ impl Rule {
             Self::LateReply => "LateReply",
             Self::PreVote => "PreVote",
             Self::GrantPreVote => "GrantPreVote",
-            Self::RefusePreVote => "RefusePreVote",
+            Self::DenyPreVote => "RefusePreVote",
             Self::CountPreVotes => "CountPreVotes",
             Self::CheckQuorum => "CheckQuorum",
             Self::StickToLeader => "StickToLeader",
@@ -487,7 +479,7 @@ impl Rule {
         match self {
             Self::Start | Self::ElectionTimeout => "§5.2",
             Self::NewerTerm | Self::StaleTerm | Self::LateReply => "§5.1",
-            Self::GrantVote | Self::RefuseVote => "§5.2, §5.4.1",
+            Self::GrantVote | Self::DenyVote => "§5.2, §5.4.1",
             Self::CountVotes | Self::BecomeLeader | Self::RecognizeLeader | Self::Heartbeat => {
                 "§5.2"
             }
@@ -503,7 +495,7 @@ impl Rule {
             Self::CurrentTermOnly => "§5.4.2",
             Self::Retry => "§5.1, §5.5",
             Self::RedirectClient | Self::Deduplicate | Self::ReadIndex => "§8",
-            Self::PreVote | Self::GrantPreVote | Self::RefusePreVote | Self::CountPreVotes => {
+            Self::PreVote | Self::GrantPreVote | Self::DenyPreVote | Self::CountPreVotes => {
                 "diss. §9.6"
             }
             Self::CheckQuorum => "diss. §6.2",
@@ -566,8 +558,7 @@ pub enum Reason {
     /// The leader received a message that it should never get: either a request from a second
     /// leader in the same term, or a reply from itself. With all rules enabled, this can only
     /// happen if the message is forged.
-    #[doc(alias = "ReceiverIsLeader")]
-    LeadsItself,
+    ReceiverIsLeader,
     /// The receiver believes that the given server is still the leader (§6). Either the receiver is
     /// that leader, or it has heard from that leader within the minimum election timeout.
     LeaderAlive(ServerId),

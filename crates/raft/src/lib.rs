@@ -99,7 +99,7 @@
 //! - **Validate the settings** with [`Config::validate`], and give each server its own random
 //!   stream.
 //! - **Answer clients when the matching event occurs.** Answer a write on [`Effect::Applied`],
-//!   [`Effect::SkippedDuplicate`] or [`Effect::KnowsAnswer`]. Answer a read on
+//!   [`Effect::SkippedDuplicate`] or [`Effect::AnsweredFromSession`]. Answer a read on
 //!   [`Effect::ReadReady`], [`Effect::ReadByLease`] or [`Effect::ReadFromApplied`].
 //!
 //! # Limits
@@ -159,7 +159,7 @@
 //! | §5.4.2 | Only entries of the current term are committed by counting replicas | `advance_commit_index` |
 //! | §5.5 | Unanswered requests are retried | `handle_retry_due`, `retry_request_votes` |
 //! | §5.5 | RPCs are idempotent | `vote_for`, `back_up`, `count_replica` |
-//! | §6 | Only one membership change runs at a time | `handle_change_members`, `reason_to_refuse_change` |
+//! | §6 | Only one membership change runs at a time | `handle_change_members`, `reason_to_reject_change` |
 //! | §6 | New servers catch up before they vote | `reset_joining_servers`, `start_catch_up`, `begin_change_if_caught_up` |
 //! | §6 | C-new follows once C-old,new is committed, and removed servers are notified once | `begin_change`, `continue_change`, `leaving_servers` |
 //! | §6 | A removed server is sent no entry after the one that removes it | `batch_limit`, `removal_of` |
@@ -182,7 +182,7 @@
 //! | §4.2.1 of the dissertation | A new server has caught up once a round of replication is fast, and a change that stalls is abandoned | `advance_catch_up`, `is_catch_up_stalled`, `abort_catch_up` |
 //! | §4.2.1 of the dissertation | Learners receive the log but do not vote | `handle_change_learner`, `receivers` |
 //! | §6.2 of the dissertation | A leader without a quorum steps down | `check_quorum`, `record_contact` |
-//! | §6.4 of the dissertation | A follower serves a read once it has applied the read index | `handle_read_here`, `record_read_index`, `answer_follower_reads`, `retry_follower_reads`, `abort_follower_reads` |
+//! | §6.4 of the dissertation | A follower serves a read once it has applied the read index | `handle_follower_read`, `record_read_index`, `answer_follower_reads`, `retry_follower_reads`, `abort_follower_reads` |
 //! | §6.4.1 of the dissertation | A leader with a lease serves reads locally | `lease_ends_at`, `owes_lease_until`, `waits_for_lease` |
 //! | §9.6 of the dissertation | A pre-vote precedes the election | `become_pre_candidate`, `handle_pre_vote`, `handle_pre_vote_reply`, `campaign_if_pre_vote_won` |
 //! | §10.2.2 of the dissertation | Entries are pipelined | `send_pipelined`, `fall_back_if_pipelined` |
@@ -209,10 +209,10 @@ mod snapshot;
 
 pub use breakable::{BreakableRule, BrokenRules};
 pub use config::{Config, ConfigError, MAX_PIPELINE, MAX_TIMER_US, MIN_PERIOD_US};
-pub use election::{TransferRefusal, is_up_to_date};
+pub use election::{TransferRejection, is_up_to_date};
 pub use event::{Effect, Reason, Rule, StepEvent};
-pub use log::{BackUpHint, Entries, Entry, Log, Payload, refusals_until_logs_meet};
-pub use membership::ChangeRefusal;
+pub use log::{BackUpHint, Entries, Entry, Log, Payload, rejections_until_logs_meet};
+pub use membership::ChangeRejection;
 pub use message::{
     AppendEntries, AppendEntriesReply, InstallSnapshot, InstallSnapshotReply, Message, MessageKind,
     PreVote, PreVoteReply, ReadIndex, ReadIndexReply, RequestVote, RequestVoteReply, TimeoutNow,

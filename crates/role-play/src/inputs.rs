@@ -64,7 +64,7 @@ fn leader_input(game: Game, cluster: &Cluster, leader: &Server) -> Option<Input>
     if let Some(target) = game.target_members()
         && cluster.leader() == Some(leader.id())
         && leader.configuration().voters() != target
-        && leader.reason_to_refuse_change(target).is_none()
+        && leader.reason_to_reject_change(target).is_none()
     {
         return Some(Input::ChangeMembers(target));
     }

@@ -65,7 +65,7 @@ pub struct Question {
     /// move refers to them by index. Players see them in [another order](crate::Task::display_order).
     pub choices: Vec<Choice>,
     /// The correct choice, which is what Raft does.
-    pub right: Choice,
+    pub correct: Choice,
 }
 
 /// A player's answer to a question.
@@ -84,8 +84,8 @@ pub struct Decision {
 impl Decision {
     /// Returns whether the player did what Raft does.
     #[must_use]
-    pub fn is_right(&self) -> bool {
-        self.given == self.question.right
+    pub fn is_correct(&self) -> bool {
+        self.given == self.question.correct
     }
 }
 
@@ -164,7 +164,7 @@ fn build_question(
             choices.push(choice);
         }
     }
-    (choices.len() > 1).then_some(Question { topic, choices, right: correct })
+    (choices.len() > 1).then_some(Question { topic, choices, correct })
 }
 
 fn with_entries(log: &Log, entries: &[Entry]) -> Log {

@@ -15,7 +15,7 @@ const ENOUGH_ANSWERS: usize = 10;
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
 pub struct Tally {
     /// The number of correct answers.
-    pub right: usize,
+    pub correct: usize,
     /// The number of answers.
     pub answered: usize,
 }
@@ -24,30 +24,30 @@ impl Tally {
     /// Counts these decisions and how many of them are correct.
     pub fn of<'a>(decisions: impl IntoIterator<Item = &'a Decision>) -> Self {
         let mut tally = Self::default();
-        decisions.into_iter().for_each(|decision| tally.add(decision.is_right()));
+        decisions.into_iter().for_each(|decision| tally.add(decision.is_correct()));
         tally
     }
 
     fn add(&mut self, is_correct: bool) {
         self.answered += 1;
-        self.right += usize::from(is_correct);
+        self.correct += usize::from(is_correct);
     }
 
     /// Returns the percentage of correct answers, rounded down.
     #[must_use]
     pub fn percent(self) -> usize {
-        100 * self.right / self.answered.max(1)
+        100 * self.correct / self.answered.max(1)
     }
 
     /// Returns the number of wrong answers.
     #[must_use]
     pub fn wrong(self) -> usize {
-        self.answered - self.right
+        self.answered - self.correct
     }
 
     fn compare_accuracy(self, other: Self) -> Ordering {
         let product = |a: usize, b: usize| a as u64 * b as u64;
-        product(self.right, other.answered).cmp(&product(other.right, self.answered))
+        product(self.correct, other.answered).cmp(&product(other.correct, self.answered))
     }
 }
 
@@ -81,10 +81,10 @@ pub fn decisions(play: &RolePlay) -> impl Iterator<Item = &Decision> {
 pub fn ranking(room: &Room, play: &RolePlay) -> Vec<Standing> {
     let mut tallies: BTreeMap<ParticipantId, Tally> = BTreeMap::new();
     for (id, it) in &room.participants {
-        tallies.insert(*id, Tally { right: it.right as usize, answered: it.answered as usize });
+        tallies.insert(*id, Tally { correct: it.correct as usize, answered: it.answered as usize });
     }
     for decision in decisions(play) {
-        tallies.entry(decision.player).and_modify(|tally| tally.add(decision.is_right()));
+        tallies.entry(decision.player).and_modify(|tally| tally.add(decision.is_correct()));
     }
     let mut tallies: Vec<_> = tallies.into_iter().filter(|(_, it)| it.answered > 0).collect();
     let mut counts: Vec<usize> = tallies.iter().map(|(_, it)| it.answered).collect();
@@ -127,14 +127,14 @@ pub fn most_missed(answers: impl Iterator<Item = (Subject, Tally)>) -> Vec<(Subj
     let mut totals: Vec<(Subject, Tally)> = Vec::new();
     for (subject, tally) in answers {
         if let Some((_, total)) = totals.iter_mut().find(|(other, _)| *other == subject) {
-            total.right += tally.right;
+            total.correct += tally.correct;
             total.answered += tally.answered;
         } else {
             totals.push((subject, tally));
         }
     }
     totals.retain(|(_, tally)| tally.wrong() > 0);
-    totals.sort_by_key(|(_, tally)| (Reverse(tally.wrong()), tally.right));
+    totals.sort_by_key(|(_, tally)| (Reverse(tally.wrong()), tally.correct));
     totals
 }
 

@@ -34,7 +34,7 @@ pub use model::action::{
 };
 pub use model::journal::{Journal, ScoredQuestion};
 pub use model::post::Post;
-pub use model::rejection::RoomRefusal;
+pub use model::rejection::RoomRejection;
 pub use model::run_text::{RunEdit, RunText};
 pub use model::state::{Participant, Room, RoomGroup, SeatRequest};
 pub use model::token::RoomToken;

@@ -41,7 +41,7 @@ pub const MAX_ACTIONS_PER_PARTICIPANT: u64 = 5_000;
 
 /// The number of actions that every participant may take even if the room has reached
 /// [`MAX_ACTIONS_PER_ROOM`], so that a few people cannot silence the rest.
-pub(crate) const RESERVED_ACTS_EACH: u64 = 500;
+pub(crate) const RESERVED_ACTIONS_PER_PARTICIPANT: u64 = 500;
 
 /// The maximum number of servers in a cluster.
 pub const MAX_SEATS: u8 = 9;

@@ -6,7 +6,7 @@ use serde::{Deserialize, Serialize};
 use crate::limits::MAX_MESSAGE_BYTES;
 use crate::model::action::{ParticipantId, RoomAction, RoomEntry};
 use crate::model::journal::Journal;
-use crate::model::rejection::RoomRefusal;
+use crate::model::rejection::RoomRejection;
 use crate::model::state::Room;
 use crate::model::token::RoomToken;
 
@@ -23,11 +23,12 @@ pub const HEARTBEAT_QUERY: &str = "heartbeat=1";
 pub const JOURNAL_QUERY: &str = "journal=1";
 
 /// A snapshot for a page that has asked for the journal. The host sends it instead of
-/// [`FromHost::Short`].
+/// [`FromHost::Snapshot`].
 #[derive(Serialize, Deserialize)]
 pub(crate) struct FullSnapshot {
     pub journal: Journal,
-    pub short: Room,
+    #[serde(rename = "short")]
+    pub room: Room,
 }
 
 impl FullSnapshot {
@@ -106,8 +107,8 @@ pub enum ToHost {
         /// action is resent with the same id, it is applied only once.
         id: u64,
         /// The requested action.
-        #[doc(alias = "action")]
-        act: RoomAction,
+        #[serde(rename = "act")]
+        action: RoomAction,
     },
 }
 
@@ -118,7 +119,7 @@ impl ToHost {
     /// Fails if the message is too long, is malformed or uses another protocol version.
     pub fn read(text: &str) -> Result<Self, HostError> {
         if text.len() > MAX_MESSAGE_BYTES {
-            return Err(HostError::Refused(RoomRefusal::TooLong));
+            return Err(HostError::Rejected(RoomRejection::TooLong));
         }
         let is_unsupported = |version| version != PROTOCOL;
         match serde_json::from_str(text) {
@@ -128,9 +129,9 @@ impl ToHost {
                 Err(HostError::Version)
             }
             // Only the host may create these actions.
-            Ok(Self::Do { act: RoomAction::Come { .. } | RoomAction::ComeToLead, .. }) => {
-                Err(HostError::Unreadable)
-            }
+            Ok(Self::Do {
+                action: RoomAction::Join { .. } | RoomAction::JoinAsPresenter, ..
+            }) => Err(HostError::Unreadable),
             Ok(message) => Ok(message),
             Err(_) if version_of(text).is_some_and(is_unsupported) => Err(HostError::Version),
             Err(_) => Err(HostError::Unreadable),
@@ -166,16 +167,16 @@ pub enum FromHost {
         #[serde(default, skip_serializing_if = "String::is_empty")]
         address: String,
         /// How many hours the host keeps the room after everyone has disconnected.
-        #[doc(alias = "retention_hours")]
-        kept_hours: u32,
+        #[serde(rename = "kept_hours")]
+        retention_hours: u32,
     },
     /// The log entries that the page does not have yet, in order.
-    #[doc(alias = "Entries")]
-    News(Vec<RoomEntry>),
+    #[serde(rename = "news")]
+    Entries(Vec<RoomEntry>),
     /// A snapshot that replaces the page's copy of the room. The host sends one whenever a page is
     /// too far out of date.
-    #[doc(alias = "Snapshot")]
-    Short(Box<Room>),
+    #[serde(rename = "short")]
+    Snapshot(Box<Room>),
     /// Confirms that an action is durable. The host sends the action's log entry before this
     /// message.
     Accepted {
@@ -185,21 +186,21 @@ pub enum FromHost {
         number: u64,
     },
     /// Reports that an action was rejected and had no effect.
-    #[doc(alias = "Rejected")]
-    Refused {
+    #[serde(rename = "refused")]
+    Rejected {
         /// The action's id.
         id: u64,
         /// The rule or limit that the action violated.
-        #[doc(alias = "reason")]
-        why: RoomRefusal,
+        #[serde(rename = "why")]
+        reason: RoomRejection,
     },
     /// The connected members, each listed once. `None` stands for the page that opened the room.
     /// Only presenter pages receive this.
-    #[doc(alias = "Presence")]
-    Here(Vec<Option<ParticipantId>>),
+    #[serde(rename = "here")]
+    Presence(Vec<Option<ParticipantId>>),
     /// Reports a fatal error. The host then closes the connection.
-    #[doc(alias = "Error")]
-    Trouble(HostError),
+    #[serde(rename = "trouble")]
+    Error(HostError),
 }
 
 /// The reason why the host closes a page's connection.
@@ -209,14 +210,15 @@ pub enum HostError {
     /// The page uses another protocol version and must be reloaded.
     Version,
     /// The room does not exist.
-    NoRoom,
+    #[serde(rename = "no-room")]
+    NoSuchRoom,
     /// Another page has entered with the same token. The replaced page must not reconnect
     /// automatically.
-    #[doc(alias = "Replaced")]
-    Elsewhere,
+    #[serde(rename = "elsewhere")]
+    Replaced,
     /// The page is not allowed in the room, or its message was too long.
-    #[doc(alias = "Rejected")]
-    Refused(RoomRefusal),
+    #[serde(rename = "refused")]
+    Rejected(RoomRejection),
     /// The host has reached its room limit.
     TooManyRooms,
     /// The page's IP address has sent too many wrong room codes or opened too many rooms.

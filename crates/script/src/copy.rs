@@ -33,8 +33,9 @@ pub fn lines(command: &Command, before: &Cluster) -> Vec<Instruction> {
 /// instead of the whole cluster. Both must be from just before the command.
 #[must_use]
 pub fn lines_with_settings(command: &Command, before: &Settings, now: Micros) -> Vec<Instruction> {
-    let envelope =
-        |command, envelope: &EnvelopeId| Instruction::Notes(command, Selector::Number(*envelope));
+    let envelope = |command, envelope: &EnvelopeId| {
+        Instruction::Messages(command, Selector::Number(*envelope))
+    };
     let line = match command {
         Command::Set(settings) => return setting_lines(before, settings),
         Command::Run(until) => Instruction::Run(until.saturating_sub(now)),

@@ -10,7 +10,7 @@
 use std::{fmt, sync::OnceLock};
 
 use cluster::history::RunError;
-use cluster::{MAX_INDEX, MAX_TERM, Refusal, SettingsError, StartError, Unreachable, Violation};
+use cluster::{MAX_INDEX, MAX_TERM, Rejection, SettingsError, StartError, Unreachable, Violation};
 use raft::{BreakableRule, ValueError};
 #[cfg(feature = "english")]
 use text::Texts;
@@ -22,8 +22,7 @@ pub enum Sentence {
     /// A catalog message with the values of its placeholders.
     Text(Key, Vec<(&'static str, SentencePart)>),
     /// The reason why the cluster rejected a command.
-    #[doc(alias = "Rejection")]
-    Refusal(Refusal),
+    Rejection(Rejection),
     /// A safety violation.
     Violation(Violation),
     /// The reason why a string is not a valid client value.
@@ -38,8 +37,7 @@ pub enum SentencePart {
     /// A number or string that is the same in every language.
     Plain(Arg),
     /// A nested sentence, which is translated too.
-    #[doc(alias = "Nested")]
-    Sentence(Sentence),
+    Nested(Sentence),
 }
 
 impl SentencePart {
@@ -48,7 +46,7 @@ impl SentencePart {
     pub fn to_arg(&self, render: impl Fn(&Sentence) -> String) -> Arg {
         match self {
             Self::Plain(arg) => arg.clone(),
-            Self::Sentence(sentence) => Arg::Words(render(sentence)),
+            Self::Nested(sentence) => Arg::Text(render(sentence)),
         }
     }
 }
@@ -78,7 +76,7 @@ impl fmt::Display for Sentence {
                     .collect();
                 f.write_str(&english().with(*key, &args))
             }
-            Self::Refusal(rejection) => rejection.fmt(f),
+            Self::Rejection(rejection) => rejection.fmt(f),
             Self::Violation(violation) => violation.fmt(f),
             Self::Value(error) => error.fmt(f),
             Self::Rule(rule) => f.write_str(rule.name()),
@@ -93,15 +91,15 @@ fn english() -> &'static Texts {
     ENGLISH.get_or_init(Texts::english)
 }
 
-impl From<Refusal> for Sentence {
-    fn from(rejection: Refusal) -> Self {
-        Self::Refusal(rejection)
+impl From<Rejection> for Sentence {
+    fn from(rejection: Rejection) -> Self {
+        Self::Rejection(rejection)
     }
 }
 
 impl From<SettingsError> for Sentence {
     fn from(error: SettingsError) -> Self {
-        Self::Refusal(error.into())
+        Self::Rejection(error.into())
     }
 }
 
@@ -116,7 +114,7 @@ impl From<Unreachable> for Sentence {
     fn from(reason: Unreachable) -> Self {
         let (key, term) = match reason {
             Unreachable::TwoLeaders(term) => (key!("unreachable-two-leaders"), term),
-            Unreachable::VotesElsewhere(term) => (key!("unreachable-votes"), term),
+            Unreachable::NoPossibleMajority(term) => (key!("unreachable-votes"), term),
             Unreachable::LeaderLostEntries(term) => (key!("unreachable-leader-lost"), term),
             Unreachable::LogsAhead(term) => (key!("unreachable-logs-ahead"), term),
             Unreachable::NoSuchCandidate(voter) => {
@@ -129,8 +127,8 @@ impl From<Unreachable> for Sentence {
 
 impl From<RunError> for Sentence {
     fn from(error: RunError) -> Self {
-        use cluster::history::{MAX_COMMANDS, MAX_MOMENTS};
-        let rejected = |key, number: u64, rejection: Refusal| {
+        use cluster::history::{MAX_COMMANDS, MAX_STEPS};
+        let rejected = |key, number: u64, rejection: Rejection| {
             Self::with(key, [("number", number.into()), ("refusal", Self::from(rejection).into())])
         };
         match error {
@@ -140,17 +138,17 @@ impl From<RunError> for Sentence {
             RunError::Start(error) => {
                 Self::with(key!("run-start"), [("why", start_sentence(error).into())])
             }
-            RunError::TooLong => Self::with(key!("run-too-long"), [("most", MAX_MOMENTS.into())]),
-            RunError::TooManyActs => {
+            RunError::TooLong => Self::with(key!("run-too-long"), [("most", MAX_STEPS.into())]),
+            RunError::TooManyCommands => {
                 Self::with(key!("run-too-many-actions"), [("most", MAX_COMMANDS.into())])
             }
             RunError::OutOfOrder(number) => {
                 Self::with(key!("run-out-of-order"), [("number", number.into())])
             }
-            RunError::Act(number, rejection) => {
+            RunError::Command(number, rejection) => {
                 rejected(key!("run-action"), number as u64, rejection)
             }
-            RunError::Moment(number, rejection) => rejected(key!("run-moment"), number, rejection),
+            RunError::Step(number, rejection) => rejected(key!("run-moment"), number, rejection),
         }
     }
 }
@@ -161,19 +159,19 @@ fn start_sentence(error: StartError) -> Sentence {
         StartError::Settings(error) => error.into(),
         StartError::Servers => Sentence::of(key!("start-servers")),
         StartError::Time => Sentence::of(key!("start-time")),
-        StartError::Walls => Sentence::of(key!("start-partitions")),
+        StartError::Partition => Sentence::of(key!("start-partitions")),
         StartError::Envelope(envelope) => {
             Sentence::with(key!("start-message"), [("note", envelope.0.into())])
         }
         StartError::TooMany => Sentence::of(key!("start-too-many")),
-        StartError::Unsound(server, _) => {
+        StartError::Invariant(server, _) => {
             Sentence::with(key!("start-unsound"), [("server", server.into())])
         }
         StartError::TooHigh => {
             let limits = [("term", MAX_TERM.into()), ("index", MAX_INDEX.into())];
             Sentence::with(key!("start-too-high"), limits)
         }
-        StartError::Account => Sentence::of(key!("start-account")),
+        StartError::Summary => Sentence::of(key!("start-account")),
         StartError::Violates(property) => {
             Sentence::with(key!("start-violates"), [("property", property.name().into())])
         }
@@ -188,6 +186,6 @@ impl<T: Into<Arg>> From<T> for SentencePart {
 
 impl From<Sentence> for SentencePart {
     fn from(sentence: Sentence) -> Self {
-        Self::Sentence(sentence)
+        Self::Nested(sentence)
     }
 }

@@ -44,8 +44,7 @@ pub enum Unit {
     /// Milliseconds.
     Milliseconds,
     /// Messages in flight.
-    #[doc(alias = "Messages")]
-    Notes,
+    Messages,
 }
 
 const US_PER_MS: Micros = 1_000;
@@ -99,7 +98,7 @@ impl Switch {
             | Self::SingleServerChanges => Unit::None,
             Self::SnapshotAt => Unit::Entries,
             Self::ClientRetry | Self::Disk => Unit::Milliseconds,
-            Self::Pipeline => Unit::Notes,
+            Self::Pipeline => Unit::Messages,
         }
     }
 
@@ -131,7 +130,7 @@ impl Switch {
             Unit::None => (1, 1, 1),
             Unit::Entries => (4, 1, 1_000),
             Unit::Milliseconds => (200, 1, 60_000),
-            Unit::Notes => (4, 2, MAX_PIPELINE as u64),
+            Unit::Messages => (4, 2, MAX_PIPELINE as u64),
         }
     }
 

@@ -61,7 +61,7 @@ fn network(event: &NetworkEvent) -> String {
             format!("lost {}: {}", envelope_text(envelope), loss_text(*loss))
         }
         NetworkEvent::Sent(envelope) => sent(envelope),
-        NetworkEvent::NoRoom(server) => {
+        NetworkEvent::Overflow(server) => {
             format!("the table is full: a note of {server} is lost")
         }
         NetworkEvent::Duplicated(envelope, copy) => {
@@ -75,17 +75,19 @@ fn server(event: &ServerEvent) -> String {
         ServerEvent::TimedOut(server, timer) => {
             format!("{server}'s {}", timer_text(*timer))
         }
-        ServerEvent::Acted(server, event) => format!("{server} {}", describe_step(event)),
+        ServerEvent::Effect(server, event) => format!("{server} {}", describe_step(event)),
         ServerEvent::Disk(server, disk) => format!("{server} {}", disk_event(disk)),
     }
 }
 
 fn disk_event(event: &DiskEvent) -> String {
     match event {
-        DiskEvent::Writes { what, answers: true } => {
+        DiskEvent::WriteStarted { what, blocks_reply: true } => {
             format!("writes {} before it answers", unwritten_text(*what))
         }
-        DiskEvent::Writes { what, answers: false } => format!("writes {}", unwritten_text(*what)),
+        DiskEvent::WriteStarted { what, blocks_reply: false } => {
+            format!("writes {}", unwritten_text(*what))
+        }
         DiskEvent::Wrote(what) => format!("has written {}", unwritten_text(*what)),
         DiskEvent::Failed => "can't write, and stops".to_string(),
         DiskEvent::Lost(what) => format!("has lost {}: not written", unwritten_text(*what)),
@@ -128,22 +130,22 @@ fn operator(event: &OperatorEvent) -> String {
         OperatorEvent::Joined(server) => {
             format!("{server} comes to the table")
         }
-        OperatorEvent::MembersAsked(server, target) => {
+        OperatorEvent::MembersRequested(server, target) => {
             format!("{server} is asked for the members {target}")
         }
-        OperatorEvent::LearnerAsked(leader, change, server) => {
+        OperatorEvent::LearnerRequested(leader, change, server) => {
             format!("{leader} is asked to {} {server}", change.name())
         }
-        OperatorEvent::TransferAsked(from, to) => {
+        OperatorEvent::TransferRequested(from, to) => {
             format!("{from} is asked to hand over to {to}")
         }
-        OperatorEvent::SnapshotAsked(server) => {
+        OperatorEvent::SnapshotRequested(server) => {
             format!("{server} is asked for a snapshot")
         }
         OperatorEvent::Broken(rule) => {
             format!("the rule {} is broken", rule.name())
         }
-        OperatorEvent::Mended(rule) => {
+        OperatorEvent::Restored(rule) => {
             format!("the rule {} is mended", rule.name())
         }
         OperatorEvent::SplittingVote(term, candidates) => {
@@ -173,10 +175,10 @@ fn operator(event: &OperatorEvent) -> String {
 
 fn client(event: &ClientEvent) -> String {
     match event {
-        ClientEvent::Asked(server, value) => {
+        ClientEvent::Requested(server, value) => {
             format!("a client asks {server} for \"{value}\"")
         }
-        ClientEvent::SentOn(server, leader, value) => {
+        ClientEvent::Redirected(server, leader, value) => {
             format!("{server} sends the client with \"{value}\" on to {leader}")
         }
         ClientEvent::NoLeaderKnown(server, value) => {
@@ -188,7 +190,7 @@ fn client(event: &ClientEvent) -> String {
         ClientEvent::Unanswered(server, value) => {
             format!("{server} can't answer the client with \"{value}\"")
         }
-        ClientEvent::AskedAgain(server, session, value) => {
+        ClientEvent::Retried(server, session, value) => {
             format!("a client asks {server} for {session} \"{value}\" again")
         }
         ClientEvent::Read(id, server, read) => read_event(*id, *server, read),
@@ -197,8 +199,8 @@ fn client(event: &ClientEvent) -> String {
 
 fn read_event(id: u64, server: ServerId, event: &ReadEvent) -> String {
     match event {
-        ReadEvent::Asked => format!("a client asks {server} for read {id}"),
-        ReadEvent::SentOn(leader) => {
+        ReadEvent::Requested => format!("a client asks {server} for read {id}"),
+        ReadEvent::Redirected(leader) => {
             format!("{server} sends the client of read {id} on to {leader}")
         }
         ReadEvent::NoLeaderKnown => format!("{server} knows no leader for the client of read {id}"),
@@ -229,8 +231,8 @@ fn envelope_text(envelope: &Envelope) -> String {
 
 fn loss_text(loss: Loss) -> &'static str {
     match loss {
-        Loss::ByChance => "by chance",
-        Loss::AtWall => "no way through",
+        Loss::Random => "by chance",
+        Loss::Partition => "no way through",
         Loss::ReceiverCrashed => "its receiver is crashed",
         Loss::Dropped => "dropped",
     }
@@ -270,7 +272,7 @@ fn effect(effect: &Effect) -> String {
         Effect::VoteCounted { voter, tallies, .. } => {
             format!("counts the vote of {voter}: {}", tallies_text(tallies))
         }
-        Effect::RefusalCounted { voter } => format!("notes the refusal of {voter}"),
+        Effect::RejectionCounted { voter } => format!("notes the refusal of {voter}"),
         Effect::TimerStarted { timeout_us } => {
             format!("starts its election timer: {}", Millis(*timeout_us))
         }
@@ -288,7 +290,7 @@ fn effect(effect: &Effect) -> String {
         Effect::SkippedDuplicate { id, session } => {
             format!("skips {session} at index {}: it has been applied", id.index)
         }
-        Effect::KnowsAnswer { session, value } => {
+        Effect::AnsweredFromSession { session, value } => {
             format!("does not take {session} \"{value}\" again: it has been applied")
         }
         Effect::MembersChanged { from, to } => format!("goes by the members {to}, before {from}"),
@@ -306,16 +308,16 @@ fn effect(effect: &Effect) -> String {
         }
         Effect::TransferStarted { target } => format!("hands over to {target}"),
         Effect::TransferEnded { target } => format!("does not wait for {target} to take over"),
-        Effect::ReadTaken { id, index: Some(index) } => {
+        Effect::ReadAccepted { id, index: Some(index) } => {
             format!("takes read {id}, of what is committed up to index {index}")
         }
-        Effect::ReadTaken { id, index: None } => {
+        Effect::ReadAccepted { id, index: None } => {
             format!("takes read {id}, but has committed nothing in its term yet")
         }
         Effect::ReadReady { id, index } => {
             format!("is sure that it led when read {id} came, of index {index}")
         }
-        Effect::IndexAsked { id, leader } => {
+        Effect::ReadIndexRequested { id, leader } => {
             format!("asks {leader} how much is committed, to answer read {id} itself")
         }
         Effect::ReadByLease { id, index, until } => {
@@ -325,7 +327,7 @@ fn effect(effect: &Effect) -> String {
         Effect::ReadFromApplied { id, index } => {
             format!("answers read {id} from what it has applied, as of index {index}")
         }
-        Effect::ReadGivenUp { id } => format!("has no leader to ask about read {id}"),
+        Effect::ReadAborted { id } => format!("has no leader to ask about read {id}"),
         Effect::ReadRedirected { id, leader: Some(leader) } => {
             format!("does not take read {id}: {leader} leads")
         }
@@ -335,7 +337,7 @@ fn effect(effect: &Effect) -> String {
         Effect::Progressed { follower, next_index, match_index } => {
             format!("holds match {match_index} and next {next_index} for {follower}")
         }
-        Effect::Refused { from, kind, reason } => {
+        Effect::Rejected { from, kind, reason } => {
             format!("refuses the {} of {from}: {}", kind.name(), reason_text(*reason))
         }
         Effect::Ignored { from, kind, reason } => {
@@ -383,7 +385,7 @@ fn reason_text(reason: Reason) -> String {
         Reason::NotLeader => "not a leader".to_string(),
         Reason::AlreadyMatched(index) => format!("known to agree up to index {index}"),
         Reason::AlreadyBackedUp(index) => format!("has gone back from index {index} already"),
-        Reason::LeadsItself => "leads this term itself".to_string(),
+        Reason::ReceiverIsLeader => "leads this term itself".to_string(),
         Reason::LeaderAlive(leader) => format!("heard from leader {leader} lately"),
         Reason::NotAVoter => "not a member".to_string(),
         Reason::ChunkMissing { received } => format!("has only {received} values"),

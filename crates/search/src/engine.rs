@@ -111,8 +111,7 @@ pub enum Outcome {
     Found(Box<FoundSchedule>),
     /// The model was searched exhaustively and no schedule reaches the goal. [`Model::omissions`]
     /// lists the behavior that the model does not cover.
-    #[doc(alias = "Exhausted")]
-    Nothing(SearchProgress),
+    Exhausted(SearchProgress),
     /// The search stopped at a limit. It has only ruled out the schedules that have fewer actions
     /// than [`SearchProgress::depth`].
     GaveUp(Limit, SearchProgress),
@@ -126,7 +125,7 @@ impl Outcome {
     #[must_use]
     pub fn combine(self, next: Self) -> Self {
         match (&self, &next) {
-            (Self::Found(_), _) | (Self::GaveUp(..), Self::Nothing(_)) => self,
+            (Self::Found(_), _) | (Self::GaveUp(..), Self::Exhausted(_)) => self,
             (Self::GaveUp(_, one), Self::GaveUp(_, other)) if one.depth < other.depth => self,
             _ => next,
         }
@@ -141,8 +140,7 @@ pub struct FoundSchedule {
     pub script: String,
     /// Descriptions of the actions, before the schedule was shrunk by removing unnecessary events.
     /// No schedule reaches the goal in fewer actions, unless [`Model::delays_reads`] is true.
-    #[doc(alias = "actions")]
-    pub acts: Vec<String>,
+    pub actions: Vec<String>,
     /// The events that remain after shrinking.
     pub events: Vec<ScheduleEvent>,
     /// Whether every event is known to be necessary. Shrinking stops early on schedules with
@@ -330,7 +328,7 @@ impl Search {
         {
             match pass.advance(budget)? {
                 found @ Outcome::Found(_) => self.outcome = Some(found.clone()),
-                Outcome::Nothing(_) => _ = self.preliminary_passes.pop_front(),
+                Outcome::Exhausted(_) => _ = self.preliminary_passes.pop_front(),
                 // The remaining passes are larger and would hit the same limit.
                 Outcome::GaveUp(..) => self.preliminary_passes.clear(),
             }
@@ -339,7 +337,7 @@ impl Search {
         while self.outcome.is_none() && self.generated < target {
             match self.queue.pop_front() {
                 Some(next) => self.expand(next),
-                None => self.outcome = Some(Outcome::Nothing(self.progress())),
+                None => self.outcome = Some(Outcome::Exhausted(self.progress())),
             }
         }
         self.outcome.as_ref()
@@ -467,7 +465,7 @@ impl Search {
         let script = simulation.script(&model, &goal);
         script_passes(&script, &self.simulation).then(|| FoundSchedule {
             script,
-            acts: descriptions,
+            actions: descriptions,
             events,
             needs_every_event,
             violation,

@@ -16,8 +16,7 @@ pub enum ScheduleEvent {
     /// A client sends a request to a leader.
     Request(ServerId, Value),
     /// The client that sent the most recent request sends it again, to this leader.
-    #[doc(alias = "Retry")]
-    Repeat(ServerId),
+    Retry(ServerId),
     /// A server crashes.
     Crash(ServerId),
     /// A crashed server restarts.

@@ -37,16 +37,16 @@ fn line(Line { command, events }: &Line) -> String {
 
 /// Describes an event briefly, or returns `None` if it is not worth a comment.
 fn comment_for(event: &Event) -> Option<String> {
-    let (server, acted) = match &event.kind {
-        EventKind::Server(ServerEvent::Acted(server, acted)) => (server, acted),
+    let (server, effect) = match &event.kind {
+        EventKind::Server(ServerEvent::Effect(server, effect)) => (server, effect),
         EventKind::Violated(violation) => return Some(violation.to_string()),
         _ => return None,
     };
-    let text = match &acted.effect {
+    let text = match &effect.effect {
         Effect::BecameCandidate { term } => format!("{server} becomes a candidate in term {term}"),
         // A new candidate always increments its term and votes for itself, so these effects need no
         // comment.
-        _ if acted.rule == Rule::ElectionTimeout => return None,
+        _ if effect.rule == Rule::ElectionTimeout => return None,
         Effect::Voted { candidate } => format!("{server} votes for {candidate}"),
         Effect::BecameLeader { term, .. } => format!("{server} becomes leader of term {term}"),
         Effect::TermAdvanced { to, .. } => format!("{server} moves to term {to}"),
@@ -58,7 +58,7 @@ fn comment_for(event: &Event) -> Option<String> {
         Effect::Truncated { first, last } => format!("{server} truncates {first} to {last}"),
         Effect::CommitAdvanced { to, .. } => format!("{server} commits up to {to}"),
         Effect::ReadByLease { .. } => format!("{server} serves the read from its lease"),
-        Effect::Refused { kind, .. } => format!("{server} rejects the {}", kind.name()),
+        Effect::Rejected { kind, .. } => format!("{server} rejects the {}", kind.name()),
         Effect::MembersChanged { to, .. } => format!("{server} adopts the configuration {to}"),
         _ => return None,
     };
@@ -83,8 +83,8 @@ impl fmt::Display for Model {
             None => {}
         }
         self.extras.names().try_for_each(|name| write!(f, "{name}, "))?;
-        f.write_str(match self.grain {
-            Granularity::Acts => "in actions, at most ",
+        f.write_str(match self.granularity {
+            Granularity::Actions => "in actions, at most ",
             Granularity::SingleEvents => "in single events, at most ",
         })?;
         let bounds = self.bounds;
@@ -92,15 +92,15 @@ impl fmt::Display for Model {
             (bounds.terms, "term", "terms"),
             (bounds.requests, "request", "requests"),
             (bounds.crashes, "crash", "crashes"),
-            (bounds.late, "late message", "late messages"),
-            (bounds.repeats, "client retry", "client retries"),
-            (bounds.changes, "membership change", "membership changes"),
+            (bounds.late_messages, "late message", "late messages"),
+            (bounds.client_retries, "client retry", "client retries"),
+            (bounds.membership_changes, "membership change", "membership changes"),
             (bounds.heartbeats, "heartbeat", "heartbeats"),
             (bounds.duplicates, "duplicated message", "duplicated messages"),
             (bounds.lost_elections, "lost election", "lost elections"),
-            (bounds.unanswered, "lost reply", "lost replies"),
+            (bounds.lost_replies, "lost reply", "lost replies"),
             (bounds.wipes, "disk wipe", "disk wipes"),
-            (bounds.waits, "lease wait", "lease waits"),
+            (bounds.lease_waits, "lease wait", "lease waits"),
             (bounds.reads, "read", "reads"),
             (bounds.stalls, "disk stall", "disk stalls"),
         ]
@@ -139,7 +139,7 @@ impl Outcome {
         };
         let mut text = match self {
             Self::Found(found) => return describe_schedule(found, model, goal),
-            Self::Nothing(progress) => {
+            Self::Exhausted(progress) => {
                 format!("No schedule of this model {target}. Searched {progress}.")
             }
             Self::GaveUp(limit, progress) => format!(
@@ -176,7 +176,7 @@ fn describe_schedule(found: &FoundSchedule, model: &Model, goal: &SearchGoal) ->
     };
     format!(
         "{result}, after {}. {length}. The script has {}, {necessity}. Searched {}.",
-        counted(found.acts.len(), step_unit(model)),
+        counted(found.actions.len(), step_unit(model)),
         counted(found.events.len(), "events"),
         found.progress
     )
@@ -188,8 +188,8 @@ fn counted(count: usize, units: &str) -> String {
 }
 
 fn step_unit(model: &Model) -> &'static str {
-    match model.grain {
-        Granularity::Acts => "actions",
+    match model.granularity {
+        Granularity::Actions => "actions",
         Granularity::SingleEvents => "events",
     }
 }

@@ -119,13 +119,13 @@ fn describe_node(node: &Node, model: &Model, to: &Renaming) -> String {
     let voted_for = persistent.voted_for.map(|it| to[it.slot()]);
     let mut text =
         format!("{} {} {voted_for:?} {log:?}", to[node.id().slot()], persistent.current_term);
-    text += &format!(" {}", renamed_set(node.first_members(), to));
+    text += &format!(" {}", renamed_set(node.initial_members(), to));
     let Some(server) = node.up() else {
         return text + " crashed";
     };
     let volatile = server.volatile();
     text += &format!(" {} {:?}", volatile.commit_index, volatile.state_machine);
-    if model.bounds.changes > 0 || model.leases.is_some() {
+    if model.bounds.membership_changes > 0 || model.leases.is_some() {
         let peers = server.peers().iter().filter(|_| server.is_leader());
         let replies: BTreeMap<_, _> =
             peers.map(|id| (to[id.slot()], server.replied_at(id))).collect();
@@ -142,7 +142,7 @@ fn describe_node(node: &Node, model: &Model, to: &Renaming) -> String {
             let others = (0..model.servers).map(at_slot).filter(|&it| it != node.id());
             let mut progress: Vec<_> = others
                 .map(|it| (to[it.slot()], &leader.progress[it.slot()]))
-                .map(|(name, it)| (name, it.next_index, it.match_index, it.doubted))
+                .map(|(name, it)| (name, it.next_index, it.match_index, it.log_lost))
                 .collect();
             progress.sort();
             let catch_up = leader
@@ -218,28 +218,28 @@ fn models() -> impl Strategy<Value = Model> {
         terms: 4,
         requests: 3,
         crashes: 2,
-        late: 2,
-        repeats: 0,
-        changes: 0,
+        late_messages: 2,
+        client_retries: 0,
+        membership_changes: 0,
         heartbeats: 2,
         duplicates: 1,
         lost_elections: 1,
-        unanswered: 1,
+        lost_replies: 1,
         wipes: 1,
-        waits: 2,
+        lease_waits: 2,
         ..Bounds::default()
     };
-    let grain = prop_oneof![Just(Granularity::Acts), Just(Granularity::SingleEvents)];
+    let granularity = prop_oneof![Just(Granularity::Actions), Just(Granularity::SingleEvents)];
     let rule = prop_oneof![
         3 => Just(None),
         1 => (0..BreakableRule::ALL.len()).prop_map(|nth| Some(BreakableRule::ALL[nth])),
     ];
     let leases = proptest::option::weighted(0.3, Just(LeaseClocks::default()));
-    (3..=4_usize, grain, rule, 0..=1_u8, 0..=2_u8, leases).prop_map(
-        move |(servers, grain, rule, repeats, changes, leases)| Model {
+    (3..=4_usize, granularity, rule, 0..=1_u8, 0..=2_u8, leases).prop_map(
+        move |(servers, granularity, rule, repeats, changes, leases)| Model {
             leases,
-            grain,
-            bounds: Bounds { repeats, changes, ..bounds },
+            granularity,
+            bounds: Bounds { client_retries: repeats, membership_changes: changes, ..bounds },
             ..Model::for_rules(rule.into_iter().collect(), servers)
         },
     )
@@ -360,7 +360,7 @@ fn a_lease_does_not_depend_on_the_name_of_the_server_with_a_newer_term() {
 
 #[test]
 fn a_wiped_server_can_campaign_only_if_it_is_still_a_voter() {
-    let bounds = Bounds { terms: 2, changes: 1, wipes: 1, ..Bounds::default() };
+    let bounds = Bounds { terms: 2, membership_changes: 1, wipes: 1, ..Bounds::default() };
     let model = Model { bounds, ..Model::for_rules(BrokenRules::default(), 3) };
     let mut cache = StepCache::new(model, &SearchGoal::default());
     let mut state = SearchState::start(&mut cache);
@@ -381,7 +381,7 @@ fn a_wiped_server_can_campaign_only_if_it_is_still_a_voter() {
 fn exhaust(search: Search) -> SearchProgress {
     let mut search = search;
     match search.advance(u64::MAX) {
-        Some(Outcome::Nothing(progress)) => *progress,
+        Some(Outcome::Exhausted(progress)) => *progress,
         other => panic!("{other:?}"),
     }
 }
@@ -389,13 +389,16 @@ fn exhaust(search: Search) -> SearchProgress {
 #[test]
 fn partial_order_reduction_loses_no_states() {
     let small = Bounds { terms: 2, requests: 1, crashes: 1, ..Bounds::default() };
-    for (grain, bounds) in [
-        (Granularity::Acts, Bounds { crashes: 2, ..small }),
-        (Granularity::Acts, Bounds { changes: 1, ..small }),
+    for (granularity, bounds) in [
+        (Granularity::Actions, Bounds { crashes: 2, ..small }),
+        (Granularity::Actions, Bounds { membership_changes: 1, ..small }),
         (Granularity::SingleEvents, Bounds { requests: 0, terms: 1, crashes: 2, ..small }),
     ] {
-        let model =
-            Model { grain, bounds, ..Model::for_rules(BrokenRules::default(), DEFAULT_SERVERS) };
+        let model = Model {
+            granularity,
+            bounds,
+            ..Model::for_rules(BrokenRules::default(), DEFAULT_SERVERS)
+        };
         let search = || Search::new(model).expect("the model is valid");
         let (reduced, all) =
             (exhaust(search()), exhaust(search().without_partial_order_reduction()));
@@ -420,7 +423,7 @@ fn partial_order_reduction_keeps_the_shortest_schedule() {
                 let Some(Outcome::Found(found)) = search.advance(u64::MAX) else {
                     panic!("{text}")
                 };
-                found.acts.len()
+                found.actions.len()
             });
         assert_eq!(reduced, all, "{text}");
     }
@@ -456,7 +459,7 @@ fn assert_same_length(text: &str, crashes: u8) {
     let [reduced, all] =
         [search(), search().without_log_reductions()].map(|mut search| {
             match search.advance(u64::MAX) {
-                Some(Outcome::Found(found)) => Some(found.acts.len()),
+                Some(Outcome::Found(found)) => Some(found.actions.len()),
                 _ => None,
             }
         });
@@ -493,8 +496,14 @@ fn symmetric_states_are_counted_once() {
 /// second read is stale.
 #[test]
 fn a_read_round_can_be_delayed_into_a_later_term() {
-    let bounds =
-        Bounds { terms: 3, requests: 3, crashes: 1, reads: 2, late: 2, ..Bounds::default() };
+    let bounds = Bounds {
+        terms: 3,
+        requests: 3,
+        crashes: 1,
+        reads: 2,
+        late_messages: 2,
+        ..Bounds::default()
+    };
     let model = Model { bounds, ..Model::for_rules(BrokenRules::default(), 3) };
     let schedule = "elect S1, asking S2; request at S1; exchange S1->S2; \
         read at S1, messages delayed; crash S1; restart S1; elect S1, asking S2; request at S1; \
@@ -507,7 +516,7 @@ fn a_read_round_can_be_delayed_into_a_later_term() {
     };
     assert_eq!((to, reply.kind(), reply.term()), (leader, MessageKind::ReadIndexReply, 2));
     let replayed = crate::play(&model, &SearchGoal::default(), &events);
-    assert_eq!(replayed.happened, events);
+    assert_eq!(replayed.events, events);
     assert_eq!(replayed.is_reached, result == ActionResult::Reached);
 
     // The full search contains the same schedule, with each read as an ordinary action.

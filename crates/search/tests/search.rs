@@ -38,7 +38,7 @@ mod search {
     /// Returns the first line of an outcome's description, without the statistics, which change
     /// with the engine. Checks that the description ends with the model's omissions.
     pub fn summary(outcome: &Outcome, model: &Model, goal: &SearchGoal) -> String {
-        let (Outcome::Nothing(progress) | Outcome::GaveUp(_, progress)) = outcome else {
+        let (Outcome::Exhausted(progress) | Outcome::GaveUp(_, progress)) = outcome else {
             panic!("{outcome:?}")
         };
         let report = outcome.describe(model, goal).replace(&progress.to_string(), "[statistics]");

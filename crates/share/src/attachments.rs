@@ -5,7 +5,7 @@
 use std::rc::Rc;
 
 use cluster::Mode;
-use cluster::history::{BranchId, MAX_BRANCHES, MAX_MOMENTS, Run};
+use cluster::history::{BranchId, MAX_BRANCHES, MAX_STEPS, Run};
 use lesson::MAX_LESSON_BYTES;
 use raft::Micros;
 use script::{MAX_LINES, MAX_SCRIPT_BYTES};
@@ -17,7 +17,7 @@ use crate::progress::StoredLesson;
 use crate::replay;
 
 /// The maximum number of moments in all of a lesson's other runs.
-const MAX_OTHER_MOMENTS: u64 = 200_000;
+const MAX_OTHER_STEPS: u64 = 200_000;
 
 /// The maximum cost of replaying one of those runs: a fixed amount, and an amount per moment.
 const OTHER_RUN_WORK: (u64, u64) = (20_000, 20);
@@ -144,7 +144,7 @@ impl ScriptStep {
 
     fn read(bytes: &mut ByteReader<'_>) -> Option<Self> {
         let branch = BranchId(bytes.number()?.try_into().ok()?);
-        let (to, at) = read_position(bytes, MAX_MOMENTS)?;
+        let (to, at) = read_position(bytes, MAX_STEPS)?;
         let from = to - bytes.number_up_to(to)?;
         let commands_run = bytes.count(MAX_LINES)?;
         Some(Self { branch, from, to, commands_run, at, mode: read_mode(bytes)? })
@@ -175,11 +175,11 @@ impl AttachedLesson {
             let mut run = ByteReader::new(bytes.bytes(usize::MAX)?);
             self.other_runs.push(read_run(&mut run, StartSupport::Optional)?);
         }
-        let (mut moments, (base, per_moment)) = (0, OTHER_RUN_WORK);
+        let (mut steps, (base, per_step)) = (0, OTHER_RUN_WORK);
         let replays = |run: &&Run| {
-            moments += run.moments;
-            moments <= MAX_OTHER_MOMENTS
-                && replay::play(run, (base + per_moment * run.moments) as usize).is_ok()
+            steps += run.steps;
+            steps <= MAX_OTHER_STEPS
+                && replay::play(run, (base + per_step * run.steps) as usize).is_ok()
         };
         let usable = self.other_runs.iter().take_while(replays).count();
         self.other_runs.truncate(usable);

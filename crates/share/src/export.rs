@@ -3,7 +3,7 @@
 use std::fmt::Write;
 
 use cluster::history::{Run, TimedCommand};
-use cluster::{Cluster, Command, Refusal, Settings};
+use cluster::{Cluster, Command, Rejection, Settings};
 use raft::Micros;
 use script::{Error, MAX_RUN_US, MAX_STEPS_PER_LINE, Runner, Sentence, copy};
 use text::key;
@@ -24,16 +24,16 @@ use crate::codec::script_line;
 /// script line that failed.
 pub fn to_script(run: &Run) -> Result<String, Error> {
     if run.start.is_some() {
-        return Err(Error { line: 1, sentence: Sentence::of(key!("error-goes-on")) });
+        return Err(Error { line: 1, message: Sentence::of(key!("error-goes-on")) });
     }
     let mut writer = ScriptWriter::new(&run.settings)?;
     writer.force_boot = starts_from_unreachable_state(run);
-    for action in &run.acts {
+    for action in &run.commands {
         writer.step_to(action.after)?;
         writer.wait_for(action.at)?;
         writer.push_action(action)?;
     }
-    writer.step_to(run.moments)?;
+    writer.step_to(run.steps)?;
     script::parse(&writer.text).map(|_| writer.text)
 }
 
@@ -41,7 +41,7 @@ pub fn to_script(run: &Run) -> Result<String, Error> {
 /// script must use `boot!`, which skips the reachability check.
 fn starts_from_unreachable_state(run: &Run) -> bool {
     let Ok(mut cluster) = Cluster::new(run.settings) else { return false };
-    let boots = run.acts.iter().filter(|action| matches!(action.command, Command::Boot(..)));
+    let boots = run.commands.iter().filter(|action| matches!(action.command, Command::Boot(..)));
     let results = boots.map(|action| cluster.apply(&action.command, &mut Vec::new()));
     results.filter(Result::is_ok).count() > 0 && cluster.reason_unreachable().is_some()
 }
@@ -67,7 +67,7 @@ impl ScriptWriter {
     }
 
     fn error(&self, sentence: Sentence) -> Error {
-        Error { line: self.lines, sentence }
+        Error { line: self.lines, message: sentence }
     }
 
     fn push(&mut self, line: &script::Instruction) -> Result<(), Error> {
@@ -97,7 +97,7 @@ impl ScriptWriter {
 
     fn wait_for(&mut self, at: Micros) -> Result<(), Error> {
         let now = self.runner.cluster().now();
-        let backward = || self.error(Refusal::TimeGoesOnlyForward.into());
+        let backward = || self.error(Rejection::TimeInPast.into());
         let mut remaining = at.checked_sub(now).ok_or_else(backward)?;
         while remaining > 0 {
             let span = remaining.min(MAX_RUN_US);
@@ -110,7 +110,7 @@ impl ScriptWriter {
     fn push_action(&mut self, action: &TimedCommand) -> Result<(), Error> {
         let cluster = self.runner.cluster();
         let changes_settings =
-            matches!(action.command, Command::Set(_) | Command::Break(_) | Command::Mend(_));
+            matches!(action.command, Command::Set(_) | Command::Break(_) | Command::Restore(_));
         let needs_separator = changes_settings && cluster.steps() == 0 && cluster.now() == 0;
         let settings = *cluster.settings();
         // Start the clock with `run 0ms`. Otherwise the change would become part of the initial
@@ -119,12 +119,12 @@ impl ScriptWriter {
             self.push(&script::Instruction::Run(0))?;
         }
         if let (Command::Boot(server, persistent), true) = (&action.command, self.force_boot) {
-            return self.push(&script::Instruction::BootAnyway(*server, persistent.clone()));
+            return self.push(&script::Instruction::BootUnchecked(*server, persistent.clone()));
         }
         let lines = script_line::to_lines(&action.command, &settings);
         let lines = lines.ok_or_else(|| self.error(Sentence::of(key!("error-no-words"))))?;
         lines.iter().try_for_each(|line| self.push(line))?;
-        self.position += u64::from(action.is_moment());
+        self.position += u64::from(action.is_step());
         Ok(())
     }
 }

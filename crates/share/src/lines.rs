@@ -25,7 +25,7 @@ const SEPARATOR: &str = "; ";
 /// # Errors
 /// Fails if the link would be too long.
 pub fn write_header(run: &Run) -> Result<String, LinkError> {
-    let shown = Shown { place: 0, at: 0, mode: Mode::Flow, view: View::default() };
+    let shown = Shown { position: 0, at: 0, mode: Mode::Flow, view: View::default() };
     to_unstamped_fragment(&Saved { run: run.emptied(), shown, bookmarks: Vec::new(), name: None })
 }
 

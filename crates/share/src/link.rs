@@ -56,7 +56,7 @@ pub const MAX_LINK_CHARS: usize = 32_000;
 
 /// The maximum number of moments (simulation steps) in a linked run. The page replays them all
 /// before it shows anything.
-pub const MAX_LINK_MOMENTS: u64 = 200_000;
+pub const MAX_LINK_STEPS: u64 = 200_000;
 
 /// The maximum cost of replaying a link's run. Most events cost 1, but an event that uses a lot of
 /// memory costs more.
@@ -68,26 +68,22 @@ pub enum LinkError {
     /// The fragment is not a link to a run.
     NotALink,
     /// The format version is newer than this release supports.
-    #[doc(alias = "UnsupportedVersion")]
-    FromTheFuture(u64),
+    UnsupportedVersion(u64),
     /// The end of the link is missing.
-    #[doc(alias = "Truncated")]
-    Cut,
+    Truncated,
     /// The checksum is wrong, or the link contains invalid values.
     Altered,
     /// The link is longer than [`MAX_LINK_CHARS`].
     TooLong,
-    /// The run has more than [`MAX_LINK_MOMENTS`] simulation steps.
-    #[doc(alias = "TooManySteps")]
-    TooManyMoments,
+    /// The run has more than [`MAX_LINK_STEPS`] simulation steps.
+    TooManySteps,
     /// Replaying the run costs more than [`MAX_LINK_WORK`].
     TooMuchWork,
     /// The run cannot be replayed.
     Run(RunError),
     /// One of the run's actions (recorded commands) cannot be encoded. The field is the action's
     /// number, counting from 1.
-    #[doc(alias = "Unencodable")]
-    Unsayable(usize),
+    Unencodable(usize),
 }
 
 impl LinkError {
@@ -96,23 +92,23 @@ impl LinkError {
     pub fn sentence(self) -> Sentence {
         match self {
             Self::NotALink => Sentence::of(key!("link-not-a-link")),
-            Self::FromTheFuture(version) => {
+            Self::UnsupportedVersion(version) => {
                 let versions = [("version", version.into()), ("known", VERSION.into())];
                 Sentence::with(key!("link-newer-version"), versions)
             }
-            Self::Cut => Sentence::of(key!("link-cut")),
+            Self::Truncated => Sentence::of(key!("link-cut")),
             Self::Altered => Sentence::of(key!("link-altered")),
             Self::TooLong => {
                 Sentence::with(key!("link-too-long"), [("most", MAX_LINK_CHARS.into())])
             }
-            Self::TooManyMoments => {
-                Sentence::with(key!("link-too-many-moments"), [("most", MAX_LINK_MOMENTS.into())])
+            Self::TooManySteps => {
+                Sentence::with(key!("link-too-many-moments"), [("most", MAX_LINK_STEPS.into())])
             }
             Self::TooMuchWork => Sentence::of(key!("link-too-much-work")),
             Self::Run(error) => {
                 Sentence::with(key!("link-run"), [("why", Sentence::from(error).into())])
             }
-            Self::Unsayable(number) => {
+            Self::Unencodable(number) => {
                 Sentence::with(key!("link-unencodable"), [("number", number.into())])
             }
         }
@@ -142,8 +138,8 @@ impl From<FrameError> for LinkError {
     fn from(error: FrameError) -> Self {
         match error {
             FrameError::WrongKind => Self::NotALink,
-            FrameError::Version(version) => Self::FromTheFuture(version),
-            FrameError::Truncated => Self::Cut,
+            FrameError::Version(version) => Self::UnsupportedVersion(version),
+            FrameError::Truncated => Self::Truncated,
             FrameError::Corrupt => Self::Altered,
         }
     }
@@ -193,7 +189,8 @@ pub(crate) fn to_unstamped_fragment(saved: &Saved) -> Result<String, LinkError> 
 /// Encodes everything except the attachments.
 fn body(saved: &Saved, version: u64, end: Option<&Cluster>) -> Result<ByteWriter, LinkError> {
     let mut out = ByteWriter::default();
-    codec::write_run(&mut out, &saved.run, start_support(version)).map_err(LinkError::Unsayable)?;
+    codec::write_run(&mut out, &saved.run, start_support(version))
+        .map_err(LinkError::Unencodable)?;
     codec::write_display_state(&mut out, &saved.shown);
     codec::write_bookmarks(&mut out, &saved.bookmarks);
     codec::write_name(&mut out, saved.name.as_deref());
@@ -288,8 +285,8 @@ fn start_support(version: u64) -> StartSupport {
 
 fn read(version: u64, bytes: &mut ByteReader<'_>) -> Option<(Saved, Stamp)> {
     let run = codec::read_run(bytes, start_support(version))?;
-    let shown = codec::read_display_state(bytes, run.moments)?;
-    let bookmarks = codec::read_bookmarks(bytes, run.moments)?;
+    let shown = codec::read_display_state(bytes, run.steps)?;
+    let bookmarks = codec::read_bookmarks(bytes, run.steps)?;
     let name = codec::read_name(bytes)?.map(Into::into);
     let stamp = match version {
         // A link in format version 1 may have been recorded under rules version 1 or 2.
@@ -301,7 +298,7 @@ fn read(version: u64, bytes: &mut ByteReader<'_>) -> Option<(Saved, Stamp)> {
 }
 
 fn check_length(run: &Run) -> Result<(), LinkError> {
-    if run.moments > MAX_LINK_MOMENTS { Err(LinkError::TooManyMoments) } else { Ok(()) }
+    if run.steps > MAX_LINK_STEPS { Err(LinkError::TooManySteps) } else { Ok(()) }
 }
 
 /// Checks that a link to the run would open, and returns the cluster's final state.

@@ -26,12 +26,10 @@ pub struct StoredLesson {
     /// The lesson's id, as used in URLs.
     pub slug: Rc<str>,
     /// Whether the learner has left the lesson to experiment freely.
-    #[doc(alias = "is_closed")]
-    pub shut: bool,
+    pub is_closed: bool,
     /// A checkpoint for each step that the learner took in the lesson. The last checkpoint is where
     /// the learner is now.
-    #[doc(alias = "checkpoints")]
-    pub turns: Vec<StoredCheckpoint>,
+    pub checkpoints: Vec<StoredCheckpoint>,
     /// The answers to the lesson's questions.
     pub answers: Answers,
 }
@@ -47,8 +45,7 @@ pub struct StoredCheckpoint {
     /// The branch of the timeline that was shown.
     pub branch: BranchId,
     /// The number of simulation steps (moments) that had happened.
-    #[doc(alias = "position")]
-    pub place: u64,
+    pub position: u64,
     /// The virtual time, in microseconds.
     pub at: Micros,
     /// Whether the clock was running or paused.
@@ -58,7 +55,7 @@ pub struct StoredCheckpoint {
 impl StoredLesson {
     /// Returns whether the progress is within the format's limits.
     fn is_within_limits(&self) -> bool {
-        self.turns.len() <= MAX_STEPS && self.slug.len() <= MAX_SLUG_BYTES
+        self.checkpoints.len() <= MAX_STEPS && self.slug.len() <= MAX_SLUG_BYTES
     }
 
     /// Writes the progress. If it exceeds the format's limits, records that there is no progress
@@ -66,7 +63,7 @@ impl StoredLesson {
     pub(crate) fn write(progress: Option<&Self>, out: &mut ByteWriter) {
         let progress = progress.filter(|progress| progress.is_within_limits());
         out.byte(progress.is_some().into());
-        if let Some(Self { slug, shut: is_closed, turns, answers }) = progress {
+        if let Some(Self { slug, is_closed, checkpoints: turns, answers }) = progress {
             out.bytes(slug.as_bytes());
             out.byte((*is_closed).into());
             out.number(turns.len() as u64);
@@ -88,7 +85,12 @@ impl StoredLesson {
         let turns = (0..count).map(|_| StoredCheckpoint::read(bytes)).collect::<Option<_>>()?;
         let count = if has_answers { bytes.count(MAX_ANSWERS)? } else { 0 };
         let answers = (0..count).map(|_| read_answer(bytes)).collect::<Option<_>>()?;
-        Some(Some(Self { slug, shut: is_closed, turns, answers: Answers::from_stored(answers) }))
+        Some(Some(Self {
+            slug,
+            is_closed,
+            checkpoints: turns,
+            answers: Answers::from_stored(answers),
+        }))
     }
 }
 
@@ -96,13 +98,13 @@ impl StoredLesson {
 fn write_answer(answer: &PageAnswer, out: &mut ByteWriter) {
     out.number(answer.page as u64);
     out.byte(u8::from(answer.is_repeated) | u8::from(answer.is_shown) << 1);
-    out.byte(answer.judged);
+    out.byte(answer.graded);
 }
 
 fn read_answer(bytes: &mut ByteReader<'_>) -> Option<PageAnswer> {
     let (page, flags, graded) = (bytes.count(usize::MAX)?, bytes.byte()?, bytes.byte()?);
     let (is_repeated, is_shown) = (flags & 1 != 0, flags & 2 != 0);
-    Some(PageAnswer { page, is_repeated, judged: graded, marked: None, is_shown })
+    Some(PageAnswer { page, is_repeated, graded, marked: None, is_shown })
 }
 
 impl StoredCheckpoint {
@@ -110,7 +112,7 @@ impl StoredCheckpoint {
         out.number(self.page as u64);
         out.number(self.line as u64);
         out.number(self.branch.0.into());
-        write_position(out, self.place, self.at);
+        write_position(out, self.position, self.at);
         write_mode(out, self.mode);
     }
 
@@ -119,6 +121,6 @@ impl StoredCheckpoint {
         let line = bytes.count(usize::MAX)?;
         let branch = BranchId(bytes.number()?.try_into().ok()?);
         let (position, at) = read_position(bytes, u64::MAX)?;
-        Some(Self { page, line, branch, place: position, at, mode: read_mode(bytes)? })
+        Some(Self { page, line, branch, position, at, mode: read_mode(bytes)? })
     }
 }

@@ -32,8 +32,7 @@ pub struct Saved {
 pub struct Shown {
     /// The position: the number of simulation steps (moments) that had happened. It is at most the
     /// length of the run.
-    #[doc(alias = "position")]
-    pub place: u64,
+    pub position: u64,
     /// The virtual time.
     pub at: Micros,
     /// Whether the clock was running or paused.
@@ -47,8 +46,7 @@ pub struct Shown {
 pub enum View {
     /// The main view, in which messages travel between server cards.
     #[default]
-    #[doc(alias = "Cluster")]
-    Table,
+    Cluster,
     /// A sequence diagram: one lifeline per server and one arrow per message.
     Diagram,
     /// The servers' logs, aligned by index.
@@ -57,13 +55,13 @@ pub enum View {
 
 impl View {
     /// All views. Links identify a view by its index in this array, so the order must never change.
-    pub const ALL: [Self; 3] = [Self::Table, Self::Diagram, Self::Logs];
+    pub const ALL: [Self; 3] = [Self::Cluster, Self::Diagram, Self::Logs];
 
     /// Returns the view's name in run files.
     #[must_use]
     pub fn name(self) -> &'static str {
         match self {
-            Self::Table => "table",
+            Self::Cluster => "table",
             Self::Diagram => "diagram",
             Self::Logs => "logs",
         }
@@ -85,7 +83,7 @@ pub(crate) fn truncate_name(name: &str) -> String {
 pub(crate) fn sort_bookmarks(bookmarks: Vec<Bookmark>) -> Vec<Bookmark> {
     let mut ordered: Vec<Bookmark> = Vec::new();
     for bookmark in bookmarks {
-        let found = ordered.binary_search_by_key(&bookmark.place, |other| other.place);
+        let found = ordered.binary_search_by_key(&bookmark.position, |other| other.position);
         if let Err(index) = found {
             ordered.insert(index, bookmark);
         }

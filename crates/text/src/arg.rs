@@ -11,15 +11,14 @@ pub enum Arg {
     /// A number.
     Number(u64),
     /// A string, shown as is.
-    #[doc(alias = "Text")]
-    Words(String),
+    Text(String),
 }
 
 impl Arg {
     /// Creates an argument that looks the same in every language, such as a message ID.
     #[must_use]
     pub fn of(value: impl fmt::Display) -> Self {
-        Self::Words(value.to_string())
+        Self::Text(value.to_string())
     }
 }
 
@@ -37,24 +36,24 @@ impl From<usize> for Arg {
 
 impl From<&str> for Arg {
     fn from(text: &str) -> Self {
-        Self::Words(text.to_owned())
+        Self::Text(text.to_owned())
     }
 }
 
 impl From<String> for Arg {
     fn from(text: String) -> Self {
-        Self::Words(text)
+        Self::Text(text)
     }
 }
 
 impl From<ServerId> for Arg {
     fn from(server: ServerId) -> Self {
-        Self::Words(server.to_string())
+        Self::Text(server.to_string())
     }
 }
 
 impl From<EntryId> for Arg {
     fn from(id: EntryId) -> Self {
-        Self::Words(id.to_string())
+        Self::Text(id.to_string())
     }
 }

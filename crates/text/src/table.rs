@@ -58,8 +58,7 @@ pub enum TableError {
     UnknownLanguage(String),
     /// The text with this index is malformed. If there is extra data after the last text, the index
     /// is one past that text's index.
-    #[doc(alias = "Malformed")]
-    Broken(usize),
+    Malformed(usize),
 }
 
 impl fmt::Display for TableError {
@@ -68,7 +67,7 @@ impl fmt::Display for TableError {
             Self::Format => f.write_str("not a text table in a supported format"),
             Self::Stale => f.write_str("the text table was built for another version of the page"),
             Self::UnknownLanguage(lang) => write!(f, "unsupported language {lang:?}"),
-            Self::Broken(index) => write!(f, "text {index} in the table is malformed"),
+            Self::Malformed(index) => write!(f, "text {index} in the table is malformed"),
         }
     }
 }
@@ -143,9 +142,9 @@ fn offsets(patterns: &str, start: usize, name_count: usize) -> Result<Vec<usize>
     let mut offsets = Vec::with_capacity(COUNT);
     for index in 0..COUNT {
         offsets.push(start + patterns.len() - cursor.0.len());
-        cursor.skip(name_count, MAX_DEPTH).ok_or(TableError::Broken(index))?;
+        cursor.skip(name_count, MAX_DEPTH).ok_or(TableError::Malformed(index))?;
     }
-    if cursor.0.is_empty() { Ok(offsets) } else { Err(TableError::Broken(COUNT)) }
+    if cursor.0.is_empty() { Ok(offsets) } else { Err(TableError::Malformed(COUNT)) }
 }
 
 /// A part of a pattern.
@@ -286,7 +285,7 @@ impl<'a> PatternFormatter<'a> {
         // Writing to a string cannot fail.
         match self.arg(name) {
             Some(Arg::Number(number)) => _ = write!(self.text, "{number}"),
-            Some(Arg::Words(text)) => self.text.push_str(text),
+            Some(Arg::Text(text)) => self.text.push_str(text),
             // Show a missing argument the way Fluent does.
             None => _ = write!(self.text, "{{${name}}}"),
         }
@@ -297,7 +296,7 @@ impl<'a> PatternFormatter<'a> {
         match arg {
             Arg::Number(number) if is_number => key.parse() == Ok(*number),
             Arg::Number(number) => (self.table.plural)(*number) == key,
-            Arg::Words(text) => !is_number && text == key,
+            Arg::Text(text) => !is_number && text == key,
         }
     }
 }

@@ -173,11 +173,11 @@ impl Tracer {
         let no_action = || Untraceable::NoAction(transcript::line(event).trim_start().to_string());
         // The pending line collects the effects of one server step. Any other kind of event means
         // that the step is over, so we emit the line.
-        if !matches!(event.kind, EventKind::Server(ServerEvent::Acted(..))) {
+        if !matches!(event.kind, EventKind::Server(ServerEvent::Effect(..))) {
             self.emit_pending_line(emit);
         }
         match &event.kind {
-            EventKind::Server(ServerEvent::Acted(server, acted)) => {
+            EventKind::Server(ServerEvent::Effect(server, acted)) => {
                 self.trace_effect(*server, &acted.effect, emit).ok_or_else(no_action)?;
             }
             EventKind::Network(NetworkEvent::Sent(envelope))
@@ -208,7 +208,7 @@ impl Tracer {
             }
             EventKind::Operator(OperatorEvent::Set(settings)) => check_settings(settings)?,
             EventKind::Server(ServerEvent::TimedOut(..))
-            | EventKind::Network(NetworkEvent::NoRoom(_))
+            | EventKind::Network(NetworkEvent::Overflow(_))
             | EventKind::Operator(
                 OperatorEvent::Crashed(_)
                 | OperatorEvent::Paused(_)
@@ -222,8 +222,8 @@ impl Tracer {
                 | OperatorEvent::VoteSplit(_),
             )
             | EventKind::Client(
-                ClientEvent::Asked(..)
-                | ClientEvent::SentOn(..)
+                ClientEvent::Requested(..)
+                | ClientEvent::Redirected(..)
                 | ClientEvent::NoLeaderKnown(..)
                 | ClientEvent::Answered(..)
                 | ClientEvent::Unanswered(..),

@@ -50,7 +50,7 @@ impl Shadow {
                 self.progress[follower.slot()] = TracedProgress { next_index, match_index };
             }
             // Rejecting or ignoring a message changes no state, and its delivery is already traced.
-            Effect::Refused { .. }
+            Effect::Rejected { .. }
             | Effect::Ignored {
                 reason:
                     Reason::StaleTerm { .. }
@@ -65,7 +65,7 @@ impl Shadow {
             // `raft.tla` either does not model these or treats them as part of handling a message.
             Effect::FoundLeader { .. }
             | Effect::VoteCounted { .. }
-            | Effect::RefusalCounted { .. }
+            | Effect::RejectionCounted { .. }
             | Effect::TimerStarted { .. }
             | Effect::CommitHeldBack { .. }
             | Effect::Applied { .. }

@@ -37,12 +37,12 @@ fn measure(file: &Path) -> io::Result<()> {
     run.add(piece.expect("there is a first piece"));
     let (lines, stored) = (summary.lines as f64, host::cpu_seconds());
     println!("{name}: lines: {lines}");
-    println!("{name}: violations: {}", summary.breaches);
+    println!("{name}: violations: {}", summary.violations);
     println!("{name}: read and checked, lines/s: {:.0}", lines / (checked - start));
     println!("{name}: and stored for the viewer, lines/s: {:.0}", lines / (stored - checked));
     println!("{name}: a line in the file, bytes: {:.0}", run.progress().bytes as f64 / lines);
     println!("{name}: a line in memory, bytes: {:.0}", run.progress().memory as f64 / lines);
-    println!("{name}: most states of a server: {}", summary.most_states);
+    println!("{name}: most states of a server: {}", summary.max_states);
     Ok(())
 }
 

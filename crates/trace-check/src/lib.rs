@@ -47,11 +47,11 @@ pub use self::view::change::StateChange;
 pub use self::view::compare::TraceDifference;
 pub use self::view::describe::{describe_vote, role_key};
 pub use self::view::lab_bugs::exercise_explanation;
-pub use self::view::moment::ObservedMoment;
 pub use self::view::names::short_names;
 pub use self::view::reading::{TraceChunk, TraceProgress, TraceReading};
 pub use self::view::request::ReadRequest;
 pub use self::view::run::ObservedRun;
+pub use self::view::step::ObservedStep;
 
 /// Checks a whole trace and calls `found` with the line number and details of each violation.
 ///
@@ -75,7 +75,7 @@ pub fn check_with(
 ) -> Result<TraceSummary, TraceError> {
     let files = vec![TraceFile::new("", trace)];
     let outcome =
-        check_files(reader, files, |finding, _| found(finding.breach.line, finding.breach));
+        check_files(reader, files, |finding, _| found(finding.violation.line, finding.violation));
     outcome.error.map_or(Ok(outcome.summary), |(_, error)| Err(error))
 }
 

@@ -2,7 +2,7 @@
 //! and new values, and the reason.
 
 use cluster::Node;
-use cluster::history::Moment;
+use cluster::history::RecordedStep;
 use explain::{Explanation, VariableChange};
 use text::{Texts, key};
 use yew::prelude::*;
@@ -28,8 +28,8 @@ pub(super) fn LastChange(props: &ServerProps) -> Html {
             if let Some(remark) = remark {
                 <p class="panel-reason">{ remark }</p>
             }
-            if let Some((_, moment, after)) = found {
-                { render_change(&shared, moment, after) }
+            if let Some((_, step, after)) = found {
+                { render_change(&shared, step, after) }
             }
         </section>
     }
@@ -40,23 +40,23 @@ pub(super) fn LastChange(props: &ServerProps) -> Html {
 fn last_change<'a>(
     texts: &Texts,
     ServerProps { cluster, past, server }: &'a ServerProps,
-) -> Option<(usize, &'a Moment, &'a Node)> {
+) -> Option<(usize, &'a RecordedStep, &'a Node)> {
     let mut after = cluster.node(*server)?;
-    for (steps_ago, moment) in past.iter().rev().enumerate() {
-        let before = moment.before.node(*server);
+    for (steps_ago, step) in past.iter().rev().enumerate() {
+        let before = step.before.node(*server);
         // A new setting changes the server, but none of its variables.
         if before != Some(after) && !explain::state_changes(texts, before, after).is_empty() {
-            return Some((steps_ago, moment, after));
+            return Some((steps_ago, step, after));
         }
         after = before?;
     }
     None
 }
 
-fn render_change(shared: &Shared, moment: &Moment, after: &Node) -> Html {
+fn render_change(shared: &Shared, step: &RecordedStep, after: &Node) -> Html {
     let texts = &shared.texts;
-    let before = moment.before.node(after.id());
-    let lines = explain::explain_step_with_state(texts, &moment.before, &moment.events);
+    let before = step.before.node(after.id());
+    let lines = explain::explain_step_with_state(texts, &step.before, &step.events);
     let server_lines = lines.iter().filter(|line| line.server == Some(after.id()));
     html! {
         <>

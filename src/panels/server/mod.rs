@@ -12,8 +12,8 @@ use std::collections::VecDeque;
 use std::rc::Rc;
 
 use app_state::{Action, ClusterAction, SeatAction};
-use cluster::history::Moment;
-use cluster::{Cluster, Command, Node, Refusal};
+use cluster::history::RecordedStep;
+use cluster::{Cluster, Command, Node, Rejection};
 use raft::{ServerId, ServerSet};
 use text::key;
 use yew::prelude::*;
@@ -35,7 +35,7 @@ pub(super) struct ServerFormProps {
     /// The cluster.
     pub(super) cluster: Rc<Cluster>,
     /// The recent simulation steps, oldest first.
-    pub(super) past: Rc<VecDeque<Rc<Moment>>>,
+    pub(super) past: Rc<VecDeque<Rc<RecordedStep>>>,
     /// The server to inspect.
     pub(super) server: ServerId,
     /// Whether the user is acting as this server, predicting how it responds to each event.
@@ -57,8 +57,8 @@ pub(super) fn ServerForm(props: &ServerFormProps) -> Html {
     let command_button = |name, command: Command| {
         button(name, command.clone(), Action::Cluster(ClusterAction::Execute(command)))
     };
-    let (snapshot, read, read_here) =
-        (Command::TakeSnapshot(id), Command::Read(Some(id)), Command::ReadHere(id));
+    let (snapshot, read, follower_read) =
+        (Command::TakeSnapshot(id), Command::Read(Some(id)), Command::FollowerRead(id));
     let members = cluster.members();
     let (key, new_members) = if members.contains(id) {
         (key!("server-remove"), members.without(id))
@@ -74,7 +74,7 @@ pub(super) fn ServerForm(props: &ServerFormProps) -> Html {
     let reads = html! {
         <>
             { button(shared.command_label(&read), read, Action::Cluster(ClusterAction::Read(Some(id)))) }
-            { command_button(shared.command_label(&read_here), read_here) }
+            { command_button(shared.command_label(&follower_read), follower_read) }
         </>
     };
     html! {
@@ -130,7 +130,7 @@ fn transfer_buttons(shared: &Shared, cluster: &Cluster, node: &Node) -> Html {
         let command = from.map(|from| Command::Transfer(from, to));
         let reason = match &command {
             Some(command) => check_command(shared, cluster, command),
-            None => Some(explain::rejection(&shared.texts, &Refusal::NoLeader).into()),
+            None => Some(explain::rejection(&shared.texts, &Rejection::NoLeader).into()),
         };
         let action = command.clone().map(command_action);
         let onclick = command.map_or_else(Callback::noop, |command| {

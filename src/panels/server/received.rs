@@ -3,7 +3,7 @@
 use std::collections::VecDeque;
 use std::rc::Rc;
 
-use cluster::history::Moment;
+use cluster::history::RecordedStep;
 use explain::{MessageOutcome, Received};
 use raft::ServerId;
 use text::key;
@@ -17,7 +17,7 @@ const MAX_MESSAGES: usize = 5;
 
 #[derive(Clone, PartialEq, Properties)]
 pub(super) struct ReceivedProps {
-    pub(super) past: Rc<VecDeque<Rc<Moment>>>,
+    pub(super) past: Rc<VecDeque<Rc<RecordedStep>>>,
     pub(super) server: ServerId,
 }
 
@@ -25,11 +25,9 @@ pub(super) struct ReceivedProps {
 #[component]
 pub(super) fn ReceivedMessages(props: &ReceivedProps) -> Html {
     let shared = use_shared();
-    let moments = props.past.iter().rev();
-    let messages: Vec<Received> = moments
-        .flat_map(|moment| {
-            explain::received(&shared.texts, &moment.before, &moment.events, props.server)
-        })
+    let steps = props.past.iter().rev();
+    let messages: Vec<Received> = steps
+        .flat_map(|step| explain::received(&shared.texts, &step.before, &step.events, props.server))
         .take(MAX_MESSAGES)
         .collect();
     html! {

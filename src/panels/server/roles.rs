@@ -17,7 +17,7 @@ pub(super) fn RolesDiagram(props: &ServerProps) -> Html {
     let ServerProps { ref cluster, ref past, server: id } = *props;
     let server = cluster.node(id).and_then(|node| node.server());
     let role = server.map(|server| server.role().kind());
-    let steps = past.iter().rev().map(|moment| (&*moment.before, &*moment.events));
+    let steps = past.iter().rev().map(|step| (&*step.before, &*step.events));
     let last = layout::last_transition(steps, id);
     let roles =
         Roles::new(cluster.settings().raft.pre_vote || role == Some(RoleKind::PreCandidate));

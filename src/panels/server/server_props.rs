@@ -4,7 +4,7 @@ use std::collections::VecDeque;
 use std::rc::Rc;
 
 use cluster::Cluster;
-use cluster::history::Moment;
+use cluster::history::RecordedStep;
 use raft::ServerId;
 use yew::prelude::*;
 
@@ -12,6 +12,6 @@ use yew::prelude::*;
 #[derive(Clone, PartialEq, Properties)]
 pub(super) struct ServerProps {
     pub(super) cluster: Rc<Cluster>,
-    pub(super) past: Rc<VecDeque<Rc<Moment>>>,
+    pub(super) past: Rc<VecDeque<Rc<RecordedStep>>>,
     pub(super) server: ServerId,
 }

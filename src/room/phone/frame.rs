@@ -21,7 +21,7 @@ pub(super) struct LanguageChoice(pub(super) Callback<Locale>);
 /// they do not play a server.
 pub fn lesson_seat(room: &RoomState) -> Option<(usize, ServerId)> {
     let RoomRole::Seat(seat) = room.role()? else { return None };
-    Some((seat.table.into(), ServerId::new(seat.server.into())?))
+    Some((seat.group.into(), ServerId::new(seat.server.into())?))
 }
 
 /// Returns the room's status message, if any, such as a lost connection or a rejected action.

@@ -109,7 +109,7 @@ fn PlayerScreen() -> Html {
     });
     let feedback = player.as_ref().and_then(|it| it.group.feedback(it.you));
     let correction_due = feedback
-        .filter(|it| *dismissed != Some(it.task) && !it.decisions.iter().all(Decision::is_right));
+        .filter(|it| *dismissed != Some(it.task) && !it.decisions.iter().all(Decision::is_correct));
     let shows_assignment = !*has_begun && feedback.is_none();
     let task = player
         .as_ref()

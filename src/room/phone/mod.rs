@@ -85,7 +85,7 @@ fn VoteScreen(props: &VoteScreenProps) -> Html {
     let is_correct = room
         .client()
         .filter(|client| client.room().revealed)
-        .and_then(|client| Some(own_vote(&client)? == client.room().right.as_ref()?));
+        .and_then(|client| Some(own_vote(&client)? == client.room().correct.as_ref()?));
     let is_sending = room.client().is_some_and(|client| client.pending_vote().is_some());
     let status = match is_correct {
         Some(true) => key!("seat-right"),
@@ -156,7 +156,7 @@ fn ResultScreen() -> Html {
         (title(&shared, round.game), Tally::of(own))
     });
     let others = standing.and_then(|it| client.room().participants.get(&it.player)).map(|it| {
-        let tally = Tally { right: it.right as usize, answered: it.answered as usize };
+        let tally = Tally { correct: it.correct as usize, answered: it.answered as usize };
         (shared.texts.get(key!("room-other-answers")), tally)
     });
     let scores =

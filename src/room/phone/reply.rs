@@ -30,7 +30,8 @@ pub(super) fn reply_screen(
     let (vote, poll) = (reply_vote(&client)?, client.room().poll.as_ref()?);
     let (question, names) = reply_wording(&shared.texts, &vote);
     let (chosen, is_revealed) = (own_vote(&client), client.room().revealed);
-    let right = client.room().right.as_ref().and_then(|it| names.get(usize::from(*it.first()?)));
+    let correct =
+        client.room().correct.as_ref().and_then(|it| names.get(usize::from(*it.first()?)));
     let choice = |(nth, name): (u8, &String)| {
         let vote = RoomAction::Vote { question: poll.question.clone(), chosen: [nth].into() };
         html! {
@@ -40,8 +41,9 @@ pub(super) fn reply_screen(
     let branch = state.map(|state| state.history().branch());
     let branch = branch.filter(|branch| vote.position <= branch.len());
     let before = branch.map(|branch| branch.seek(vote.position));
-    let wrong =
-        chosen.and_then(|it| names.get(usize::from(*it.first()?))).filter(|it| Some(*it) != right);
+    let wrong = chosen
+        .and_then(|it| names.get(usize::from(*it.first()?)))
+        .filter(|it| Some(*it) != correct);
     let line = |key, answer: &String| shared.texts.with(key, &[("answer", answer.clone().into())]);
     Some(html! {
         <>
@@ -51,10 +53,10 @@ pub(super) fn reply_screen(
                 if !is_revealed { <div class="phone-choices">{ for (0..).zip(&names).map(choice) }</div> }
             </div>
             <div role="status">
-                if let Some(right) = right {
+                if let Some(correct) = correct {
                     <div class={if wrong.is_some() { "phone-correction" } else { "phone-right" }}>
                         if let Some(wrong) = wrong { <p><del>{ line(key!("seat-said"), wrong) }</del></p> }
-                        <p><b>{ line(key!("room-missed-answer"), right) }</b></p>
+                        <p><b>{ line(key!("room-missed-answer"), correct) }</b></p>
                         { for before.and_then(|cluster| reasons(shared, &cluster, &vote)).unwrap_or_default() }
                         if let Some((_, rule)) = vote.topic().map(question_and_rule) { <p class="phone-label">{ prose(shared.text(rule)) }</p> }
                     </div>

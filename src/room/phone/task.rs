@@ -194,7 +194,7 @@ fn outcome(shared: &Shared, feedback: &Feedback, server: ServerId) -> Vec<Html> 
 pub(super) fn last_turn(shared: &Shared, feedback: &Feedback, server: ServerId) -> Html {
     let (lines, was_graded) = (outcome(shared, feedback, server), !feedback.decisions.is_empty());
     html! {
-        if feedback.decisions.iter().all(Decision::is_right) && (was_graded || !lines.is_empty()) {
+        if feedback.decisions.iter().all(Decision::is_correct) && (was_graded || !lines.is_empty()) {
             <div class="phone-right">
                 <p class="phone-label">
                     { shared.text(key!("game-last-turn")) }
@@ -224,14 +224,14 @@ pub(super) fn correction(
             <section class="phone-correction">
                 <h2>{ prose(shared.text(question_and_rule(topic).0)) }</h2>
                 <p><del>{ line(key!("seat-said"), &decision.given) }</del></p>
-                <p><b>{ line(key!("seat-does"), &decision.question.right) }</b></p>
+                <p><b>{ line(key!("seat-does"), &decision.question.correct) }</b></p>
                 <p>{ prose(rule_text(shared, topic, is_joint(before, server))) }</p>
             </section>
         }
     };
     html! {
         <>
-            { for feedback.decisions.iter().filter(|it| !it.is_right()).map(item) }
+            { for feedback.decisions.iter().filter(|it| !it.is_correct()).map(item) }
             if feedback.took_effect {
                 <p>{ shared.text(key!("game-took-effect")) }</p>
             } else {

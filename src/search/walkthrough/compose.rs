@@ -57,7 +57,7 @@ fn is_same(one: &Played, other: &Played) -> bool {
 /// a rule long before that makes a difference.
 fn decisions(step: &Played) -> Vec<std::mem::Discriminant<Effect>> {
     let effects = step.events.iter().filter_map(|event| match &event.kind {
-        EventKind::Server(ServerEvent::Acted(_, acted)) => Some(&acted.effect),
+        EventKind::Server(ServerEvent::Effect(_, effect)) => Some(&effect.effect),
         _ => None,
     });
     effects.map(std::mem::discriminant).collect()
@@ -74,7 +74,7 @@ fn lost_entry(failing: &Schedule) -> Option<EntryId> {
 /// Returns the step in which the leader overwrites `entry` after a schedule, if it can.
 fn overwriting_step(schedule: &Schedule, entry: EntryId) -> Option<Step> {
     let line = |command| match command {
-        Command::Deliver(id) => Instruction::Notes(MessageOp::Deliver, Selector::Number(id)),
+        Command::Deliver(id) => Instruction::Messages(MessageOp::Deliver, Selector::Number(id)),
         command => Instruction::apply(command),
     };
     let commands = overwriting_commands(&schedule.play().pop()?.after, entry)?;
@@ -102,16 +102,17 @@ fn write(
         paragraphs.push(format!("{}\nexpect violated {property}\n", Program::AFTERMATH));
     }
     if let Some((difference, restored)) = second_part {
-        let is_refused = restored.steps.len() <= difference;
+        let is_rejected = restored.steps.len() <= difference;
         let (opening, rest) = restored.steps.split_at(restored.steps.len().min(difference + 1));
         // A new cluster keeps the settings of the one before.
         let is_new = |line: &&Instruction| {
-            matches!(line, Instruction::Cluster(_)) || matches!(commands(line), [Command::Mend(_)])
+            matches!(line, Instruction::Cluster(_))
+                || matches!(commands(line), [Command::Restore(_)])
         };
         let setup = restored.setup.iter().filter(is_new).cloned();
         let opening: Step = setup.chain(opening.concat()).collect();
         paragraphs.push(paragraph(
-            Some(if is_refused { Program::RULE_REFUSES } else { RULE_ACTS }),
+            Some(if is_rejected { Program::RULE_REJECTS } else { RULE_ACTS }),
             &opening,
         ));
         paragraphs.extend(rest.iter().map(|step| paragraph(None, step)));

@@ -3,7 +3,7 @@
 use std::rc::Rc;
 
 use app_state::AppState;
-use cluster::history::Moment;
+use cluster::history::RecordedStep;
 use cluster::{
     ClientEvent, Cluster, Event, EventKind, NetworkEvent, Node, OperatorEvent, Property, Violation,
 };
@@ -88,18 +88,18 @@ fn loss(texts: &Texts, id: EntryId, cluster: &Cluster) -> String {
 pub(super) fn before_overwrite(texts: &Texts, state: &AppState, frame: Frame) -> Vec<String> {
     let line_start = state.timeline().line_start().filter(|_| frame.has_rule);
     let start = line_start.unwrap_or(state.position());
-    let moments = state.past().iter().filter(|moment| frame.is_overwrite && moment.place >= start);
+    let steps = state.past().iter().filter(|step| frame.is_overwrite && step.position >= start);
     let sentence = |event: &Event| match &event.kind {
         EventKind::Operator(OperatorEvent::Healed) => Some(texts.get(key!("walkthrough-heals"))),
         EventKind::Operator(OperatorEvent::Restarted(server) | OperatorEvent::Resumed(server)) => {
             Some(texts.with(key!("walkthrough-returns"), &[("server", (*server).into())]))
         }
-        EventKind::Client(ClientEvent::Asked(_, value)) => {
+        EventKind::Client(ClientEvent::Requested(_, value)) => {
             Some(texts.with(key!("walkthrough-writes"), &[("value", Arg::of(value))]))
         }
         _ => None,
     };
-    moments.flat_map(|moment| moment.events.iter()).filter_map(sentence).collect()
+    steps.flat_map(|step| step.events.iter()).filter_map(sentence).collect()
 }
 
 /// Says what a violation means for the users of the cluster.
@@ -156,8 +156,8 @@ fn value_of(cluster: &Cluster, id: EntryId) -> Option<String> {
 
 /// Says so if the latest step delivered a message that a newer one had overtaken.
 pub(super) fn late_message(texts: &Texts, state: &AppState) -> Option<String> {
-    let delivered = |moment: &Rc<Moment>| {
-        moment.events.iter().find_map(|event| match &event.kind {
+    let delivered = |step: &Rc<RecordedStep>| {
+        step.events.iter().find_map(|event| match &event.kind {
             EventKind::Network(NetworkEvent::Delivered(message)) => {
                 Some((message.from, message.to, message.id))
             }

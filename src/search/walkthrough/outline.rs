@@ -76,7 +76,7 @@ impl Outline {
                     frame.is_difference = true;
                     marked = Some(frame.step);
                 }
-                (Some(RULE_ACTS | Program::RULE_REFUSES), Some(step)) => {
+                (Some(RULE_ACTS | Program::RULE_REJECTS), Some(step)) => {
                     frame = Frame { step, has_rule: true, is_difference: true, ..frame };
                 }
                 _ => {}
@@ -102,7 +102,7 @@ impl Outline {
 }
 
 fn is_drop(line: &Statement) -> bool {
-    matches!(line.command, Instruction::Notes(MessageOp::Drop, _))
+    matches!(line.command, Instruction::Messages(MessageOp::Drop, _))
 }
 
 fn expected_violation(line: &Statement) -> Option<Property> {

@@ -42,7 +42,7 @@ impl Schedule {
     /// Returns the same schedule with these rules enabled, and without its expectations.
     pub(super) fn with_rules_restored(&self, rules: BrokenRules) -> Self {
         let mut restored = self.clone();
-        restored.setup.extend(rules.iter().map(|rule| Instruction::apply(Command::Mend(rule))));
+        restored.setup.extend(rules.iter().map(|rule| Instruction::apply(Command::Restore(rule))));
         for step in &mut restored.steps {
             step.retain(|line| !matches!(line, Instruction::Expect(_)));
         }
@@ -81,7 +81,7 @@ impl Schedule {
             let dropped = unused.extract_if(.., |id| waiting.contains(id));
             step.splice(
                 ..0,
-                dropped.map(|id| Instruction::Notes(MessageOp::Drop, Selector::Number(id))),
+                dropped.map(|id| Instruction::Messages(MessageOp::Drop, Selector::Number(id))),
             );
         }
         let is_same = |end: &Played| {
@@ -115,7 +115,7 @@ pub(super) fn commands(line: &Instruction) -> &[Command] {
 fn is_housekeeping(line: &Instruction) -> bool {
     use Command::{FinishWrite, Pause, Resume, SetTimer};
     line.is_setup()
-        || matches!(line, Instruction::Notes(MessageOp::Drop, _) | Instruction::Expect(_))
+        || matches!(line, Instruction::Messages(MessageOp::Drop, _) | Instruction::Expect(_))
         || matches!(commands(line), [FinishWrite(_) | Pause(_) | Resume(_) | SetTimer(..)])
 }
 

@@ -4,7 +4,7 @@
 use std::rc::Rc;
 
 use text::{Texts, key};
-use trace_check::{ObservedMoment, StateChange, TraceDifference};
+use trace_check::{ObservedStep, StateChange, TraceDifference};
 use yew::prelude::*;
 
 use super::findings::interruption;
@@ -78,12 +78,13 @@ fn ComparedTrace(props: &ComparedTraceProps) -> Html {
             if *are_both_read { run.borrow().differences_from(&other.borrow()) } else { Vec::new() }
         });
     {
-        let (seek, first) = (playback.seek.clone(), differences.first().map(|first| first.place));
+        let (seek, first) =
+            (playback.seek.clone(), differences.first().map(|first| first.position));
         use_effect_with(first, move |first| first.iter().for_each(|first| seek.emit(*first)));
     }
-    let next = differences.iter().find(|difference| difference.place > playback.at);
-    let next = next.or(differences.first()).map(|difference| difference.place);
-    let current = differences.iter().filter(|difference| difference.place == playback.at);
+    let next = differences.iter().find(|difference| difference.position > playback.at);
+    let next = next.or(differences.first()).map(|difference| difference.position);
+    let current = differences.iter().filter(|difference| difference.position == playback.at);
     let status = match differences.len() {
         _ if !are_both_read => {
             texts.with(key!("trace-reading"), &[("lines", other.borrow().len().into())])
@@ -113,15 +114,15 @@ fn ComparedTrace(props: &ComparedTraceProps) -> Html {
 /// the server's state after that step.
 fn render_difference(texts: &Texts, runs: [&SharedRun; 2], difference: &TraceDifference) -> Html {
     let descriptions = runs[0].borrow().describe_difference(&runs[1].borrow(), difference, texts);
-    let state = |(moment, _): &(Option<ObservedMoment>, String)| {
-        moment.as_ref().and_then(|moment| moment.state(&difference.server).cloned())
+    let state = |(step, _): &(Option<ObservedStep>, String)| {
+        step.as_ref().and_then(|step| step.state(&difference.server).cloned())
     };
     let states = descriptions.each_ref().map(state);
     let side = |nth: usize| {
-        let (moment, description) = &descriptions[nth];
+        let (step, description) = &descriptions[nth];
         // If the descriptions are identical, show the raw lines so that the difference is visible.
-        let raw = moment.as_ref().filter(|_| descriptions[0].1 == descriptions[1].1);
-        let title = match (moment.as_ref().map(|moment| moment.number), nth) {
+        let raw = step.as_ref().filter(|_| descriptions[0].1 == descriptions[1].1);
+        let title = match (step.as_ref().map(|step| step.number), nth) {
             (None, _) => String::new(),
             (Some(line), 0) => texts.with(key!("trace-line"), &[("line", line.into())]),
             (Some(line), _) => texts.with(key!("trace-line-there"), &[("line", line.into())]),
@@ -133,7 +134,7 @@ fn render_difference(texts: &Texts, runs: [&SharedRun; 2], difference: &TraceDif
             name: &difference.server,
             label: &difference.server,
             state,
-            is_crashed: moment.as_ref().is_some_and(|it| it.is_crashed(&it.server)),
+            is_crashed: step.as_ref().is_some_and(|it| it.is_crashed(&it.server)),
         });
         html! {
             <figure>

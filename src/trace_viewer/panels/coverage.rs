@@ -20,7 +20,7 @@ pub(crate) fn failures(texts: &Texts, run: &SharedRun, playback: &Playback) -> H
     let trace = run.borrow();
     let failures = trace.report().warnings.iter().filter(|it| it.is_test_failure());
     let final_states = || {
-        let test = trace.at(playback.at).and_then(|moment| trace.report().runs.get(moment.run));
+        let test = trace.at(playback.at).and_then(|step| trace.report().runs.get(step.run));
         test.map(|it| it.describe_final_states(texts)).unwrap_or_default()
     };
     html! {
@@ -66,7 +66,7 @@ fn warning(texts: &Texts, run: &SharedRun, playback: &Playback, warning: &TraceW
     let content = html! { <><small>{ label }</small><span>{ warning.sentence(texts) }</span></> };
     html! {
         <li data-warning={warning.kind.clone()}>
-            if let Some(position) = warning.place {
+            if let Some(position) = warning.position {
                 <button type="button" class="trace-go" onclick={playback.seek.reform(move |_| position)}>{ content }</button>
             } else {
                 <p class="trace-go">{ content }</p>
@@ -89,7 +89,7 @@ pub(crate) fn coverage(texts: &Texts, report: &TraceReport) -> Html {
         };
         html! {
             <li data-rule={rule.name} data-checked={is_checked.to_string()}>
-                { texts.get(rule.says) }
+                { texts.get(rule.description_key) }
                 if let Some((extent, needs)) = lack {
                     <small>{ texts.get(extent) }
                         // An operator cannot add fields to an application's log.

@@ -2,7 +2,7 @@
 //! recent steps.
 
 use text::{Key, Texts, key};
-use trace_check::{ObservedMoment, ObservedRun, RULES, TraceViolation};
+use trace_check::{ObservedRun, ObservedStep, RULES, TraceViolation};
 use yew::prelude::*;
 
 use super::coverage::is_failure_unexplained;
@@ -39,12 +39,12 @@ pub(crate) fn findings(
     let (violations, progress) = (run.violations(), run.progress());
     let violation = |(position, violation): &(usize, TraceViolation)| {
         let is_single_run = run.report().runs.len() == 1 && shared.file_name(0).is_none();
-        let moment = (!is_single_run).then(|| run.at(*position)).flatten();
-        let (file, run_index) = moment.map_or((0, None), |it| (it.file, Some(it.run)));
+        let step = (!is_single_run).then(|| run.at(*position)).flatten();
+        let (file, run_index) = step.map_or((0, None), |it| (it.file, Some(it.run)));
         let label = shared.line_label(texts, file, violation.line, run_index);
         line_link(playback, (*position, label), violation.sentence(texts).into())
     };
-    let more = progress.summary.breaches.saturating_sub(MAX_LISTED);
+    let more = progress.summary.violations.saturating_sub(MAX_LISTED);
     let is_checked = is_complete(run) && !run.report().is_unchecked();
     html! {
         <div class="trace-found">
@@ -70,14 +70,14 @@ pub(crate) fn findings(
 
 /// Returns whether the trace was read to its end and has at least one event.
 pub(crate) fn is_complete(run: &ObservedRun) -> bool {
-    run.progress().is_over && run.progress().mistake.is_none() && !run.is_empty()
+    run.progress().is_over && run.progress().error.is_none() && !run.is_empty()
 }
 
 /// Renders the reason why reading stopped early, if it did.
 pub(crate) fn interruption(texts: &Texts, shared: &SharedRun, status: ReadStatus) -> Html {
     let run = shared.borrow();
     let file = run.failed_file().and_then(|file| shared.file_name(file)).map(|name| name + ": ");
-    let message = match (status, &run.progress().mistake) {
+    let message = match (status, &run.progress().error) {
         (_, Some(error)) => {
             let reason = ("reason", error.reason.sentence(texts).into());
             texts.with(key!("trace-error"), &[("line", error.line.into()), reason])
@@ -93,7 +93,7 @@ pub(crate) fn interruption(texts: &Texts, shared: &SharedRun, status: ReadStatus
 /// to check a property, that property gets a question mark. So does every property in a test that
 /// fails for no known reason, because the failure may be a violation that the trace does not show.
 pub(crate) fn safety_properties(texts: &Texts, run: &ObservedRun, at: usize) -> Html {
-    let current = run.at(at).and_then(|moment| run.report().runs.get(moment.run));
+    let current = run.at(at).and_then(|step| run.report().runs.get(step.run));
     let current = current.filter(|it| !it.has_failed() || it.violations > 0);
     let property = |(name, property): (&'static str, Key)| {
         let holds =
@@ -106,7 +106,7 @@ pub(crate) fn safety_properties(texts: &Texts, run: &ObservedRun, at: usize) -> 
             true => ("?", key!("trace-property-unchecked"), "unknown"),
         };
         let description =
-            RULES.iter().find(|rule| rule.name == name).map(|rule| texts.get(rule.says));
+            RULES.iter().find(|rule| rule.name == name).map(|rule| texts.get(rule.description_key));
         html! {
             <li class="property" data-property={name} data-holds={holds} title={description}>
                 <span class="property-sign" aria-hidden="true">{ symbol }</span>{ texts.get(property) }
@@ -120,14 +120,14 @@ pub(crate) fn safety_properties(texts: &Texts, run: &ObservedRun, at: usize) -> 
 /// Renders the latest elections, rejections and commits, each with the rule that explains it.
 pub(crate) fn recent_explanations(texts: &Texts, shared: &SharedRun, playback: &Playback) -> Html {
     let run = shared.borrow();
-    let reason = |moment: &ObservedMoment| {
-        let rule = moment.rule_key().filter(|_| !playback.violations.contains(&moment.place))?;
-        let content = html! { <>{ moment.sentence(texts) }<small>{ texts.get(rule) }</small></> };
-        let label = shared.line_label(texts, moment.file, moment.number, None);
-        Some(line_link(playback, (moment.place, label), content))
+    let reason = |step: &ObservedStep| {
+        let rule = step.rule_key().filter(|_| !playback.violations.contains(&step.position))?;
+        let content = html! { <>{ step.sentence(texts) }<small>{ texts.get(rule) }</small></> };
+        let label = shared.line_label(texts, step.file, step.number, None);
+        Some(line_link(playback, (step.position, label), content))
     };
-    let moments = run.between(playback.at.saturating_sub(EXPLAINED_WINDOW)..playback.at + 1);
-    let reasons: Vec<Html> = moments.iter().rev().filter_map(reason).take(MAX_EXPLAINED).collect();
+    let steps = run.between(playback.at.saturating_sub(EXPLAINED_WINDOW)..playback.at + 1);
+    let reasons: Vec<Html> = steps.iter().rev().filter_map(reason).take(MAX_EXPLAINED).collect();
     html! {
         if !reasons.is_empty() {
             <div class="trace-found"><h3>{ texts.get(key!("explanation-title")) }</h3><ol>{ for reasons }</ol></div>

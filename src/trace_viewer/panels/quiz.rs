@@ -141,7 +141,7 @@ impl Quiz<'_> {
             });
             html! {
                 <li><button type="button" class="button" disabled={is_wrong} {onclick}>
-                    if is_wrong { { "✗ " } }{ self.texts.get(rule.says) }
+                    if is_wrong { { "✗ " } }{ self.texts.get(rule.description_key) }
                 </button></li>
             }
         };

@@ -3,7 +3,7 @@
 //! server after it.
 
 use text::{Key, Texts, key};
-use trace_check::{ObservedMoment, ObservedState, StateChange, TraceViolation};
+use trace_check::{ObservedState, ObservedStep, StateChange, TraceViolation};
 use yew::prelude::*;
 
 use crate::trace_viewer::reader::{LineSource, RawLine, SharedRun};
@@ -11,7 +11,7 @@ use crate::trace_viewer::stage::message_card::answer;
 use crate::trace_viewer::stage::server_card::ServerCard;
 
 /// Renders a line's description, with the raw line in a collapsed section.
-pub(crate) fn step(texts: &Texts, moment: &ObservedMoment, run: &SharedRun) -> Html {
+pub(crate) fn step(texts: &Texts, moment: &ObservedStep, run: &SharedRun) -> Html {
     let answer = answer(texts, moment);
     let changes = moment.changes(texts);
     let time =
@@ -36,7 +36,7 @@ pub(crate) fn step(texts: &Texts, moment: &ObservedMoment, run: &SharedRun) -> H
 /// Renders a line's violations, and the state of the line's server before and after the event.
 pub(crate) fn violation_details<'a>(
     texts: &Texts,
-    moment: &ObservedMoment,
+    step: &ObservedStep,
     violations: impl Iterator<Item = &'a TraceViolation>,
 ) -> Html {
     let reason = |violation: &TraceViolation| {
@@ -44,7 +44,7 @@ pub(crate) fn violation_details<'a>(
         html! {
             <li>
                 <b>{ violation.sentence(texts) }</b>
-                <p>{ texts.get(rule.says) }{ " " }
+                <p>{ texts.get(rule.description_key) }{ " " }
                     <span class="trace-section">{ rule.section }{ " · " }
                         <a href={format!("?lesson={}", rule.lesson)} target="_blank">{ texts.get(key!("trace-lesson")) }</a>
                     </span></p>
@@ -52,18 +52,14 @@ pub(crate) fn violation_details<'a>(
         }
     };
     let reasons: Html = violations.map(reason).collect();
-    let change = moment.change();
-    let after = moment.state(&moment.server).unwrap_or(&moment.before);
+    let change = step.change();
+    let after = step.state(&step.server).unwrap_or(&step.before);
     let card = |title: Key, state: &ObservedState, is_after: bool| {
         let card = ServerCard {
-            name: &moment.server,
-            label: &moment.server,
+            name: &step.server,
+            label: &step.server,
             state,
-            is_crashed: if is_after {
-                moment.is_crashed(&moment.server)
-            } else {
-                moment.was_crashed
-            },
+            is_crashed: if is_after { step.is_crashed(&step.server) } else { step.was_crashed },
         };
         let change = if is_after { change.clone() } else { StateChange::default() };
         html! { <figure><figcaption>{ texts.get(title) }</figcaption>{ card.render_compared(texts, &change) }</figure> }
@@ -73,7 +69,7 @@ pub(crate) fn violation_details<'a>(
             <h2>{ "✗ " }{ texts.get(key!("trace-forbidden")) }</h2>
             <ul>{ reasons }</ul>
             <div class="trace-compared">
-                { card(key!("trace-before"), &moment.before, false) }
+                { card(key!("trace-before"), &step.before, false) }
                 { card(key!("trace-after"), after, true) }
             </div>
         </div>

@@ -12,7 +12,7 @@ use gloo_events::EventListener;
 use js_sys::{Array, Uint8Array};
 use text::{Texts, key};
 use trace_check::{
-    ObservedMoment, ObservedRun, ReadRequest, SNIFF_BYTES, TraceChunk, TraceOption, TraceOptions,
+    ObservedRun, ObservedStep, ReadRequest, SNIFF_BYTES, TraceChunk, TraceOption, TraceOptions,
     decode_prefix, is_known,
 };
 use wasm_bindgen::JsCast;
@@ -234,11 +234,8 @@ pub(crate) enum LineSource {
 }
 
 impl LineSource {
-    pub(crate) fn of(moment: &ObservedMoment) -> Self {
-        moment
-            .text
-            .clone()
-            .map_or_else(|| Self::File(moment.file, moment.bytes.clone()), Self::Stored)
+    pub(crate) fn of(step: &ObservedStep) -> Self {
+        step.text.clone().map_or_else(|| Self::File(step.file, step.bytes.clone()), Self::Stored)
     }
 }
 

@@ -6,7 +6,7 @@ use std::rc::Rc;
 
 use layout::diagram::{Geometry, REACH, Sample, TraceDrawing, trace_strip};
 use text::{Key, Texts, key};
-use trace_check::{ObservedMoment, ObservedState, TraceViolation, short_names};
+use trace_check::{ObservedState, ObservedStep, TraceViolation, short_names};
 use yew::prelude::*;
 
 use super::server_card::{role_kind, role_label};
@@ -55,14 +55,14 @@ pub struct TraceDiagramProps {
     /// The names of all servers.
     pub names: Rc<Vec<String>>,
     /// The current line.
-    pub moment: Rc<ObservedMoment>,
+    pub step: Rc<ObservedStep>,
     pub playback: Playback,
 }
 
 /// Renders the diagram. It keeps the current line in view until the user scrolls.
 #[component]
 pub fn TraceDiagram(props: &TraceDiagramProps) -> Html {
-    let TraceDiagramProps { texts, names, moment, playback, .. } = props;
+    let TraceDiagramProps { texts, names, step, playback, .. } = props;
     let node = use_node_ref();
     let space = use_space(&node);
     let follows = use_state_eq(|| true);
@@ -108,7 +108,7 @@ pub fn TraceDiagram(props: &TraceDiagramProps) -> Html {
                     <div class="diagram-content" style={format!("height: {height:.0}px")} role="presentation">
                         { render_strips(props, &window, selection.focus(), geometry) }
                         <div class="trace-now" aria-hidden="true" style={format!("top: {:.0}px; height: {:.0}px",
-                            window.y(moment.place as u64), geometry.row)}></div>
+                            window.y(step.position as u64), geometry.row)}></div>
                         { for selection.tooltip_target(scroll_position.len).and_then(|target| tooltip(props, &window, target, &geometry)) }
                     </div>
                 </div>
@@ -133,8 +133,8 @@ fn lane_headers(props: &TraceDiagramProps, geometry: &Geometry, lanes: usize) ->
     let has_roles = !props.run.borrow().progress().summary.has_clocks;
     let labels = short_names(&props.names[..lanes]);
     let header = |(slot, name): (usize, &String)| {
-        let state = props.moment.state(name).unwrap_or(&unknown);
-        let role_name = role_label(&props.texts, state, props.moment.is_crashed(name));
+        let state = props.step.state(name).unwrap_or(&unknown);
+        let role_name = role_label(&props.texts, state, props.step.is_crashed(name));
         // Fall back to the role's symbol if its name does not fit.
         let has_room =
             text::display_width(&role_name) as f64 * geometry.font * 0.55 <= geometry.pitch;
@@ -203,18 +203,18 @@ fn TraceStrip(props: &TraceStripProps) -> Html {
         |rendered| {
             let (run, names, range, lookahead_end, geometry, violating_lines, texts) = rendered;
             let around = range.0.saturating_sub(LOOKBACK_ROWS) as usize..*lookahead_end as usize;
-            let moments = run.borrow().between(around);
+            let steps = run.borrow().between(around);
             let names = &names[..names.len().min(MAX_LANES)];
             let range = range.0..range.1;
             let drawing = TraceDrawing {
-                moments: &moments,
+                steps: &steps,
                 range: range.clone(),
                 names,
                 violating_lines,
                 geometry,
                 texts,
             };
-            let within = moments.iter().filter(|it| range.contains(&(it.place as u64)));
+            let within = steps.iter().filter(|it| range.contains(&(it.position as u64)));
             let sentences: Vec<AttrValue> = within.map(|it| row_label(texts, it).into()).collect();
             (AttrValue::from(trace_strip(&drawing)), sentences)
         },
@@ -245,9 +245,9 @@ fn row_id(position: u64) -> String {
 }
 
 /// Describes a trace line for screen readers.
-fn row_label(texts: &Texts, moment: &ObservedMoment) -> String {
-    let line = texts.with(key!("trace-line"), &[("line", moment.number.into())]);
-    format!("{line}: {}", moment.sentence(texts))
+fn row_label(texts: &Texts, step: &ObservedStep) -> String {
+    let line = texts.with(key!("trace-line"), &[("line", step.number.into())]);
+    format!("{line}: {}", step.sentence(texts))
 }
 
 /// Renders the tooltip for the row or arrow under the pointer.
@@ -262,12 +262,12 @@ fn tooltip(
         Target::Arrow(_, id) => id.0,
     };
     let (texts, run, row) = (&props.texts, props.run.borrow(), target.row());
-    let moment = run.at(position as usize)?;
-    let shows_violations = props.playback.violations.contains(&moment.place);
+    let step = run.at(position as usize)?;
+    let shows_violations = props.playback.violations.contains(&step.position);
     let current = run
         .violations()
         .iter()
-        .filter(|(position, _)| shows_violations && *position == moment.place);
+        .filter(|(position, _)| shows_violations && *position == step.position);
     let paragraph = |(_, violation): &(usize, TraceViolation)| {
         html! { <p class="trace-no">{ "✗ " }{ violation.sentence(texts) }</p> }
     };
@@ -278,9 +278,9 @@ fn tooltip(
     let style = format!("top: {top:.0}px; transform: translateY({shift}); --card--right: 0px");
     Some(html! {
         <div class="diagram-card" role="status" {style}>
-            <b>{ texts.with(key!("trace-line"), &[("line", moment.number.into())]) }</b>
-            <p>{ moment.sentence(texts) }</p>
-            <p>{ moment.changes(texts).join(" · ") }</p>
+            <b>{ texts.with(key!("trace-line"), &[("line", step.number.into())]) }</b>
+            <p>{ step.sentence(texts) }</p>
+            <p>{ step.changes(texts).join(" · ") }</p>
             { for current.map(paragraph) }
         </div>
     })

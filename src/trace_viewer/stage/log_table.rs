@@ -5,7 +5,7 @@ use std::rc::Rc;
 
 use layout::Column;
 use text::{Texts, key};
-use trace_check::{ObservedLog, ObservedMoment, ObservedState, short_names};
+use trace_check::{ObservedLog, ObservedState, ObservedStep, short_names};
 use yew::prelude::*;
 
 use crate::logs::table::{cell, gap, table};
@@ -23,7 +23,7 @@ const CELL_REM: f64 = 2.6;
 pub(crate) struct TraceLogsProps {
     pub(crate) texts: Rc<Texts>,
     pub(crate) names: Rc<Vec<String>>,
-    pub(crate) moment: Rc<ObservedMoment>,
+    pub(crate) step: Rc<ObservedStep>,
     /// The index of the entry that the current violation is about, if any.
     pub(crate) entry: Option<u64>,
 }
@@ -32,12 +32,12 @@ pub(crate) struct TraceLogsProps {
 /// `entry`. If `entry` is `None`, it shows the end of the longest log.
 #[component]
 pub(crate) fn TraceLogs(props: &TraceLogsProps) -> Html {
-    let TraceLogsProps { texts, names, moment, entry } = props;
+    let TraceLogsProps { texts, names, step, entry } = props;
     let node = use_node_ref();
     let space = use_space(&node);
     let chosen = use_state_eq(|| None::<(Option<u64>, u64)>);
     let capacity = ((space.width / space.rem - FIXED_REM) / CELL_REM).max(3.0) as u64;
-    let logs = names.iter().filter_map(|name| moment.state(name)?.log.as_deref());
+    let logs = names.iter().filter_map(|name| step.state(name)?.log.as_deref());
     let count = logs.map(ObservedLog::last_index).max().unwrap_or_default();
     let count = count.max(entry.unwrap_or_default().min(count + capacity));
     // If the user has paged through the table, keep that position until another entry is
@@ -66,10 +66,10 @@ pub(crate) fn TraceLogs(props: &TraceLogsProps) -> Html {
 
 /// Renders one server's row, which shows the term of each entry and the commit index.
 fn row(props: &TraceLogsProps, name: &str, label: &str, indexes: &[u64]) -> Html {
-    let TraceLogsProps { moment, entry, .. } = props;
+    let TraceLogsProps { step, entry, .. } = props;
     let unknown = ObservedState::default();
-    let state = moment.state(name).unwrap_or(&unknown);
-    let appended = (moment.server == name).then(|| moment.change().written).flatten();
+    let state = step.state(name).unwrap_or(&unknown);
+    let appended = (step.server == name).then(|| step.change().written).flatten();
     let render = |&index: &u64| {
         let term = state.log.as_ref().and_then(|log| log.term_at(index));
         let content = log_entry(state, index, appended.as_ref());
@@ -77,7 +77,7 @@ fn row(props: &TraceLogsProps, name: &str, label: &str, indexes: &[u64]) -> Html
         cell(index, term.map(|term| term.to_string()), html! { <div {class}>{ content }</div> })
     };
     html! {
-        <tr data-log-row={name.to_owned()} class={moment.is_crashed(name).then_some("crashed")}>
+        <tr data-log-row={name.to_owned()} class={step.is_crashed(name).then_some("crashed")}>
             <th scope="row" class="log-name" title={name.to_owned()}><b>{ label }</b></th>
             { indexes.iter().map(render).collect::<Html>() }
             <td class="log-extra">{ state.commit.map_or_else(|| "?".to_owned(), |it| it.to_string()) }</td>

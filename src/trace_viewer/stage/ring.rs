@@ -6,7 +6,7 @@ use std::rc::Rc;
 use layout::Layout;
 use raft::{MAX_SERVERS, ServerId};
 use text::Texts;
-use trace_check::{ObservedMoment, ObservedState, short_names};
+use trace_check::{ObservedState, ObservedStep, short_names};
 use yew::prelude::*;
 
 use super::server_card::ServerCard;
@@ -23,14 +23,14 @@ pub(crate) struct TraceStageProps {
     pub(crate) texts: Rc<Texts>,
     /// The names of all servers in the trace.
     pub(crate) names: Rc<Vec<String>>,
-    pub(crate) moment: Rc<ObservedMoment>,
+    pub(crate) step: Rc<ObservedStep>,
 }
 
 /// Renders the stage. If the cluster has more servers than the simulator supports, they are laid
 /// out in rows and no arrow is drawn.
 #[component]
 pub(crate) fn TraceStage(props: &TraceStageProps) -> Html {
-    let TraceStageProps { texts, names, moment } = props;
+    let TraceStageProps { texts, names, step } = props;
     let node = use_node_ref();
     let space = use_space(&node);
     let layout = use_memo((space, names.len()), |&(space, servers)| {
@@ -42,13 +42,13 @@ pub(crate) fn TraceStage(props: &TraceStageProps) -> Html {
         let card = ServerCard {
             name,
             label: &labels[nth],
-            state: moment.state(name).unwrap_or(&unknown),
-            is_crashed: moment.is_crashed(name),
+            state: step.state(name).unwrap_or(&unknown),
+            is_crashed: step.is_crashed(name),
         };
-        card.render(texts, layout.map(|it| position(&it.cards[nth])), *name == moment.server)
+        card.render(texts, layout.map(|it| position(&it.cards[nth])), *name == step.server)
     };
     let id = |name: &str| ServerId::new(names.iter().position(|it| it == name)? + 1);
-    let lane = moment.message().zip(layout).and_then(|(message, layout)| {
+    let lane = step.message().zip(layout).and_then(|(message, layout)| {
         Some((message, layout, layout.lane(id(&message.from)?, id(&message.to)?)))
     });
     let arrow = lane.map(|(message, layout, lane)| {
@@ -59,7 +59,7 @@ pub(crate) fn TraceStage(props: &TraceStageProps) -> Html {
     html! {
         <div class={classes!("stage", "trace-stage", class)} ref={node}
             style={layout.map(|it| format!("font-size: {:.2}px", it.em))}
-            tabindex="0" role="group" aria-label={moment.sentence(texts)}>
+            tabindex="0" role="group" aria-label={step.sentence(texts)}>
             if let Some(layout) = layout { <svg class="stage-layer" aria-hidden="true">{ links(layout) }{ arrow }</svg> }
             { names.iter().enumerate().map(card).collect::<Html>() }
         </div>

@@ -27,11 +27,11 @@ fn is_explained(page: &Page) -> bool {
 }
 
 /// Picks every correct choice, or every wrong one, of the question on a one-based page.
-fn choose(page: &Page, slug: &str, number: usize, is_right: bool) {
+fn choose(page: &Page, slug: &str, number: usize, is_correct: bool) {
     let lesson = lesson(slug);
     let choices = lesson.pages[number - 1].choices();
     for (key, nth) in (1..).zip(lesson.choice_order(number - 1)) {
-        if choices[nth].is_right == is_right {
+        if choices[nth].is_correct == is_correct {
             page.press(&[&format!("{key}")]);
         }
     }
@@ -102,7 +102,7 @@ fn finishing_the_task_plays_the_rest_of_the_page_and_shows_the_explanation() {
 fn a_digit_key_picks_the_choice_with_that_number() {
     let terms = lesson("terms");
     let (order, choices) = (terms.choice_order(3), terms.pages[3].choices());
-    let position = order.iter().position(|&nth| choices[nth].is_right).expect("one is correct");
+    let position = order.iter().position(|&nth| choices[nth].is_correct).expect("one is correct");
     for lang in ["en", "zh"] {
         let page =
             Page::open_with(LAPTOP, REDUCED_MOTION, &format!("lang={lang}&lesson=terms&page=4"));

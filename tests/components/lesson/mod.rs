@@ -113,14 +113,14 @@ fn answers_are_explained_and_first_tries_are_counted() {
     let feedback = format!("{} Not yet.", en!("lesson-choice-wrong"));
     assert_eq!(wrong.plain_text(".choices .wrong p"), feedback);
     assert!(!wrong.has(".choices .right"));
-    let right = question_page(&[LessonAction::Choose(0), LessonAction::Choose(1)]);
+    let correct = question_page(&[LessonAction::Choose(0), LessonAction::Choose(1)]);
     let feedback = format!("{} Nobody has asked for votes.", en!("lesson-choice-right"));
-    assert_eq!(right.plain_text(".choices .right p"), feedback);
+    assert_eq!(correct.plain_text(".choices .right p"), feedback);
     assert_eq!(
-        right.plain_text(".lesson-cleared"),
+        correct.plain_text(".lesson-cleared"),
         en!("lesson-first-tries", right = 0_u64, count = 1_u64)
     );
-    assert_eq!(navigation_buttons(&right).last().map(String::as_str), Some(en!("lesson-repeat")));
+    assert_eq!(navigation_buttons(&correct).last().map(String::as_str), Some(en!("lesson-repeat")));
 }
 
 #[test]
@@ -133,8 +133,8 @@ fn a_prediction_holds_back_its_task_and_a_revealed_answer_is_not_praised() {
     assert_eq!(rendered.plain_text(".lesson-cleared"), en!("lesson-predict"));
 
     let timeout = Action::Cluster(ClusterAction::Execute(Command::Timeout(s(1))));
-    let acted = render(&apply(open.clone(), [timeout]));
-    assert_eq!(acted.plain_text(".lesson-cleared"), en!("lesson-seen"));
+    let effect = render(&apply(open.clone(), [timeout]));
+    assert_eq!(effect.plain_text(".lesson-cleared"), en!("lesson-seen"));
 
     let revealed = render(&apply(open, [Action::Lesson(LessonAction::Forward)]));
     let feedback = format!("{} It needs votes.", en!("lesson-choice-shown"));

@@ -68,7 +68,7 @@ mod native {
         let (spent_ms, progress) = (start.elapsed().as_secs_f64() * 1e3, search.progress());
         let name = format!("{}, {servers} servers", rule.name());
         if let Outcome::Found(found) = outcome {
-            print_line(&format!("{name}, actions: {}", found.acts.len()));
+            print_line(&format!("{name}, actions: {}", found.actions.len()));
             print_line(&format!("{name}, events: {}", found.events.len()));
         }
         print_line(&format!("{name}, states: {}", progress.states));
@@ -115,12 +115,12 @@ mod native {
     fn our_states(terms: u8) -> u64 {
         let bounds = Bounds { terms, requests: REQUESTS, ..Bounds::default() };
         let model = Model {
-            grain: Granularity::SingleEvents,
+            granularity: Granularity::SingleEvents,
             bounds,
             ..Model::for_rules(BrokenRules::default(), SERVERS)
         };
         let mut search = Search::new(model).expect("the model is valid");
-        assert!(matches!(search.advance(u64::MAX), Some(Outcome::Nothing(_))));
+        assert!(matches!(search.advance(u64::MAX), Some(Outcome::Exhausted(_))));
         search.progress().generated
     }
 

@@ -6,7 +6,7 @@
 use std::rc::Rc;
 
 use cluster::{
-    Cluster, Command, Envelope, EnvelopeId, Event, EventKind, NetworkEvent, Refusal, ServerEvent,
+    Cluster, Command, Envelope, EnvelopeId, Event, EventKind, NetworkEvent, Rejection, ServerEvent,
     Settings,
 };
 use raft::{
@@ -63,7 +63,7 @@ impl TestCluster {
 
     /// Asserts that a command is rejected for this reason and changes nothing.
     #[track_caller]
-    pub fn assert_rejected(&mut self, command: Command, rejection: Refusal) {
+    pub fn assert_rejected(&mut self, command: Command, rejection: Rejection) {
         let before = self.cluster.clone();
         let events = self.events.len();
         assert_eq!(self.cluster.apply(&command, &mut self.events), Err(rejection), "{command:?}");

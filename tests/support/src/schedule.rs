@@ -53,7 +53,7 @@ pub enum RandomAction {
     /// Sends a read to a server, which need not be the leader.
     ReadFrom(usize),
     /// Sends a read to a server, which serves the read itself even if it is a follower.
-    ReadHere(usize),
+    FollowerRead(usize),
     /// Adds a voter. This can be a new server or an existing server that is not yet a voter.
     Add(usize),
     /// Removes a voter.
@@ -139,7 +139,7 @@ pub fn concurrent_reads(actions: std::ops::Range<usize>) -> impl Strategy<Value 
         4 => Just(RandomAction::Request),
         2 => Just(RandomAction::Read),
         4 => number().prop_map(RandomAction::ReadFrom),
-        6 => number().prop_map(RandomAction::ReadHere),
+        6 => number().prop_map(RandomAction::FollowerRead),
         6 => (0..60_000_u64).prop_map(RandomAction::Run),
         2 => (200_000..500_000_u64).prop_map(RandomAction::Run),
         1 => Just(RandomAction::CrashLeader),
@@ -305,7 +305,7 @@ pub fn all_features(actions: std::ops::Range<usize>) -> impl Strategy<Value = Sc
         2 => Just(RandomAction::DropAll),
         1 => (number(), prop::option::of(Just((20_000, 40_000))))
             .prop_map(|(server, latency)| RandomAction::DiskOf(server, latency)),
-        1 => number().prop_map(RandomAction::ReadHere),
+        1 => number().prop_map(RandomAction::FollowerRead),
         1 => number().prop_map(RandomAction::FailWrite),
         2 => number().prop_map(RandomAction::Restart),
         2 => Just(RandomAction::Heal),
@@ -453,7 +453,7 @@ impl RandomAction {
             self,
             Self::Read
                 | Self::ReadFrom(_)
-                | Self::ReadHere(_)
+                | Self::FollowerRead(_)
                 | Self::Add(_)
                 | Self::Remove(_)
                 | Self::Members(_)
@@ -573,7 +573,7 @@ impl RandomAction {
             }
             Self::Read => Command::Read(None),
             Self::ReadFrom(number) => Command::Read(Some(server(number))),
-            Self::ReadHere(number) => Command::ReadHere(server(number)),
+            Self::FollowerRead(number) => Command::FollowerRead(server(number)),
             Self::Add(number) => {
                 let new = server_to_add(cluster, number)?;
                 Command::ChangeMembers(members(cluster).union(ServerSet::from_iter([new])))

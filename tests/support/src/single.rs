@@ -139,7 +139,7 @@ impl TestServer {
                 candidate.retry_at
             }
             (Timer::CheckQuorum, Role::Leader(leader)) => {
-                leader.quorum_watch.map(|watch| watch.looks_at)
+                leader.quorum_watch.map(|watch| watch.check_at)
             }
             (Timer::Transfer, Role::Leader(leader)) => {
                 leader.transfer.map(|transfer| transfer.ends_at)

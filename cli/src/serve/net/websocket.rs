@@ -16,7 +16,7 @@ use hyper_util::rt::TokioIo;
 use room::limits::MAX_MESSAGE_BYTES;
 use room::{
     FromHost, HEARTBEAT, HEARTBEAT_INTERVAL_MS, HEARTBEAT_QUERY, HostError, JOURNAL_QUERY, Outage,
-    PageId, RoomRefusal, ToHost,
+    PageId, RoomRejection, ToHost,
 };
 use tokio::io::{self, AsyncWriteExt};
 use tokio::sync::mpsc;
@@ -163,7 +163,7 @@ impl Connection {
     async fn reject(&mut self, error: &Error) -> anyhow::Result<Option<CloseFrame>> {
         let (reply, frame) = match error {
             Error::Capacity(_) => (
-                HostError::Refused(RoomRefusal::TooLong),
+                HostError::Rejected(RoomRejection::TooLong),
                 close_frame(CloseCode::Size, "message too long"),
             ),
             Error::Utf8(_) => {
@@ -171,7 +171,7 @@ impl Connection {
             }
             _ => return Ok(None),
         };
-        self.send_text(&serde_json::to_string(&FromHost::Trouble(reply))?).await?;
+        self.send_text(&serde_json::to_string(&FromHost::Error(reply))?).await?;
         Ok(Some(frame))
     }
 

@@ -97,7 +97,7 @@ impl FileStore {
         let database = self.database.take().context("the store is closed")?;
         let write = |database: &Database| write_records(database, records);
         self.database = Some(self.access("write to", database, write)?);
-        self.needs_erase |= records.iter().any(|record| matches!(record, StoreOp::Gone { .. }));
+        self.needs_erase |= records.iter().any(|record| matches!(record, StoreOp::Delete { .. }));
         Ok(())
     }
 
@@ -249,7 +249,7 @@ fn write_records(database: &Database, records: &[StoreOp]) -> Result<(), redb::E
                     continue;
                 }
                 StoreOp::Room { text, .. } => drop(rooms.insert(code, &**text)?),
-                StoreOp::Gone { .. } => {
+                StoreOp::Delete { .. } => {
                     rooms.remove(code)?;
                     transaction.open_table(META)?.insert(NEEDS_ERASE_KEY, 1)?;
                 }

@@ -45,7 +45,7 @@ impl Session {
         self.now_ms += 1_000;
         let (now_ms, page, from) = (self.now_ms, PageId(page), Ipv4Addr::LOCALHOST.into());
         let message = ToHost::read(&message.to_string());
-        self.host.handle(PageMessage { now_ms, page, from, message, chance: 1 });
+        self.host.handle(PageMessage { now_ms, page, from, message, entropy: 1 });
         self.host.tick(now_ms);
         self.host.take_unsaved();
         self.host.flush(&mut self.sent);
@@ -59,17 +59,17 @@ impl Session {
     }
 
     /// Submits an action, and returns whether the host accepted it.
-    fn submit(&mut self, page: u64, act: &Value) -> bool {
+    fn submit(&mut self, page: u64, action: &Value) -> bool {
         let id = self.now_ms;
-        self.send(page, &json!({ "do": { "id": id, "act": act } }));
+        self.send(page, &json!({ "do": { "id": id, "act": action } }));
         self.sent.0.iter().any(|message| message["accepted"]["id"] == id)
     }
 
     fn perform(&mut self, actions: impl IntoIterator<Item = (u64, Value)>) {
-        for (page, act) in actions {
+        for (page, action) in actions {
             assert!(
-                self.submit(page, &act),
-                "{act} is no longer accepted: {:?}",
+                self.submit(page, &action),
+                "{action} is no longer accepted: {:?}",
                 self.sent.0.last()
             );
         }
@@ -120,7 +120,7 @@ fn workshop() -> Vec<(u64, Value)> {
 
 /// Returns every message that the host sends during a session with every kind of action.
 pub fn host_messages() -> Vec<Value> {
-    let host = RoomHost::new(HostConfig { address: "http://laptop/".into(), kept_hours: 24 });
+    let host = RoomHost::new(HostConfig { address: "http://laptop/".into(), retention_hours: 24 });
     let mut session = Session { host, sent: Sent::default(), now_ms: 0 };
     session.send(PRESENTER, &json!({ "open": { "version": 1, "token": token(PRESENTER) } }));
     session.enter(ANNA, ANNA, None);

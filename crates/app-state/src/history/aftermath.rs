@@ -6,7 +6,7 @@
 
 use std::rc::Rc;
 
-use cluster::history::Moment;
+use cluster::history::RecordedStep;
 use cluster::{Cluster, Command, Event, EventKind, Node, ServerEvent, Violation};
 use diagnosis::{Report, message_of};
 use raft::{Effect, EntryId, Log, Server, Value};
@@ -85,11 +85,11 @@ impl Timeline {
 
     /// Returns the cluster at the current position of the run, without an aftermath.
     pub(crate) fn recorded_cluster(&self) -> &Rc<Cluster> {
-        self.moments_from(self.position).next().map_or(&self.cluster, |first| &first.before)
+        self.steps_from(self.position).next().map_or(&self.cluster, |first| &first.before)
     }
 
-    fn moments_from(&self, position: u64) -> impl Iterator<Item = &Rc<Moment>> {
-        self.past.range(self.past.partition_point(|moment| moment.place < position)..)
+    fn steps_from(&self, position: u64) -> impl Iterator<Item = &Rc<RecordedStep>> {
+        self.past.range(self.past.partition_point(|step| step.position < position)..)
     }
 
     /// Reports on a walkthrough's step from the delivery that first truncates a log, if it has one.
@@ -100,36 +100,36 @@ impl Timeline {
             None => self.line_start().filter(|_| self.follows_walkthrough())?,
         };
         let is_truncation = |event: &Event| {
-            matches!(&event.kind, EventKind::Server(ServerEvent::Acted(_, step))
+            matches!(&event.kind, EventKind::Server(ServerEvent::Effect(_, step))
                 if matches!(step.effect, Effect::Truncated { .. }))
         };
-        let moments = self.moments_from(start);
-        let moments = moments.skip_while(|moment| !moment.events.iter().any(is_truncation));
-        let moments: Vec<_> = moments.cloned().collect();
-        let are_deliveries = moments.iter().all(|moment| message_of(moment).is_some());
-        are_deliveries.then(|| Report::of_batch(&moments, &self.cluster))?
+        let steps = self.steps_from(start);
+        let steps = steps.skip_while(|moment| !moment.events.iter().any(is_truncation));
+        let steps: Vec<_> = steps.cloned().collect();
+        let are_deliveries = steps.iter().all(|moment| message_of(moment).is_some());
+        are_deliveries.then(|| Report::of_batch(&steps, &self.cluster))?
     }
 
     /// Adds the aftermath to the cluster and the cached moments, if the walkthrough has reached it.
     pub(crate) fn show_aftermath(&mut self) {
         let entry = self.overwritten_entry();
         let commands = entry.and_then(|entry| overwriting_commands(&self.cluster, entry));
-        for (place, command) in (self.position..).zip(commands.unwrap_or_default()) {
+        for (position, command) in (self.position..).zip(commands.unwrap_or_default()) {
             let (mut after, mut events) = (Cluster::clone(&self.cluster), Vec::new());
             // The same commands have just succeeded on a copy.
             let _ = after.apply_unchecked(&command, &mut events);
             let before = std::mem::replace(&mut self.cluster, Rc::new(after));
-            let moment = Moment { place, before, events: events.into() };
-            Rc::make_mut(&mut self.past).push_back(Rc::new(moment));
+            let step = RecordedStep { position, before, events: events.into() };
+            Rc::make_mut(&mut self.past).push_back(Rc::new(step));
         }
     }
 
     /// Reverses [`Self::show_aftermath`], so that an action sees only the recorded run.
     pub(crate) fn hide_aftermath(&mut self) {
-        while self.latest().is_some_and(|moment| moment.place >= self.position)
-            && let Some(moment) = Rc::make_mut(&mut self.past).pop_back()
+        while self.latest().is_some_and(|step| step.position >= self.position)
+            && let Some(step) = Rc::make_mut(&mut self.past).pop_back()
         {
-            self.cluster = moment.before.clone();
+            self.cluster = step.before.clone();
         }
     }
 

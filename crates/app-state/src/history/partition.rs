@@ -2,7 +2,7 @@
 
 use std::cmp::Reverse;
 
-use cluster::{Cluster, Command, Node, Refusal, Settings};
+use cluster::{Cluster, Command, Node, Rejection, Settings};
 use diagnosis::Side;
 use raft::{BrokenRules, ServerId, ServerSet, is_up_to_date};
 
@@ -30,9 +30,9 @@ impl Preset {
     pub fn sides(self, cluster: &Cluster) -> Result<Vec<ServerSet>, Notice> {
         let servers = cluster.servers();
         let side = match self {
-            _ if servers.len() == 1 => return Err(Notice::Rejected(Refusal::OneSideOnly)),
+            _ if servers.len() == 1 => return Err(Notice::Rejected(Rejection::OneSideOnly)),
             Self::Halves => half(cluster),
-            _ if cluster.leader().is_none() => return Err(Notice::Rejected(Refusal::NoLeader)),
+            _ if cluster.leader().is_none() => return Err(Notice::Rejected(Rejection::NoLeader)),
             Self::LeaderAlone => from_leader(cluster).take(1).collect(),
             Self::LeaderInMinority => {
                 minority(cluster).ok_or(Notice::Unattainable(Unattainable::NoOtherMajority))?

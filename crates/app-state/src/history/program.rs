@@ -33,7 +33,7 @@ impl Program {
 
     /// The comment above a walkthrough's second part if the restored rule refuses that step, so that
     /// the paragraph ends before it.
-    pub const RULE_REFUSES: &str =
+    pub const RULE_REJECTS: &str =
         "# The same schedule with the rule, which refuses the next step.";
 
     /// The comment above a walkthrough's step that runs no command, and shows the aftermath of the
@@ -79,10 +79,10 @@ impl Program {
     }
 
     /// Returns the line of a walkthrough's first part that the restored rule refuses at this point.
-    pub(super) fn refused_line(&self) -> Option<&Instruction> {
+    pub(super) fn rejected_line(&self) -> Option<&Instruction> {
         let mut paragraphs =
             self.lines[..self.lines_run].chunk_by(|line, next| line.number + 1 == next.number);
-        paragraphs.next_back().filter(|latest| self.has_comment(&latest[0], Self::RULE_REFUSES))?;
+        paragraphs.next_back().filter(|latest| self.has_comment(&latest[0], Self::RULE_REJECTS))?;
         let marked = paragraphs.find(|lines| self.has_comment(&lines[0], Self::RULE_WOULD_ACT))?;
         let mut instructions = marked.iter().map(|line| &line.command);
         instructions.rfind(|instruction| !matches!(instruction, Instruction::Expect(_)))
@@ -165,12 +165,11 @@ impl Program {
     /// preceded by the fault rate if there is one.
     pub(super) fn remaining(&self) -> impl Iterator<Item = &Instruction> {
         let (done, rest) = self.lines.split_at(self.lines_run);
+        let rate = done.iter().rev().map(|line| &line.command).find(|command| {
+            matches!(command, Instruction::InjectFaults(_) | Instruction::Cluster(_))
+        });
         let rate =
-            done.iter().rev().map(|line| &line.command).find(|command| {
-                matches!(command, Instruction::Trouble(_) | Instruction::Cluster(_))
-            });
-        let rate =
-            rate.filter(|it| matches!(it, Instruction::Trouble(Some(_))) && !rest.is_empty());
+            rate.filter(|it| matches!(it, Instruction::InjectFaults(Some(_))) && !rest.is_empty());
         rate.into_iter().chain(rest.iter().map(|line| &line.command))
     }
 
@@ -198,7 +197,7 @@ impl Program {
         for line in &self.lines[..self.lines_run] {
             let command = match &line.command {
                 Instruction::Run(_) => &Instruction::Run(0),
-                command @ Instruction::Trouble(_) => command,
+                command @ Instruction::InjectFaults(_) => command,
                 command if command.is_setup() => command,
                 _ => continue,
             };
@@ -255,10 +254,11 @@ impl Program {
     #[must_use]
     pub fn next_delivery(&self, cluster: &Cluster) -> Option<EnvelopeId> {
         let is_cleanup = |line: &&Statement| {
-            self.is_walkthrough() && matches!(line.command, Instruction::Notes(MessageOp::Drop, _))
+            self.is_walkthrough()
+                && matches!(line.command, Instruction::Messages(MessageOp::Drop, _))
         };
         let line = self.next_paragraph().iter().find(|line| !is_cleanup(line))?;
-        let Instruction::Notes(MessageOp::Deliver, selector) = &line.command else {
+        let Instruction::Messages(MessageOp::Deliver, selector) = &line.command else {
             return None;
         };
         let mut runner = Runner::new();
@@ -271,7 +271,7 @@ impl Program {
 }
 
 fn is_setup(command: &Instruction) -> bool {
-    let is_rule = |command: &Command| matches!(command, Command::Break(_) | Command::Mend(_));
+    let is_rule = |command: &Command| matches!(command, Command::Break(_) | Command::Restore(_));
     command.is_setup()
         || matches!(command, Instruction::Apply { commands, .. } if commands.iter().all(is_rule))
 }

@@ -5,7 +5,7 @@ use std::fmt::Write;
 use std::mem;
 use std::rc::Rc;
 
-use cluster::history::{BranchId, Moment};
+use cluster::history::{BranchId, RecordedStep};
 use cluster::{Cluster, Command, Mode};
 use script::{Error, Instruction, MAX_RUN_US};
 use share::AttachedScript;
@@ -16,7 +16,7 @@ use super::time::{at_time, in_mode};
 use super::timeline::Timeline;
 
 /// What the timeline shows, without the history.
-pub(crate) struct SavedPosition(Rc<Cluster>, u64, Rc<VecDeque<Rc<Moment>>>);
+pub(crate) struct SavedPosition(Rc<Cluster>, u64, Rc<VecDeque<Rc<RecordedStep>>>);
 
 impl Timeline {
     /// Returns the script lines that continue from the last moment of the current branch. The text
@@ -91,8 +91,8 @@ impl Timeline {
     /// screen, which a script changes between moments.
     pub(crate) fn scripted_next(&self) -> Option<(Cluster, Command)> {
         let branch = self.history.branch();
-        let from_last_moment = || branch.follow(self.position, &branch.seek(self.position));
-        (!self.is_at_end()).then(|| self.recorded_next().or_else(from_last_moment))?
+        let from_last_step = || branch.follow(self.position, &branch.seek(self.position));
+        (!self.is_at_end()).then(|| self.recorded_next().or_else(from_last_step))?
     }
 
     /// Returns whether the recording can be followed by letting the clock run from here.

@@ -3,7 +3,7 @@
 
 use std::rc::Rc;
 
-use cluster::history::Moment;
+use cluster::history::RecordedStep;
 use cluster::{Cluster, Mode};
 use diagnosis::{
     OutcomeKind, Report, Summary, features_heartbeat, is_routine_step, message_of,
@@ -20,27 +20,27 @@ impl Timeline {
     /// sides of a command, a series of deliveries, a held message and a script's line.
     #[must_use]
     pub fn is_at_stop(&self) -> bool {
-        let Some(moment) = self.latest() else { return true };
+        let Some(step) = self.latest() else { return true };
         let branch = self.history.branch();
         // A saved run has no batches, so Deliver all becomes a series of single deliveries.
         let is_in_series =
-            self.is_single_delivery(moment.place) && self.is_single_delivery(self.position);
-        let is_manual = |place: u64| {
-            (branch.is_command(place) && !is_in_series)
-                || branch.mode_at(place + 1) == Mode::Hold
-                || self.is_scripted(place)
+            self.is_single_delivery(step.position) && self.is_single_delivery(self.position);
+        let is_manual = |position: u64| {
+            (branch.is_command(position) && !is_in_series)
+                || branch.mode_at(position + 1) == Mode::Hold
+                || self.is_scripted(position)
         };
-        is_manual(moment.place)
+        is_manual(step.position)
             || is_manual(self.position)
             || self.has_unrecorded_mode()
             || self.program().is_some_and(|program| program.next_line().is_some())
-            || !is_routine_step(moment, &self.cluster)
-            || features_heartbeat(moment)
+            || !is_routine_step(step, &self.cluster)
+            || features_heartbeat(step)
     }
 
     /// Returns what the narration says after `step`, the latest step or batch.
     pub(crate) fn narrated(&self, step: &Rc<Report>, is_in_lesson: bool) -> Rc<Report> {
-        if starts_idle_round(&step.moment) {
+        if starts_idle_round(&step.step) {
             // Each round of heartbeats is a chance to say what is stuck.
             let summarize = if is_in_lesson { Summary::in_lesson } else { Summary::of };
             let outlook = summarize(&self.cluster).outlook;
@@ -59,16 +59,16 @@ impl Timeline {
     /// conclusion, or any report if a lesson's step ends with a routine reply.
     fn kept_report(&self, step: &Report, is_in_lesson: bool) -> Option<Report> {
         let is_reply =
-            message_of(&step.moment).is_some_and(|message| message.message.kind().is_reply());
+            message_of(&step.step).is_some_and(|message| message.message.kind().is_reply());
         if is_in_lesson && is_reply {
             return self.report_before(step, |moment, after| self.is_news(moment, after));
         }
         let is_picked =
-            step.moments.len() == 1 && self.history.branch().is_command(step.moment.place);
+            step.steps.len() == 1 && self.history.branch().is_command(step.step.position);
         if is_picked && !is_reply {
             return None;
         }
-        let has_sentence = |moment: &Moment, after: &Cluster| {
+        let has_sentence = |moment: &RecordedStep, after: &Cluster| {
             self.is_news(moment, after) || self.is_subject(moment, is_in_lesson)
         };
         self.report_before(step, has_sentence).filter(Report::is_conclusion)
@@ -78,30 +78,31 @@ impl Timeline {
     fn report_before(
         &self,
         step: &Report,
-        matches: impl Fn(&Moment, &Cluster) -> bool,
+        matches: impl Fn(&RecordedStep, &Cluster) -> bool,
     ) -> Option<Report> {
         let mut after = &self.cluster;
         for moment in self.past.iter().rev() {
             if matches(moment, after) {
-                return (moment.place < step.moments[0].place).then(|| Report::new(moment, after));
+                return (moment.position < step.steps[0].position)
+                    .then(|| Report::new(moment, after));
             }
             after = &moment.before;
         }
         None
     }
 
-    fn is_news(&self, moment: &Moment, after: &Cluster) -> bool {
+    fn is_news(&self, step: &RecordedStep, after: &Cluster) -> bool {
         let is_action =
-            self.history.branch().is_command(moment.place) && message_of(moment).is_none();
-        is_action || !is_routine_step(moment, after)
+            self.history.branch().is_command(step.position) && message_of(step).is_none();
+        is_action || !is_routine_step(step, after)
     }
 
     /// Returns whether a routine step is narrated. One line of a lesson or a script may run many
     /// steps, and its result matters more than the messages that happen to come last.
-    fn is_subject(&self, moment: &Moment, is_in_lesson: bool) -> bool {
-        if is_in_lesson || self.is_scripted(moment.place) {
-            return starts_idle_round(moment);
+    fn is_subject(&self, step: &RecordedStep, is_in_lesson: bool) -> bool {
+        if is_in_lesson || self.is_scripted(step.position) {
+            return starts_idle_round(step);
         }
-        features_heartbeat(moment) || OutcomeKind::of(moment) == OutcomeKind::Followed
+        features_heartbeat(step) || OutcomeKind::of(step) == OutcomeKind::Followed
     }
 }

@@ -56,11 +56,11 @@ impl Timeline {
         if len < 2 || self.commands_in(start..self.position).filter(is_message).count() < len {
             return None;
         }
-        let moments: Vec<_> = match self.past.len().checked_sub(len) {
+        let steps: Vec<_> = match self.past.len().checked_sub(len) {
             Some(first) => self.past.range(first..).cloned().collect(),
-            None => self.history.branch().moments(start..self.position),
+            None => self.history.branch().steps(start..self.position),
         };
-        Report::of_batch(&moments, &self.cluster)
+        Report::of_batch(&steps, &self.cluster)
     }
 
     /// Iterates over the messages that the commands at these positions deliver.
@@ -157,6 +157,6 @@ impl Timeline {
         let all = self.history.branch().commands();
         let until_end = &all[..all.partition_point(|it| it.after < positions.end)];
         let first = until_end.partition_point(|it| it.after < positions.start);
-        until_end[first..].iter().filter(|it| it.is_moment())
+        until_end[first..].iter().filter(|it| it.is_step())
     }
 }

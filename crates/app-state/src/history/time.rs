@@ -3,7 +3,7 @@
 
 use std::rc::Rc;
 
-use cluster::{Cluster, Command, Mode, Refusal};
+use cluster::{Cluster, Command, Mode, Rejection};
 use raft::Micros;
 
 /// The lead-in to a new cluster's first event. We start the clock only this long before the event,
@@ -41,7 +41,7 @@ pub(super) fn at_time(cluster: &Rc<Cluster>, at: Micros) -> Rc<Cluster> {
         if advanced.next().is_none_or(|(next, _)| next > at) {
             advanced.apply(&Command::Run(at), &mut Vec::new())?;
         }
-        Ok::<(), Refusal>(())
+        Ok::<(), Rejection>(())
     };
     match run() {
         Ok(()) => in_mode(&Rc::new(advanced), mode),

@@ -11,9 +11,9 @@ use std::collections::VecDeque;
 use std::rc::Rc;
 
 use cluster::history::{
-    Bookmark, Branch, BranchId, History, Mark, MarkKind, Moment, Run, RunError, TimedCommand,
+    Bookmark, Branch, BranchId, History, Mark, MarkKind, RecordedStep, Run, RunError, TimedCommand,
 };
-use cluster::{Cluster, Command, Event, Mode, Refusal, Settings, SettingsError};
+use cluster::{Cluster, Command, Event, Mode, Rejection, Settings, SettingsError};
 use raft::{Micros, ServerId};
 use share::Saved;
 use share::store::StoredBranch;
@@ -24,7 +24,7 @@ use super::time::{at_time, in_mode, skip_to_first_event, time_of};
 use crate::notice::{Notice, RunLimit};
 
 /// The number of recent moments that are cached together with their events.
-pub const RECENT_MOMENTS: usize = 300;
+pub const RECENT_STEPS: usize = 300;
 
 /// The maximum length of the name of a branch or bookmark, in characters.
 pub const MAX_NAME_CHARS: usize = 40;
@@ -32,18 +32,18 @@ pub const MAX_NAME_CHARS: usize = 40;
 /// The maximum number of stored moments that are replayed at startup, before the page appears.
 /// Replaying that many moments takes a second or two. The current branch is always replayed. Any
 /// other branch that exceeds this budget is replayed when the user selects it.
-pub const MAX_RESTORED_MOMENTS: u64 = 500_000;
+pub const MAX_RESTORED_STEPS: u64 = 500_000;
 
 /// The number of moments that may be replayed for the other branches even if the current branch has
-/// used up [`MAX_RESTORED_MOMENTS`]. This keeps one long run from crowding out short branches.
-const MIN_OTHER_MOMENTS: u64 = 200_000;
+/// used up [`MAX_RESTORED_STEPS`]. This keeps one long run from crowding out short branches.
+const MIN_OTHER_STEPS: u64 = 200_000;
 
 /// The fastest scrubbing speed at which messages are still readable, in moments per seek. Any
 /// faster, and no message stays on screen for two frames in a row.
 const MAX_READABLE_SEEK: u64 = 8;
 
 /// The number of moments that each seek adds to the cache during slow scrubbing.
-const MOMENTS_PER_SEEK: usize = 24;
+const STEPS_PER_SEEK: usize = 24;
 
 /// A kind of moment to jump to.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -96,7 +96,7 @@ pub struct Timeline {
     pub(super) history: Rc<History>,
     pub(super) cluster: Rc<Cluster>,
     pub(super) position: u64,
-    pub(super) past: Rc<VecDeque<Rc<Moment>>>,
+    pub(super) past: Rc<VecDeque<Rc<RecordedStep>>>,
     pub(super) programs: Programs,
     /// The commands of the latest actions that issued more than one.
     pub(super) batches: Rc<Vec<Rc<[TimedCommand]>>>,
@@ -128,15 +128,15 @@ impl Timeline {
         self.position
     }
 
-    /// Returns up to [`RECENT_MOMENTS`] moments before the current position, oldest first.
+    /// Returns up to [`RECENT_STEPS`] moments before the current position, oldest first.
     #[must_use]
-    pub fn past(&self) -> &Rc<VecDeque<Rc<Moment>>> {
+    pub fn past(&self) -> &Rc<VecDeque<Rc<RecordedStep>>> {
         &self.past
     }
 
     /// Returns the moment just before the current position.
     #[must_use]
-    pub fn latest(&self) -> Option<&Rc<Moment>> {
+    pub fn latest(&self) -> Option<&Rc<RecordedStep>> {
         self.past.back()
     }
 
@@ -193,10 +193,10 @@ impl Timeline {
 
     /// Returns whether a command is recorded at the current position, earlier than `at`.
     pub(super) fn has_command_before(&self, at: Micros) -> bool {
-        let acts = self.history.branch().commands();
-        let here = &acts[acts.partition_point(|act| act.after < self.position)..];
-        let next = here.iter().find(|act| act.is_moment());
-        next.is_some_and(|act| act.after == self.position && act.at < at)
+        let commands = self.history.branch().commands();
+        let here = &commands[commands.partition_point(|timed| timed.after < self.position)..];
+        let next = here.iter().find(|timed| timed.is_step());
+        next.is_some_and(|timed| timed.after == self.position && timed.at < at)
     }
 
     /// Returns the virtual time of the next event, if there is one.
@@ -210,7 +210,7 @@ impl Timeline {
     /// Checks that there is a next step.
     ///
     /// If there is none, the error says why the run cannot continue.
-    pub fn check_step(&self) -> Result<(), Refusal> {
+    pub fn check_step(&self) -> Result<(), Rejection> {
         match self.recorded_next() {
             Some(_) => Ok(()),
             None if self.script_outlasts_violation() => Ok(()),
@@ -226,8 +226,8 @@ impl Timeline {
 
     /// Returns the reason why the run cannot continue, if there is one.
     #[must_use]
-    pub fn stop_reason(&self) -> Option<Refusal> {
-        self.cluster.violation().map(|violation| Refusal::Stopped(violation.property()))
+    pub fn stop_reason(&self) -> Option<Rejection> {
+        self.cluster.violation().map(|violation| Rejection::Stopped(violation.property()))
     }
 
     /// Returns the most recent reply that deviated from Raft. Only the cached moments are searched.
@@ -239,12 +239,12 @@ impl Timeline {
             return None;
         }
         (0..self.past.len()).rev().find_map(|nth| {
-            let moment = &self.past[nth];
+            let step = &self.past[nth];
             let after = self.past.get(nth + 1).map_or(&self.cluster, |next| &next.before);
             let (pending, still_pending) =
-                (moment.before.about_to_deviate(), after.about_to_deviate());
+                (step.before.about_to_deviate(), after.about_to_deviate());
             let server = pending.difference(still_pending).iter().next()?;
-            let position = (self.history.branch().id(), moment.place + 1);
+            let position = (self.history.branch().id(), step.position + 1);
             Some(DeviatingReply { server, position, after: after.clone() })
         })
     }
@@ -292,7 +292,7 @@ impl Timeline {
     }
 
     pub(crate) fn bookmark_at(&self, position: u64) -> Option<&Bookmark> {
-        self.history.branch().bookmarks().iter().find(|bookmark| bookmark.place == position)
+        self.history.branch().bookmarks().iter().find(|bookmark| bookmark.position == position)
     }
 
     /// Checks that the cluster accepts `command` and that recording it would not exceed the run's
@@ -315,19 +315,19 @@ impl Timeline {
 
     /// Returns a copy for the narration that lacks the cached moments at these positions. If they
     /// are the latest ones, the copy is at the position before them.
-    pub(crate) fn without_moments(&self, positions: &[u64]) -> Self {
+    pub(crate) fn without_steps(&self, positions: &[u64]) -> Self {
         let mut copy = self.clone();
         let past = Rc::make_mut(&mut copy.past);
-        for moment in past.iter().rev().take_while(|moment| positions.contains(&moment.place)) {
-            (copy.position, copy.cluster) = (moment.place, moment.before.clone());
+        for step in past.iter().rev().take_while(|step| positions.contains(&step.position)) {
+            (copy.position, copy.cluster) = (step.position, step.before.clone());
         }
-        past.retain(|moment| !positions.contains(&moment.place));
+        past.retain(|step| !positions.contains(&step.position));
         copy
     }
 
-    fn recent_moments(&self) -> Rc<VecDeque<Rc<Moment>>> {
-        let first = self.position.saturating_sub(RECENT_MOMENTS as u64);
-        Rc::new(self.history.branch().moments(first..self.position).into())
+    fn recent_steps(&self) -> Rc<VecDeque<Rc<RecordedStep>>> {
+        let first = self.position.saturating_sub(RECENT_STEPS as u64);
+        Rc::new(self.history.branch().steps(first..self.position).into())
     }
 }
 
@@ -360,10 +360,14 @@ impl Timeline {
         let position = recorded.map_err(limit_notice)?;
         if position > self.position {
             let past = Rc::make_mut(&mut self.past);
-            if past.len() == RECENT_MOMENTS {
+            if past.len() == RECENT_STEPS {
                 past.pop_front();
             }
-            past.push_back(Rc::new(Moment { place: self.position, before, events: events.into() }));
+            past.push_back(Rc::new(RecordedStep {
+                position: self.position,
+                before,
+                events: events.into(),
+            }));
         }
         self.unrecorded_mode.take_if(|left| left.position < position);
         self.position = position;
@@ -414,15 +418,15 @@ impl Timeline {
     /// start of the run.
     pub(crate) fn step_back(&mut self) -> bool {
         if self.past.is_empty() {
-            self.past = self.recent_moments();
+            self.past = self.recent_steps();
         }
-        let Some(moment) = Rc::make_mut(&mut self.past).pop_back() else {
+        let Some(step) = Rc::make_mut(&mut self.past).pop_back() else {
             return false;
         };
-        self.cluster = moment.before.clone();
-        self.position = moment.place;
-        if self.past.len() * 2 < RECENT_MOMENTS && self.past.len() < self.position as usize {
-            self.past = self.recent_moments();
+        self.cluster = step.before.clone();
+        self.position = step.position;
+        if self.past.len() * 2 < RECENT_STEPS && self.past.len() < self.position as usize {
+            self.past = self.recent_steps();
         }
         true
     }
@@ -445,7 +449,7 @@ impl Timeline {
         (self.seek_distance, self.position) =
             (self.position.abs_diff(position).max(momentum), position);
         let first = self.position.saturating_sub(self.cache_size() as u64);
-        let first_cached = self.past.front().map_or(u64::MAX, |moment| moment.place);
+        let first_cached = self.past.front().map_or(u64::MAX, |step| step.position);
         let cached =
             |position: u64| self.past.get(position.checked_sub(first_cached)? as usize).cloned();
         let (past, cluster) = branch.replay(first..self.position, cached);
@@ -460,16 +464,16 @@ impl Timeline {
         if self.is_scrubbing_fast() {
             1
         } else if self.is_scrubbing {
-            (self.past.len() + MOMENTS_PER_SEEK).min(RECENT_MOMENTS)
+            (self.past.len() + STEPS_PER_SEEK).min(RECENT_STEPS)
         } else {
-            RECENT_MOMENTS
+            RECENT_STEPS
         }
     }
 
     /// Starts or stops scrubbing. Stopping refills the cache.
     pub(crate) fn set_scrubbing(&mut self, is_scrubbing: bool) {
         if self.is_scrubbing && !is_scrubbing {
-            self.past = self.recent_moments();
+            self.past = self.recent_steps();
         }
         self.is_scrubbing = is_scrubbing;
     }
@@ -556,11 +560,11 @@ impl Timeline {
     ) -> Result<(Self, usize), RunError> {
         let fresh = Self::new(current.run.settings).map_err(RunError::Settings)?;
         let mut history = replay(current)?;
-        let budget = MAX_RESTORED_MOMENTS.saturating_sub(current.run.moments);
-        let (mut budget, mut skipped) = (budget.max(MIN_OTHER_MOMENTS), 0);
+        let budget = MAX_RESTORED_STEPS.saturating_sub(current.run.steps);
+        let (mut budget, mut skipped) = (budget.max(MIN_OTHER_STEPS), 0);
         for branch in branches.iter().rev().filter(|branch| branch.id != current.id) {
             let StoredBranch { id, fork, run, name, bookmarks } = branch;
-            let added = if let Some(remaining) = budget.checked_sub(run.moments) {
+            let added = if let Some(remaining) = budget.checked_sub(run.steps) {
                 budget = remaining;
                 replay(branch).map(|other| history.merge(&other))
             } else {
@@ -590,7 +594,7 @@ impl Timeline {
         let history = self.history_mut();
         let kept = if keep_old { history.follow_on_new_branch(run) } else { history.follow(run) }?;
         // Another tab has changed the run, so this tab's script no longer describes it.
-        if self.branch_id() == branch && (kept, run.moments) != (len, len) {
+        if self.branch_id() == branch && (kept, run.steps) != (len, len) {
             self.programs.swap(branch, None);
         }
         Ok(kept)
@@ -657,7 +661,7 @@ impl Timeline {
     /// Rebuilds what [`suspend`](Self::suspend) freed.
     pub(crate) fn wake(&mut self, is_scrubbing: bool) {
         self.switch_to(self.branch_id());
-        self.past = self.recent_moments();
+        self.past = self.recent_steps();
         self.is_scrubbing = is_scrubbing;
     }
 }
@@ -675,7 +679,7 @@ pub(crate) fn clean_name(name: &str) -> Rc<str> {
 fn limit_notice(error: RunError) -> Notice {
     match error {
         RunError::TooLong => Notice::LimitReached(RunLimit::Steps),
-        RunError::TooManyActs => Notice::LimitReached(RunLimit::Commands),
+        RunError::TooManyCommands => Notice::LimitReached(RunLimit::Commands),
         error => Notice::Run(error),
     }
 }
@@ -689,12 +693,12 @@ pub fn goal_from(branch: &Branch, position: u64, goal: Goal, forward: bool) -> O
         _ if forward => branch.marks_after(position).find(|mark| matches_goal(goal, mark)),
         _ => branch.marks_before(position).rfind(|mark| matches_goal(goal, mark)),
     };
-    found.map(|mark| mark.place)
+    found.map(|mark| mark.position)
 }
 
 fn matches_goal(goal: Goal, mark: &Mark) -> bool {
     match mark.kind {
-        MarkKind::Stood(..) | MarkKind::Elected(..) | MarkKind::SplittingVote(_) => {
+        MarkKind::Campaigned(..) | MarkKind::Elected(..) | MarkKind::SplittingVote(_) => {
             goal == Goal::Election
         }
         MarkKind::Committed(..) => goal == Goal::Commit,

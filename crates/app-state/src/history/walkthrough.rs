@@ -3,7 +3,7 @@
 //! A walkthrough may have a second part that starts a new cluster. Each part has its own branch.
 
 use cluster::history::BranchId;
-use cluster::{Command, Refusal};
+use cluster::{Command, Rejection};
 use script::Instruction;
 
 use super::played::PlayedLine;
@@ -50,9 +50,9 @@ impl Timeline {
     /// Returns the command that the restored rule refuses in the step on screen, and the reason. A
     /// refused command causes no event, so there is no report on it.
     #[must_use]
-    pub fn refused_command(&self) -> Option<(Command, Refusal)> {
+    pub fn rejected_command(&self) -> Option<(Command, Rejection)> {
         let is_at_step = self.follows_walkthrough() && self.is_between_lines();
-        let line = self.program().filter(|_| is_at_step)?.refused_line()?;
+        let line = self.program().filter(|_| is_at_step)?.rejected_line()?;
         let Instruction::Apply { commands, .. } = line else { return None };
         commands
             .iter()

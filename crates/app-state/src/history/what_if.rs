@@ -1,20 +1,20 @@
 //! Finds the Raft rules that determined the outcome of one recorded step (a moment). The "What if?"
 //! buttons offer to repeat the step with one of these rules toggled.
 
-use cluster::history::{Branch, Moment};
+use cluster::history::{Branch, RecordedStep};
 use cluster::{Cluster, Command, Event, EventKind, Node, ServerEvent};
 use raft::{BreakableRule, Effect, Reason, Tallies};
 
 /// Returns the command that disables the rule, or restores it if it is disabled.
 pub(crate) fn toggle_command(rule: BreakableRule, cluster: &Cluster) -> Command {
     let is_disabled = cluster.settings().raft.broken.contains(rule);
-    if is_disabled { Command::Mend(rule) } else { Command::Break(rule) }
+    if is_disabled { Command::Restore(rule) } else { Command::Break(rule) }
 }
 
 /// Returns every rule that, if toggled, would have changed the outcome of a moment.
 #[must_use]
-pub fn decisive_rules(branch: &Branch, moment: &Moment) -> Vec<BreakableRule> {
-    let Some((before_step, command)) = branch.follow(moment.place, &moment.before) else {
+pub fn decisive_rules(branch: &Branch, step: &RecordedStep) -> Vec<BreakableRule> {
+    let Some((before_step, command)) = branch.follow(step.position, &step.before) else {
         return Vec::new();
     };
     BreakableRule::ALL.into_iter().filter(|&rule| decides(rule, &before_step, &command)).collect()
@@ -46,7 +46,7 @@ fn outcome(before: &Cluster, command: &Command) -> Option<(Vec<Effect>, Vec<impl
 
 /// Returns the decision that an event records, without incidental details.
 fn effect(event: &Event) -> Option<Effect> {
-    let EventKind::Server(ServerEvent::Acted(_, acted)) = &event.kind else {
+    let EventKind::Server(ServerEvent::Effect(_, acted)) = &event.kind else {
         return None;
     };
     match acted.effect {
@@ -58,8 +58,8 @@ fn effect(event: &Event) -> Option<Effect> {
         | Effect::CommitHeldBack { .. } => None,
         // Use a fixed reason, so that two rejections compare equal no matter which check failed
         // first.
-        Effect::Refused { from, kind, .. } => {
-            Some(Effect::Refused { from, kind, reason: Reason::NotAVoter })
+        Effect::Rejected { from, kind, .. } => {
+            Some(Effect::Rejected { from, kind, reason: Reason::NotAVoter })
         }
         // Ignore the quorum size. It matters only once a quorum is reached, and that is reported as
         // a separate effect.

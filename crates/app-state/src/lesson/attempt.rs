@@ -45,7 +45,7 @@ impl Attempt {
     pub(super) fn new(reading: &Reading, record: Option<&Record>) -> Self {
         let mut answers = Answers::clone(&reading.current.answers);
         let recorded = record.into_iter().flat_map(|it| it.answers.iter());
-        recorded.filter(|it| it.judged != 0).for_each(|it| answers.insert(*it));
+        recorded.filter(|it| it.graded != 0).for_each(|it| answers.insert(*it));
         let mut attempt = Self::from_answers(reading.lesson(), answers.into());
         attempt.was_completed = record.is_some_and(Record::is_completed);
         if attempt.marks[reading.page()] == Mark::Correct {

@@ -285,7 +285,7 @@ impl Reading {
         let start = if before.page == self.current.page { before.progress.next() } else { 0 };
         let lines = self.current_page().lines.get(start..end).unwrap_or_default();
         let drop_all =
-            Instruction::Notes(MessageOp::Drop, Selector::Matching(MessageFilter::default()));
+            Instruction::Messages(MessageOp::Drop, Selector::Matching(MessageFilter::default()));
         lines.iter().any(|line| line.command == drop_all)
     }
 

@@ -56,8 +56,8 @@ impl Reading {
         // Skip the steps that the lesson has already counted, for example a step that was still
         // being animated when the user acted.
         let (from, to) = (from.max(self.current.cursor.position), timeline.position());
-        let moments = timeline.past().iter().filter(|moment| (from..to).contains(&moment.place));
-        let before: Vec<_> = moments.map(|moment| &moment.before).collect();
+        let steps = timeline.past().iter().filter(|step| (from..to).contains(&step.position));
+        let before: Vec<_> = steps.map(|step| &step.before).collect();
         if before.is_empty() || before.len() as u64 != to - from {
             return None;
         }
@@ -141,14 +141,14 @@ fn coverage(instruction: &Instruction, before: &Runner, after: &Cluster) -> Opti
         }
     }
     let (verb, filter, coverage) = match instruction {
-        Instruction::Notes(verb, Selector::Newest(filter)) => (*verb, *filter, Coverage::All),
-        Instruction::Notes(verb, Selector::Matching(filter)) => {
+        Instruction::Messages(verb, Selector::Newest(filter)) => (*verb, *filter, Coverage::All),
+        Instruction::Messages(verb, Selector::Matching(filter)) => {
             (*verb, *filter, if filter.names_one_link() { Coverage::All } else { Coverage::Part })
         }
         Instruction::Settle => (MessageOp::Deliver, MessageFilter::default(), Coverage::Part),
         _ => return None,
     };
-    let single = |message: &Envelope| Instruction::Notes(verb, Selector::Number(message.id));
+    let single = |message: &Envelope| Instruction::Messages(verb, Selector::Number(message.id));
     let mut matching =
         before.cluster().network().envelopes().iter().filter(|it| filter.matches(it));
     matching

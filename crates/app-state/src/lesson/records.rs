@@ -64,7 +64,7 @@ impl Record {
             let mut parts = word.split(':');
             Some(PageAnswer {
                 page: parts.next()?.parse().ok()?,
-                judged: parts.next()?.parse().ok()?,
+                graded: parts.next()?.parse().ok()?,
                 is_shown: parts.next()?.parse().ok()?,
                 ..PageAnswer::default()
             })
@@ -97,7 +97,7 @@ impl Records {
         // Writing to a string cannot fail.
         for Record { slug, page, completion, answers } in &self.0 {
             let _ = write!(text, "{slug} {page} {}", completion.word());
-            for PageAnswer { page, judged, is_shown, .. } in answers.iter() {
+            for PageAnswer { page, graded: judged, is_shown, .. } in answers.iter() {
                 let _ = write!(text, " {page}:{judged}:{is_shown}");
             }
             text.push('\n');

@@ -16,7 +16,7 @@ use crate::seat::Verdict;
 impl Reading {
     /// Returns the message that the next line delivers, if it delivers exactly one.
     pub(crate) fn next_delivery(&self, cluster: &Cluster) -> Option<EnvelopeId> {
-        let Instruction::Notes(MessageOp::Deliver, selector) = self.next_instruction()? else {
+        let Instruction::Messages(MessageOp::Deliver, selector) = self.next_instruction()? else {
             return None;
         };
         match self.runner_on(cluster).select(selector).ok()?[..] {

@@ -34,19 +34,19 @@ impl Reading {
             let Cursor { branch, position, at, mode } = checkpoint.cursor;
             let page = checkpoint.page + if checkpoint.is_repeated { REPEATED } else { 0 };
             let line = checkpoint.progress.line_if_in_order()?;
-            Some(StoredCheckpoint { page, line, branch, place: position, at, mode })
+            Some(StoredCheckpoint { page, line, branch, position, at, mode })
         };
         let checkpoints = self.checkpoints().filter_map(saved).collect();
         let (slug, answers) =
             (self.lesson.slug.as_str().into(), Answers::clone(&self.current.answers));
-        StoredLesson { slug, shut: self.is_closed, turns: checkpoints, answers }
+        StoredLesson { slug, is_closed: self.is_closed, checkpoints, answers }
     }
 
     /// Restores saved progress. Returns `None` if the progress no longer fits the lesson's pages.
     pub(crate) fn from_stored(lesson: &Rc<Lesson>, stored: &StoredLesson) -> Option<Self> {
-        let mut reading = rebuild(lesson, &stored.turns, &stored.answers)?;
+        let mut reading = rebuild(lesson, &stored.checkpoints, &stored.answers)?;
         reading.current.answers = Rc::new(stored.answers.clone());
-        reading.is_closed = stored.shut;
+        reading.is_closed = stored.is_closed;
         Some(reading)
     }
 
@@ -62,11 +62,11 @@ impl Reading {
             name: self.lesson.slug.clone(),
             page: self.current.page,
             line: self.current.progress.next(),
-            place: cursor.position,
+            position: cursor.position,
             at_us: cursor.at,
             holds: cursor.mode == Mode::Hold,
             is_answered: self.answer().is_settled(self.choices()),
-            is_left: has_diverged,
+            has_diverged,
         }
     }
 
@@ -83,11 +83,11 @@ impl Reading {
         let ShownLesson {
             page,
             line,
-            place: position,
+            position,
             at_us: at,
             holds: is_holding,
             is_answered,
-            is_left: has_diverged,
+            has_diverged,
             ..
         } = *remote;
         let is_at_same_line = current.is_some_and(|it| {
@@ -96,7 +96,7 @@ impl Reading {
             !it.is_closed && ours == (page, line, is_answered)
         });
         let mode = if is_holding { Mode::Hold } else { Mode::Flow };
-        let saved = StoredCheckpoint { page, line, branch, place: position, at, mode };
+        let saved = StoredCheckpoint { page, line, branch, position, at, mode };
         if is_at_same_line && (has_diverged || checkpoints.last() == Some(&saved)) {
             return None;
         }
@@ -117,7 +117,7 @@ fn rebuild(
 ) -> Option<Reading> {
     let mut trail: Vec<Checkpoint> = Vec::new();
     for (index, saved) in checkpoints.iter().enumerate() {
-        let StoredCheckpoint { page, line, branch, place: position, at, mode } = *saved;
+        let StoredCheckpoint { page, line, branch, position, at, mode } = *saved;
         let cursor = Cursor { branch, position, at, mode };
         let mut next = match page.checked_sub(REPEATED) {
             Some(page) => repeated(lesson, &trail, (page, line), answers)?,

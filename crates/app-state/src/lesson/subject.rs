@@ -29,7 +29,8 @@ impl Reading {
         let mut explains_message = false;
         if self.is_explained() {
             let explained = self.current_page().explanation_targets();
-            explains_message = explained.iter().any(|target| matches!(target, Target::Notes(..)));
+            explains_message =
+                explained.iter().any(|target| matches!(target, Target::Messages(..)));
             targets.extend(explained);
         }
         let newest = self.opening_cluster()?.network().envelopes().last().map(|message| message.id);
@@ -91,7 +92,7 @@ impl Reading {
         let pending = self.current_page().lines.iter().skip(self.current.progress.next());
         pending.map(|line| strip_you_prefix(&line.command)).find_map(|it| match it {
             Instruction::Apply { commands, .. } => match commands.first()? {
-                Command::Break(rule) | Command::Mend(rule) => Some(*rule),
+                Command::Break(rule) | Command::Restore(rule) => Some(*rule),
                 _ => None,
             },
             _ => None,
@@ -114,11 +115,11 @@ fn is_control(target: &Target) -> bool {
 /// Returns whether a target highlights a message.
 fn names(target: &Target, envelope: &Envelope) -> bool {
     match *target {
-        Target::Notes(from, to, kind) => {
+        Target::Messages(from, to, kind) => {
             (from, to) == (envelope.from, envelope.to)
                 && kind.is_none_or(|kind| kind == envelope.message.kind())
         }
-        _ => *target == Target::Place(Landmark::Notes),
+        _ => *target == Target::Landmark(Landmark::Messages),
     }
 }
 

@@ -17,7 +17,7 @@ impl Panel {
             Target::Button(Control::Members) => Self::Members,
             Target::Button(Control::Rules) => Self::Rules,
             Target::Button(Control::Settings) => Self::Settings,
-            Target::Button(Control::Futures) => Self::Branches,
+            Target::Button(Control::Branches) => Self::Branches,
             Target::Button(Control::Share) => Self::Share,
             Target::Server(server, Some(CardPart::More)) => Self::Server(*server),
             _ => return None,

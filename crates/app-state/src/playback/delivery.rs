@@ -59,7 +59,7 @@ impl StepDelivery {
         let (envelope, is_lost) = match &event.kind {
             EventKind::Network(NetworkEvent::Delivered(envelope)) => (envelope, false),
             EventKind::Network(NetworkEvent::Lost(envelope, loss)) if *loss != Loss::Dropped => {
-                (envelope, *loss == Loss::ByChance)
+                (envelope, *loss == Loss::Random)
             }
             _ => return None,
         };

@@ -26,7 +26,7 @@ impl Staging {
 
     pub(crate) fn of_instruction(instruction: &Instruction) -> Option<Self> {
         match instruction {
-            Instruction::Notes(MessageOp::Drop, _) => Some(Self::Drop),
+            Instruction::Messages(MessageOp::Drop, _) => Some(Self::Drop),
             Instruction::Set(_) => Some(Self::Setting),
             Instruction::Apply { commands, .. } => Self::of_command(commands.first()?),
             _ => None,

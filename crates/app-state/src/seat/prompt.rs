@@ -25,7 +25,7 @@ pub struct Prompt {
 impl Prompt {
     /// Creates a prompt. Questions about the server's state are prefilled with the current values.
     pub(crate) fn new(turn: Turn, line: Option<LineReplay>) -> Self {
-        let answers = turn.questions().iter().map(|question| question.present.clone()).collect();
+        let answers = turn.questions().iter().map(|question| question.previous.clone()).collect();
         Self { turn: Rc::new(turn), answers, line }
     }
 
@@ -39,7 +39,7 @@ impl Prompt {
     /// prefilled value.
     #[must_use]
     pub fn is_answered(&self) -> bool {
-        let given = |(answer, question): (&Option<Answer>, &Question)| *answer != question.present;
+        let given = |(answer, question): (&Option<Answer>, &Question)| *answer != question.previous;
         self.complete().is_some() && self.answers.iter().zip(self.turn.questions()).any(given)
     }
 

@@ -32,7 +32,7 @@ impl Activity {
     /// Returns a room's activity. A switch takes several log entries, so a room can briefly hold
     /// both a game and a poll, for example. The order of the cases decides which one counts.
     pub(super) fn of(room: &Room, play: &RolePlay, cues: &Cues) -> Self {
-        if room.over {
+        if room.has_ended {
             return Self::Summary;
         }
         if let Some(round) = play.current() {

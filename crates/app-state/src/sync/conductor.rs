@@ -41,7 +41,7 @@ type DeliveryInputs = (u64, u64, Option<(usize, (usize, usize))>);
 #[derive(Clone, Debug, Default)]
 pub struct Conductor {
     /// The zero-based table number.
-    table: u8,
+    group: u8,
     writer: RunWriter,
     /// Whether this tab has caught up with the room since it started conducting.
     has_caught_up: bool,
@@ -77,8 +77,8 @@ pub struct ConductorStep {
 impl Conductor {
     /// Creates a conductor for the given table. Tables are numbered from 0.
     #[must_use]
-    pub fn new(table: u8) -> Self {
-        Self { table, ..Self::default() }
+    pub fn new(group: u8) -> Self {
+        Self { group, ..Self::default() }
     }
 
     /// Returns the reason why the run cannot be published, if there is one. Until that is resolved,
@@ -105,22 +105,22 @@ impl Conductor {
         now_ms: u64,
     ) -> Option<ConductorStep> {
         let empty = RoomGroup::default();
-        let table = room.tables.get(usize::from(self.table)).unwrap_or(&empty);
-        self.last_handled = self.last_handled.max(table.shown.dealt_with);
+        let group = room.groups.get(usize::from(self.group)).unwrap_or(&empty);
+        self.last_handled = self.last_handled.max(group.shown.processed_through);
         if !self.has_caught_up {
             // After a reload, the lesson loads slightly later than the room.
-            if state.lessons.lesson_to_resume().is_some() && is_behind(state, &table.shown) {
+            if state.lessons.lesson_to_resume().is_some() && is_behind(state, &group.shown) {
                 return None;
             }
             self.has_caught_up = true;
-            if let Some(caught_up) = caught_up_with(state, &table.shown) {
+            if let Some(caught_up) = caught_up_with(state, &group.shown) {
                 return Some(ConductorStep {
                     actions: vec![RunAction::Mirror(caught_up.into()).into()],
                     room_action: None,
                 });
             }
         }
-        let seats = seats_at(room, self.table).intersection(state.cluster().servers());
+        let seats = seats_at(room, self.group).intersection(state.cluster().servers());
         let have_seats_changed = std::mem::replace(&mut self.seats, seats) != seats;
         // While the clock runs in a lesson, the lesson decides which seats are taken. Give the
         // participants their seats back once the cluster is holding messages for manual delivery,
@@ -137,8 +137,8 @@ impl Conductor {
         let Some(prompt) = state.playback.prompt() else {
             self.prompt = None;
             return self
-                .deliver_requested(state, table)
-                .or_else(|| self.publish(state, table, now, now_ms));
+                .deliver_requested(state, group)
+                .or_else(|| self.publish(state, group, now, now_ms));
         };
         let since = match self.prompt {
             Some((position, since)) if position == state.position() => since,
@@ -151,14 +151,14 @@ impl Conductor {
             usize::from(seat.server) == prompt.turn.server().number()
                 && now_ms >= since + MAX_ABSENCE_MS
         });
-        self.answer(state, prompt, room, table, connected, has_timed_out || is_seat_abandoned)
-            .or_else(|| self.publish(state, table, now, now_ms))
+        self.answer(state, prompt, room, group, connected, has_timed_out || is_seat_abandoned)
+            .or_else(|| self.publish(state, group, now, now_ms))
     }
 
     fn track_absent_seats(&mut self, room: &Room, connected: &[ParticipantId], now_ms: u64) {
         let present: BTreeSet<RoomSeat> =
             connected.iter().filter_map(|id| room.seat_of(*id)).collect();
-        let absent = room.seats_at(self.table).filter(|seat| !present.contains(seat));
+        let absent = room.seats_at(self.group).filter(|seat| !present.contains(seat));
         self.absent_since =
             absent.map(|seat| (seat, *self.absent_since.get(&seat).unwrap_or(&now_ms))).collect();
     }
@@ -166,25 +166,25 @@ impl Conductor {
     /// Returns the step that delivers the next message that a participant has requested.
     /// Participants can only request the delivery of messages from their own server. A message is
     /// postponed if delivering it would make the run diverge from the lesson.
-    fn deliver_requested(&mut self, state: &AppState, table: &RoomGroup) -> Option<ConductorStep> {
+    fn deliver_requested(&mut self, state: &AppState, group: &RoomGroup) -> Option<ConductorStep> {
         if state.playback.animation().is_some() {
             return None;
         }
         let deliverable = |request: &SeatRequest| {
-            let RoomAction::Hand { note: id } = request.act else { return None };
+            let RoomAction::Deliver { message: id } = request.action else { return None };
             let message = state.cluster().network().envelope(EnvelopeId(id))?;
             let is_own = message.from.number() == usize::from(request.seat.server);
             let can_deliver = || state.cluster().check(&Command::Deliver(message.id)).is_ok();
             (is_own && can_deliver()).then_some((request.number, message.id))
         };
-        let last = table.wishes.last().map_or(0, |request| request.number);
+        let last = group.requests.last().map_or(0, |request| request.number);
         let lesson = state.lessons.open_reading().map(|reading| (reading.page(), reading.steps()));
         // Retrying is pointless if nothing has changed.
         let inputs = Some((last, state.position(), lesson));
         if std::mem::replace(&mut self.last_attempt, inputs) == inputs {
             return None;
         }
-        let pending: Vec<_> = table.wishes.iter().filter_map(deliverable).collect();
+        let pending: Vec<_> = group.requests.iter().filter_map(deliverable).collect();
         let settled = pending.first().map_or(last, |(number, _)| number - 1);
         self.last_handled = self.last_handled.max(settled);
         let (_, message) =
@@ -203,21 +203,19 @@ impl Conductor {
         state: &AppState,
         prompt: &Prompt,
         room: &Room,
-        table: &RoomGroup,
+        group: &RoomGroup,
         connected: &[ParticipantId],
         has_timed_out: bool,
     ) -> Option<ConductorStep> {
         let server = prompt.turn.server().number();
         let is_at_seat =
-            |seat: RoomSeat| (seat.table, usize::from(seat.server)) == (self.table, server);
-        let submitted: Vec<(&SeatRequest, &str)> = table
-            .wishes
+            |seat: RoomSeat| (seat.group, usize::from(seat.server)) == (self.group, server);
+        let submitted: Vec<(&SeatRequest, &str)> = group
+            .requests
             .iter()
             .filter(|request| request.number > self.last_answered && is_at_seat(request.seat))
-            .filter_map(|request| match &request.act {
-                RoomAction::Answer { place: position, answers }
-                    if *position == state.position() =>
-                {
+            .filter_map(|request| match &request.action {
+                RoomAction::Answer { position, answers } if *position == state.position() => {
                     Some((request, answers.as_str()))
                 }
                 _ => None,
@@ -225,7 +223,7 @@ impl Conductor {
             .collect();
         let participants =
             || connected.iter().filter(|id| room.seat_of(**id).is_some_and(is_at_seat)).count();
-        let required = match room.answering.together {
+        let required = match room.answering.shared_seat_rule {
             SharedSeatRule::First => 1,
             SharedSeatRule::Majority => participants().max(1),
         };
@@ -233,7 +231,7 @@ impl Conductor {
             return None;
         }
         self.last_answered =
-            table.wishes.last().map_or(self.last_answered, |request| request.number);
+            group.requests.last().map_or(self.last_answered, |request| request.number);
         let parse = |answers: &str| parse_answers(prompt, answers);
         let points: Vec<_> = submitted
             .iter()
@@ -246,8 +244,11 @@ impl Conductor {
                 room_action: None,
             });
         };
-        let answer =
-            if room.answering.happens { SeatAction::AnswerUncorrected } else { SeatAction::Answer };
+        let answer = if room.answering.applies_wrong_answers {
+            SeatAction::AnswerUncorrected
+        } else {
+            SeatAction::Answer
+        };
         let choose = |(nth, answer)| SeatAction::Choose(nth, answer).into();
         let mut actions: Vec<Action> = answers.into_iter().enumerate().map(choose).collect();
         actions.push(answer.into());
@@ -257,7 +258,7 @@ impl Conductor {
     fn publish(
         &mut self,
         state: &AppState,
-        table: &RoomGroup,
+        group: &RoomGroup,
         now: Micros,
         now_ms: u64,
     ) -> Option<ConductorStep> {
@@ -265,7 +266,7 @@ impl Conductor {
         {
             return None;
         }
-        let update = self.writer.update(state, now, self.table, table, self.last_handled);
+        let update = self.writer.update(state, now, self.group, group, self.last_handled);
         self.publish_error = update.as_ref().err().copied();
         let published = update.ok()??;
         self.last_update_ms = now_ms;
@@ -278,7 +279,7 @@ impl Conductor {
 /// the room is waiting on.
 fn is_behind(state: &AppState, published: &GroupView) -> bool {
     (state.position(), state.playback.prompt().is_some())
-        < (published.place, !published.waits.is_empty())
+        < (published.position, !published.pending_question.is_empty())
 }
 
 /// Replays the current line of the lesson's script up to the room's position. A reload rewinds to
@@ -286,7 +287,7 @@ fn is_behind(state: &AppState, published: &GroupView) -> bool {
 /// again. Returns `None` if the line does not reach that position.
 fn caught_up_with(state: &AppState, published: &GroupView) -> Option<AppState> {
     let lesson =
-        published.lesson.as_deref().filter(|it| !it.is_left && is_behind(state, published))?;
+        published.lesson.as_deref().filter(|it| !it.has_diverged && is_behind(state, published))?;
     let mut unanimated = state.off_screen().after(ClockAction::Animate(false));
     // The forward key would act on an open panel instead of the lesson.
     unanimated.ui.set_panel(None);

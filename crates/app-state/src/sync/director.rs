@@ -189,7 +189,7 @@ fn show(
         return (!state.ui.is_open(panel)).then_some(UiAction::Open(panel));
     }
     // A plan in the URL opens its overview, which would hide the room's lesson.
-    let has_lesson = client.room().tables.iter().any(|group| group.shown.lesson.is_some());
+    let has_lesson = client.room().groups.iter().any(|group| group.shown.lesson.is_some());
     let outdated = previous.map_or(has_lesson.then_some(Panel::Plan), Activity::panel)?;
     state.ui.is_open(outdated).then_some(UiAction::Close)
 }
@@ -204,13 +204,13 @@ fn start(client: &Client, game: Game, seed: u32) -> Move {
         game,
         seed,
         players,
-        uncorrected: client.room().answering.happens,
+        uncorrected: client.room().answering.applies_wrong_answers,
         rules: Rules::LATEST,
     }
 }
 
 fn withdraw_poll(client: &Client) -> Option<RoomAction> {
-    client.room().poll.is_some().then_some(RoomAction::PutAway)
+    client.room().poll.is_some().then_some(RoomAction::DismissPoll)
 }
 
 /// Queues actions as the conductor. If this tab is not the conductor, it first asks to take over.

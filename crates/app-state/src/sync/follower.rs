@@ -22,7 +22,7 @@ use text::key;
 
 use super::mirror::{discard_run, mirror_lesson, mirror_run, mirror_seats};
 use super::writer::{STEP_KEYWORD, checksum};
-use crate::history::MAX_RESTORED_MOMENTS;
+use crate::history::MAX_RESTORED_STEPS;
 use crate::state::AppState;
 
 /// The receiver of the presenter's updates.
@@ -46,7 +46,7 @@ pub struct RunMirror {
 type PromptId = (u8, u64, String);
 
 fn prompt_id(published: &GroupView) -> PromptId {
-    (published.table, published.place, published.waits.clone())
+    (published.group, published.position, published.pending_question.clone())
 }
 
 /// The outcome of a checksum mismatch between this tab and the presenter's.
@@ -78,19 +78,19 @@ impl RunMirror {
     pub fn follow(
         &mut self,
         state: &AppState,
-        table: &RoomGroup,
+        group: &RoomGroup,
         seat: Option<ServerId>,
     ) -> Result<AppState, MirrorError> {
-        let published = &table.shown;
+        let published = &group.shown;
         // The conductor has not processed this tab's answer yet, so do not reopen the prompt.
-        if self.answered == Some(prompt_id(published)) && !published.waits.is_empty() {
+        if self.answered == Some(prompt_id(published)) && !published.pending_question.is_empty() {
             return Ok(state.clone());
         }
         self.answered = None;
         let mut state = state.clone();
-        let run = self.mirror(&mut state, table)?;
+        let run = self.mirror(&mut state, group)?;
         let seats = seat.into_iter().collect();
-        let command = pending_command(&run, &published.waits, seats)?;
+        let command = pending_command(&run, &published.pending_question, seats)?;
         mirror_seats(&mut state, seats, command.as_ref());
         Ok(state)
     }
@@ -108,18 +108,18 @@ impl RunMirror {
     ) -> Result<AppState, MirrorError> {
         let mut state = state.clone();
         state.room.enter_standby();
-        let table = room.tables.get(usize::from(number));
-        let Some(table) = table.filter(|table| !table.run.beginning.is_empty()) else {
+        let group = room.groups.get(usize::from(number));
+        let Some(group) = group.filter(|group| !group.run.header.is_empty()) else {
             return Ok(state);
         };
-        let published = &table.shown;
-        let run = self.mirror(&mut state, table)?;
-        let prompted = published.waits.split(' ').next().unwrap_or_default();
+        let published = &group.shown;
+        let run = self.mirror(&mut state, group)?;
+        let prompted = published.pending_question.split(' ').next().unwrap_or_default();
         let mut servers = (1..=MAX_SERVERS).filter_map(ServerId::new);
         let prompted = servers.find(|server| server.to_string() == prompted);
         // A lesson can open a prompt for a server that no participant plays.
         let seats = prompted.into_iter().fold(seats_at(room, number), ServerSet::with);
-        let command = pending_command(&run, &published.waits, seats).unwrap_or_default();
+        let command = pending_command(&run, &published.pending_question, seats).unwrap_or_default();
         state.playback.set_resumes(published.resumes);
         mirror_lesson(&mut state, published.lesson.as_deref(), self.custom_lesson.as_ref());
         mirror_seats(&mut state, seats, command.as_ref());
@@ -137,19 +137,19 @@ impl RunMirror {
         // From here on, this tab's run is authoritative, so a mismatch would never be detected again.
         let differs = self.divergence == Some(Divergence::Persistent);
         self.warning = differs.then(|| Sentence::of(key!("room-replay-differs")));
-        let recover = |_| self.recover(state, &room.tables[usize::from(number)]);
+        let recover = |_| self.recover(state, &room.groups[usize::from(number)]);
         mirrored.unwrap_or_else(recover).into_conductor()
     }
 
     /// Adopts a best-effort replay of a run that cannot be mirrored. If that fails too, the tab keeps
     /// its own run. The room's lesson stays open in both cases.
-    fn recover(&mut self, mut state: AppState, table: &RoomGroup) -> AppState {
+    fn recover(&mut self, mut state: AppState, group: &RoomGroup) -> AppState {
         state.room.enter_standby();
-        let mut shown = table.shown.clone();
-        let retimed = self.parse(&table.run).ok().and_then(|run| {
+        let mut shown = group.shown.clone();
+        let retimed = self.parse(&group.run).ok().and_then(|run| {
             let (run, warning) =
-                retime_room_run(&run, (&mut shown.place, &mut shown.at_us), MAX_FILE_WORK)?;
-            let can_be_followed = run.moments <= MAX_RESTORED_MOMENTS;
+                retime_room_run(&run, (&mut shown.position, &mut shown.at_us), MAX_FILE_WORK)?;
+            let can_be_followed = run.steps <= MAX_RESTORED_STEPS;
             (can_be_followed && mirror_run(&mut state, &run, &shown).is_ok()).then_some(warning)
         });
         self.warning = retimed.or_else(|| Some(Sentence::of(key!("room-run-replaced"))));
@@ -176,37 +176,41 @@ impl RunMirror {
 
     /// Mirrors the table's run. On a checksum mismatch, discards the local copy and replays the run
     /// from scratch. If the checksum still differs, the replay is not retried.
-    fn mirror(&mut self, state: &mut AppState, table: &RoomGroup) -> Result<Run, MirrorError> {
-        let run = self.parse(&table.run)?;
-        mirror_run(state, &run, &table.shown).map_err(MirrorError::Run)?;
-        if checksum_matches(state, &table.shown) {
+    fn mirror(&mut self, state: &mut AppState, group: &RoomGroup) -> Result<Run, MirrorError> {
+        let run = self.parse(&group.run)?;
+        mirror_run(state, &run, &group.shown).map_err(MirrorError::Run)?;
+        if checksum_matches(state, &group.shown) {
             self.divergence = self.divergence.map(|_| Divergence::Recovered);
         } else if self.divergence != Some(Divergence::Persistent) {
             (self.run, self.divergence) = (None, Some(Divergence::Persistent));
             discard_run(state).map_err(MirrorError::Run)?;
-            return self.mirror(state, table);
+            return self.mirror(state, group);
         }
         Ok(run)
     }
 
     /// Parses a run, reusing the part that is unchanged since the last call.
     fn parse(&mut self, text: &RunText) -> Result<Run, MirrorError> {
-        let has_same_initial_state = self.text.beginning == text.beginning;
+        let has_same_initial_state = self.text.header == text.header;
         let mut run = match self.run.take().filter(|_| has_same_initial_state) {
             Some(run) => run,
-            None => read_header(&text.beginning).map_err(MirrorError::InitialState)?,
+            None => read_header(&text.header).map_err(MirrorError::InitialState)?,
         };
-        if text.acts.len() > MAX_COMMANDS || text.moments > MAX_RESTORED_MOMENTS {
+        if text.commands.len() > MAX_COMMANDS || text.steps > MAX_RESTORED_STEPS {
             return Err(MirrorError::Run(RunError::TooLong));
         }
-        let common_prefix =
-            self.text.acts.iter().zip(&text.acts).take_while(|(ours, theirs)| ours == theirs);
-        run.acts.truncate(common_prefix.count());
-        let mut codec = CommandLines::after(run.settings, &run.acts);
-        for line in &text.acts[run.acts.len()..] {
-            run.acts.push(codec.read(line).map_err(MirrorError::Command)?);
+        let common_prefix = self
+            .text
+            .commands
+            .iter()
+            .zip(&text.commands)
+            .take_while(|(ours, theirs)| ours == theirs);
+        run.commands.truncate(common_prefix.count());
+        let mut codec = CommandLines::after(run.settings, &run.commands);
+        for line in &text.commands[run.commands.len()..] {
+            run.commands.push(codec.read(line).map_err(MirrorError::Command)?);
         }
-        run.moments = text.moments;
+        run.steps = text.steps;
         self.text.clone_from(text);
         self.run = Some(run.clone());
         Ok(run)
@@ -214,8 +218,8 @@ impl RunMirror {
 }
 
 /// Returns the servers that participants play at a table.
-pub(super) fn seats_at(room: &Room, table: u8) -> ServerSet {
-    room.seats_at(table).filter_map(|seat| ServerId::new(seat.server.into())).collect()
+pub(super) fn seats_at(room: &Room, group: u8) -> ServerSet {
+    room.seats_at(group).filter_map(|seat| ServerId::new(seat.server.into())).collect()
 }
 
 /// Returns the command that is waiting for an answer from one of `seats`, if there is one.
@@ -233,14 +237,14 @@ fn pending_command(
     if command_text == STEP_KEYWORD {
         return Ok(Some(Command::Step));
     }
-    let codec = CommandLines::after(run.settings, &run.acts);
+    let codec = CommandLines::after(run.settings, &run.commands);
     codec.read_command(command_text).map(Some).map_err(MirrorError::Command)
 }
 
 /// Returns whether our checksum matches the presenter's at the published position.
 fn checksum_matches(state: &AppState, published: &GroupView) -> bool {
     published.checksum.is_empty()
-        || published.checksum == checksum(&state.history().branch().seek(published.place))
+        || published.checksum == checksum(&state.history().branch().seek(published.position))
 }
 
 #[cfg(test)]
@@ -258,33 +262,33 @@ mod tests {
     }
 
     /// Returns a table at which `server` has crashed.
-    fn table_with_crashed(server: usize) -> RoomGroup {
+    fn cluster_with_crashed(server: usize) -> RoomGroup {
         let state = new_state().after(ClusterAction::Execute(Command::Crash(s(server))));
         let published = RunWriter::default().update(&state, 0, 0, &RoomGroup::default(), 0);
         let action = RoomAction::Show(published.ok().flatten().expect("there is an update"));
         let mut room = Room::default();
-        room.apply(&RoomEntry { number: 1, at_ms: 0, by: None, act: action });
-        room.tables.remove(0)
+        room.apply(&RoomEntry { number: 1, at_ms: 0, by: None, action });
+        room.groups.remove(0)
     }
 
     #[test]
     fn a_checksum_mismatch_replays_the_run_from_scratch() {
-        let (mut mirror, table) = (RunMirror::default(), table_with_crashed(1));
+        let (mut mirror, group) = (RunMirror::default(), cluster_with_crashed(1));
         let state =
-            mirror.follow(&new_state(), &table_with_crashed(2), None).expect("the run is valid");
+            mirror.follow(&new_state(), &cluster_with_crashed(2), None).expect("the run is valid");
         assert_eq!(mirror.divergence(), None);
         // Make the mirror believe that it has already parsed this run.
-        mirror.text = table.run.clone();
-        let state = mirror.follow(&state, &table, None).expect("the run is valid");
-        assert_eq!(checksum(state.cluster()), table.shown.checksum);
+        mirror.text = group.run.clone();
+        let state = mirror.follow(&state, &group, None).expect("the run is valid");
+        assert_eq!(checksum(state.cluster()), group.shown.checksum);
         assert_eq!(mirror.divergence(), Some(Divergence::Recovered));
     }
 
     #[test]
     fn a_persistent_mismatch_is_reported() {
         let mut mirror = RunMirror::default();
-        let table = RoomGroup { run: table_with_crashed(2).run, ..table_with_crashed(1) };
-        mirror.follow(&new_state(), &table, None).expect("the run is valid");
+        let group = RoomGroup { run: cluster_with_crashed(2).run, ..cluster_with_crashed(1) };
+        mirror.follow(&new_state(), &group, None).expect("the run is valid");
         assert_eq!(mirror.divergence(), Some(Divergence::Persistent));
     }
 }

@@ -73,7 +73,7 @@ impl Following {
             return None;
         }
         let seat = room.seat_of(you);
-        let group = room.tables.get(usize::from(seat.map_or(room.stage, |seat| seat.table)))?;
+        let group = room.groups.get(usize::from(seat.map_or(room.stage, |seat| seat.group)))?;
         // A participant who has stopped following the presenter is exploring on their own, and
         // their answers are not sent to the room.
         let is_prompted = seat.is_some() && state.room().presenter_time().is_some();
@@ -81,9 +81,9 @@ impl Following {
             && !self.sent.as_ref().is_some_and(|sent| Rc::ptr_eq(sent, verdict))
         {
             self.sent = Some(verdict.clone());
-            let place = group.shown.place;
+            let position = group.shown.position;
             self.follower.mark_answered(&group.shown);
-            client.submit(RoomAction::Answer { place, answers: serialize_answers(verdict) });
+            client.submit(RoomAction::Answer { position, answers: serialize_answers(verdict) });
             return None;
         }
         let lesson = group.shown.lesson.as_ref().and_then(|shown| {
@@ -109,7 +109,7 @@ impl Following {
         }
         self.error = mirrored.as_ref().err().cloned();
         if self.divergence().is_some() && !had_diverged {
-            client.submit(RoomAction::Differ);
+            client.submit(RoomAction::ReportDivergence);
         }
         Some(RunAction::Mirror(mirrored.ok()?.into()).into())
     }

@@ -48,10 +48,12 @@ pub(super) fn mirror_run(
         // own server.
         set_seats(state, ServerSet::default());
     }
-    let was_following = state.room.follow_until(published.at_us, published.place);
-    state.room.set_mirrors_lesson(published.lesson.as_ref().is_some_and(|lesson| !lesson.is_left));
+    let was_following = state.room.follow_until(published.at_us, published.position);
+    state
+        .room
+        .set_mirrors_lesson(published.lesson.as_ref().is_some_and(|lesson| !lesson.has_diverged));
     let is_on_track = was_following && !is_new_run && state.position() <= common_prefix_len;
-    if published.slowness > 0 {
+    if published.slowdown > 0 {
         mirror_playing(state, published, is_on_track);
     } else {
         mirror_paused(state, published, is_on_track);
@@ -61,18 +63,18 @@ pub(super) fn mirror_run(
 
 /// Runs the clock at the presenter's speed, slightly behind the presenter.
 fn mirror_playing(state: &mut AppState, published: &GroupView, is_on_track: bool) {
-    let max_lag = MAX_LAG_US / Micros::from(published.slowness);
+    let max_lag = MAX_LAG_US / Micros::from(published.slowdown);
     let can_catch_up = match published.at_us.checked_sub(state.cluster().now()) {
         // Our clock already shows the presenter's time, so letting it run would not replay any
         // steps that we are missing. We therefore have to jump unless the positions match too.
-        Some(0) => state.position() == published.place,
+        Some(0) => state.position() == published.position,
         lag => lag.is_some_and(|lag| lag <= max_lag),
     };
-    if !is_on_track || !can_catch_up || has_held_step_before(state, published.place) {
+    if !is_on_track || !can_catch_up || has_held_step_before(state, published.position) {
         jump_to(state, published);
     }
     state.timeline.set_mode(Mode::Flow);
-    state.playback.set_slowdown(published.slowness);
+    state.playback.set_slowdown(published.slowdown);
     state.playback.play();
 }
 
@@ -80,11 +82,12 @@ fn mirror_playing(state: &mut AppState, published: &GroupView, is_on_track: bool
 /// A running clock does not replay such a step.
 fn has_held_step_before(state: &AppState, end: u64) -> bool {
     let commands = state.history().branch().commands().iter().rev();
-    let mut switches = commands.filter(|act| matches!(act.command, Command::Hold | Command::Flow));
-    let last_switch = switches.find(|act| act.after < end);
+    let mut switches =
+        commands.filter(|timed| matches!(timed.command, Command::Hold | Command::Flow));
+    let last_switch = switches.find(|timed| timed.after < end);
     state.position() < end
         && last_switch
-            .is_some_and(|act| act.command == Command::Hold || act.after > state.position())
+            .is_some_and(|timed| timed.command == Command::Hold || timed.after > state.position())
 }
 
 /// Pauses at the presenter's position. If the presenter is exactly one step ahead, that step is
@@ -92,20 +95,20 @@ fn has_held_step_before(state: &AppState, end: u64) -> bool {
 fn mirror_paused(state: &mut AppState, published: &GroupView, is_on_track: bool) {
     let was_paused = !state.is_playing();
     state.playback.pause();
-    let is_single_step = is_on_track && was_paused && state.position() + 1 == published.place;
+    let is_single_step = is_on_track && was_paused && state.position() + 1 == published.position;
     if is_single_step && state.playback.animates() && step_recorded(state).is_ok() {
         return;
     }
     let mode = if published.holds { Mode::Hold } else { Mode::Flow };
     let current = (state.position(), state.cluster().now(), state.cluster().mode());
-    if !is_on_track || current != (published.place, published.at_us, mode) {
+    if !is_on_track || current != (published.position, published.at_us, mode) {
         jump_to(state, published);
         state.timeline.set_mode(mode);
     }
 }
 
 fn jump_to(state: &mut AppState, published: &GroupView) {
-    seek(state, published.place);
+    seek(state, published.position);
     state.timeline.idle_until(published.at_us);
 }
 
@@ -142,11 +145,11 @@ pub(super) fn mirror_captions(
     published: &GroupView,
     lesson: Option<&Lesson>,
 ) {
-    let is_behind = state.position() < published.place;
+    let is_behind = state.position() < published.position;
     state.room.uncaptioned = match (lesson, published.lesson.as_deref()) {
         (Some(lesson), _) if lesson.is_story => Uncaptioned::Story,
         (Some(lesson), Some(progress)) if is_at_setup(lesson, progress, published) => {
-            Uncaptioned::Setup(published.place)
+            Uncaptioned::Setup(published.position)
         }
         // The page's first step is still being animated, so the latest one is that of the setup.
         (Some(_), _)
@@ -168,9 +171,9 @@ fn is_at_setup(lesson: &Lesson, progress: &ShownLesson, published: &GroupView) -
     };
     let done = page.setup_len()..progress.line.min(page.lines.len());
     let mut steps = done.filter(|nth| is_step(&page.lines, *nth));
-    let has_no_event = progress.place == 0 || steps.all(switches_mode);
+    let has_no_event = progress.position == 0 || steps.all(switches_mode);
     // The presenter is at an earlier position while the setup is replayed.
-    has_no_event && published.place >= progress.place
+    has_no_event && published.position >= progress.position
 }
 
 /// Opens, advances or closes the lesson to match the presenter's tab. The caller must mirror the
@@ -185,7 +188,7 @@ pub(super) fn mirror_lesson(
     let Some(published) = published else {
         return state.lessons.set_closed(true);
     };
-    state.room.set_conductor_left_lesson(published.is_left);
+    state.room.set_conductor_left_lesson(published.has_diverged);
     // All custom lessons have the same ID.
     let custom = custom.filter(|lesson| lesson.slug == published.name);
     let is_same =
@@ -199,12 +202,12 @@ pub(super) fn mirror_lesson(
     }) else {
         return;
     };
-    let (checkpoints, branch) = (known.to_stored().turns, state.timeline.cursor().branch);
+    let (checkpoints, branch) = (known.to_stored().checkpoints, state.timeline.cursor().branch);
     let remote =
         Reading::from_remote(current.as_deref(), known.lesson(), checkpoints, published, branch);
     // A stored room may predate a change to the lesson's script. Its run then stays on screen, and
     // returning to the lesson starts the page over.
-    let has_left_other_page = published.is_left && known.page() != published.page;
+    let has_left_other_page = published.has_diverged && known.page() != published.page;
     match remote.filter(|reading| has_left_other_page || reading.fits(&state.timeline)) {
         Some(reading) => state.lessons.set_reading(Some(Rc::new(reading))),
         None if current.is_none() => state.lessons.set_reading(Some(known)),

@@ -22,7 +22,7 @@ mod question;
 mod ranking;
 pub mod review;
 mod session;
-mod side_tables;
+mod side_groups;
 mod standby;
 mod writer;
 
@@ -35,5 +35,5 @@ pub use self::presenting::Now;
 pub use self::question::{Question, ReplyVote};
 pub use self::ranking::most_advanced;
 pub use self::session::{Effect, RoomError, Session, SessionEvent};
-pub use self::side_tables::next_side_table_action;
+pub use self::side_groups::next_side_group_action;
 pub use self::writer::{PublishError, RunWriter, checksum};

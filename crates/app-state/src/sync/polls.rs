@@ -14,10 +14,10 @@ use super::question::ReplyVote;
 use crate::{AppState, Reading};
 
 /// The question on the presenter's screen.
-struct Asked {
+struct OpenQuestion {
     poll: Poll,
     /// The correct choices.
-    right: Option<BTreeSet<u8>>,
+    correct: Option<BTreeSet<u8>>,
     /// Whether the answer is revealed.
     is_shown: bool,
 }
@@ -29,7 +29,7 @@ pub(super) fn poll_action(
     activity: Activity,
 ) -> Option<RoomAction> {
     let room = client.room();
-    let withdraw = room.poll.is_some().then_some(RoomAction::PutAway);
+    let withdraw = room.poll.is_some().then_some(RoomAction::DismissPoll);
     if activity.replaces_stage() {
         return withdraw;
     }
@@ -41,7 +41,7 @@ pub(super) fn poll_action(
     {
         return None;
     }
-    let Some(Asked { poll, right, is_shown }) = asked(state, room) else {
+    let Some(OpenQuestion { poll, correct, is_shown }) = asked(state, room) else {
         return withdraw;
     };
     if room.poll.as_ref() != Some(&poll) || (room.revealed && !is_shown) {
@@ -49,13 +49,13 @@ pub(super) fn poll_action(
         let has_votes_to_show =
             !is_shown || scored.any(|it| it.question.as_ref() == Some(&poll.question));
         return if has_votes_to_show && !is_over(state, &poll) {
-            Some(RoomAction::Ask(poll))
+            Some(RoomAction::StartPoll(poll))
         } else {
             withdraw
         };
     }
     if !room.revealed {
-        return is_shown.then_some(RoomAction::Reveal { right });
+        return is_shown.then_some(RoomAction::Reveal { correct });
     }
     withdraw.filter(|_| is_over(state, &poll))
 }
@@ -90,7 +90,7 @@ pub(super) fn open_question(state: &AppState, room: &Room) -> Option<RoomQuestio
     asked(state, room).filter(|it| !it.is_shown).map(|it| it.poll.question)
 }
 
-fn asked(state: &AppState, room: &Room) -> Option<Asked> {
+fn asked(state: &AppState, room: &Room) -> Option<OpenQuestion> {
     let reading = state.lessons().open_reading()?;
     // Participants who have seats answer for their own servers instead.
     let has_seats = room.participants.values().any(|it| it.seat.is_some());
@@ -98,7 +98,7 @@ fn asked(state: &AppState, room: &Room) -> Option<Asked> {
 }
 
 /// Returns the question of how a server replies, if the open prompt or its verdict has it.
-fn reply_question(state: &AppState, reading: &Reading) -> Option<Asked> {
+fn reply_question(state: &AppState, reading: &Reading) -> Option<OpenQuestion> {
     let (turn, is_shown) = match state.playback().prompt() {
         Some(prompt) => (&prompt.turn, false),
         None => (&state.seats().verdict().filter(|it| it.is_current(state.timeline()))?.turn, true),
@@ -115,25 +115,25 @@ fn reply_question(state: &AppState, reading: &Reading) -> Option<Asked> {
     let topic = if vote.is_about_role() { Topic::Role } else { Topic::Response };
     let question = turn.questions().iter().find(|it| it.topic == topic)?;
     let choices = vote.choices();
-    let right = choices.iter().position(|it| *it == question.right)?;
+    let correct = choices.iter().position(|it| *it == question.correct)?;
     let poll = Poll { question: vote.into(), choices: choices.len() as u8, several: false };
-    Some(Asked { poll, right: only(Some(right)), is_shown })
+    Some(OpenQuestion { poll, correct: only(Some(correct)), is_shown })
 }
 
 /// Returns the page's multiple-choice question or its challenge.
-fn page_question(reading: &Reading) -> Option<Asked> {
+fn page_question(reading: &Reading) -> Option<OpenQuestion> {
     let poll = |choices| Poll { question: question_id(reading), choices, several: false };
     if reading.lesson().pages[reading.page()].goal().is_some() {
-        return Some(Asked {
+        return Some(OpenQuestion {
             poll: poll(1),
-            right: only(Some(0)),
+            correct: only(Some(0)),
             is_shown: reading.steps().0 > 0,
         });
     }
     let choices = reading.choices();
-    (!choices.is_empty()).then(|| Asked {
+    (!choices.is_empty()).then(|| OpenQuestion {
         poll: poll(choices.len().try_into().unwrap_or(u8::MAX)),
-        right: only(choices.iter().position(|choice| choice.is_right)),
+        correct: only(choices.iter().position(|choice| choice.is_correct)),
         is_shown: !reading.has_open_question(),
     })
 }

@@ -18,7 +18,7 @@ use super::activity::Activity;
 use super::conductor::Conductor;
 use super::follower::{Divergence, RunMirror};
 use super::polls::{poll_action, question_id};
-use super::side_tables::next_side_table_action;
+use super::side_groups::next_side_group_action;
 use crate::{
     Action, AppState, ClockAction, Notice, Panel, Reading, RunAction, SeatAction, UiAction,
 };
@@ -157,7 +157,7 @@ impl Presenting {
     /// Returns whether this tab is the conductor and has opened a lesson page that the room does
     /// not know about yet.
     pub(super) fn has_unpublished_page(&self, client: &Client, state: &AppState) -> bool {
-        let shown = client.room().tables.get(self.shown).and_then(|it| it.shown.lesson.as_ref());
+        let shown = client.room().groups.get(self.shown).and_then(|it| it.shown.lesson.as_ref());
         let is_new = |it: &Reading| shown.is_none_or(|shown| shown.question() != question_id(it));
         self.conducts()
             && client.is_conductor()
@@ -194,7 +194,7 @@ impl Presenting {
     /// Returns whether the room has a lesson open that this tab is still loading. Taking over now
     /// would close that lesson and withdraw its poll.
     fn awaits_lessons(&self, room: &Room, state: &AppState) -> bool {
-        let mut lessons = room.tables.iter().filter_map(|group| group.shown.lesson.as_ref());
+        let mut lessons = room.groups.iter().filter_map(|group| group.shown.lesson.as_ref());
         lessons.any(|lesson| match lesson.name.as_str() {
             FROM_A_FILE => self.custom_lesson == CustomLesson::Pending,
             _ => !has_lessons(state) && !self.lacks_lessons,
@@ -237,7 +237,7 @@ impl Presenting {
                     // Pace the deliveries, so that spectators can follow them one by one.
                     let is_delivery_due =
                         now_ms / DELIVERY_INTERVAL_MS != group.last_tick_ms / DELIVERY_INTERVAL_MS;
-                    let catch_up = next_side_table_action(hidden, state, is_delivery_due);
+                    let catch_up = next_side_group_action(hidden, state, is_delivery_due);
                     *hidden = catch_up.into_iter().fold(hidden.clone(), AppState::after);
                     advance_hidden(hidden, state, now_ms.saturating_sub(group.last_tick_ms));
                     group.conductor.next(hidden, room, connected, hidden.cluster().now(), now_ms)
@@ -285,7 +285,7 @@ impl Presenting {
         }
         let mut actions = Vec::new();
         for (number, group) in (0..).zip(&mut self.groups) {
-            let last = room.tables.get(usize::from(number)).map_or(0, |group| group.number);
+            let last = room.groups.get(usize::from(number)).map_or(0, |group| group.number);
             // A conductor forgets what it has mirrored, so that it returns to standby even if it
             // loses control before anything was published.
             let update = (!takes_over).then(|| (last, has_lessons(state)));
@@ -334,7 +334,7 @@ impl Presenting {
     /// group on the stage. A group that already exists in the room continues from its published
     /// state.
     fn create_groups(&mut self, room: &Room, state: &AppState, now_ms: u64) {
-        let groups = room.participants.values().filter_map(|it| it.seat).map(|seat| seat.table);
+        let groups = room.participants.values().filter_map(|it| it.seat).map(|seat| seat.group);
         let last = groups.chain([room.stage]).max().map_or(0, usize::from).max(self.shown);
         while self.groups.len() <= last {
             let number = self.groups.len();

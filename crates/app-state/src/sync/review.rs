@@ -25,9 +25,9 @@ fn subject(question: &RoomQuestion, correct: &BTreeSet<u8>) -> Option<Subject> {
 #[must_use]
 pub fn of_class(journal: &Journal, play: &RolePlay) -> Vec<(Subject, Tally)> {
     let votes = journal.scored().iter().filter_map(|scored| {
-        let right = scored.answers.iter().filter(|(.., is_correct)| *is_correct).count();
-        let tally = Tally { right, answered: scored.answers.len() };
-        Some((subject(scored.question.as_ref()?, &scored.right)?, tally))
+        let correct = scored.answers.iter().filter(|(.., is_correct)| *is_correct).count();
+        let tally = Tally { correct, answered: scored.answers.len() };
+        Some((subject(scored.question.as_ref()?, &scored.correct)?, tally))
     });
     most_missed(decisions(play).map(Decision::graded).chain(votes))
 }
@@ -41,7 +41,7 @@ pub fn of_participant(
 ) -> Vec<(Subject, usize)> {
     let in_games = decisions(play).filter(|decision| decision.player == participant);
     let subjects = missed_votes.iter().filter_map(|(question, correct)| subject(question, correct));
-    let in_votes = subjects.map(|subject| (subject, Tally { right: 0, answered: 1 }));
+    let in_votes = subjects.map(|subject| (subject, Tally { correct: 0, answered: 1 }));
     let missed = most_missed(in_games.map(Decision::graded).chain(in_votes));
     missed.into_iter().map(|(subject, tally)| (subject, tally.wrong())).collect()
 }

@@ -11,7 +11,7 @@ use lesson::{FROM_A_FILE, Lesson};
 use role_play::RolePlay;
 use role_play::results::ranking;
 use room::{
-    Client, FromHost, HostError, ParticipantId, Reception, RoomAction, RoomRefusal, ToHost,
+    Client, FromHost, HostError, ParticipantId, Reception, RoomAction, RoomRejection, ToHost,
 };
 
 use super::absence::Absences;
@@ -100,7 +100,7 @@ pub struct Session {
     /// Whether the room cannot carry the custom lesson that is open in this tab.
     is_lesson_unsent: bool,
     /// The reason why the last action was rejected, and the time at which to forget it.
-    rejection: Option<(RoomRefusal, u64)>,
+    rejection: Option<(RoomRejection, u64)>,
     /// The participants who are still to be removed, and the earliest time for the next batch.
     removals: (Vec<ParticipantId>, u64),
 }
@@ -131,7 +131,7 @@ impl Session {
 
     /// Handles an event on the connection.
     pub fn receive(&mut self, event: SessionEvent<'_>, now_ms: u64) -> Vec<Effect> {
-        if self.client.room().over {
+        if self.client.room().has_ended {
             return Vec::new();
         }
         let before = (self.activity(), self.client.room().poll.clone());
@@ -150,9 +150,9 @@ impl Session {
             self.rejection.take_if(|(_, until_ms)| *until_ms == UNTIL_NEXT_ACTIVITY);
         }
         let effect = match reception {
-            Reception::News if self.client.room().over => Some(Effect::Ended),
-            Reception::News => self.client.is_connected().then_some(Effect::Admitted),
-            Reception::Refused(action, reason) => {
+            Reception::Updated if self.client.room().has_ended => Some(Effect::Ended),
+            Reception::Updated => self.client.is_connected().then_some(Effect::Admitted),
+            Reception::Rejected(action, reason) => {
                 self.reject(action, reason, now_ms);
                 None
             }
@@ -160,7 +160,7 @@ impl Session {
                 self.client.mark_disconnected();
                 Some(Effect::RetryLater)
             }
-            Reception::Trouble(error) => return vec![Effect::Leave(RoomError::Host(error))],
+            Reception::Error(error) => return vec![Effect::Leave(RoomError::Host(error))],
         };
         effect
             .into_iter()
@@ -211,19 +211,19 @@ impl Session {
         let (stored, source) = (&self.cues.lesson, self.open_source.as_ref());
         // If the journal is full, retrying would only flood the host.
         let Some(part) =
-            stored.next_part(source).filter(|_| self.rejection() != Some(RoomRefusal::Full))
+            stored.next_part(source).filter(|_| self.rejection() != Some(RoomRejection::Full))
         else {
             self.is_lesson_unsent = source.is_none_or(|source| !stored.holds(source));
             return;
         };
         // The votes so far were for the previous lesson's question, which has the same ID.
         if matches!(self.activity(), Activity::Vote | Activity::Challenge) {
-            self.client.submit(RoomAction::PutAway);
+            self.client.submit(RoomAction::DismissPoll);
         }
         self.client.submit(Cue::Lesson(part).into());
     }
 
-    fn reject(&mut self, action: RoomAction, reason: RoomRefusal, now_ms: u64) {
+    fn reject(&mut self, action: RoomAction, reason: RoomRejection, now_ms: u64) {
         if matches!(action, RoomAction::Answer { .. }) && action.as_post().is_none() {
             self.following.discard_answer();
         }
@@ -231,13 +231,13 @@ impl Session {
             // The next update will resend the cluster's state anyway. So we report a rejected
             // update only if it contained new commands, which are now lost.
             RoomAction::Show(shown) => {
-                let has_commands = shown.edit.is_some_and(|edit| !edit.acts.is_empty());
-                if reason == RoomRefusal::NotConducting && has_commands {
+                let has_commands = shown.edit.is_some_and(|edit| !edit.commands.is_empty());
+                if reason == RoomRejection::NotConducting && has_commands {
                     self.rejection = Some((reason, now_ms + LATE_WARNING_MS));
                 }
             }
             // The next question is already on the screen.
-            RoomAction::Vote { .. } if reason != RoomRefusal::Revealed => {
+            RoomAction::Vote { .. } if reason != RoomRejection::Revealed => {
                 self.rejection = Some((reason, now_ms + LATE_WARNING_MS));
             }
             _ => self.rejection = Some((reason, UNTIL_NEXT_ACTIVITY)),
@@ -254,7 +254,7 @@ impl Session {
     /// `state` must reflect every action that has been dispatched. The session may replace it with a
     /// changed copy, which would undo the others.
     pub fn sync(&mut self, state: &AppState, now: Now, is_reconnecting: bool) -> Vec<Effect> {
-        if self.client.room().over {
+        if self.client.room().has_ended {
             return Self::sync_without_room(state);
         }
         self.presenting.finish_takeover();
@@ -293,7 +293,8 @@ impl Session {
         let next =
             self.absences.next_move(&self.client, self.play.current().map(Rc::as_ref), now_ms);
         // Once a limit has been reached, retrying would only flood the host.
-        let is_limited = matches!(self.rejection(), Some(RoomRefusal::Full | RoomRefusal::TooMuch));
+        let is_limited =
+            matches!(self.rejection(), Some(RoomRejection::Full | RoomRejection::QuotaExceeded));
         if let Some(next) = next.filter(|_| self.client.is_idle() && !is_limited) {
             self.client.submit(next.into());
         }
@@ -381,7 +382,7 @@ impl Session {
 
     /// Asks the host to keep the votes, once the room has had a poll that the presenter can return to.
     fn keep_votes(&mut self) {
-        let has_space = self.rejection() != Some(RoomRefusal::Full);
+        let has_space = self.rejection() != Some(RoomRejection::Full);
         if !self.cues.keeps_votes && self.client.room().poll.is_some() && has_space {
             self.client.submit(Cue::KeepVotes.into());
         }
@@ -390,7 +391,7 @@ impl Session {
     /// Stores the page at which the presenter has left the plan, so that a new tab can continue there.
     fn keep_left_page(&mut self, state: &AppState) {
         if self.client.is_conductor()
-            && !matches!(self.rejection(), Some(RoomRefusal::Full | RoomRefusal::TooMuch))
+            && !matches!(self.rejection(), Some(RoomRejection::Full | RoomRejection::QuotaExceeded))
             && let Some(reading) = state.lessons.planned_reading()
             && let Some(cue) = self.cues.cue_for_leaving(reading)
         {
@@ -424,11 +425,11 @@ impl Session {
     }
 
     /// Reveals the answer to the exam question, unless that question has only just appeared.
-    pub fn reveal_exam(&mut self, right: BTreeSet<u8>, now_ms: u64) -> Vec<Effect> {
+    pub fn reveal_exam(&mut self, correct: BTreeSet<u8>, now_ms: u64) -> Vec<Effect> {
         if !self.guard.admits(now_ms) {
             return Vec::new();
         }
-        self.conduct(RoomAction::Reveal { right: Some(right) })
+        self.conduct(RoomAction::Reveal { correct: Some(correct) })
     }
 
     /// Stores the order of the lessons in the room, for the presenter's other tabs.
@@ -476,11 +477,11 @@ impl Session {
         let you = self.client.participant_id().filter(|_| !self.client.is_presenter())?;
         ranking(self.client.room(), &self.play).iter().find(|standing| standing.player == you)?;
         let mut room = self.client.room().clone();
-        room.over = true;
+        room.has_ended = true;
         // Before the summary, the others' later answers may still have changed the ranks.
         room.answering.hides_scores |= self.activity() != Activity::Summary;
         let mut client = self.client.clone();
-        client.handle(FromHost::Short(Box::new(room)));
+        client.handle(FromHost::Snapshot(Box::new(room)));
         Some(client)
     }
 
@@ -507,7 +508,7 @@ impl Session {
     #[must_use]
     pub fn needs_lessons(&self) -> bool {
         let (room, is_presenter) = (self.client.room(), self.client.is_presenter());
-        let has_lesson = room.tables.iter().any(|group| group.shown.lesson.is_some());
+        let has_lesson = room.groups.iter().any(|group| group.shown.lesson.is_some());
         let has_votes = room.participants.values().any(|participant| participant.answered > 0);
         let has_results = has_votes && (is_presenter || self.activity() == Activity::Summary);
         has_lesson || has_results || (is_presenter && self.cues.has_plan())
@@ -533,7 +534,7 @@ impl Session {
 
     /// Returns the reason why the last action was rejected.
     #[must_use]
-    pub fn rejection(&self) -> Option<RoomRefusal> {
+    pub fn rejection(&self) -> Option<RoomRejection> {
         self.rejection.map(|(reason, _)| reason)
     }
 

@@ -65,7 +65,7 @@ impl RunWriter {
         let branch = state.history().branch();
         self.serialize(branch)?;
         let edit = self.diff(&room_copy.run, branch.len());
-        let moments = edit.as_ref().map_or(room_copy.run.moments, |edit| edit.moments);
+        let steps = edit.as_ref().map_or(room_copy.run.steps, |edit| edit.steps);
         // Until the next frame, the screen's clock may be past the event that paused the run.
         let now = if state.is_playing() { now } else { state.cluster().now() };
         // The next event has not run yet, so the time that we publish must not reach it.
@@ -74,20 +74,20 @@ impl RunWriter {
         let is_running = state.is_playing() && !state.timeline.is_holding();
         let slowdown = if is_running { state.pace().slowdown } else { 0 };
         let published = GroupView {
-            table: number,
-            place: state.position().min(moments),
+            group: number,
+            position: state.position().min(steps),
             at_us: max_time.max(state.cluster().now()),
-            slowness: slowdown,
+            slowdown,
             holds: state.timeline.is_holding(),
             resumes: state.playback.resumes(),
             lesson: published_lesson(state).map(Box::new),
-            waits: self.serialize_prompt(state, branch),
-            checksum: if state.position() <= moments {
+            pending_question: self.serialize_prompt(state, branch),
+            checksum: if state.position() <= steps {
                 checksum(state.timeline.recorded_cluster())
             } else {
                 String::new()
             },
-            dealt_with: last_handled,
+            processed_through: last_handled,
             edit: None,
         };
         let is_up_to_date = edit.is_none() && published == room_copy.shown;
@@ -116,23 +116,24 @@ impl RunWriter {
     }
 
     /// Returns the difference between the run and the room's copy of it.
-    fn diff(&self, room_copy: &RunText, moments: u64) -> Option<RunEdit> {
+    fn diff(&self, room_copy: &RunText, steps: u64) -> Option<RunEdit> {
         let initial_state = self.initial_state.as_ref().map(|(_, text)| text);
-        let initial_state = initial_state.filter(|text| **text != room_copy.beginning).cloned();
-        let common_prefix =
-            || self.lines.iter().zip(&room_copy.acts).take_while(|(ours, theirs)| ours == theirs);
+        let initial_state = initial_state.filter(|text| **text != room_copy.header).cloned();
+        let common_prefix = || {
+            self.lines.iter().zip(&room_copy.commands).take_while(|(ours, theirs)| ours == theirs)
+        };
         let keep = if initial_state.is_some() { 0 } else { common_prefix().count() };
         let end = self.batch_end(keep, initial_state.as_ref().map_or(0, String::len));
-        let moments = self.commands.get(end).map_or(moments, |next| next.after);
+        let steps = self.commands.get(end).map_or(steps, |next| next.after);
         let edit = RunEdit {
-            beginning: initial_state,
+            header: initial_state,
             keep,
-            acts: self.lines[keep..end].to_vec(),
-            moments,
+            commands: self.lines[keep..end].to_vec(),
+            steps,
         };
-        let is_up_to_date = edit.beginning.is_none() && edit.acts.is_empty();
+        let is_up_to_date = edit.header.is_none() && edit.commands.is_empty();
         let is_up_to_date =
-            is_up_to_date && (keep, moments) == (room_copy.acts.len(), room_copy.moments);
+            is_up_to_date && (keep, steps) == (room_copy.commands.len(), room_copy.steps);
         (!is_up_to_date).then_some(edit)
     }
 
@@ -141,13 +142,13 @@ impl RunWriter {
     /// that were recorded at the same position always go into the same update.
     fn batch_end(&self, keep: usize, mut bytes: usize) -> usize {
         let mut end = keep;
-        for moment in self.commands[keep..].chunk_by(|one, next| one.after == next.after) {
-            let lines = &self.lines[end..end + moment.len()];
+        for step in self.commands[keep..].chunk_by(|one, next| one.after == next.after) {
+            let lines = &self.lines[end..end + step.len()];
             bytes += lines.iter().map(|line| line.len() + 3).sum::<usize>();
             if end > keep && bytes > MAX_EDIT_BYTES {
                 break;
             }
-            end += moment.len();
+            end += step.len();
         }
         end
     }

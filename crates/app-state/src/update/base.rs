@@ -6,7 +6,7 @@
 
 use std::rc::Rc;
 
-use cluster::{Command, EnvelopeId, Mode, Refusal, Settings};
+use cluster::{Command, EnvelopeId, Mode, Rejection, Settings};
 use lesson::seat::Turn;
 use raft::Micros;
 use script::AppliedChange;
@@ -122,7 +122,7 @@ pub(super) fn replay_step(state: &mut AppState) -> Outcome {
 /// Animates the next recorded step, or replays it immediately if there is nothing to animate.
 pub(crate) fn step_recorded(state: &mut AppState) -> Outcome {
     let (before_step, command) =
-        state.timeline.recorded_next().ok_or(Notice::Rejected(Refusal::NothingCanHappen))?;
+        state.timeline.recorded_next().ok_or(Notice::Rejected(Rejection::NothingCanHappen))?;
     // A walkthrough's step may drop other messages before it delivers its own.
     let walkthrough = state.timeline.program().filter(|_| state.timeline.follows_walkthrough());
     let message =

@@ -71,7 +71,7 @@ fn set_bookmark(state: &mut AppState, position: u64, at: Micros, name: &str) -> 
     if name == old_name {
         return Ok(());
     }
-    let bookmark = (!name.is_empty()).then(|| Bookmark { place: position, at, name: name.clone() });
+    let bookmark = (!name.is_empty()).then(|| Bookmark { position, at, name: name.clone() });
     let branch = state.timeline.branch_id();
     let old =
         state.timeline.set_bookmark(branch, position, bookmark).ok_or(Notice::TooManyBookmarks)?;

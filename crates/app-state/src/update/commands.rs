@@ -30,13 +30,15 @@ pub(super) fn handle(state: &mut AppState, action: ClusterAction) -> Outcome {
 /// Returns whether an action is one of those in a server's panel, which then closes to show the
 /// result. Its switches leave it open, and so do the controls that its variables are watched under.
 fn is_server_action(action: &ClusterAction) -> bool {
-    use Command::{ChangeMembers, FailWrite, FinishWrite, ReadHere, TakeSnapshot, Transfer, Wipe};
+    use Command::{
+        ChangeMembers, FailWrite, FinishWrite, FollowerRead, TakeSnapshot, Transfer, Wipe,
+    };
     matches!(
         action,
         ClusterAction::Read(Some(_))
             | ClusterAction::Execute(
                 TakeSnapshot(_)
-                    | ReadHere(_)
+                    | FollowerRead(_)
                     | Transfer(..)
                     | ChangeMembers(_)
                     | FinishWrite(_)
@@ -66,7 +68,7 @@ fn translate(state: &mut AppState, action: ClusterAction) -> Outcome {
         ClusterAction::ToggleRule(rule) => submit(state, &toggle_command(rule, state.cluster())),
         ClusterAction::RestoreAllRules => {
             let disabled = state.cluster().settings().raft.broken;
-            disabled.iter().try_for_each(|rule| submit(state, &Command::Mend(rule)))?;
+            disabled.iter().try_for_each(|rule| submit(state, &Command::Restore(rule)))?;
             state.undo.relabel(UndoLabel::RestoredAllRules);
             Ok(())
         }

@@ -2,7 +2,7 @@
 
 use std::borrow::Cow;
 
-use cluster::Refusal;
+use cluster::Rejection;
 use raft::Micros;
 
 use super::base::{abandon_line, cancel_prompt};
@@ -42,8 +42,8 @@ impl AppState {
             let timeline = narrated.as_ref().unwrap_or(&self.timeline);
             // Nor does it give way to an older one, while a lesson's step has no result yet.
             let left_out = timeline.position()..self.position();
-            let shown = self.spotlight.report().map(|report| report.moment.place);
-            if !(is_pressing && shown.is_some_and(|place| left_out.contains(&place))) {
+            let shown = self.spotlight.report().map(|report| report.step.position);
+            if !(is_pressing && shown.is_some_and(|position| left_out.contains(&position))) {
                 self.spotlight.follow(timeline, is_running, is_in_lesson);
             }
         }
@@ -126,7 +126,7 @@ fn apply(state: &mut AppState, action: Action) {
 /// Routes an action to its handler and lets the lesson react. Returns whether the user changed the
 /// cluster with a command.
 fn handle(state: &mut AppState, action: Action) -> bool {
-    if let Some(notice) = walkthrough::refusal(state, &action) {
+    if let Some(notice) = walkthrough::rejection(state, &action) {
         state.ui.notify(notice);
         return false;
     }
@@ -169,7 +169,7 @@ fn handle(state: &mut AppState, action: Action) -> bool {
     };
     match handled.and(recognized) {
         // The banner and the narration already say that a violation has stopped the run.
-        Ok(()) | Err(Notice::Rejected(Refusal::Stopped(_))) => {}
+        Ok(()) | Err(Notice::Rejected(Rejection::Stopped(_))) => {}
         Err(notice) => state.ui.notify(notice),
     }
     if stops_page_autoplay || (is_answer && changed) {

@@ -58,7 +58,7 @@ pub(super) fn resume_after_reload(state: &mut AppState, lesson: Option<&Rc<Lesso
         }
         state.lessons.set_reading(Some(Rc::new(reading)));
         prepare_for_user(state);
-    } else if let Some(last) = stored.turns.last().filter(|_| !stored.shut) {
+    } else if let Some(last) = stored.checkpoints.last().filter(|_| !stored.is_closed) {
         let saved = state.timeline.cursor();
         open_lesson(state, lesson, last.page)?;
         if let Some(reading) = state.lessons.reading_mut() {

@@ -51,7 +51,7 @@ pub(super) fn handle_lesson(state: &mut AppState, action: LessonAction) -> Outco
             return outcome;
         }
         LessonAction::ResumeAt(lesson, page) => {
-            if state.lessons.take_progress_to_resume().is_some_and(|stored| !stored.shut) {
+            if state.lessons.take_progress_to_resume().is_some_and(|stored| !stored.is_closed) {
                 return open_lesson(state, &lesson, page);
             }
         }

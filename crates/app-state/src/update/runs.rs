@@ -120,7 +120,7 @@ fn open_saved(state: &mut AppState, saved: &Saved) -> Outcome {
 }
 
 pub(crate) fn show_saved_moment(state: &mut AppState, shown: &Shown) {
-    seek(state, shown.place);
+    seek(state, shown.position);
     state.timeline.idle_until(shown.at);
     state.timeline.set_mode(shown.mode);
     state.ui.set_view(shown.view);

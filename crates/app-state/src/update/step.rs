@@ -1,7 +1,7 @@
 //! Runs single steps of the simulation. A step is animated first, and executed when the animation
 //! ends.
 
-use cluster::{Command, EnvelopeId, Refusal};
+use cluster::{Command, EnvelopeId, Rejection};
 use raft::Micros;
 
 use super::base::{
@@ -35,7 +35,7 @@ pub(super) fn start_next(state: &mut AppState) -> Outcome {
         return start(state, &PendingStep::Line, now, message);
     }
     state.timeline.check(&Command::Step)?;
-    let (until, _) = cluster.next().ok_or(Notice::Rejected(Refusal::NothingCanHappen))?;
+    let (until, _) = cluster.next().ok_or(Notice::Rejected(Rejection::NothingCanHappen))?;
     let message = message_of(cluster, &Command::Step);
     start(state, &PendingStep::Command(Command::Step), until, message)
 }

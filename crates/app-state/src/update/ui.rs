@@ -21,7 +21,7 @@ pub(super) fn handle(state: &mut AppState, action: UiAction) -> Outcome {
         }
         UiAction::ShowWhatBreaks(rules) => state.ui.search_without(rules),
         UiAction::ToggleView(view) => {
-            state.ui.set_view(if state.ui.view() == view { View::Table } else { view });
+            state.ui.set_view(if state.ui.view() == view { View::Cluster } else { view });
         }
         UiAction::SelectServer(server) => state.ui.select_server(server),
         UiAction::SelectMessage(message) => state.ui.select_message(message),

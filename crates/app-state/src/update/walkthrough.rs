@@ -14,7 +14,7 @@ use crate::undo::UndoPoint;
 use crate::undo_label::UndoLabel;
 
 /// Returns the notice for an action that would take the run off a walkthrough's schedule.
-pub(super) fn refusal(state: &AppState, action: &Action) -> Option<Notice> {
+pub(super) fn rejection(state: &AppState, action: &Action) -> Option<Notice> {
     use SeatAction::{AnswerUncorrected, Deviate, Take, TakeOnly};
     match action {
         Action::Cluster(_)

@@ -4,7 +4,7 @@ use app_state::sync::{Activity, ReplyVote};
 use app_state::{Forward, LessonAction, Panel, RoomStep, SeatAction, TravelAction, UiAction};
 use lesson::Track;
 use role_play::Game;
-use room::{ParticipantId, Room, RoomRefusal};
+use room::{ParticipantId, Room, RoomRejection};
 
 use super::class::{Class, lesson};
 
@@ -293,7 +293,7 @@ fn a_question_reopens_with_its_votes_and_scores_each_participant_once() {
 
         class.apply(0, LessonAction::Forward);
         class.vote(2);
-        assert_eq!(class.tabs[2].session.rejection(), Some(RoomRefusal::Revealed));
+        assert_eq!(class.tabs[2].session.rejection(), Some(RoomRejection::Revealed));
         while room(&class).poll == poll {
             class.apply(0, LessonAction::Backward);
         }
@@ -305,7 +305,7 @@ fn a_question_reopens_with_its_votes_and_scores_each_participant_once() {
         class.apply(0, LessonAction::Forward);
         assert_eq!((room(&class).votes.len(), room(&class).revealed), (2, true));
         let scores: Vec<_> =
-            room(&class).participants.values().map(|it| (it.right, it.answered)).collect();
+            room(&class).participants.values().map(|it| (it.correct, it.answered)).collect();
         assert_eq!(scores, [(scores[1].0, 1); 2], "only the first answers count, which are equal");
     }
 }
@@ -367,7 +367,7 @@ fn a_phone_neither_narrates_the_staging_of_a_lesson_nor_keeps_its_settings() {
     let mut class = Class::new(Track::Core, 1);
     class.apply(0, LessonAction::Open(staged.into(), usize::MAX));
     let narrated =
-        |nth: usize| class.tabs[nth].state.report().expect("it has a caption").moment.place;
+        |nth: usize| class.tabs[nth].state.report().expect("it has a caption").step.position;
     assert_eq!(narrated(1), narrated(0));
     class.apply(0, LessonAction::Leave);
     for tab in &class.tabs {

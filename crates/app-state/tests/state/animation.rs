@@ -18,11 +18,11 @@ fn a_step_is_executed_when_its_animation_ends() {
     let (at, _) = app.cluster().next().expect("an election timer is running");
     let before = app.cluster().clone();
     app.apply(ClockAction::Step);
-    assert_eq!((app.cluster(), app.moment_count()), (&before, 0));
+    assert_eq!((app.cluster(), app.step_count()), (&before, 0));
     assert_eq!((animation(&app).until, animation(&app).message), (at, None));
     app.apply(ClockAction::FinishStep(animation(&app).number));
     assert_eq!(
-        (app.0.playback().animation(), app.moment_count(), app.cluster().now()),
+        (app.0.playback().animation(), app.step_count(), app.cluster().now()),
         (None, 1, at)
     );
 }
@@ -70,10 +70,10 @@ fn the_clock_pauses_during_a_manual_delivery() {
 fn a_second_step_finishes_the_animation_first() {
     let mut app = TestApp::animated(5).without_skipping();
     for steps in 0..20 {
-        assert_eq!(app.moment_count(), steps);
+        assert_eq!(app.step_count(), steps);
         app.apply(ClockAction::Step);
         app.apply(ClockAction::Step);
-        assert_eq!(app.moment_count(), steps + 1);
+        assert_eq!(app.step_count(), steps + 1);
         app.apply(ClockAction::FinishStep(animation(&app).number));
         app.apply(TravelAction::Back);
     }
@@ -87,12 +87,9 @@ fn back_only_cancels_the_animation() {
     let before = app.cluster().clone();
     app.apply(ClockAction::Step);
     app.apply(TravelAction::Back);
-    assert_eq!(
-        (app.0.playback().animation(), app.cluster(), app.moment_count()),
-        (None, &before, 1)
-    );
+    assert_eq!((app.0.playback().animation(), app.cluster(), app.step_count()), (None, &before, 1));
     app.apply(TravelAction::Back);
-    assert_eq!(app.moment_count(), 0);
+    assert_eq!(app.step_count(), 0);
 }
 
 #[test]
@@ -120,7 +117,7 @@ fn the_end_of_a_stale_animation_is_ignored() {
     app.apply(ClockAction::Step);
     assert!(animation(&app).number > number);
     app.apply(ClockAction::FinishStep(number));
-    assert_eq!(app.moment_count(), 0);
+    assert_eq!(app.step_count(), 0);
 }
 
 #[test]
@@ -137,10 +134,10 @@ fn a_user_action_finishes_the_animation_first() {
         app.apply(ClockAction::Animate(true));
         app.apply(ClockAction::Step);
         let (number, until) = (animation(&app).number, animation(&app).until);
-        let moment_count = app.moment_count();
+        let step_count = app.step_count();
         app.apply(action.clone());
         assert_eq!(app.0.playback().animation(), None, "{action:?}");
-        assert!(app.moment_count() > moment_count, "{action:?}");
+        assert!(app.step_count() > step_count, "{action:?}");
         assert_eq!(app.cluster().now(), until, "{action:?}");
         app.apply(ClockAction::FinishStep(number));
     }

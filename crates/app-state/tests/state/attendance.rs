@@ -249,7 +249,7 @@ fn a_phone_that_sleeps_through_the_end_has_its_score_and_only_a_final_rank() {
     for (client, hides_rank) in [(during_the_game, true), (last_results(&class, follower), false)] {
         let ended = Session::new(client.expect("the player has answered"), None);
         let room = ended.client().room();
-        assert_eq!((room.over, room.answering.hides_scores), (true, hides_rank));
+        assert_eq!((room.has_ended, room.answering.hides_scores), (true, hides_rank));
         assert_eq!(ended.play().rounds()[0].groups[0].decisions(), first_group(&class).decisions());
     }
 }

@@ -20,14 +20,14 @@ fn saved_states() -> impl Iterator<Item = (AppState, StoredLesson)> {
             let opened = store::open(text).expect("the session opens");
             AppState::restored(&opened.stored).expect("the run replays").0
         };
-        let progress = state.stored().reading.expect("a lesson was open");
+        let progress = state.stored().lesson.expect("a lesson was open");
         (state.after(ClockAction::Animate(false)), progress)
     })
 }
 
 /// Asserts that `state` shows the saved run and page, and that its lesson can be finished.
 fn assert_continues(mut state: AppState, saved: &AppState, progress: &StoredLesson) {
-    let last = progress.turns.last();
+    let last = progress.checkpoints.last();
     let context = format!("{} at {last:?}", progress.slug);
     let is_same_run = state.cluster().checksum() == saved.cluster().checksum();
     assert!(saved.position() == 0 || is_same_run, "{context}");
@@ -44,7 +44,7 @@ fn a_session_or_a_link_keeps_its_run_page_and_answers() {
     let catalog = catalog("en");
     for (saved, progress) in saved_states() {
         let state = saved.clone().after(LessonAction::Resume(catalog.get(&progress.slug).cloned()));
-        let resumed = state.stored().reading.expect("the lesson is open");
+        let resumed = state.stored().lesson.expect("the lesson is open");
         for answer in progress.answers.iter() {
             assert_eq!(resumed.answers.get(answer.page, false), *answer, "{}", progress.slug);
         }
@@ -53,27 +53,27 @@ fn a_session_or_a_link_keeps_its_run_page_and_answers() {
 }
 
 /// Returns a room that shows a saved run at the last checkpoint of its lesson.
-fn room_showing(saved: &AppState, progress: &StoredLesson, is_left: bool) -> Room {
+fn room_showing(saved: &AppState, progress: &StoredLesson, has_diverged: bool) -> Room {
     let (mut room, mut writer) = (Room::default(), RunWriter::default());
     loop {
-        let table = room.tables.first().cloned().unwrap_or_default();
-        let update = writer.update(saved, saved.cluster().now(), 0, &table, 0);
+        let group = room.groups.first().cloned().unwrap_or_default();
+        let update = writer.update(saved, saved.cluster().now(), 0, &group, 0);
         let Some(shown) = update.expect("the run can be serialized") else { break };
-        let (number, act) = (room.number + 1, RoomAction::Show(shown));
-        room.apply(&RoomEntry { number, at_ms: 0, by: None, act });
+        let (number, timed) = (room.number + 1, RoomAction::Show(shown));
+        room.apply(&RoomEntry { number, at_ms: 0, by: None, action: timed });
     }
-    let last = progress.turns.last().expect("the lesson has a checkpoint");
+    let last = progress.checkpoints.last().expect("the lesson has a checkpoint");
     let lesson = ShownLesson {
         name: progress.slug.to_string(),
         page: last.page,
         line: last.line,
-        place: last.place,
+        position: last.position,
         at_us: last.at,
         holds: last.mode == Mode::Hold,
         is_answered: true,
-        is_left,
+        has_diverged,
     };
-    room.tables[0].shown.lesson = Some(lesson.into());
+    room.groups[0].shown.lesson = Some(lesson.into());
     room
 }
 
@@ -81,8 +81,8 @@ fn room_showing(saved: &AppState, progress: &StoredLesson, is_left: bool) -> Roo
 fn a_room_keeps_its_run_and_page_even_if_the_presenter_was_exploring() {
     let tab = following(&catalog("en"), "").after(LessonAction::SetPresented(true));
     for (saved, progress) in saved_states() {
-        for is_left in [false, true] {
-            let room = room_showing(&saved, &progress, is_left);
+        for has_diverged in [false, true] {
+            let room = room_showing(&saved, &progress, has_diverged);
             let state = RunMirror::default().take_over(&tab, &room, 0);
             assert_continues(state, &saved, &progress);
         }

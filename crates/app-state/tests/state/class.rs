@@ -77,7 +77,7 @@ impl Tab {
             return Vec::new();
         }
         let question = RoomQuestion::Exam(1);
-        self.session.conduct(RoomAction::Ask(Poll { question, choices: 2, several: false }))
+        self.session.conduct(RoomAction::StartPoll(Poll { question, choices: 2, several: false }))
     }
 
     /// Returns the ID of the open lesson and the index of its page.
@@ -259,7 +259,7 @@ impl Class {
                 let text = serde_json::to_string(&message).expect("the message serializes");
                 let (from, message) = (Ipv4Addr::LOCALHOST.into(), ToHost::read(&text));
                 let (now_ms, page) = (self.now_ms, self.tabs[nth].page);
-                self.host.handle(PageMessage { now_ms, page, from, message, chance: 1 });
+                self.host.handle(PageMessage { now_ms, page, from, message, entropy: 1 });
             }
         }
         self.host.tick(self.now_ms);
@@ -369,7 +369,7 @@ impl Class {
             match record {
                 StoreOp::Room { text, .. } => (snapshot, entries) = (text, Vec::new()),
                 StoreOp::Entry { text, .. } => entries.push(text.as_str()),
-                StoreOp::Gone { .. } => panic!("the room was deleted"),
+                StoreOp::Delete { .. } => panic!("the room was deleted"),
             }
         }
         let mut host = RoomHost::default();

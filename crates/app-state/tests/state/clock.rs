@@ -2,7 +2,7 @@
 //! stops it.
 
 use app_state::{Action, ClockAction, ClusterAction, Notice, Panel, TravelAction, UiAction};
-use cluster::{Command, MAX_TIME_US, Property, Refusal, Settings};
+use cluster::{Command, MAX_TIME_US, Property, Rejection, Settings};
 use raft::{Config, Message, RequestVoteReply};
 use test_support::s;
 
@@ -15,9 +15,9 @@ fn due_events_run_in_order() {
     app.apply(ClockAction::Tick(start + 300_000));
     let moments = app.0.past();
     assert!(moments.len() > 10);
-    let steps: Vec<u64> = moments.iter().map(|moment| moment.events[0].step).collect();
+    let steps: Vec<u64> = moments.iter().map(|step| step.events[0].step).collect();
     assert_eq!(steps, (1..=moments.len() as u64).collect::<Vec<_>>(), "each moment has one event");
-    let times = moments.iter().flat_map(|moment| moment.events.iter().map(|event| event.at));
+    let times = moments.iter().flat_map(|step| step.events.iter().map(|event| event.at));
     assert!(times.is_sorted());
     assert_eq!(app.cluster().now(), start + 300_000);
     assert!(app.0.is_playing());
@@ -34,7 +34,7 @@ fn the_frame_rate_does_not_affect_the_run() {
         fine.apply(ClockAction::Tick(start + frame * 100));
     }
     assert_eq!(coarse.cluster(), fine.cluster());
-    assert_eq!(coarse.moment_count(), fine.moment_count());
+    assert_eq!(coarse.step_count(), fine.step_count());
 }
 
 #[test]
@@ -65,7 +65,7 @@ fn play_and_pause() {
     assert!(!app.0.is_playing());
     app.apply(ClockAction::PlayPause);
     assert!(app.0.is_playing());
-    assert_eq!(app.moment_count(), 0, "neither action is recorded as a step");
+    assert_eq!(app.step_count(), 0, "neither action is recorded as a step");
 }
 
 /// Sharing pauses the run only while the panel is open.
@@ -130,12 +130,12 @@ fn the_events_per_frame_are_limited() {
     let until = app.cluster().now() + 200_000;
     let mut frames = 0;
     while app.cluster().now() < until {
-        let before = app.moment_count();
+        let before = app.step_count();
         app.apply(ClockAction::Tick(until));
         assert!(
-            app.moment_count() - before <= 500,
+            app.step_count() - before <= 500,
             "{} events in one frame",
-            app.moment_count() - before
+            app.step_count() - before
         );
         frames += 1;
         assert!(frames < 100, "the clock advances");
@@ -167,7 +167,7 @@ fn the_clock_stops_at_a_safety_violation() {
     assert_eq!(app.cluster().steps(), events[0].step, "no event follows the violation");
 
     let stopped = app.cluster().clone();
-    assert_eq!(app.0.timeline().stop_reason(), Some(Refusal::Stopped(Property::ElectionSafety)));
+    assert_eq!(app.0.timeline().stop_reason(), Some(Rejection::Stopped(Property::ElectionSafety)));
     for action in [
         Action::Clock(ClockAction::PlayPause),
         Action::Clock(ClockAction::Step),
@@ -211,7 +211,7 @@ fn reaching_the_time_limit_is_reported() {
     app.apply(ClockAction::Tick(MAX_TIME_US));
     assert!(app.0.is_playing());
     app.try_apply(ClockAction::Tick(MAX_TIME_US + 1));
-    assert_eq!(app.0.ui().notice(), Some(&Notice::Rejected(Refusal::TimeTooLong)));
+    assert_eq!(app.0.ui().notice(), Some(&Notice::Rejected(Rejection::TimeTooLong)));
     assert!(!app.0.is_playing());
     assert_eq!(app.cluster().now(), MAX_TIME_US);
 }
@@ -224,7 +224,7 @@ fn the_clock_runs_even_if_no_event_is_pending() {
     }
     let now = app.cluster().now();
     app.advance_clock(500_000);
-    assert_eq!((app.cluster().now(), app.moment_count()), (now + 500_000, 3));
+    assert_eq!((app.cluster().now(), app.step_count()), (now + 500_000, 3));
 }
 
 #[test]
@@ -260,8 +260,8 @@ fn fault_injection_runs_with_the_clock_and_repairs_when_turned_off() {
         app.advance_clock(50_000);
     }
     let run = app.0.history().branch().run();
-    assert!(run.acts.len() > 10, "{:?}", run.acts);
-    assert!(run.acts.iter().all(|recorded| !matches!(recorded.command, Command::Set(_))));
+    assert!(run.commands.len() > 10, "{:?}", run.commands);
+    assert!(run.commands.iter().all(|recorded| !matches!(recorded.command, Command::Set(_))));
     app.apply(ClockAction::InjectFaults(None));
     assert!(app.cluster().network().is_whole());
     assert!(app.cluster().nodes().iter().all(cluster::Node::is_up));

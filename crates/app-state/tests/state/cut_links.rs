@@ -3,7 +3,7 @@
 use app_state::{
     ClockAction, ClusterAction, LinkDirections, Notice, Panel, TravelAction, UiAction, UndoLabel,
 };
-use cluster::{Command, Refusal};
+use cluster::{Command, Rejection};
 use test_support::s;
 
 use super::page::TestApp;
@@ -43,7 +43,7 @@ fn one_undo_reverts_a_cut_in_both_directions() {
 #[test]
 fn the_leader_can_be_made_to_send_a_heartbeat() {
     let mut app = TestApp::new(3);
-    app.assert_rejected(ClusterAction::SendHeartbeat, Notice::Rejected(Refusal::NoLeader));
+    app.assert_rejected(ClusterAction::SendHeartbeat, Notice::Rejected(Rejection::NoLeader));
     let (mut app, leader) = TestApp::with_leader(5);
     let before = app.in_flight();
     app.apply(ClusterAction::SendHeartbeat);

@@ -135,7 +135,7 @@ fn a_verdict_stays_until_the_user_dismisses_it() {
     let mut state = at_page(2).after(LessonAction::Forward);
     let prompt = state.playback().prompt().expect("S1 is prompted").clone();
     for (nth, question) in prompt.turn.questions().iter().enumerate() {
-        state = state.after(SeatAction::Choose(nth, question.right.clone()));
+        state = state.after(SeatAction::Choose(nth, question.correct.clone()));
     }
     let graded = state.after(SeatAction::Answer);
     assert!(graded.seats().verdict().is_some() && !graded.continues_page());

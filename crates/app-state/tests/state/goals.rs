@@ -4,7 +4,7 @@
 use std::rc::Rc;
 
 use app_state::{
-    AppState, ClockAction, ClusterAction, Forward, LessonAction, RECENT_MOMENTS, TravelAction,
+    AppState, ClockAction, ClusterAction, Forward, LessonAction, RECENT_STEPS, TravelAction,
 };
 use cluster::{Command, Settings};
 use raft::ServerId;
@@ -117,7 +117,7 @@ fn deliveries_older_than_the_cache_still_count_toward_the_limit() {
     let text = lesson_file(&TASK).replace("goal leader S3", task);
     let time_out = open(&text).after(ClusterAction::Execute(Command::Timeout(s(1))));
     let mut state = deliver(time_out, s(1), s(2));
-    for _ in 0..RECENT_MOMENTS {
+    for _ in 0..RECENT_STEPS {
         state = state.after(ClusterAction::Execute(Command::SetTimer(s(2), 150_000)));
     }
     assert_eq!(commands_used(&state).of(ActionKind::Deliver), 1);

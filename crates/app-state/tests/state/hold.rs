@@ -1,7 +1,7 @@
 //! Tests of hold mode, in which messages wait until the user delivers or releases them.
 
 use app_state::{Action, ClockAction, ClusterAction, Notice, TravelAction};
-use cluster::{Command, Next, Refusal};
+use cluster::{Command, Next, Rejection};
 use test_support::s;
 
 use super::page::TestApp;
@@ -13,7 +13,7 @@ fn holding_stops_the_clock_and_releasing_restarts_it() {
     assert!(app.0.timeline().is_holding() && !app.0.is_playing());
     app.apply(ClockAction::ToggleHold);
     assert!(!app.0.timeline().is_holding() && app.0.is_playing());
-    assert_eq!(app.moment_count(), 0, "neither action is recorded as a step");
+    assert_eq!(app.step_count(), 0, "neither action is recorded as a step");
 }
 
 #[test]
@@ -96,7 +96,7 @@ fn any_message_can_be_delivered_dropped_or_duplicated() {
     assert_eq!(left.len(), 4, "a reply and a duplicate were added");
     app.assert_rejected(
         ClusterAction::Deliver(in_flight[0]),
-        Notice::Rejected(Refusal::NoSuchEnvelope(in_flight[0])),
+        Notice::Rejected(Rejection::NoSuchEnvelope(in_flight[0])),
     );
 }
 
@@ -107,7 +107,7 @@ fn a_message_to_a_paused_server_cannot_be_delivered() {
     app.apply(ClusterAction::Execute(Command::Pause(message.to)));
     app.assert_rejected(
         ClusterAction::Deliver(message.id),
-        Notice::Rejected(Refusal::ReceiverPaused(message.id, message.to)),
+        Notice::Rejected(Rejection::ReceiverPaused(message.id, message.to)),
     );
 }
 

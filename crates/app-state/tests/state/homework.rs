@@ -27,7 +27,7 @@ fn walk(mut state: AppState) -> Vec<AppState> {
     while state.forward() != Some(Forward::End) {
         let asked =
             state.lessons().reading().filter(|it| it.has_open_question() && it.page() % 2 == 1);
-        let right = asked.and_then(|it| it.choices().iter().position(|it| it.is_right));
+        let right = asked.and_then(|it| it.choices().iter().position(|it| it.is_correct));
         state = state.after(right.map_or(LessonAction::Forward, LessonAction::Choose));
         assert_eq!(state.ui().notice(), None);
         states.push(state.clone());
@@ -161,11 +161,11 @@ fn progress_in_a_changed_lesson_keeps_its_run_and_answers_and_can_continue() {
         AppState::restored(&opened.stored).expect("the run replays").0
     });
     for (nth, saved) in linked.chain(stored).enumerate() {
-        let progress = saved.stored().reading.expect("a lesson was open");
+        let progress = saved.stored().lesson.expect("a lesson was open");
         let state = saved.clone().after(LessonAction::Resume(catalog.get(&progress.slug).cloned()));
         assert_eq!(state.ui().notice(), None);
         assert!(saved.position() == 0 || state.cluster() == saved.cluster(), "{nth}");
-        assert_eq!(Some(reading(&state).page()), progress.turns.last().map(|it| it.page));
+        assert_eq!(Some(reading(&state).page()), progress.checkpoints.last().map(|it| it.page));
         assert_eq!(state.lessons().first_tries().0, usize::from(&*progress.slug == "game-4"));
         walk(state);
     }
@@ -185,7 +185,7 @@ fn a_question_hides_the_controls_and_singles_out_the_messages_that_it_names() {
         let subject = reading(state).subject_messages(state.cluster());
         for it in state.cluster().network().envelopes() {
             let is_subject = subject.as_ref().map(|ids| ids.contains(&it.id));
-            let is_named = page.targets().contains(&lesson::Target::Notes(it.from, it.to, None));
+            let is_named = page.targets().contains(&lesson::Target::Messages(it.from, it.to, None));
             assert!(!is_named || is_subject == Some(true));
             receded += usize::from(is_subject == Some(false));
         }

@@ -75,7 +75,7 @@ fn selecting_a_server_opens_its_menu_and_deselects_the_message() {
 #[test]
 fn interface_actions_are_not_steps() {
     let mut app = TestApp::held_election();
-    let (before, moment_count) = (app.cluster().clone(), app.moment_count());
+    let (before, step_count) = (app.cluster().clone(), app.step_count());
     for action in [
         Action::Clock(ClockAction::Slower),
         Action::Clock(ClockAction::Faster),
@@ -91,7 +91,7 @@ fn interface_actions_are_not_steps() {
     ] {
         app.apply(action);
     }
-    assert_eq!((app.cluster(), app.moment_count()), (&before, moment_count));
+    assert_eq!((app.cluster(), app.step_count()), (&before, step_count));
 }
 
 #[test]

@@ -193,7 +193,7 @@ fn every_available_command_keeps_the_lesson_going_or_can_be_undone() {
                     (!is_undoable).then(|| "the command cannot be undone".to_owned())
                 };
                 let with_location =
-                    |why| format!("{} {}: {commands:?}: {why}", lesson.slug, page + 1);
+                    |reason| format!("{} {}: {commands:?}: {reason}", lesson.slug, page + 1);
                 failures.extend(failure.map(with_location));
             }
         }
@@ -227,11 +227,11 @@ fn first_task(reading: &Reading) -> Option<&Instruction> {
 /// Answers the open question or prompt correctly.
 fn answer(state: AppState) -> AppState {
     let Some(prompt) = state.playback().prompt().cloned() else {
-        let correct = reading(&state).choices().iter().position(|it| it.is_right);
+        let correct = reading(&state).choices().iter().position(|it| it.is_correct);
         return state.after(LessonAction::Choose(correct.expect("a choice is correct")));
     };
     let questions = prompt.turn.questions().iter().enumerate();
-    let choose = questions.map(|(nth, it)| SeatAction::Choose(nth, it.right.clone()));
+    let choose = questions.map(|(nth, it)| SeatAction::Choose(nth, it.correct.clone()));
     choose.fold(state, AppState::after).after(SeatAction::Answer)
 }
 
@@ -239,7 +239,7 @@ fn answer(state: AppState) -> AppState {
 /// of those on which the learner acted first.
 fn read(mut state: AppState, learner: Learner) -> (AppState, usize, usize) {
     let mut asked = Vec::new();
-    let mut acted = 0;
+    let mut effect = 0;
     while !matches!(state.forward(), Some(Forward::NextLesson(_) | Forward::EndPlan)) {
         let page = reading(&state);
         let is_asked = page.has_open_question() || state.playback().prompt().is_some();
@@ -256,7 +256,7 @@ fn read(mut state: AppState, learner: Learner) -> (AppState, usize, usize) {
             if learner == Learner::ActsFirst && page.steps().0 == 0 {
                 let commands = commands_for(task, state.cluster()).expect("the task can be done");
                 state = issue(state, &commands);
-                acted += 1;
+                effect += 1;
             }
         }
         let answers = is_asked && learner != Learner::Skips;
@@ -264,7 +264,7 @@ fn read(mut state: AppState, learner: Learner) -> (AppState, usize, usize) {
         assert_ne!(state.forward(), Some(Forward::Repeat), "nobody answers incorrectly");
     }
     asked.dedup();
-    (state, asked.len(), acted)
+    (state, asked.len(), effect)
 }
 
 #[test]
@@ -319,15 +319,15 @@ fn three_learners_get_honest_scores_on_every_track() {
             let at = format!("{track:?} {learner:?} {}", lesson.slug);
             state = state.after(LessonAction::Open(lesson.clone(), 0));
             assert!(!state.lessons().is_completed(), "{at}");
-            let (end, asked, acted) = read(state, learner);
-            let correct = if learner == Learner::Skips { 0 } else { asked - acted };
+            let (end, asked, effect) = read(state, learner);
+            let correct = if learner == Learner::Skips { 0 } else { asked - effect };
             assert_eq!(end.lessons().first_tries(), (correct, asked), "{at}");
             assert!(end.lessons().is_completed(), "{at}");
             let can_repeat = correct < asked;
             assert_eq!(end.lessons().can_repeat(), can_repeat, "{at}");
             assert_eq!(reading(&end.clone().after(LessonAction::Repeat)).is_repeated(), can_repeat);
             scores.push((lesson, (correct, asked)));
-            predictions += acted;
+            predictions += effect;
             state = end;
         }
         assert_eq!(predictions > 0, learner == Learner::ActsFirst);

@@ -5,7 +5,7 @@ use app_state::{
     Action, AppState, BranchAction, ClockAction, ClusterAction, Notice, RunAction, RunLimit,
     TravelAction, UndoLabel,
 };
-use cluster::history::{MAX_COMMANDS, MAX_MOMENTS, Run, TimedCommand};
+use cluster::history::{MAX_COMMANDS, MAX_STEPS, Run, TimedCommand};
 use cluster::{Command, Settings};
 use share::{Saved, Shown, View};
 use test_support::s;
@@ -17,14 +17,14 @@ fn with_commands(count: usize) -> TestApp {
     let settings = Settings { servers: 3, ..Settings::default() };
     let timer_command =
         |after| TimedCommand { after, at: 0, command: Command::SetTimer(s(1), 150_000) };
-    let moments = count as u64;
-    opened(Run { settings, start: None, acts: (0..moments).map(timer_command).collect(), moments })
+    let steps = count as u64;
+    opened(Run { settings, start: None, commands: (0..steps).map(timer_command).collect(), steps })
 }
 
 /// Returns an app at the end of this run.
 fn opened(run: Run) -> TestApp {
-    let moments = run.moments;
-    let shown = Shown { place: moments, at: 0, mode: cluster::Mode::Flow, view: View::Table };
+    let steps = run.steps;
+    let shown = Shown { position: steps, at: 0, mode: cluster::Mode::Flow, view: View::Cluster };
     let saved = Saved { run, shown, bookmarks: Vec::new(), name: None };
     let state = AppState::opened(&saved).expect("the run can be replayed");
     TestApp(state.after(ClockAction::Animate(false)))
@@ -87,11 +87,11 @@ fn the_command_limit_can_be_reached_exactly() {
 fn the_event_limit_stops_the_clock_but_keeps_the_past() {
     let mut settings = Settings { servers: 1, ..Settings::default() };
     settings.raft.heartbeat_us = 10_000;
-    let mut app = opened(Run { settings, start: None, acts: Vec::new(), moments: MAX_MOMENTS - 2 });
+    let mut app = opened(Run { settings, start: None, commands: Vec::new(), steps: MAX_STEPS - 2 });
     let full = Notice::LimitReached(RunLimit::Steps);
     app.apply(ClockAction::PlayPause);
     app.advance_clock(1_000_000);
-    assert_eq!((app.0.position(), app.0.ui().notice()), (MAX_MOMENTS, Some(&full)));
+    assert_eq!((app.0.position(), app.0.ui().notice()), (MAX_STEPS, Some(&full)));
     assert!(!app.0.is_playing());
     app.assert_rejected(ClockAction::PlayPause, full.clone());
     app.assert_rejected(ClockAction::Step, full.clone());
@@ -102,7 +102,7 @@ fn the_event_limit_stops_the_clock_but_keeps_the_past() {
     app.apply(ClockAction::PlayPause);
     app.advance_clock(1_000_000);
     assert!(app.0.position() > 1_000_000 && app.0.is_playing());
-    assert_eq!(app.0.saved().run.moments, MAX_MOMENTS);
+    assert_eq!(app.0.saved().run.steps, MAX_STEPS);
 }
 
 /// Returns the state of the servers and of the messages in flight, without times.
@@ -217,7 +217,7 @@ fn no_new_run_starts_after_a_violation() {
 fn a_reload_keeps_every_branch_of_a_long_run() {
     let mut settings = Settings { servers: 1, ..Settings::default() };
     settings.raft.heartbeat_us = 10_000;
-    let mut app = opened(Run { settings, start: None, acts: Vec::new(), moments: 600_000 });
+    let mut app = opened(Run { settings, start: None, commands: Vec::new(), steps: 600_000 });
     app.apply(TravelAction::Seek(5));
     app.apply(ClusterAction::Execute(Command::Crash(s(1))));
     let short = app.0.history().branch().id();

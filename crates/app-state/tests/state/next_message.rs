@@ -58,7 +58,7 @@ fn in_the_past_the_marked_message_is_the_recorded_one() {
         app.apply(ClusterAction::Deliver(out_of_order));
         let mut recorded = vec![out_of_order];
         recorded.extend(eventful_run(&mut app).into_iter().flatten());
-        let end = app.moment_count();
+        let end = app.step_count();
         app.apply(TravelAction::Seek(0));
         let replayed: Vec<_> = (0..end).filter_map(|_| step(&mut app)).collect();
         assert_eq!(replayed, recorded);

@@ -223,8 +223,8 @@ fn the_speed_never_changes_the_run() {
             auto.play_for(350_000);
             fixed.try_apply(ClockAction::Tick(auto.app.cluster().now()));
             assert_eq!(
-                (auto.app.cluster(), auto.app.moment_count()),
-                (fixed.cluster(), fixed.moment_count())
+                (auto.app.cluster(), auto.app.step_count()),
+                (fixed.cluster(), fixed.step_count())
             );
         }
     }
@@ -252,24 +252,24 @@ fn every_turning_point_is_narrated_for_its_reading_time() {
             // A caption that has waited for this one appears in the frame after its reading time.
             let is_unread = |player: &Player, shown_us: &BTreeMap<u64, Micros>| {
                 player.app.0.report().is_some_and(|report| {
-                    shown_us[&report.moment.place] < Micros::from(READING_MS) * 1_000 + FRAME_US
+                    shown_us[&report.step.position] < Micros::from(READING_MS) * 1_000 + FRAME_US
                 })
             };
             while player.app.cluster().now() < end || is_unread(&player, &shown_us) {
                 let from = player.app.0.position();
                 player.frame();
                 let Some(report) = player.app.0.report() else { continue };
-                *shown_us.entry(report.moment.place).or_insert(0) += FRAME_US;
+                *shown_us.entry(report.step.position).or_insert(0) += FRAME_US;
                 shared_with.extend((from..player.app.0.position()).map(|it| (it, report.clone())));
             }
             let branch = player.app.0.history().branch();
-            for moment in branch.moments(start..player.app.0.position()) {
-                let report = Report::new(&moment, &branch.seek(moment.place + 1));
+            for step in branch.steps(start..player.app.0.position()) {
+                let report = Report::new(&step, &branch.seek(step.position + 1));
                 // A defeat is left out while a rival may still win.
                 if !report.turning_points.is_empty() && report.is_urgent() {
-                    let mut shown = &*shared_with[&moment.place];
+                    let mut shown = &*shared_with[&step.position];
                     // A close timeout shares the first one's caption. A split vote follows that.
-                    if shown.moment.place != moment.place && shown.covers_timeout(&report) {
+                    if shown.step.position != step.position && shown.covers_timeout(&report) {
                         if report.milestone() != Some(diagnosis::Milestone::SplitVote) {
                             continue;
                         }
@@ -285,7 +285,7 @@ fn every_turning_point_is_narrated_for_its_reading_time() {
                         report.turning_points,
                         shown.turning_points
                     );
-                    let read_us = shown_us.get(&shown.moment.place).copied().unwrap_or(0);
+                    let read_us = shown_us.get(&shown.step.position).copied().unwrap_or(0);
                     let is_read = read_us >= Micros::from(READING_MS) * 1_000;
                     assert!(is_read, "{servers} servers, seed {seed}: {:?}", report.turning_points);
                 }
@@ -314,9 +314,9 @@ fn the_presenters_own_action_is_narrated_for_the_reading_time() {
                 break;
             }
             assert_eq!(player.app.0.ui().notice(), None);
-            let place = player.app.0.position() - 1;
+            let position = player.app.0.position() - 1;
             player.real_us = 0;
-            while player.app.0.report().is_some_and(|report| report.moment.place == place) {
+            while player.app.0.report().is_some_and(|report| report.step.position == position) {
                 player.frame();
             }
             let is_read = player.real_us >= Micros::from(READING_MS) * 1_000;
@@ -368,7 +368,7 @@ fn pausing_keeps_the_sentence_and_stepping_shows_the_step() {
     assert!(is_turning_point(elected.clone()));
     assert_eq!(player.app.0.report(), elected);
     player.app.apply(ClockAction::Step);
-    let shown = player.app.0.inspected().map(|report| report.moment.clone());
+    let shown = player.app.0.inspected().map(|report| report.step.clone());
     assert_eq!(shown.as_ref(), player.app.0.timeline().latest());
 }
 

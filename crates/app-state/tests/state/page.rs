@@ -75,12 +75,12 @@ impl TestApp {
     #[track_caller]
     pub fn assert_rejected(&mut self, action: impl Into<Action>, notice: Notice) {
         let before = self.cluster().clone();
-        let moment_count = self.moment_count();
+        let step_count = self.step_count();
         self.try_apply(action);
         assert_eq!(self.0.ui().notice(), Some(&notice));
         assert_eq!(
-            (self.cluster(), self.moment_count()),
-            (&before, moment_count),
+            (self.cluster(), self.step_count()),
+            (&before, step_count),
             "a rejected action changes nothing"
         );
     }
@@ -107,7 +107,7 @@ impl TestApp {
     }
 
     /// Returns the number of moments so far.
-    pub fn moment_count(&self) -> usize {
+    pub fn step_count(&self) -> usize {
         usize::try_from(self.0.position()).expect("the position fits in usize")
     }
 

@@ -1,7 +1,7 @@
 //! Tests of network partitions, whether predefined or set up server by server.
 
 use app_state::{ClusterAction, Notice, Panel, Preset, TravelAction, UiAction, Unattainable};
-use cluster::{Cluster, Command, Node, Refusal};
+use cluster::{Cluster, Command, Node, Rejection};
 use proptest::prelude::*;
 use raft::{BrokenRules, MAX_SERVERS, ServerId, ServerSet};
 use test_support::cases::cases;
@@ -123,7 +123,7 @@ fn only_the_halves_are_available_without_a_leader() {
     for preset in [Preset::LeaderAlone, Preset::LeaderInMinority] {
         app.assert_rejected(
             ClusterAction::SplitPreset(preset),
-            Notice::Rejected(Refusal::NoLeader),
+            Notice::Rejected(Rejection::NoLeader),
         );
     }
     app.apply(ClusterAction::SplitPreset(Preset::Halves));
@@ -134,7 +134,7 @@ fn only_the_halves_are_available_without_a_leader() {
 fn a_single_server_cannot_be_partitioned() {
     let (mut app, _) = TestApp::with_leader(1);
     app.apply(UiAction::TogglePanel(Panel::Split));
-    let one_side = Notice::Rejected(Refusal::OneSideOnly);
+    let one_side = Notice::Rejected(Rejection::OneSideOnly);
     for preset in Preset::ALL {
         app.assert_rejected(ClusterAction::SplitPreset(preset), one_side.clone());
     }
@@ -147,7 +147,7 @@ fn a_single_server_cannot_be_partitioned() {
 fn a_partition_needs_two_sides() {
     let mut app = TestApp::new(5);
     assert_eq!(app.0.ui().prepared_sides(app.0.cluster()), [ServerSet::first(5)]);
-    app.assert_rejected(ClusterAction::SplitAsPrepared, Notice::Rejected(Refusal::OneSideOnly));
+    app.assert_rejected(ClusterAction::SplitAsPrepared, Notice::Rejected(Rejection::OneSideOnly));
 }
 
 #[test]
@@ -225,7 +225,7 @@ fn stopped_servers_join_the_minority_until_no_majority_is_left() {
     others[..2].iter().for_each(|id| app.apply(ClusterAction::Execute(Command::Crash(*id))));
     app.assert_rejected(preset.clone(), Notice::Unattainable(Unattainable::NoOtherMajority));
     app.apply(ClusterAction::Execute(Command::Pause(leader)));
-    app.assert_rejected(preset, Notice::Rejected(Refusal::IsPaused(leader)));
+    app.assert_rejected(preset, Notice::Rejected(Rejection::IsPaused(leader)));
 }
 
 #[test]

@@ -287,7 +287,7 @@ fn forward_submits_the_chosen_answers() {
     assert_eq!(state.forward(), Some(Forward::ShowAnswer));
     let turn = state.playback().prompt().expect("a prompt is open").turn.clone();
     for (nth, question) in turn.questions().iter().enumerate() {
-        let answer = question.choices.last().cloned().or(question.present.clone());
+        let answer = question.choices.last().cloned().or(question.previous.clone());
         state = state.after(SeatAction::Choose(nth, answer.expect("the prompt can be answered")));
     }
     assert_eq!(state.forward(), Some(Forward::Answer));

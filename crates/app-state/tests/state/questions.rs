@@ -89,7 +89,7 @@ fn with_an_audience_forward_reveals_the_answer_first_and_back_hides_it() {
 fn an_audience_choice_is_graded_when_the_answer_is_revealed() {
     let selected = choose(&lesson_state().after(LessonAction::SetPresented(true)), &[0, 1]);
     let answer = |state: &AppState| state.lessons().reading().expect("a lesson is open").answer();
-    assert_eq!((answer(&selected).marked, answer(&selected).judged), (Some(1), 0));
+    assert_eq!((answer(&selected).marked, answer(&selected).graded), (Some(1), 0));
     assert_eq!(selected.forward(), Some(Forward::Reveal));
     // The button in the presenter's window does the same as the key.
     let shown = selected.after(SeatAction::Reveal);
@@ -125,9 +125,9 @@ fn a_missed_question_is_repeated_with_its_cluster() {
 fn a_command_during_a_repeated_question_can_be_undone() {
     let again = forward(&at_last_page());
     let timeout = cluster::Command::Timeout(ServerId::new(1).expect("the server id is valid"));
-    let acted = again.clone().after(ClusterAction::Execute(timeout));
-    assert_eq!(acted.forward(), Some(Forward::Undo));
-    assert!(visible_state(&forward(&acted)) == visible_state(&again));
+    let effect = again.clone().after(ClusterAction::Execute(timeout));
+    assert_eq!(effect.forward(), Some(Forward::Undo));
+    assert!(visible_state(&forward(&effect)) == visible_state(&again));
 }
 
 fn restored(state: &AppState) -> AppState {

@@ -3,7 +3,7 @@
 
 use app_state::{
     Action, AppState, BranchAction, ClockAction, ClusterAction, Goal, LinkDirections, Panel,
-    Preset, RECENT_MOMENTS, RunAction, SeatAction, TravelAction, UiAction,
+    Preset, RECENT_STEPS, RunAction, SeatAction, TravelAction, UiAction,
 };
 use cluster::{Cluster, Command, EnvelopeId, Mode, Settings};
 use lesson::seat::{Answer, SeatResponse};
@@ -160,7 +160,7 @@ fn any_state() -> impl Strategy<Value = AppState> {
 /// Asserts that the cached moments are consecutive steps.
 fn assert_past_is_consecutive(state: &AppState) {
     let starts: Vec<u64> = state.past().iter().map(|moment| moment.before.steps()).collect();
-    assert!(state.past().len() <= RECENT_MOMENTS);
+    assert!(state.past().len() <= RECENT_STEPS);
     assert!(starts.windows(2).all(|pair| pair[1] == pair[0] + 1), "{starts:?}");
     for moment in state.past().iter() {
         let step = moment.before.steps() + 1;
@@ -172,9 +172,9 @@ fn assert_past_is_consecutive(state: &AppState) {
 fn assert_past_matches_replay(state: &AppState) {
     let past = state.past();
     let first = state.position() - past.len() as u64;
-    let known = past.iter().map(|moment| (moment.place, moment.events.clone()));
-    let replayed = state.history().branch().moments(first..state.position());
-    let replayed = replayed.iter().map(|moment| (moment.place, moment.events.clone()));
+    let known = past.iter().map(|step| (step.position, step.events.clone()));
+    let replayed = state.history().branch().steps(first..state.position());
+    let replayed = replayed.iter().map(|step| (step.position, step.events.clone()));
     assert_eq!(known.collect::<Vec<_>>(), replayed.collect::<Vec<_>>());
 }
 
@@ -214,8 +214,8 @@ fn follows_routine_delivery(before: &AppState, after: &AppState) -> bool {
         at_position.any(|timed| matches!(timed.command, Command::Deliver(_)))
     };
     before.timeline().latest().is_some_and(|first| {
-        delivers_at(first.place)
-            && delivers_at(first.place + 1)
+        delivers_at(first.position)
+            && delivers_at(first.position + 1)
             && diagnosis::is_routine_step(first, before.cluster())
     })
 }
@@ -248,7 +248,8 @@ fn assert_back_reaches_the_start(mut state: AppState) {
         }
         let (past, after) = (state.past().clone(), state.cluster().clone());
         state = state.after(TravelAction::Back);
-        let undone = past.iter().find(|it| it.place == state.position()).expect("Back has moved");
+        let undone =
+            past.iter().find(|it| it.position == state.position()).expect("Back has moved");
         match state.playback().prompt() {
             // A prompt reopens at the time of its input. A replayed moment starts at the previous event.
             Some(prompt) if state.cluster().now() > undone.before.now() => {
@@ -298,7 +299,7 @@ proptest! {
             assert_invariants(&state);
             let took_one_step = state.position() == before.position() + 1
                 && state.timeline().latest().is_some_and(|moment| moment.before == *before.cluster());
-            let ends_batch = state.inspected().is_some_and(|step| step.moments.len() > 1)
+            let ends_batch = state.inspected().is_some_and(|step| step.steps.len() > 1)
                 || state.timeline().last_command().is_some_and(|start| start < before.position() && state.history().branch().is_command(before.position()));
             let began_at_stop = !before.playback().skips_routine() || before.timeline().is_at_stop();
             if took_one_step && began_at_stop && !ends_batch {

@@ -1,7 +1,7 @@
 //! Tests of client requests, which carry the typed value or else the next letter of the alphabet.
 
 use app_state::{AppState, ClusterAction, Notice, RunAction, UiAction, parse_typed_value};
-use cluster::{ClientEvent, EventKind, Refusal};
+use cluster::{ClientEvent, EventKind, Rejection};
 use raft::{MAX_VALUE_BYTES, ValueError};
 use test_support::value;
 use test_support::{TYPED_VALUES, typed_value};
@@ -12,7 +12,7 @@ use super::page::TestApp;
 fn last_request(app: &TestApp) -> String {
     let events = &app.0.timeline().latest().expect("at least one step is recorded").events;
     let last_request = events.iter().find_map(|event| match event.kind {
-        EventKind::Client(ClientEvent::Asked(_, value)) => Some(value.to_string()),
+        EventKind::Client(ClientEvent::Requested(_, value)) => Some(value.to_string()),
         _ => None,
     });
     last_request.expect("a client sent a request")
@@ -52,7 +52,7 @@ fn a_request_to_a_follower_is_redirected() {
     app.step_until(|app| app.in_flight().is_empty());
     app.apply(ClusterAction::Request(Some(other)));
     let events = &app.0.timeline().latest().expect("at least one step is recorded").events;
-    let redirect = EventKind::Client(ClientEvent::SentOn(other, leader, value("a")));
+    let redirect = EventKind::Client(ClientEvent::Redirected(other, leader, value("a")));
     assert!(events.iter().any(|event| event.kind == redirect), "{events:?}");
 }
 
@@ -78,7 +78,7 @@ fn an_invalid_value_is_reported_and_stays_in_the_field() {
 }
 
 #[test]
-fn words_are_sent_and_a_long_text_is_refused_with_the_part_that_fits() {
+fn words_are_sent_and_a_long_text_is_rejected_with_the_part_that_fits() {
     let (mut app, _) = TestApp::with_leader(3);
     for (nth, typed) in TYPED_VALUES.into_iter().enumerate() {
         app.apply(UiAction::SetRequestValue(format!(" {typed}\u{3000}")));
@@ -104,10 +104,10 @@ fn words_are_sent_and_a_long_text_is_refused_with_the_part_that_fits() {
 fn a_rejected_request_keeps_its_value() {
     let mut app = TestApp::new(3);
     app.apply(UiAction::SetRequestValue("x".to_owned()));
-    app.assert_rejected(ClusterAction::Request(None), Notice::Rejected(Refusal::NoLeader));
+    app.assert_rejected(ClusterAction::Request(None), Notice::Rejected(Rejection::NoLeader));
     assert_eq!((app.0.ui().typed_value(), app.0.ui().next_letter().as_str()), ("x", "a"));
     app.apply(UiAction::SetRequestValue(String::new()));
-    app.assert_rejected(ClusterAction::Request(None), Notice::Rejected(Refusal::NoLeader));
+    app.assert_rejected(ClusterAction::Request(None), Notice::Rejected(Rejection::NoLeader));
     assert_eq!(app.0.ui().next_letter(), "a");
 }
 

@@ -6,7 +6,7 @@
 
 use std::rc::Rc;
 
-use app_state::sync::{Conductor, RunMirror, RunWriter, most_advanced, next_side_table_action};
+use app_state::sync::{Conductor, RunMirror, RunWriter, most_advanced, next_side_group_action};
 use app_state::{
     Action, AppState, ClockAction, ClusterAction, LessonAction, Panel, RunAction, SeatAction,
     TravelAction, UiAction,
@@ -56,7 +56,7 @@ impl MirroredRoom {
             let room_action = RoomAction::Show(published);
             assert_eq!(self.room.check(None, &room_action), Ok(()));
             let entry =
-                RoomEntry { number: self.room.number + 1, at_ms: 0, by: None, act: room_action };
+                RoomEntry { number: self.room.number + 1, at_ms: 0, by: None, action: room_action };
             self.room.apply(&entry);
             self.follow();
         }
@@ -64,14 +64,14 @@ impl MirroredRoom {
 
     fn publish(&mut self) -> Option<GroupView> {
         let empty = RoomGroup::default();
-        let room_copy = self.room.tables.first().unwrap_or(&empty);
+        let room_copy = self.room.groups.first().unwrap_or(&empty);
         let app = &self.presenter.0;
         let update = self.writer.update(app, app.cluster().now(), 0, room_copy, 0);
         update.expect("the run can be serialized")
     }
 
     fn follow(&mut self) {
-        let app = self.mirror.follow(&self.app.0, &self.room.tables[0], self.seat);
+        let app = self.mirror.follow(&self.app.0, &self.room.groups[0], self.seat);
         let app = app.expect("the published run is valid");
         assert_eq!(self.mirror.divergence(), None);
         self.app.try_apply(RunAction::Mirror(app.into()));
@@ -171,12 +171,12 @@ fn a_prompt_appears_for_the_participant_who_plays_the_server() {
 
     // The prompt does not reopen while the answer is in flight.
     for (nth, question) in other.turn.questions().iter().enumerate() {
-        let text = question.write_answer(&question.right).expect("the answer can be serialized");
-        assert_eq!(question.read_answer(&text).as_ref(), Some(&question.right));
-        room.app.apply(SeatAction::Choose(nth, question.right.clone()));
+        let text = question.write_answer(&question.correct).expect("the answer can be serialized");
+        assert_eq!(question.read_answer(&text).as_ref(), Some(&question.correct));
+        room.app.apply(SeatAction::Choose(nth, question.correct.clone()));
     }
     room.app.apply(SeatAction::Answer);
-    room.mirror.mark_answered(&room.room.tables[0].shown);
+    room.mirror.mark_answered(&room.room.groups[0].shown);
     room.follow();
     assert!(room.app.0.playback().prompt().is_none() && room.app.0.seats().verdict().is_some());
     // If the answer is rejected, the prompt opens again.
@@ -187,12 +187,12 @@ fn a_prompt_appears_for_the_participant_who_plays_the_server() {
     (room.app.0, room.mirror) = (app, mirror);
 
     for (nth, question) in one.turn.questions().iter().enumerate() {
-        room.apply(SeatAction::Choose(nth, question.right.clone()));
+        room.apply(SeatAction::Choose(nth, question.correct.clone()));
     }
     room.apply(SeatAction::Answer);
     room.assert_in_sync();
     assert!(room.app.0.seats().verdict().is_some(), "the verdict is still shown");
-    assert_eq!(room.app.0.seats().score().of(s(3)), Points { right: 3, asked: 3 });
+    assert_eq!(room.app.0.seats().score().of(s(3)), Points { correct: 3, asked: 3 });
 }
 
 #[test]
@@ -203,7 +203,7 @@ fn a_reload_keeps_the_prompt_open() {
     room.follow();
     let question =
         room.app.0.playback().prompt().expect("a prompt is open").turn.questions()[0].clone();
-    room.app.apply(SeatAction::Choose(0, question.right));
+    room.app.apply(SeatAction::Choose(0, question.correct));
     assert!(room.app.0.playback().prompt().is_some(), "the prompt can be answered");
 }
 
@@ -234,9 +234,9 @@ impl ConductedRoom {
         let connected = (1..=participant_count).map(ParticipantId).collect();
         let room = Room::default();
         let mut it = Self { app, conductor: Conductor::new(0), room, connected, now_ms: 1_000 };
-        let seat = Some(RoomSeat { table: 0, server: 3 });
+        let seat = Some(RoomSeat { group: 0, server: 3 });
         for id in it.connected.clone() {
-            it.receive(Some(id), RoomAction::Come { name: String::new() });
+            it.receive(Some(id), RoomAction::Join { name: String::new() });
         }
         it.receive(None, RoomAction::Seat(it.connected.iter().map(|id| (*id, seat)).collect()));
         it.receive(None, RoomAction::Answering(answering));
@@ -254,7 +254,7 @@ impl ConductedRoom {
 
     fn receive(&mut self, by: Option<ParticipantId>, room_action: RoomAction) {
         assert_eq!(self.room.check(by, &room_action), Ok(()), "{room_action:?}");
-        let entry = RoomEntry { number: self.room.number + 1, at_ms: 0, by, act: room_action };
+        let entry = RoomEntry { number: self.room.number + 1, at_ms: 0, by, action: room_action };
         self.room.apply(&entry);
         self.settle();
     }
@@ -271,7 +271,7 @@ impl ConductedRoom {
             if let Some(room_action) = step.room_action {
                 assert_eq!(self.room.check(None, &room_action), Ok(()), "{room_action:?}");
                 let number = self.room.number + 1;
-                self.room.apply(&RoomEntry { number, at_ms: 0, by: None, act: room_action });
+                self.room.apply(&RoomEntry { number, at_ms: 0, by: None, action: room_action });
             }
         }
     }
@@ -281,8 +281,8 @@ impl ConductedRoom {
     fn submit_answer(&mut self, by: u32, is_correct: bool) {
         let prompt = self.app.0.playback().prompt().expect("a prompt is open").clone();
         let text = |(nth, question): (usize, &lesson::seat::Question)| {
-            let other = || question.choices.iter().find(|it| **it != question.right);
-            let answer = if is_correct || nth > 0 { Some(&question.right) } else { other() };
+            let other = || question.choices.iter().find(|it| **it != question.correct);
+            let answer = if is_correct || nth > 0 { Some(&question.correct) } else { other() };
             question
                 .write_answer(answer.expect("there is a wrong choice"))
                 .expect("the answer can be serialized")
@@ -291,7 +291,7 @@ impl ConductedRoom {
         let position = self.app.0.position();
         self.receive(
             Some(ParticipantId(by)),
-            RoomAction::Answer { place: position, answers: answers.join(",") },
+            RoomAction::Answer { position, answers: answers.join(",") },
         );
     }
 
@@ -304,7 +304,7 @@ impl ConductedRoom {
     }
 
     fn points(&self) -> Vec<(u32, u32)> {
-        self.room.participants.values().map(|it| (it.right, it.answered)).collect()
+        self.room.participants.values().map(|it| (it.correct, it.answered)).collect()
     }
 
     /// Returns the candidate that S3 has voted for.
@@ -323,8 +323,10 @@ fn the_first_answer_is_scored_and_the_server_follows_raft() {
 
 #[test]
 fn a_wrong_answer_can_be_executed() {
-    let mut room =
-        ConductedRoom::at_vote_prompt(1, Answering { happens: true, ..Answering::default() });
+    let mut room = ConductedRoom::at_vote_prompt(
+        1,
+        Answering { applies_wrong_answers: true, ..Answering::default() },
+    );
     room.submit_answer(1, false);
     assert_eq!((room.vote(), room.points()), (None, vec![(0, 1)]));
 }
@@ -334,7 +336,11 @@ fn the_majority_answer_counts_once_all_have_answered() {
     let together = SharedSeatRule::Majority;
     let mut room = ConductedRoom::at_vote_prompt(
         3,
-        Answering { happens: true, together, ..Answering::default() },
+        Answering {
+            applies_wrong_answers: true,
+            shared_seat_rule: together,
+            ..Answering::default()
+        },
     );
     room.submit_answer(1, false);
     room.submit_answer(2, true);
@@ -358,7 +364,7 @@ fn the_correct_answer_is_applied_after_the_time_limit() {
 #[test]
 fn a_delivery_requested_during_a_prompt_waits_for_the_answer() {
     let mut room = ConductedRoom::at_vote_prompt(2, Answering::default());
-    let seat = Some(RoomSeat { table: 0, server: 1 });
+    let seat = Some(RoomSeat { group: 0, server: 1 });
     room.receive(None, RoomAction::Seat(vec![(ParticipantId(2), seat)]));
     let in_flight = room.app.cluster().network().envelopes();
     let envelope = in_flight
@@ -367,7 +373,7 @@ fn a_delivery_requested_during_a_prompt_waits_for_the_answer() {
         .expect("S2 is asked for its vote")
         .id
         .0;
-    room.receive(Some(ParticipantId(2)), RoomAction::Hand { note: envelope });
+    room.receive(Some(ParticipantId(2)), RoomAction::Deliver { message: envelope });
     let vote = |room: &ConductedRoom| room.app.cluster().nodes()[1].persistent().voted_for;
     assert_eq!((room.app.0.playback().prompt().is_some(), vote(&room)), (true, None));
     room.submit_answer(1, true);
@@ -377,8 +383,11 @@ fn a_delivery_requested_during_a_prompt_waits_for_the_answer() {
 #[test]
 fn answers_and_deliveries_survive_a_change_of_conductor() {
     let together = SharedSeatRule::Majority;
-    let mut room = ConductedRoom::at_vote_prompt(3, Answering { together, ..Answering::default() });
-    let seat = Some(RoomSeat { table: 0, server: 1 });
+    let mut room = ConductedRoom::at_vote_prompt(
+        3,
+        Answering { shared_seat_rule: together, ..Answering::default() },
+    );
+    let seat = Some(RoomSeat { group: 0, server: 1 });
     room.receive(None, RoomAction::Seat(vec![(ParticipantId(3), seat)]));
     let in_flight = room.app.cluster().network().envelopes();
     let envelope = in_flight
@@ -387,7 +396,7 @@ fn answers_and_deliveries_survive_a_change_of_conductor() {
         .expect("S2 is asked for its vote")
         .id
         .0;
-    room.receive(Some(ParticipantId(3)), RoomAction::Hand { note: envelope });
+    room.receive(Some(ParticipantId(3)), RoomAction::Deliver { message: envelope });
     room.submit_answer(1, true);
     room.switch_conductor();
     assert!(room.app.0.playback().prompt().is_some(), "one answer is still missing");
@@ -402,7 +411,11 @@ fn repeated_answers_count_once() {
     let together = SharedSeatRule::Majority;
     let mut room = ConductedRoom::at_vote_prompt(
         3,
-        Answering { happens: true, together, ..Answering::default() },
+        Answering {
+            applies_wrong_answers: true,
+            shared_seat_rule: together,
+            ..Answering::default()
+        },
     );
     for _ in 0..3 {
         room.submit_answer(1, false);
@@ -437,7 +450,7 @@ fn a_delivery_that_would_derail_the_lesson_waits() {
     room.conductor = Conductor::new(0);
     room.receive(
         None,
-        RoomAction::Seat(vec![(ParticipantId(1), Some(RoomSeat { table: 0, server: 1 }))]),
+        RoomAction::Seat(vec![(ParticipantId(1), Some(RoomSeat { group: 0, server: 1 }))]),
     );
     room.receive(None, RoomAction::Seat(vec![(ParticipantId(2), None)]));
     room.app.apply(LessonAction::Forward);
@@ -451,11 +464,11 @@ fn a_delivery_that_would_derail_the_lesson_waits() {
             .map(|envelope| envelope.id.0)
     };
     let early = envelope(&room, 3).expect("S1 sent a request to S3");
-    room.receive(Some(ParticipantId(1)), RoomAction::Hand { note: early });
+    room.receive(Some(ParticipantId(1)), RoomAction::Deliver { message: early });
     assert_eq!(envelope(&room, 3), Some(early), "the lesson delivers to S2 first");
-    assert_eq!(room.room.tables[0].wishes.len(), 1, "the request is still pending");
-    let right = envelope(&room, 2).expect("S1 sent a request to S2");
-    room.receive(Some(ParticipantId(1)), RoomAction::Hand { note: right });
+    assert_eq!(room.room.groups[0].requests.len(), 1, "the request is still pending");
+    let correct = envelope(&room, 2).expect("S1 sent a request to S2");
+    room.receive(Some(ParticipantId(1)), RoomAction::Deliver { message: correct });
     assert_eq!(envelope(&room, 2), None);
     assert!(!room.app.0.has_diverged());
     // Once the lesson is closed, the message no longer has to wait.
@@ -465,34 +478,34 @@ fn a_delivery_that_would_derail_the_lesson_waits() {
 }
 
 #[test]
-fn side_tables_follow_the_lesson_on_the_presenter_screen() {
+fn side_groups_follow_the_lesson_on_the_presenter_screen() {
     let stage = super::lesson::lesson_state();
-    let mut side_table = TestApp::new(3).0;
-    let catch_up = |stage: &AppState, side_table: &mut AppState| {
-        while let Some(action) = next_side_table_action(side_table, stage, true) {
-            *side_table = side_table.clone().after(action);
+    let mut side_group = TestApp::new(3).0;
+    let catch_up = |stage: &AppState, side_group: &mut AppState| {
+        while let Some(action) = next_side_group_action(side_group, stage, true) {
+            *side_group = side_group.clone().after(action);
         }
     };
-    catch_up(&stage, &mut side_table);
-    assert_eq!(side_table.cluster().checksum(), stage.cluster().checksum());
+    catch_up(&stage, &mut side_group);
+    assert_eq!(side_group.cluster().checksum(), stage.cluster().checksum());
     let stage = stage.after(LessonAction::Forward);
-    catch_up(&stage, &mut side_table);
+    catch_up(&stage, &mut side_group);
     assert_eq!(
-        side_table.cluster().checksum(),
+        side_group.cluster().checksum(),
         stage.cluster().checksum(),
         "S1 is a candidate here too"
     );
     // A participant plays S1 at this table, so the delivery is left to them.
-    side_table = side_table.after(SeatAction::TakeOnly(ServerSet::default().with(s(1))));
+    side_group = side_group.after(SeatAction::TakeOnly(ServerSet::default().with(s(1))));
     let stage = stage.after(LessonAction::Forward);
-    let before = side_table.position();
-    catch_up(&stage, &mut side_table);
-    assert_eq!(side_table.position(), before);
+    let before = side_group.position();
+    catch_up(&stage, &mut side_group);
+    assert_eq!(side_group.position(), before);
     // A new page starts the same way at every table.
     let stage = stage.after(LessonAction::Forward);
-    catch_up(&stage, &mut side_table);
-    assert_eq!(side_table.lessons().reading().map(|it| it.page()), Some(1));
-    assert_eq!(side_table.cluster().checksum(), stage.cluster().checksum());
+    catch_up(&stage, &mut side_group);
+    assert_eq!(side_group.lessons().reading().map(|it| it.page()), Some(1));
+    assert_eq!(side_group.cluster().checksum(), stage.cluster().checksum());
 }
 
 #[test]
@@ -500,16 +513,16 @@ fn an_unplayed_server_delivers_its_messages_at_a_side_table() {
     let hold =
         |app: TestApp| app.0.after(ClockAction::Animate(false)).after(ClockAction::ToggleHold);
     let stage = hold(TestApp::new(3));
-    let mut side_table = stage.clone().after(ClusterAction::Execute(Command::Timeout(s(1))));
-    side_table = side_table.after(SeatAction::TakeOnly(ServerSet::default().with(s(2))));
+    let mut side_group = stage.clone().after(ClusterAction::Execute(Command::Timeout(s(1))));
+    side_group = side_group.after(SeatAction::TakeOnly(ServerSet::default().with(s(2))));
     assert_eq!(
-        next_side_table_action(&side_table, &stage, false),
+        next_side_group_action(&side_group, &stage, false),
         None,
         "automatic delivery is off"
     );
     let action =
-        next_side_table_action(&side_table, &stage, true).expect("S1 has sent its requests");
-    assert!(side_table.after(action).playback().prompt().is_some(), "S2 has an input waiting");
+        next_side_group_action(&side_group, &stage, true).expect("S1 has sent its requests");
+    assert!(side_group.after(action).playback().prompt().is_some(), "S2 has an input waiting");
 }
 
 #[test]
@@ -553,20 +566,20 @@ fn a_presenter_who_reloads_mid_line_resumes_at_the_open_prompt() {
         room.app.apply(LessonAction::Forward);
     }
     room.settle();
-    let published = room.room.tables[0].shown.clone();
+    let published = room.room.groups[0].shown.clone();
     let (restored, _) = AppState::restored(&room.app.0.stored()).expect("the run can be replayed");
     (room.app.0, room.conductor) = (restored, Conductor::new(0));
     room.settle();
     room.app.apply(LessonAction::Resume(Some(lesson)));
     room.settle();
-    assert_eq!(room.room.tables[0].shown, published);
+    assert_eq!(room.room.groups[0].shown, published);
     room.submit_answer(1, true);
     assert_eq!(room.points(), [(2, 2)]);
 }
 
 #[test]
 fn a_wrong_answer_can_be_executed_during_a_lesson() {
-    let (mut room, _) = game(Answering { happens: true, ..Answering::default() });
+    let (mut room, _) = game(Answering { applies_wrong_answers: true, ..Answering::default() });
     room.submit_answer(1, false);
     assert_eq!(room.vote(), None);
     assert!(room.app.0.has_diverged());
@@ -576,11 +589,12 @@ fn a_wrong_answer_can_be_executed_during_a_lesson() {
 
 #[test]
 fn a_side_table_keeps_an_executed_wrong_answer() {
-    let (mut room, lesson) = game(Answering { happens: true, ..Answering::default() });
+    let (mut room, lesson) =
+        game(Answering { applies_wrong_answers: true, ..Answering::default() });
     room.submit_answer(1, false);
     let stage = super::lesson::lesson_state().after(LessonAction::Open(lesson, 0));
     let stage = stage.after(LessonAction::Forward).after(LessonAction::Forward);
-    assert_eq!(next_side_table_action(&room.app.0, &stage, true), None);
+    assert_eq!(next_side_group_action(&room.app.0, &stage, true), None);
 }
 
 #[test]

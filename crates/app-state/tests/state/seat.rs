@@ -45,28 +45,33 @@ fn is_prompting(app: &TestApp) -> bool {
 fn choose(app: &mut TestApp, is_correct: bool) {
     let prompt = app.0.playback().prompt().expect("a prompt is open").clone();
     for (nth, question) in prompt.turn.questions().iter().enumerate() {
-        let wrong =
-            match (&question.right, question.choices.iter().find(|it| **it != question.right)) {
-                (_, Some(other)) => other.clone(),
-                (Answer::Number(number), None) => Answer::Number(number + 7),
-                (other, None) => panic!("{other:?} is the only choice"),
-            };
-        app.apply(SeatAction::Choose(nth, if is_correct { question.right.clone() } else { wrong }));
+        let wrong = match (
+            &question.correct,
+            question.choices.iter().find(|it| **it != question.correct),
+        ) {
+            (_, Some(other)) => other.clone(),
+            (Answer::Number(number), None) => Answer::Number(number + 7),
+            (other, None) => panic!("{other:?} is the only choice"),
+        };
+        app.apply(SeatAction::Choose(
+            nth,
+            if is_correct { question.correct.clone() } else { wrong },
+        ));
     }
 }
 
 fn points(app: &TestApp, server: usize) -> (usize, usize) {
     let points = app.0.seats().score().of(s(server));
-    (points.right, points.asked)
+    (points.correct, points.asked)
 }
 
 #[test]
 fn a_message_to_a_seat_prompts_before_it_is_delivered() {
     let mut app = seated();
-    let (before, moment_count) = (app.cluster().clone(), app.moment_count());
+    let (before, step_count) = (app.cluster().clone(), app.step_count());
     app.apply(message_to(&app, 3));
     let prompt = app.0.playback().prompt().expect("a prompt is open").clone();
-    assert_eq!((app.cluster(), app.moment_count()), (&before, moment_count));
+    assert_eq!((app.cluster(), app.step_count()), (&before, step_count));
     assert_eq!(prompt.turn.server(), s(3));
     assert_eq!(app.0.ui().selected_message(), prompt.turn.message().map(|envelope| envelope.id));
     assert!(app.0.ui().selected_message().is_some());
@@ -75,10 +80,7 @@ fn a_message_to_a_seat_prompts_before_it_is_delivered() {
     app.apply(SeatAction::Answer);
     assert!(is_prompting(&app), "one question has no answer yet");
     app.apply(message_to(&app, 2));
-    assert!(
-        !is_prompting(&app) && app.moment_count() == moment_count + 1,
-        "S2's seat is not taken"
-    );
+    assert!(!is_prompting(&app) && app.step_count() == step_count + 1, "S2's seat is not taken");
 }
 
 #[test]
@@ -112,10 +114,10 @@ fn the_server_follows_raft_whatever_the_answer() {
 fn revealing_or_stepping_scores_nothing() {
     for action in [Action::Seat(SeatAction::Reveal), Action::Clock(ClockAction::Step)] {
         let mut app = seated();
-        let moment_count = app.moment_count();
+        let step_count = app.step_count();
         app.apply(message_to(&app, 3));
         app.apply(action);
-        assert_eq!((app.moment_count(), points(&app, 3)), (moment_count + 1, (0, 0)));
+        assert_eq!((app.step_count(), points(&app, 3)), (step_count + 1, (0, 0)));
         assert_eq!(app.0.seats().verdict().expect("there is a verdict").answers, None);
     }
 }
@@ -177,7 +179,7 @@ fn a_prompt_is_scored_once_and_replayed_steps_do_not_prompt() {
     }
     app.step_until(is_prompting);
     app.apply(SeatAction::Reveal);
-    let end = app.moment_count() as u64;
+    let end = app.step_count() as u64;
     app.apply(TravelAction::Seek(0));
     while app.0.position() < end {
         app.apply(ClockAction::Step);
@@ -188,23 +190,17 @@ fn a_prompt_is_scored_once_and_replayed_steps_do_not_prompt() {
 #[test]
 fn back_cancels_a_prompt_and_undo_reverts_the_delivery() {
     let mut app = seated();
-    let (before, moment_count) = (app.cluster().clone(), app.moment_count());
+    let (before, step_count) = (app.cluster().clone(), app.step_count());
     app.apply(message_to(&app, 3));
     app.apply(TravelAction::Back);
-    assert_eq!(
-        (app.cluster(), app.moment_count(), is_prompting(&app)),
-        (&before, moment_count, false)
-    );
+    assert_eq!((app.cluster(), app.step_count(), is_prompting(&app)), (&before, step_count, false));
     app.apply(message_to(&app, 3));
     choose(&mut app, false);
     app.apply(SeatAction::Answer);
     app.apply(TravelAction::Undo);
-    assert_eq!(
-        (app.cluster(), app.moment_count(), points(&app, 3)),
-        (&before, moment_count, (0, 3))
-    );
+    assert_eq!((app.cluster(), app.step_count(), points(&app, 3)), (&before, step_count, (0, 3)));
     app.apply(TravelAction::Redo);
-    assert_eq!(app.moment_count(), moment_count + 1);
+    assert_eq!(app.step_count(), step_count + 1);
     assert!(!is_prompting(&app));
 }
 
@@ -259,7 +255,7 @@ fn a_prompt_from_the_running_clock_survives_a_reload() {
     );
     finish(&mut again, true);
     finish(&mut app, true);
-    assert_eq!(again.moment_count(), app.moment_count());
+    assert_eq!(again.step_count(), app.step_count());
 }
 
 #[test]
@@ -268,13 +264,13 @@ fn back_leads_from_the_verdict_to_the_prompt_and_then_before_it() {
     app.apply(message_to(&app, 3));
     let prompt = app.0.playback().prompt().expect("a prompt is open").clone();
     for action in [Action::Seat(SeatAction::Answer), Action::Seat(SeatAction::Reveal)] {
-        let (before, moment_count) = (app.cluster().clone(), app.moment_count());
+        let (before, step_count) = (app.cluster().clone(), app.step_count());
         choose(&mut app, false);
         app.apply(action);
-        assert_eq!(app.moment_count(), moment_count + 1);
+        assert_eq!(app.step_count(), step_count + 1);
         app.apply(TravelAction::Back);
         assert_eq!(app.0.playback().prompt(), Some(&prompt), "nothing is answered");
-        assert_eq!((app.cluster(), app.moment_count()), (&before, moment_count));
+        assert_eq!((app.cluster(), app.step_count()), (&before, step_count));
     }
     // Answering again leads to the same cluster on the same branch.
     choose(&mut app, true);
@@ -335,11 +331,11 @@ fn client_requests_and_timeouts_also_prompt() {
             let (mut app, mut unseated) = (seated_leader(), seated_leader());
             unseated.apply(SeatAction::TakeOnly(ServerSet::default()));
             unseated.apply(action.clone());
-            let (before, moment_count) = (app.cluster().clone(), app.moment_count());
+            let (before, step_count) = (app.cluster().clone(), app.step_count());
             app.apply(action.clone());
             let prompt = app.0.playback().prompt().expect("a prompt is open").clone();
             assert_eq!((prompt.turn.input(), app.0.ui().selected_message()), (&call, None));
-            assert_eq!((app.cluster(), app.moment_count()), (&before, moment_count));
+            assert_eq!((app.cluster(), app.step_count()), (&before, step_count));
             choose(&mut app, is_correct);
             app.apply(SeatAction::Answer);
             assert_eq!(
@@ -347,7 +343,7 @@ fn client_requests_and_timeouts_also_prompt() {
                 (unseated.cluster(), unseated.0.history())
             );
             app.apply(TravelAction::Undo);
-            assert_eq!((app.cluster(), app.moment_count()), (&before, moment_count));
+            assert_eq!((app.cluster(), app.step_count()), (&before, step_count));
         }
     }
 }
@@ -526,8 +522,8 @@ proptest! {
             prop_assert_eq!(app.0.is_playing(), unseated.0.is_playing());
         }
         let events = |app: &TestApp| -> Vec<_> {
-            let moments = app.0.history().branch().moments(0..app.0.position());
-            moments.iter().map(|moment| moment.events.clone()).collect()
+            let steps = app.0.history().branch().steps(0..app.0.position());
+            steps.iter().map(|step| step.events.clone()).collect()
         };
         prop_assert_eq!(events(&app), events(&unseated));
     }
@@ -542,7 +538,7 @@ fn questions_start_with_the_current_values() {
         prompt.turn.questions().iter().map(|question| question.topic).collect();
     assert_eq!(topics, [Topic::Response, Topic::Term, Topic::Vote]);
     assert_eq!(prompt.answers[1..], [Some(Answer::Number(0)), Some(Answer::Server(None))]);
-    assert_eq!(prompt.turn.questions()[0].right, Answer::Response(SeatResponse::Yes));
+    assert_eq!(prompt.turn.questions()[0].correct, Answer::Response(SeatResponse::Yes));
 }
 
 #[test]

@@ -6,7 +6,7 @@ use app_state::sync::{Activity, Effect, RoomError, Session, SessionEvent};
 use app_state::{LessonAction, RoomStep};
 use lesson::{FROM_A_FILE, MAX_LESSON_BYTES, Track};
 use role_play::{Game, Move};
-use room::{Client, HostError, RoomAction, RoomRefusal, RoomToken};
+use room::{Client, HostError, RoomAction, RoomRejection, RoomToken};
 use serde_json::json;
 
 use super::class::Class;
@@ -66,9 +66,9 @@ fn the_host_accepts_moves_only_while_a_game_is_on() {
         class.ask(1, Move::Join);
         class.tabs[1].session.rejection()
     };
-    assert_eq!(join_after(&[]), Some(RoomRefusal::TooLate));
+    assert_eq!(join_after(&[]), Some(RoomRejection::TooLate));
     assert_eq!(join_after(&[RoomStep::Play(Game::Election)]), None);
-    assert_eq!(join_after(&[RoomStep::Discuss, RoomStep::Confirm]), Some(RoomRefusal::TooLate));
+    assert_eq!(join_after(&[RoomStep::Discuss, RoomStep::Confirm]), Some(RoomRejection::TooLate));
 }
 
 #[test]

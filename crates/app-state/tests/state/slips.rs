@@ -150,7 +150,7 @@ fn assert_screens_agree(class: &Class) {
 /// no question counts twice for anyone.
 fn assert_votes_count_once(class: &Class) {
     let open = room(class).poll.as_ref().map(|poll| &poll.question);
-    let votes = class.accepted().into_iter().filter_map(|entry| match entry.act {
+    let votes = class.accepted().into_iter().filter_map(|entry| match entry.action {
         RoomAction::Vote { question, chosen } if Some(&question) == open => {
             Some((entry.by?, chosen))
         }
@@ -197,8 +197,8 @@ fn progress(class: &Class) -> Progress {
 /// Returns the questions whose answers a presenter has revealed after the log entry `since`.
 fn revealed_since(class: &Class, since: u64) -> Vec<RoomQuestion> {
     let mut open = None;
-    let revealed = class.accepted().into_iter().filter_map(|entry| match entry.act {
-        RoomAction::Ask(poll) => {
+    let revealed = class.accepted().into_iter().filter_map(|entry| match entry.action {
+        RoomAction::StartPoll(poll) => {
             open = Some(poll.question);
             None
         }
@@ -229,7 +229,7 @@ fn check_event(class: &mut Class, device: usize, event: &Event) {
             assert_eq!(before, Progress { moves, ..progress(class) }, "resuming changed the room");
             let was_published = class.accepted().iter().any(|entry| {
                 entry.number > last_entry
-                    && matches!(entry.act, RoomAction::Ask(_) | RoomAction::PutAway)
+                    && matches!(entry.action, RoomAction::StartPoll(_) | RoomAction::DismissPoll)
             });
             assert!(!was_published, "resuming replaced the poll");
         }

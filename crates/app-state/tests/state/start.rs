@@ -4,7 +4,7 @@ use app_state::{
     Action, AppState, BranchAction, ClockAction, ClusterAction, Notice, Panel, RunAction, SPEEDS,
     UiAction, elects_unopposed,
 };
-use cluster::{Command, EventKind, Refusal, ServerEvent, Settings, SettingsError};
+use cluster::{Command, EventKind, Rejection, ServerEvent, Settings, SettingsError};
 use raft::{Config, Effect, MAX_SERVERS, Micros};
 use share::View;
 use test_support::cases::seeds;
@@ -19,7 +19,7 @@ const FIVE_SECONDS_AT_1_100_US: Micros = 50_000;
 fn the_clock_runs_and_nothing_has_happened() {
     let app = TestApp::new(5);
     assert!(app.0.is_playing() && !app.0.timeline().is_holding());
-    assert_eq!((app.0.playback().slowdown(), app.moment_count()), (100, 0));
+    assert_eq!((app.0.playback().slowdown(), app.step_count()), (100, 0));
     assert_eq!(app.cluster().steps(), 0);
     assert_eq!(
         (app.0.timeline().latest(), app.0.playback().animation(), app.0.ui().notice()),
@@ -60,12 +60,12 @@ fn an_election_starts_within_five_seconds_of_real_time() {
         let mut app = TestApp::with_settings(Settings { seed, ..Settings::default() });
         app.advance_clock(FIVE_SECONDS_AT_1_100_US);
         let is_candidacy = |kind: &EventKind| match kind {
-            EventKind::Server(ServerEvent::Acted(_, acted)) => {
-                matches!(acted.effect, Effect::BecameCandidate { .. })
+            EventKind::Server(ServerEvent::Effect(_, effect)) => {
+                matches!(effect.effect, Effect::BecameCandidate { .. })
             }
             _ => false,
         };
-        let mut events = app.0.past().iter().flat_map(|moment| moment.events.iter());
+        let mut events = app.0.past().iter().flat_map(|step| step.events.iter());
         assert!(events.any(|event| is_candidacy(&event.kind)), "seed {seed}");
     }
 }
@@ -134,7 +134,7 @@ fn invalid_settings_for_a_new_cluster_are_reported() {
     for (settings, error) in invalid {
         app.assert_rejected(
             RunAction::NewCluster(settings),
-            Notice::Rejected(Refusal::Settings(error)),
+            Notice::Rejected(Rejection::Settings(error)),
         );
     }
 }
@@ -182,7 +182,7 @@ fn the_view_survives_a_new_cluster() {
     assert_eq!(state.ui().view(), View::Logs);
     assert_eq!(
         state.after(UiAction::ToggleView(View::Logs)).ui().view(),
-        View::Table,
+        View::Cluster,
         "toggling twice returns to the stage"
     );
 }

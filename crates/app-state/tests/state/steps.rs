@@ -1,7 +1,7 @@
 //! Tests of stepping forward and back by one event.
 
-use app_state::{Action, ClockAction, ClusterAction, Notice, RECENT_MOMENTS, TravelAction};
-use cluster::{Command, Next, Refusal};
+use app_state::{Action, ClockAction, ClusterAction, Notice, RECENT_STEPS, TravelAction};
+use cluster::{Command, Next, Rejection};
 use raft::ServerSet;
 use test_support::s;
 
@@ -13,7 +13,7 @@ fn a_step_is_one_event_and_stops_the_clock() {
     for step in 1..=200 {
         let (at, next) = app.cluster().next().expect("an election timer is running");
         app.apply(ClockAction::Step);
-        assert_eq!((app.cluster().steps(), app.moment_count()), (step, step as usize));
+        assert_eq!((app.cluster().steps(), app.step_count()), (step, step as usize));
         assert_eq!(app.cluster().now(), at);
         assert!(!app.0.is_playing());
         if let Next::Envelope(message) = next {
@@ -38,7 +38,7 @@ fn a_step_with_no_next_event_is_reported() {
     for server in 1..=3 {
         app.apply(ClusterAction::Execute(Command::Crash(s(server))));
     }
-    app.assert_rejected(ClockAction::Step, Notice::Rejected(Refusal::NothingCanHappen));
+    app.assert_rejected(ClockAction::Step, Notice::Rejected(Rejection::NothingCanHappen));
 }
 
 #[test]
@@ -46,10 +46,10 @@ fn back_reverts_one_event_and_stops_the_clock() {
     let mut app = TestApp::new(5);
     app.advance_clock(200_000);
     let before = app.0.timeline().latest().expect("at least one step is recorded").before.clone();
-    let moment_count = app.moment_count();
+    let step_count = app.step_count();
     assert!(app.0.is_playing());
     app.apply(TravelAction::Back);
-    assert_eq!((app.cluster(), app.moment_count()), (&*before, moment_count - 1));
+    assert_eq!((app.cluster(), app.step_count()), (&*before, step_count - 1));
     assert!(!app.0.is_playing());
 }
 
@@ -112,9 +112,9 @@ fn back_also_reverses_commands() {
         Action::Cluster(ClusterAction::Request(Some(s(3)))),
     ];
     for action in interventions {
-        let (before, moment_count) = (app.cluster().clone(), app.moment_count());
+        let (before, step_count) = (app.cluster().clone(), app.step_count());
         app.apply(action.clone());
-        assert_eq!(app.moment_count(), moment_count + 1, "{action:?} is one step");
+        assert_eq!(app.step_count(), step_count + 1, "{action:?} is one step");
         app.apply(TravelAction::Back);
         assert_eq!(app.cluster(), &before, "{action:?}");
         app.apply(action);
@@ -126,10 +126,10 @@ fn a_rejected_command_is_not_a_step() {
     let mut app = TestApp::new(5);
     app.assert_rejected(
         ClusterAction::Execute(Command::Heal),
-        Notice::Rejected(Refusal::NothingToHeal),
+        Notice::Rejected(Rejection::NothingToHeal),
     );
-    app.assert_rejected(ClusterAction::CrashLeader, Notice::Rejected(Refusal::NoLeader));
-    app.assert_rejected(ClusterAction::Request(None), Notice::Rejected(Refusal::NoLeader));
+    app.assert_rejected(ClusterAction::CrashLeader, Notice::Rejected(Rejection::NoLeader));
+    app.assert_rejected(ClusterAction::Request(None), Notice::Rejected(Rejection::NoLeader));
     assert!(app.0.is_playing(), "the clock keeps running");
 }
 
@@ -149,13 +149,13 @@ fn back_shows_the_recorded_mode_and_step_restores_the_current_one() {
 
 /// Only recent steps are cached, so going further back has to replay the run.
 #[test]
-fn back_works_beyond_the_cached_moments() {
+fn back_works_beyond_the_cached_steps() {
     let mut app = TestApp::new(3).without_skipping();
     let start = app.cluster().clone();
-    let steps = 5 * RECENT_MOMENTS;
+    let steps = 5 * RECENT_STEPS;
     for _ in 0..steps {
         app.apply(ClockAction::Step);
-        assert!(app.0.past().len() <= RECENT_MOMENTS);
+        assert!(app.0.past().len() <= RECENT_STEPS);
     }
     let end = app.cluster().clone();
     for _ in 0..steps {

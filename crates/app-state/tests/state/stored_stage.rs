@@ -17,15 +17,14 @@ use super::class::{Class, lesson};
 
 /// Returns a stage from 0.1.12, with a removal followed by writes. Its last command is now too late.
 fn earlier_stage() -> GroupView {
-    let acts = [
+    let commands = [
         "21 318541 members S1 S2 S3",
         "38 364150 request \"a\"",
         "47 388768 request \"b\"",
         "56 413587 request \"c\"",
         "85 613587 crash S2",
     ];
-    let edit =
-        json!({"beginning": "#r1.CwQCAAAAAAAAAAAA7I32ww", "keep": 0, "acts": acts, "moments": 90});
+    let edit = json!({"beginning": "#r1.CwQCAAAAAAAAAAAA7I32ww", "keep": 0, "acts": commands, "moments": 90});
     let stage = json!({"table": 0, "edit": edit, "place": 90, "at_us": 636_743});
     serde_json::from_value(stage).expect("the stage is valid")
 }
@@ -51,11 +50,11 @@ fn assert_phones_follow(class: &Class, presenter: usize) {
     assert!(
         session.conducted().is_some() && !session.has_sync_error() && !session.has_failed_replay()
     );
-    let shown = &session.client().room().tables[0].shown;
+    let shown = &session.client().room().groups[0].shown;
     assert_eq!(shown.checksum, checksum(class.tabs[presenter].state.cluster()));
     for phone in class.tabs.iter().filter(|tab| !tab.session.client().is_presenter()) {
         assert_eq!(phone.session.replay_error(), None);
-        assert_eq!(checksum(&phone.state.history().branch().seek(shown.place)), shown.checksum);
+        assert_eq!(checksum(&phone.state.history().branch().seek(shown.position)), shown.checksum);
     }
 }
 
@@ -133,27 +132,26 @@ fn stages() -> impl Strategy<Value = GroupView> {
         "members S1 S4",
         "no such command",
     ]);
-    let act = (0..100_u64, prop_oneof![20 => 0..900_000_u64, 1 => Just(u64::MAX)], command)
+    let timed = (0..100_u64, prop_oneof![20 => 0..900_000_u64, 1 => Just(u64::MAX)], command)
         .prop_map(|(after, at, command)| format!("{after} {at} {command}"));
     let number = |usual: u64| prop_oneof![4 => Just(usual), 2 => 0..2 * usual, 1 => Just(u64::MAX)];
-    let beginning =
-        prop::option::weighted(0.1, prop::sample::select(vec!["#r1.AAAA", "#r9.", "x"]));
-    let run = (beginning, prop::collection::vec((0..5_usize, act), 0..3), 0..=5_usize, number(90));
+    let header = prop::option::weighted(0.1, prop::sample::select(vec!["#r1.AAAA", "#r9.", "x"]));
+    let run = (header, prop::collection::vec((0..5_usize, timed), 0..3), 0..=5_usize, number(90));
     let waits = prop::sample::select(vec!["", "", "S1 step", "S2 deliver #999", "S3 nonsense"]);
     let shown = (number(90), number(636_743), any::<bool>(), waits, prop::bool::weighted(0.2));
-    (run, shown).prop_map(|((beginning, replaced, kept, moments), shown)| {
+    (run, shown).prop_map(|((header, replaced, kept, steps), shown)| {
         let mut edit: RunEdit = earlier_stage().edit.expect("the stage has a run");
-        replaced.into_iter().for_each(|(nth, act)| edit.acts[nth] = act);
-        edit.acts.truncate(kept.max(3));
-        edit.beginning = beginning.map(str::to_owned).or(edit.beginning);
-        let (place, at_us, holds, waits, is_playing) = shown;
+        replaced.into_iter().for_each(|(nth, timed)| edit.commands[nth] = timed);
+        edit.commands.truncate(kept.max(3));
+        edit.header = header.map(str::to_owned).or(edit.header);
+        let (position, at_us, holds, waits, is_playing) = shown;
         GroupView {
-            edit: Some(RunEdit { moments, ..edit }),
-            place,
+            edit: Some(RunEdit { steps, ..edit }),
+            position,
             at_us,
             holds,
-            waits: waits.to_owned(),
-            slowness: if is_playing { 100 } else { 0 },
+            pending_question: waits.to_owned(),
+            slowdown: if is_playing { 100 } else { 0 },
             checksum: "0".repeat(16),
             ..earlier_stage()
         }
@@ -177,13 +175,13 @@ proptest! {
         if is_revealed {
             class.apply(0, LessonAction::Forward);
         }
-        let progress = class.tabs[0].session.client().room().tables[0].shown.lesson.clone();
-        let table = u8::from(is_hidden);
+        let progress = class.tabs[0].session.client().room().groups[0].shown.lesson.clone();
+        let group = u8::from(is_hidden);
         if is_hidden {
             let player = class.tabs[2].session.client().participant_id().expect("it has joined");
-            class.ask(0, RoomAction::Seat(vec![(player, Some(RoomSeat { table, server: 1 }))]));
+            class.ask(0, RoomAction::Seat(vec![(player, Some(RoomSeat { group, server: 1 }))]));
         }
-        leave_with(&mut class, GroupView { table, lesson: progress.filter(|_| is_in_lesson), ..stage });
+        leave_with(&mut class, GroupView { group, lesson: progress.filter(|_| is_in_lesson), ..stage });
         class.add_phone();
         let before = class.tabs[1].session.client().clone();
         prop_assert_eq!(before.room().votes.len(), 2);
@@ -191,7 +189,7 @@ proptest! {
         class.resume(0);
         let after = class.tabs[1].session.client();
         let scores = |client: &Client| -> Vec<_> {
-            client.room().participants.values().map(|one| (one.right, one.answered)).collect()
+            client.room().participants.values().map(|one| (one.correct, one.answered)).collect()
         };
         prop_assert_eq!(scores(after), scores(&before));
         prop_assert_eq!(after.journal().scored(), before.journal().scored());

@@ -130,9 +130,9 @@ fn a_stray_action_leaves_a_way_back_to_the_story() {
         (Action::Clock(ClockAction::ToggleHold), Forward::Undo),
         (Action::Run(RunAction::NewCluster(Settings::default())), Forward::Return),
     ] {
-        let acted = state.clone().after(action.clone());
-        assert_eq!((acted.forward(), acted.story_delay_ms()), (Some(offer), None), "{action:?}");
-        let back = acted.after(LessonAction::Forward);
+        let effect = state.clone().after(action.clone());
+        assert_eq!((effect.forward(), effect.story_delay_ms()), (Some(offer), None), "{action:?}");
+        let back = effect.after(LessonAction::Forward);
         assert!(back.lessons().is_telling_story() && back.cluster() == state.cluster());
     }
 }

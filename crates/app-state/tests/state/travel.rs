@@ -4,10 +4,10 @@
 use std::rc::Rc;
 
 use app_state::{
-    Action, BranchAction, ClockAction, ClusterAction, Goal, MAX_NAME_CHARS, Notice, RECENT_MOMENTS,
+    Action, BranchAction, ClockAction, ClusterAction, Goal, MAX_NAME_CHARS, Notice, RECENT_STEPS,
     RunAction, TravelAction, UiAction,
 };
-use cluster::history::{MarkKind, Moment};
+use cluster::history::{MarkKind, RecordedStep};
 use cluster::{Command, Mode};
 use raft::BreakableRule;
 use test_support::s;
@@ -135,7 +135,7 @@ fn a_command_in_the_past_starts_a_branch() {
     app.apply(ClusterAction::Request(Some(s(1))));
     assert_ne!(app.0.history().branch().id(), old);
     let fork = app.0.history().branch().fork().expect("the branch is a fork");
-    assert_eq!((fork.branch, fork.place, app.0.position()), (old, position - 3, position - 2));
+    assert_eq!((fork.branch, fork.position, app.0.position()), (old, position - 3, position - 2));
     app.apply(BranchAction::SwitchTo(old));
     assert_eq!(app.0.position(), position);
     assert!(app.cluster().node(leader).is_some_and(|node| node.is_crashed()));
@@ -164,11 +164,11 @@ fn a_branch_can_be_renamed_deleted_and_restored() {
 }
 
 #[test]
-fn seeking_can_land_between_two_moments() {
+fn seeking_can_land_between_two_steps() {
     let mut app = TestApp::new(5);
     app.advance_clock(400_000);
-    let moments: Vec<u64> = app.0.past().iter().map(|moment| moment.events[0].at).collect();
-    let (earlier, later) = (moments[10], moments[11]);
+    let steps: Vec<u64> = app.0.past().iter().map(|step| step.events[0].at).collect();
+    let (earlier, later) = (steps[10], steps[11]);
     let between = earlier.midpoint(later);
     app.apply(TravelAction::SeekTime(between));
     assert_eq!((app.0.position(), app.cluster().now()), (11, between));
@@ -202,7 +202,7 @@ fn bookmarks_can_be_added_and_removed() {
     app.apply(ClockAction::Step);
     let names = |app: &TestApp| {
         let bookmarks = app.0.history().branch().bookmarks().iter();
-        bookmarks.map(|bookmark| (bookmark.place, bookmark.name.to_string())).collect::<Vec<_>>()
+        bookmarks.map(|bookmark| (bookmark.position, bookmark.name.to_string())).collect::<Vec<_>>()
     };
     assert_eq!(names(&app), [(position, "a leader".to_owned())]);
     app.apply(BranchAction::RemoveBookmark(position));
@@ -212,21 +212,21 @@ fn bookmarks_can_be_added_and_removed() {
 /// After a seek, the cache must match a replay. Moments that stay in the cache must be the same
 /// `Rc`s as before, so that the page can keep anything that it has computed from them.
 #[test]
-fn seeking_reuses_cached_moments() {
+fn seeking_reuses_cached_steps() {
     let (mut app, _) = TestApp::with_leader(5);
     app.step_until(|app| app.0.position() >= 1_000);
     app.apply(TravelAction::Seek(600));
     for position in [600, 613, 590, 20, 45, 0, 900] {
         let before = app.0.past().clone();
         app.apply(TravelAction::Seek(position));
-        let first = position.saturating_sub(RECENT_MOMENTS as u64);
+        let first = position.saturating_sub(RECENT_STEPS as u64);
         let branch = app.0.history().branch();
-        assert!(app.0.past().iter().eq(branch.moments(first..position).iter()));
+        assert!(app.0.past().iter().eq(branch.steps(first..position).iter()));
         assert_eq!(app.cluster(), &*branch.seek(position));
-        let cached = |position: u64| before.iter().find(|moment| moment.place == position);
-        let was_cached = |moment: &&Rc<Moment>| cached(moment.place).is_some();
-        for moment in app.0.past().iter().filter(was_cached) {
-            assert!(cached(moment.place).is_some_and(|known| Rc::ptr_eq(known, moment)));
+        let cached = |position: u64| before.iter().find(|step| step.position == position);
+        let was_cached = |step: &&Rc<RecordedStep>| cached(step.position).is_some();
+        for step in app.0.past().iter().filter(was_cached) {
+            assert!(cached(step.position).is_some_and(|known| Rc::ptr_eq(known, step)));
         }
     }
 }
@@ -272,18 +272,18 @@ fn with_denied_vote() -> (TestApp, u64) {
     for _ in 0..4 {
         app.apply(ClockAction::Step);
     }
-    let is_denial_by_s3 = |mark: &&cluster::history::Mark| mark.kind == MarkKind::Refused(s(3));
+    let is_denial_by_s3 = |mark: &&cluster::history::Mark| mark.kind == MarkKind::Rejected(s(3));
     let rejection =
-        app.0.history().branch().marks().find(is_denial_by_s3).expect("S3 votes once").place;
+        app.0.history().branch().marks().find(is_denial_by_s3).expect("S3 votes once").position;
     (app, rejection - 1)
 }
 
 #[test]
-fn what_if_replays_a_moment_with_a_rule_toggled() {
+fn what_if_replays_a_step_with_a_rule_toggled() {
     let (mut app, position) = with_denied_vote();
     let (before, run) = (app.cluster().clone(), app.0.history().branch().clone());
-    let moments = run.moments(position..position + 1);
-    assert_eq!(app_state::decisive_rules(&run, &moments[0]), [BreakableRule::VoteOnce]);
+    let steps = run.steps(position..position + 1);
+    assert_eq!(app_state::decisive_rules(&run, &steps[0]), [BreakableRule::VoteOnce]);
     let voted = |app: &TestApp| app.cluster().node(s(3)).and_then(|it| it.persistent().voted_for);
     assert_eq!(voted(&app), Some(s(1)));
 

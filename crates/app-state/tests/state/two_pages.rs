@@ -45,13 +45,13 @@ impl TwoTabs {
         let tab = &self.tabs[self.conductor];
         let empty = RoomGroup::default();
         loop {
-            let room_copy = self.room.tables.first().unwrap_or(&empty);
+            let room_copy = self.room.groups.first().unwrap_or(&empty);
             let update = self.writer.update(tab, tab.cluster().now(), 0, room_copy, 0);
             let Some(published) = update.expect("the run can be serialized") else {
                 break;
             };
             let (number, room_action) = (self.room.number + 1, RoomAction::Show(published));
-            self.room.apply(&RoomEntry { number, at_ms: 0, by: None, act: room_action });
+            self.room.apply(&RoomEntry { number, at_ms: 0, by: None, action: room_action });
         }
         let other = 1 - self.conductor;
         let tab = self.mirrors[other].stand_by(&self.tabs[other], &self.room, 0);

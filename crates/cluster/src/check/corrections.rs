@@ -1,6 +1,6 @@
 //! Detects whether a run would have behaved differently under version 2 of the simulator's rules. A
 //! *correction* is a change in behavior made since that version. The corrections are listed in
-//! `docs/compatibility.md`.
+//! `CHANGELOG.md`.
 //!
 //! Runs saved under version 2 have no checksum of their outcome, so this check is the only way to
 //! warn the user that a replay may differ from the recording. When in doubt, we warn. The check
@@ -49,7 +49,7 @@ impl Corrections {
                 let progress = state.progress[id.slot()];
                 progress.match_index > 0
                     || progress.snapshot.is_some()
-                    || state.under_way.iter().any(|entries| entries.follower == id)
+                    || state.inflights.iter().any(|entries| entries.follower == id)
             });
     }
 
@@ -157,7 +157,7 @@ fn may_withhold_entries(leader: &Server, event: &StepEvent) -> bool {
 fn would_have_begun_change(server: &Server, leader: &Leader) -> bool {
     let is_caught_up = |id: ServerId| {
         let Progress { next_index, match_index, .. } = leader.progress[id.slot()];
-        let has_in_flight = leader.under_way.iter().any(|entries| entries.follower == id);
+        let has_in_flight = leader.inflights.iter().any(|entries| entries.follower == id);
         match_index >= server.volatile().commit_index
             && (next_index == match_index + 1 || has_in_flight)
     };
@@ -200,7 +200,7 @@ fn would_have_counted(leader: &Server, from: ServerId, kind: MessageKind) -> boo
     let Some(state) = leader.role().as_leader() else { return false };
     let progress = state.progress[from.slot()];
     state.quorum_watch.is_some()
-        || progress.doubted
+        || progress.log_lost
         || match kind {
             MessageKind::ReadIndexReply => !state.reads.is_empty(),
             MessageKind::InstallSnapshotReply => progress.snapshot.is_some(),

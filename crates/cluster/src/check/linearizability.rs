@@ -58,6 +58,6 @@ impl Safety {
         let mut commits = self.committed.iter().enumerate().rev();
         let (offset, commit) = commits.find(|(_, it)| it.committed_in == it.link.term)?;
         let server = self.leader_of(commit.committed_in)?;
-        Some(ClientAnswer { server, at, to_read: false, index: offset as Index + 1 })
+        Some(ClientAnswer { server, at, is_read: false, index: offset as Index + 1 })
     }
 }

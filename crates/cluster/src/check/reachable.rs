@@ -25,8 +25,7 @@ pub enum Unreachable {
     TwoLeaders(Term),
     /// This term has entries, but the recorded votes rule out a majority for every candidate
     /// (§5.2).
-    #[doc(alias = "NoPossibleMajority")]
-    VotesElsewhere(Term),
+    NoPossibleMajority(Term),
     /// Every server that could have led this term is missing some of the term's entries, although a
     /// leader never deletes its own entries (Leader Append-Only, Figure 3).
     LeaderLostEntries(Term),
@@ -100,7 +99,7 @@ impl PersistentStates<'_> {
         };
         let possible_winners: Vec<ServerId> = self.members.iter().filter(may_have_won).collect();
         if possible_winners.is_empty() {
-            return Some(Unreachable::VotesElsewhere(term));
+            return Some(Unreachable::NoPossibleMajority(term));
         }
         let keeps_entries = |leader: &ServerId| self.may_have_created_entries(*leader, term);
         let leaders: Vec<ServerId> = possible_winners.into_iter().filter(keeps_entries).collect();

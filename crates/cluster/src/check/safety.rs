@@ -85,8 +85,7 @@ pub struct ClientAnswer {
     /// The virtual time of the response.
     pub at: Micros,
     /// Whether the request was a read.
-    #[doc(alias = "is_read")]
-    pub to_read: bool,
+    pub is_read: bool,
     /// The last log index that the response reflects.
     pub index: Index,
 }
@@ -217,7 +216,7 @@ impl fmt::Display for Violation {
                 answer.server,
                 format_ms(answer.at),
                 known.server,
-                if known.to_read { "read out" } else { "acknowledged" },
+                if known.is_read { "read out" } else { "acknowledged" },
                 format_ms(known.at),
             ),
         }

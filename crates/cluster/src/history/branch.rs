@@ -13,7 +13,7 @@ use raft::{Micros, ServerId, ServerSet, Term};
 
 use super::mark::{Mark, highest_term, is_heartbeat, marks, servers_involved, stepped_down};
 use super::run::{
-    InitialConditions, MAX_COMMANDS, MAX_MOMENTS, Player, Run, RunError, TimedCommand,
+    InitialConditions, MAX_COMMANDS, MAX_STEPS, Player, Run, RunError, TimedCommand,
     actions_before, mode_change,
 };
 use crate::{Cluster, Command, Event, Mode};
@@ -31,10 +31,9 @@ pub struct BranchId(pub u32);
 
 /// One step of a run: its events and the cluster just before them.
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub struct Moment {
+pub struct RecordedStep {
     /// The moment's position: the number of moments before it.
-    #[doc(alias = "position")]
-    pub place: u64,
+    pub position: u64,
     /// The cluster just before this moment.
     pub before: Rc<Cluster>,
     /// The events of this moment.
@@ -45,8 +44,7 @@ pub struct Moment {
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Bookmark {
     /// The bookmark's position: the number of moments before it.
-    #[doc(alias = "position")]
-    pub place: u64,
+    pub position: u64,
     /// The virtual time.
     pub at: Micros,
     /// The name given by the user.
@@ -59,8 +57,7 @@ pub struct Fork {
     /// The parent branch.
     pub branch: BranchId,
     /// The position of the fork: the number of moments that the two branches share.
-    #[doc(alias = "position")]
-    pub place: u64,
+    pub position: u64,
     /// The virtual time.
     pub at: Micros,
 }
@@ -161,8 +158,8 @@ impl Branch {
         let boots: Vec<Command> = run.boots().cloned().collect();
         let empty = Self::new(id, run.initial_conditions(), &boots)?;
         Ok(Self {
-            actions: Rc::new(run.acts.clone()),
-            len: run.moments,
+            actions: Rc::new(run.commands.clone()),
+            len: run.steps,
             is_replayed: false,
             ..empty
         })
@@ -184,7 +181,7 @@ impl Branch {
         if shared == 0 {
             return Self::from_run(self.id, run);
         }
-        if shared == self.len && shared == run.moments {
+        if shared == self.len && shared == run.steps {
             return Ok(self.clone());
         }
         let mut branch = self.fork_at(self.id, shared, self.seek(shared));
@@ -198,13 +195,17 @@ impl Branch {
         if self.initial_conditions != run.initial_conditions() {
             return 0;
         }
-        let same =
-            self.actions.iter().zip(&run.acts).take_while(|(ours, theirs)| ours == theirs).count();
-        let first_difference = [self.actions.get(same), run.acts.get(same)]
+        let same = self
+            .actions
+            .iter()
+            .zip(&run.commands)
+            .take_while(|(ours, theirs)| ours == theirs)
+            .count();
+        let first_difference = [self.actions.get(same), run.commands.get(same)]
             .into_iter()
             .flatten()
             .map(|action| action.after);
-        first_difference.chain([self.len, run.moments]).min().unwrap_or(0)
+        first_difference.chain([self.len, run.steps]).min().unwrap_or(0)
     }
 
     /// Returns whether `run` contains all of this branch.
@@ -215,18 +216,18 @@ impl Branch {
 
     /// Replays the part of `run` that lies beyond the end of this branch.
     fn extend_to(&mut self, run: &Run) -> Result<(), RunError> {
-        self.actions = Rc::new(run.acts.clone());
-        let mut player = Player::at(Cluster::clone(&self.tip), self.len, &run.acts);
+        self.actions = Rc::new(run.commands.clone());
+        let mut player = Player::at(Cluster::clone(&self.tip), self.len, &run.commands);
         let mut events = Vec::new();
-        while player.position < run.moments {
-            player.play(&run.acts, &mut events)?;
-            self.index_moment(&player.cluster, &events);
+        while player.position < run.steps {
+            player.play(&run.commands, &mut events)?;
+            self.index_step(&player.cluster, &events);
             if self.is_segment_full() {
                 self.begin_segment(Rc::new(player.cluster.clone()));
             }
             events.clear();
         }
-        self.tip = Rc::new(player.finish(&run.acts)?);
+        self.tip = Rc::new(player.finish(&run.commands)?);
         Ok(())
     }
 
@@ -240,13 +241,13 @@ impl Branch {
         branch.actions = Rc::new(actions);
         branch.segments.truncate(self.segment_of(position) + 1);
         if let Some(last) = branch.segments.last_mut() {
-            let marks = last.marks.partition_point(|mark| mark.place <= position);
+            let marks = last.marks.partition_point(|mark| mark.position <= position);
             let last = Rc::make_mut(last);
             last.marks.truncate(marks);
             last.step_downs.retain(|(place, ..)| *place <= position);
         }
-        branch.bookmarks.retain(|bookmark| bookmark.place <= position);
-        let fork = Fork { branch: self.id, place: position, at: at.now() };
+        branch.bookmarks.retain(|bookmark| bookmark.position <= position);
+        let fork = Fork { branch: self.id, position, at: at.now() };
         let term = highest_term(&at);
         let (name, is_pinned) = (None, false);
         Self { id, name, is_pinned, fork: Some(fork), len: position, term, tip: at, ..branch }
@@ -282,7 +283,7 @@ impl Branch {
         if action.is_some() || mode.is_some() {
             Rc::make_mut(&mut self.actions).extend(mode.into_iter().chain(action));
         }
-        self.index_moment(&after, events);
+        self.index_step(&after, events);
         self.tip = after;
         if self.is_segment_full() {
             self.begin_segment(self.tip.clone());
@@ -306,7 +307,7 @@ impl Branch {
     }
 
     /// Updates the branch's length, heartbeat count and marks to account for a new moment.
-    fn index_moment(&mut self, after: &Cluster, events: &[Event]) {
+    fn index_step(&mut self, after: &Cluster, events: &[Event]) {
         self.len += 1;
         self.heartbeats += events.iter().filter(|event| is_heartbeat(event)).count() as u64;
         let Some(segment) = self.segments.last_mut() else {
@@ -487,22 +488,22 @@ impl Branch {
         let first = self.actions.partition_point(|action| action.after < position);
         let at_position =
             self.actions[first..].iter().take_while(|action| action.after == position);
-        let mut moments = at_position.filter(|action| action.is_moment());
-        moments.next().is_some()
+        let mut steps = at_position.filter(|action| action.is_step());
+        steps.next().is_some()
     }
 
     /// Returns the run that this branch holds.
     #[must_use]
     pub fn run(&self) -> Run {
         let InitialConditions { settings, start } = self.initial_conditions.clone();
-        Run { settings, start, acts: Vec::clone(&self.actions), moments: self.len }
+        Run { settings, start, commands: Vec::clone(&self.actions), steps: self.len }
     }
 
     /// Returns an empty run with the same settings and starting state.
     #[must_use]
     pub fn empty_run(&self) -> Run {
         let InitialConditions { settings, start } = self.initial_conditions.clone();
-        Run { settings, start, acts: Vec::new(), moments: 0 }
+        Run { settings, start, commands: Vec::new(), steps: 0 }
     }
 
     /// Returns the marks, in order.
@@ -526,14 +527,14 @@ impl Branch {
     /// Returns the marks before `position`, in order.
     pub fn marks_before(&self, position: u64) -> impl DoubleEndedIterator<Item = &Mark> {
         self.segments.iter().flat_map(move |segment| {
-            &segment.marks[..segment.marks.partition_point(|mark| mark.place < position)]
+            &segment.marks[..segment.marks.partition_point(|mark| mark.position < position)]
         })
     }
 
     /// Returns the marks after `position`, in order.
     pub fn marks_after(&self, position: u64) -> impl DoubleEndedIterator<Item = &Mark> {
         self.segments.iter().flat_map(move |segment| {
-            &segment.marks[segment.marks.partition_point(|mark| mark.place <= position)..]
+            &segment.marks[segment.marks.partition_point(|mark| mark.position <= position)..]
         })
     }
 
@@ -574,7 +575,7 @@ impl Branch {
 
     /// Returns the moments in a range of positions.
     #[must_use]
-    pub fn moments(&self, range: Range<u64>) -> Vec<Rc<Moment>> {
+    pub fn steps(&self, range: Range<u64>) -> Vec<Rc<RecordedStep>> {
         self.replay(range, |_| None).0
     }
 
@@ -587,11 +588,11 @@ impl Branch {
     pub fn replay(
         &self,
         range: Range<u64>,
-        cached: impl Fn(u64) -> Option<Rc<Moment>>,
-    ) -> (Vec<Rc<Moment>>, Rc<Cluster>) {
+        cached: impl Fn(u64) -> Option<Rc<RecordedStep>>,
+    ) -> (Vec<Rc<RecordedStep>>, Rc<Cluster>) {
         let end = range.end.min(self.len);
         let mut player = self.player_at(range.start.min(end));
-        let mut moments = Vec::new();
+        let mut steps = Vec::new();
         while player.position < end {
             let mut events = Vec::new();
             let Ok(command) = player.prepare(&self.actions) else {
@@ -599,18 +600,18 @@ impl Branch {
             };
             let position = player.position;
             let clock = |cluster: &Cluster| (cluster.now(), cluster.mode());
-            let is_same = |it: &Rc<Moment>| clock(&it.before) == clock(&player.cluster);
+            let is_same = |it: &Rc<RecordedStep>| clock(&it.before) == clock(&player.cluster);
             let cached = cached(position).filter(is_same);
             let before = cached.is_none().then(|| Rc::new(player.cluster.clone()));
             if player.execute(&command, &mut events).is_err() {
                 break;
             }
             let created =
-                before.map(|it| Moment { place: position, before: it, events: events.into() });
-            moments.extend(cached.or(created.map(Rc::new)));
+                before.map(|it| RecordedStep { position, before: it, events: events.into() });
+            steps.extend(cached.or(created.map(Rc::new)));
         }
         let after = if end == self.len { self.tip.clone() } else { Rc::new(player.cluster) };
-        (moments, after)
+        (steps, after)
     }
 
     /// Returns the number of moments that have happened by a given virtual time.
@@ -650,16 +651,16 @@ impl Branch {
         }
         let is_running = cluster.mode() == Mode::Flow;
         if is_running && self.mode_at(position) == Mode::Flow {
-            return self.prepare_moment(position, cluster);
+            return self.prepare_step(position, cluster);
         }
         let previous = self.seek(position);
-        let (prepared, command) = self.prepare_moment(position, &previous)?;
+        let (prepared, command) = self.prepare_step(position, &previous)?;
         let matches_clock =
             |other: &Cluster| (other.mode(), other.now()) == (cluster.mode(), cluster.now());
         (matches_clock(&previous) || matches_clock(&prepared)).then_some((prepared, command))
     }
 
-    fn prepare_moment(&self, position: u64, cluster: &Cluster) -> Option<(Cluster, Command)> {
+    fn prepare_step(&self, position: u64, cluster: &Cluster) -> Option<(Cluster, Command)> {
         if position >= self.len {
             return None;
         }
@@ -670,7 +671,7 @@ impl Branch {
 
     /// Returns whether applying `command` to `before` yields the moment recorded at `position`.
     pub(super) fn is_recorded(&self, position: u64, before: &Cluster, command: &Command) -> bool {
-        let next = self.prepare_moment(position, &self.seek(position));
+        let next = self.prepare_step(position, &self.seek(position));
         next.is_some_and(|(prepared, recorded)| {
             let same_time = prepared.now() == before.now();
             let is_timed_step = recorded == Command::Step && prepared.mode() == Mode::Flow;
@@ -690,7 +691,7 @@ impl Branch {
         before: &Cluster,
         command: &Command,
     ) -> Result<(), RunError> {
-        if position >= MAX_MOMENTS {
+        if position >= MAX_STEPS {
             return Err(RunError::TooLong);
         }
         let actions = actions_before(&self.actions, position);
@@ -701,34 +702,34 @@ impl Branch {
         }
         let changes_mode = mode_change(position, &self.seek(position), before).is_some();
         let needed = usize::from(changes_mode) + usize::from(*command != Command::Step);
-        if actions + needed > MAX_COMMANDS { Err(RunError::TooManyActs) } else { Ok(()) }
+        if actions + needed > MAX_COMMANDS { Err(RunError::TooManyCommands) } else { Ok(()) }
     }
 
     /// Finds the next moment that involves `server`, or the previous one if `forward` is false, and
     /// returns the position just after that moment. The result is never `position` itself.
     #[must_use]
     pub fn event_of(&self, server: ServerId, position: u64, forward: bool) -> Option<u64> {
-        let is_relevant = |moment: &Rc<Moment>| {
-            moment.events.iter().any(|event| servers_involved(event).contains(server))
+        let is_relevant = |step: &Rc<RecordedStep>| {
+            step.events.iter().any(|event| servers_involved(event).contains(server))
         };
         let involves_server = |segment: &usize| self.segments[*segment].involved.contains(server);
-        let moments = |segment: usize| {
+        let steps = |segment: usize| {
             let end = self.segments.get(segment + 1).map_or(self.len, |next| next.first);
-            self.moments(self.segments[segment].first..end)
+            self.steps(self.segments[segment].first..end)
         };
         if forward {
             let segments = (self.segment_of(position)..self.segments.len()).filter(involves_server);
             segments
-                .flat_map(moments)
+                .flat_map(steps)
                 .filter(is_relevant)
-                .map(|moment| moment.place + 1)
+                .map(|step| step.position + 1)
                 .find(|&found| found > position)
         } else {
             let segments = (0..=self.segment_of(position)).rev().filter(involves_server);
             segments
-                .flat_map(|segment| moments(segment).into_iter().rev())
+                .flat_map(|segment| steps(segment).into_iter().rev())
                 .filter(is_relevant)
-                .map(|moment| moment.place + 1)
+                .map(|step| step.position + 1)
                 .find(|&found| found < position)
         }
     }

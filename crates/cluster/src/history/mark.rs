@@ -12,8 +12,7 @@ use crate::{Cluster, Event, EventKind, Property};
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct Mark {
     /// The position just after the moment that caused the mark.
-    #[doc(alias = "position")]
-    pub place: u64,
+    pub position: u64,
     /// The virtual time.
     pub at: Micros,
     /// The kind of event.
@@ -26,8 +25,7 @@ pub enum MarkKind {
     /// A new term began: a server became the first to reach this term.
     Term(Term),
     /// A server started an election.
-    #[doc(alias = "Campaigned")]
-    Stood(ServerId, Term),
+    Campaigned(ServerId, Term),
     /// A server became leader.
     Elected(ServerId, Term),
     /// A split vote was requested.
@@ -49,13 +47,11 @@ pub enum MarkKind {
     /// A link was healed in one direction.
     LinkHealed(ServerId, ServerId),
     /// A client sent a request to this server.
-    #[doc(alias = "Requested")]
-    Asked(ServerId),
+    Requested(ServerId),
     /// A leader committed everything up to this index.
     Committed(ServerId, Index),
     /// This server denied a vote or a pre-vote, or rejected entries.
-    #[doc(alias = "Rejected")]
-    Refused(ServerId),
+    Rejected(ServerId),
     /// A leader was asked to change the membership.
     Members(ServerId),
     /// A leader was asked to transfer leadership.
@@ -76,7 +72,7 @@ pub(super) fn marks(
 ) -> Vec<Mark> {
     let mut marks = Vec::new();
     for event in events {
-        let mut mark = |kind| marks.push(Mark { place: position, at: event.at, kind });
+        let mut mark = |kind| marks.push(Mark { position, at: event.at, kind });
         if let Some(term) = new_term(event, after).filter(|term| term > highest) {
             *highest = term;
             mark(MarkKind::Term(term));
@@ -93,7 +89,7 @@ pub(super) fn highest_term(cluster: &Cluster) -> Term {
 
 fn new_term(event: &Event, after: &Cluster) -> Option<Term> {
     match &event.kind {
-        EventKind::Server(ServerEvent::Acted(_, acted)) => match acted.effect {
+        EventKind::Server(ServerEvent::Effect(_, effect)) => match effect.effect {
             Effect::TermAdvanced { to, .. } => Some(to),
             Effect::BecameCandidate { term } => Some(term),
             _ => None,
@@ -107,13 +103,13 @@ fn new_term(event: &Event, after: &Cluster) -> Option<Term> {
 
 fn mark_kind(event: &Event) -> Option<MarkKind> {
     Some(match &event.kind {
-        EventKind::Server(ServerEvent::Acted(server, acted)) => match acted.effect {
-            Effect::BecameCandidate { term } => MarkKind::Stood(*server, term),
+        EventKind::Server(ServerEvent::Effect(server, effect)) => match effect.effect {
+            Effect::BecameCandidate { term } => MarkKind::Campaigned(*server, term),
             Effect::BecameLeader { term, .. } => MarkKind::Elected(*server, term),
-            Effect::CommitAdvanced { to, .. } if acted.rule == Rule::AdvanceCommitIndex => {
+            Effect::CommitAdvanced { to, .. } if effect.rule == Rule::AdvanceCommitIndex => {
                 MarkKind::Committed(*server, to)
             }
-            Effect::Refused { .. } => MarkKind::Refused(*server),
+            Effect::Rejected { .. } => MarkKind::Rejected(*server),
             _ => return None,
         },
         EventKind::Operator(OperatorEvent::SplittingVote(term, _)) => {
@@ -129,15 +125,16 @@ fn mark_kind(event: &Event) -> Option<MarkKind> {
         EventKind::Operator(OperatorEvent::LinkHealed(from, to)) => {
             MarkKind::LinkHealed(*from, *to)
         }
-        EventKind::Client(ClientEvent::Asked(server, _)) => MarkKind::Asked(*server),
+        EventKind::Client(ClientEvent::Requested(server, _)) => MarkKind::Requested(*server),
         EventKind::Operator(
-            OperatorEvent::MembersAsked(server, _) | OperatorEvent::LearnerAsked(server, ..),
+            OperatorEvent::MembersRequested(server, _)
+            | OperatorEvent::LearnerRequested(server, ..),
         ) => MarkKind::Members(*server),
-        EventKind::Operator(OperatorEvent::TransferAsked(from, to)) => {
+        EventKind::Operator(OperatorEvent::TransferRequested(from, to)) => {
             MarkKind::Transfer(*from, *to)
         }
         EventKind::Operator(
-            OperatorEvent::Set(_) | OperatorEvent::Broken(_) | OperatorEvent::Mended(_),
+            OperatorEvent::Set(_) | OperatorEvent::Broken(_) | OperatorEvent::Restored(_),
         ) => MarkKind::Settings,
         EventKind::Violated(violation) => MarkKind::Violated(violation.property()),
         _ => return None,
@@ -147,8 +144,8 @@ fn mark_kind(event: &Event) -> Option<MarkKind> {
 /// Returns the server that stepped down or crashed in this event.
 pub(super) fn stepped_down(event: &Event) -> Option<ServerId> {
     match &event.kind {
-        EventKind::Server(ServerEvent::Acted(server, acted)) => {
-            matches!(acted.effect, Effect::SteppedDown { .. }).then_some(*server)
+        EventKind::Server(ServerEvent::Effect(server, effect)) => {
+            matches!(effect.effect, Effect::SteppedDown { .. }).then_some(*server)
         }
         EventKind::Operator(OperatorEvent::Crashed(server)) => Some(*server),
         _ => None,
@@ -171,10 +168,10 @@ pub fn servers_involved(event: &Event) -> ServerSet {
         EventKind::Network(NetworkEvent::Sent(envelope)) => &[envelope.from],
         EventKind::Server(
             ServerEvent::TimedOut(server, _)
-            | ServerEvent::Acted(server, _)
+            | ServerEvent::Effect(server, _)
             | ServerEvent::Disk(server, _),
         )
-        | EventKind::Network(NetworkEvent::NoRoom(server))
+        | EventKind::Network(NetworkEvent::Overflow(server))
         | EventKind::Operator(
             OperatorEvent::Crashed(server)
             | OperatorEvent::Restarted(server)
@@ -183,25 +180,25 @@ pub fn servers_involved(event: &Event) -> ServerSet {
             | OperatorEvent::Booted(server)
             | OperatorEvent::TimerSet(server, _)
             | OperatorEvent::Joined(server)
-            | OperatorEvent::MembersAsked(server, _)
-            | OperatorEvent::LearnerAsked(server, ..)
-            | OperatorEvent::SnapshotAsked(server)
+            | OperatorEvent::MembersRequested(server, _)
+            | OperatorEvent::LearnerRequested(server, ..)
+            | OperatorEvent::SnapshotRequested(server)
             | OperatorEvent::Wiped(server)
             | OperatorEvent::Deviates(server, _)
             | OperatorEvent::DiskSet(server, _)
             | OperatorEvent::WriteWillFail(server),
         )
         | EventKind::Client(
-            ClientEvent::Asked(server, _)
-            | ClientEvent::SentOn(server, _, _)
+            ClientEvent::Requested(server, _)
+            | ClientEvent::Redirected(server, _, _)
             | ClientEvent::NoLeaderKnown(server, _)
             | ClientEvent::Answered(server, _)
             | ClientEvent::Unanswered(server, _)
-            | ClientEvent::AskedAgain(server, _, _)
+            | ClientEvent::Retried(server, _, _)
             | ClientEvent::Read(_, server, _),
         ) => &[*server],
         EventKind::Operator(
-            OperatorEvent::TransferAsked(from, to)
+            OperatorEvent::TransferRequested(from, to)
             | OperatorEvent::Cut(from, to)
             | OperatorEvent::LinkHealed(from, to),
         ) => &[*from, *to],
@@ -212,7 +209,7 @@ pub fn servers_involved(event: &Event) -> ServerSet {
             | OperatorEvent::Split(_)
             | OperatorEvent::Healed
             | OperatorEvent::Broken(_)
-            | OperatorEvent::Mended(_)
+            | OperatorEvent::Restored(_)
             | OperatorEvent::VoteSplit(_),
         )
         | EventKind::Violated(_) => &[],

@@ -12,7 +12,7 @@
 //! position is named `place`.
 //!
 //! Memory use is bounded. Once there are [`MAX_BRANCHES`] branches, a new one evicts an old one.
-//! Each branch has at most [`MAX_MOMENTS`] moments and [`MAX_COMMANDS`] actions. Only the [`MAX_CACHED_BRANCHES`]
+//! Each branch has at most [`MAX_STEPS`] moments and [`MAX_COMMANDS`] actions. Only the [`MAX_CACHED_BRANCHES`]
 //! most recently used branches keep their keyframes, and each of them keeps at most
 //! [`MAX_KEYFRAMES`].
 
@@ -23,10 +23,10 @@ mod run;
 use std::rc::Rc;
 
 use super::{Cluster, Command, Event, Settings, StartingState};
-pub use branch::{Bookmark, Branch, BranchId, Fork, MAX_KEYFRAMES, Moment};
+pub use branch::{Bookmark, Branch, BranchId, Fork, MAX_KEYFRAMES, RecordedStep};
 pub use mark::{Mark, MarkKind, servers_involved};
 use run::InitialConditions;
-pub use run::{MAX_COMMANDS, MAX_MOMENTS, Run, RunError, TimedCommand};
+pub use run::{MAX_COMMANDS, MAX_STEPS, Run, RunError, TimedCommand};
 
 /// The maximum number of branches. Adding another evicts the least recently used branch. Branches
 /// with a name or a bookmark are evicted last.
@@ -83,7 +83,7 @@ impl History {
     #[must_use]
     pub fn is_detached(&self) -> bool {
         let branch = self.branch();
-        !branch.is_pinned && branch.fork().is_some_and(|fork| fork.place == branch.len())
+        !branch.is_pinned && branch.fork().is_some_and(|fork| fork.position == branch.len())
     }
 
     /// Records a command issued at `position` in the current branch, and returns the position after
@@ -139,7 +139,7 @@ impl History {
             return true;
         }
         let fork_here =
-            self.branch().fork().filter(|fork| fork.place == position && self.is_detached());
+            self.branch().fork().filter(|fork| fork.position == position && self.is_detached());
         let parent = fork_here.and_then(|fork| self.get(fork.branch));
         match parent
             .filter(|parent| parent.is_recorded(position, before, command))
@@ -279,7 +279,7 @@ impl History {
         // The current branch has no moments of its own, so move its fork point back instead of
         // adding another branch.
         let (id, fork) = (self.branch().id(), self.branch().fork());
-        let fork = fork.map(|fork| Fork { place: position, at: branch.tip().now(), ..fork });
+        let fork = fork.map(|fork| Fork { position, at: branch.tip().now(), ..fork });
         *self.current_mut() = branch.with_identity(id, fork);
     }
 
@@ -343,8 +343,8 @@ impl History {
         bookmark: Option<Bookmark>,
     ) -> Option<Option<Bookmark>> {
         let bookmarks = &self.get(id)?.bookmarks;
-        let at = bookmarks.partition_point(|other| other.place < position);
-        let exists = bookmarks.get(at).is_some_and(|other| other.place == position);
+        let at = bookmarks.partition_point(|other| other.position < position);
+        let exists = bookmarks.get(at).is_some_and(|other| other.position == position);
         if !exists && bookmark.is_some() && bookmarks.len() >= MAX_BOOKMARKS {
             return None;
         }

@@ -11,12 +11,12 @@ use std::rc::Rc;
 use raft::Micros;
 
 use crate::{
-    Cluster, Command, Event, MAX_TIME_US, Mode, Refusal, Settings, SettingsError, StartError,
+    Cluster, Command, Event, MAX_TIME_US, Mode, Rejection, Settings, SettingsError, StartError,
     StartingState,
 };
 
 /// The maximum number of moments in a run.
-pub const MAX_MOMENTS: u64 = 2_000_000;
+pub const MAX_STEPS: u64 = 2_000_000;
 
 /// The maximum number of actions in a run.
 pub const MAX_COMMANDS: usize = 10_000;
@@ -40,7 +40,7 @@ pub struct TimedCommand {
 impl TimedCommand {
     /// Returns whether the action counts as a moment.
     #[must_use]
-    pub fn is_moment(&self) -> bool {
+    pub fn is_step(&self) -> bool {
         !self.is_initial_boot() && !matches!(self.command, Command::Hold | Command::Flow)
     }
 
@@ -59,11 +59,9 @@ pub struct Run {
     /// The initial state, captured in another run, or `None` for a fresh cluster.
     pub start: Option<Rc<StartingState>>,
     /// The actions, in order.
-    #[doc(alias = "commands")]
-    pub acts: Vec<TimedCommand>,
+    pub commands: Vec<TimedCommand>,
     /// The number of moments.
-    #[doc(alias = "steps")]
-    pub moments: u64,
+    pub steps: u64,
 }
 
 /// The reason why a run cannot be replayed.
@@ -73,20 +71,17 @@ pub enum RunError {
     Settings(SettingsError),
     /// The starting state is invalid.
     Start(StartError),
-    /// The run has more than [`MAX_MOMENTS`] moments.
+    /// The run has more than [`MAX_STEPS`] moments.
     TooLong,
     /// The run has more than [`MAX_COMMANDS`] actions.
-    #[doc(alias = "TooManyCommands")]
-    TooManyActs,
+    TooManyCommands,
     /// The action with this 1-based number is out of order or lies beyond the end of the run.
     OutOfOrder(usize),
     /// The cluster rejected the action with this 1-based number.
-    #[doc(alias = "Command")]
-    Act(usize, Refusal),
+    Command(usize, Rejection),
     /// The moment with this 1-based number should be a [`Command::Step`], but the cluster rejected
     /// the step.
-    #[doc(alias = "Step")]
-    Moment(u64, Refusal),
+    Step(u64, Rejection),
 }
 
 impl fmt::Display for RunError {
@@ -94,11 +89,11 @@ impl fmt::Display for RunError {
         match self {
             Self::Settings(error) => error.fmt(f),
             Self::Start(error) => write!(f, "invalid starting state: {error}"),
-            Self::TooLong => write!(f, "a run can have at most {MAX_MOMENTS} events"),
-            Self::TooManyActs => write!(f, "a run can have at most {MAX_COMMANDS} commands"),
+            Self::TooLong => write!(f, "a run can have at most {MAX_STEPS} events"),
+            Self::TooManyCommands => write!(f, "a run can have at most {MAX_COMMANDS} commands"),
             Self::OutOfOrder(number) => write!(f, "command {number} is out of order"),
-            Self::Act(number, rejection) => write!(f, "command {number}: {rejection}"),
-            Self::Moment(number, rejection) => write!(f, "event {number}: {rejection}"),
+            Self::Command(number, rejection) => write!(f, "command {number}: {rejection}"),
+            Self::Step(number, rejection) => write!(f, "event {number}: {rejection}"),
         }
     }
 }
@@ -112,9 +107,9 @@ impl Run {
     /// # Errors
     /// Returns the first action or moment that cannot be replayed. `on_moment` has been called for
     /// all earlier moments.
-    pub fn play(&self, mut on_moment: impl FnMut(&Cluster, &[Event])) -> Result<Cluster, RunError> {
+    pub fn play(&self, mut on_step: impl FnMut(&Cluster, &[Event])) -> Result<Cluster, RunError> {
         self.play_while(|cluster, events| {
-            on_moment(cluster, events);
+            on_step(cluster, events);
             true
         })
     }
@@ -125,19 +120,19 @@ impl Run {
     /// See [`Run::play`].
     pub fn play_while(
         &self,
-        mut on_moment: impl FnMut(&Cluster, &[Event]) -> bool,
+        mut on_step: impl FnMut(&Cluster, &[Event]) -> bool,
     ) -> Result<Cluster, RunError> {
         self.check_limits()?;
-        let mut player = Player::new(self.initial_conditions(), &self.acts, &mut Vec::new())?;
+        let mut player = Player::new(self.initial_conditions(), &self.commands, &mut Vec::new())?;
         let mut events = Vec::new();
-        while player.position < self.moments {
-            player.play(&self.acts, &mut events)?;
-            if !on_moment(&player.cluster, &events) {
+        while player.position < self.steps {
+            player.play(&self.commands, &mut events)?;
+            if !on_step(&player.cluster, &events) {
                 return Ok(player.cluster);
             }
             events.clear();
         }
-        player.finish(&self.acts)
+        player.finish(&self.commands)
     }
 
     /// Returns the setup events. These are emitted before the first moment, while the servers boot
@@ -147,13 +142,13 @@ impl Run {
     /// Fails if the settings or a server's initial state are invalid.
     pub fn setup_events(&self) -> Result<Vec<Event>, RunError> {
         let mut events = Vec::new();
-        Player::new(self.initial_conditions(), &self.acts, &mut events).map(|_| events)
+        Player::new(self.initial_conditions(), &self.commands, &mut events).map(|_| events)
     }
 
     /// Returns an empty run with the same settings and starting state.
     #[must_use]
     pub fn emptied(&self) -> Self {
-        Self { settings: self.settings, start: self.start.clone(), acts: Vec::new(), moments: 0 }
+        Self { settings: self.settings, start: self.start.clone(), commands: Vec::new(), steps: 0 }
     }
 
     pub(super) fn initial_conditions(&self) -> InitialConditions {
@@ -162,15 +157,18 @@ impl Run {
 
     /// Returns the commands that give servers their initial states.
     pub(super) fn boots(&self) -> impl Iterator<Item = &Command> {
-        self.acts.iter().take_while(|action| action.is_initial_boot()).map(|action| &action.command)
+        self.commands
+            .iter()
+            .take_while(|action| action.is_initial_boot())
+            .map(|action| &action.command)
     }
 
     /// Checks the number of moments and actions against their limits.
     pub(super) fn check_limits(&self) -> Result<(), RunError> {
-        if self.moments > MAX_MOMENTS {
+        if self.steps > MAX_STEPS {
             return Err(RunError::TooLong);
         }
-        if self.acts.len() > MAX_COMMANDS { Err(RunError::TooManyActs) } else { Ok(()) }
+        if self.commands.len() > MAX_COMMANDS { Err(RunError::TooManyCommands) } else { Ok(()) }
     }
 }
 
@@ -222,7 +220,7 @@ impl Player {
         for action in boots {
             actions_done += 1;
             let result = cluster.apply(&action.command, events);
-            result.map_err(|rejection| RunError::Act(actions_done, rejection))?;
+            result.map_err(|rejection| RunError::Command(actions_done, rejection))?;
         }
         Ok(Self { cluster, position: 0, actions_done })
     }
@@ -258,8 +256,8 @@ impl Player {
     ) -> Result<(), RunError> {
         let result = self.cluster.apply(command, events);
         result.map_err(|rejection| match command {
-            Command::Step => RunError::Moment(self.position + 1, rejection),
-            _ => RunError::Act(self.actions_done, rejection),
+            Command::Step => RunError::Step(self.position + 1, rejection),
+            _ => RunError::Command(self.actions_done, rejection),
         })?;
         self.position += 1;
         Ok(())
@@ -277,7 +275,7 @@ impl Player {
                 return Err(RunError::OutOfOrder(self.actions_done));
             }
             self.advance_to(action.at)
-                .map_err(|rejection| RunError::Act(self.actions_done, rejection))?;
+                .map_err(|rejection| RunError::Command(self.actions_done, rejection))?;
             match &action.command {
                 // A valid run never stores these commands. Each action records how many moments
                 // precede it, so the steps between actions need not be stored.
@@ -295,16 +293,16 @@ impl Player {
     }
 
     /// Advances the clock to `at`, provided that no event is due by then.
-    fn advance_to(&mut self, at: Micros) -> Result<(), Refusal> {
+    fn advance_to(&mut self, at: Micros) -> Result<(), Rejection> {
         let now = self.cluster.now();
         if at == now {
             return Ok(());
         }
         if at < now || self.cluster.earliest_event().is_some_and(|(next, _)| next <= at) {
-            return Err(Refusal::TimeGoesOnlyForward);
+            return Err(Rejection::TimeInPast);
         }
         if at > MAX_TIME_US {
-            return Err(Refusal::TimeTooLong);
+            return Err(Rejection::TimeTooLong);
         }
         self.cluster.now = at;
         Ok(())

@@ -10,7 +10,7 @@ use super::validate::check_persistent;
 use super::{Cluster, random};
 use crate::event::{Event, EventKind, OperatorEvent};
 use crate::node::Node;
-use crate::rejection::Refusal;
+use crate::rejection::Rejection;
 use crate::settings::Settings;
 
 impl Cluster {
@@ -18,10 +18,10 @@ impl Cluster {
         &mut self,
         settings: Settings,
         events: &mut Vec<Event>,
-    ) -> Result<(), Refusal> {
+    ) -> Result<(), Rejection> {
         let Settings { servers, seed, raft, .. } = self.settings;
         let mut settings = Settings { servers, seed, ..settings };
-        // Only `Command::Break` and `Command::Mend` change the disabled rules.
+        // Only `Command::Break` and `Command::Restore` change the disabled rules.
         settings.raft.broken = raft.broken;
         settings.validate()?;
         if settings.raft.protects_leases() && !raft.protects_leases() {
@@ -61,18 +61,18 @@ impl Cluster {
         id: ServerId,
         persistent: Persistent,
         events: &mut Vec<Event>,
-    ) -> Result<(), Refusal> {
+    ) -> Result<(), Rejection> {
         self.ensure_not_stopped()?;
         let node = self.existing_node(id)?;
         if self.steps > 0 || self.now > 0 {
-            return Err(Refusal::AlreadyRunning);
+            return Err(Rejection::AlreadyRunning);
         }
         check_persistent(&persistent, self.servers())?;
-        let Node::Crashed { first_members, random, .. } = node.clone().crashed() else {
+        let Node::Crashed { initial_members, random, .. } = node.clone().crashed() else {
             unreachable!("a crash leaves a crashed node");
         };
         let config = self.settings.config_of(id);
-        let server = Server::start(id, first_members, config, persistent, random, self.now);
+        let server = Server::start(id, initial_members, config, persistent, random, self.now);
         if let Some(safety) = &mut self.safety {
             self.violation = safety.reset_log(&server).err();
         }
@@ -90,10 +90,10 @@ impl Cluster {
         &mut self,
         target: ServerSet,
         events: &mut Vec<Event>,
-    ) -> Result<(), Refusal> {
+    ) -> Result<(), Rejection> {
         self.ensure_not_stopped()?;
-        let leader = self.leaders().next().ok_or(Refusal::NoLeader)?;
-        if let Some(rejection) = leader.reason_to_refuse_change(target) {
+        let leader = self.leaders().next().ok_or(Rejection::NoLeader)?;
+        if let Some(rejection) = leader.reason_to_reject_change(target) {
             return Err(rejection.into());
         }
         let id = leader.id();
@@ -102,9 +102,9 @@ impl Cluster {
         if let Some(missing) =
             expected.iter().find(|&it| self.node(it).is_none() && !added.contains(it))
         {
-            return Err(Refusal::NextServer(missing));
+            return Err(Rejection::NextServer(missing));
         }
-        self.log_step(events, EventKind::Operator(OperatorEvent::MembersAsked(id, target)));
+        self.log_step(events, EventKind::Operator(OperatorEvent::MembersRequested(id, target)));
         for server in added.iter() {
             self.add_node(server, events);
         }
@@ -120,18 +120,21 @@ impl Cluster {
         change: LearnerChange,
         server: ServerId,
         events: &mut Vec<Event>,
-    ) -> Result<(), Refusal> {
+    ) -> Result<(), Rejection> {
         self.ensure_not_stopped()?;
-        let leader = self.leaders().next().ok_or(Refusal::NoLeader)?;
-        if let Some(rejection) = leader.reason_to_refuse_learner(change, server) {
+        let leader = self.leaders().next().ok_or(Rejection::NoLeader)?;
+        if let Some(rejection) = leader.reason_to_reject_learner(change, server) {
             return Err(rejection.into());
         }
         let (id, is_new) = (leader.id(), self.node(server).is_none());
         let next = ServerId::new(self.nodes.len() + 1);
         if let Some(next) = next.filter(|&next| is_new && next != server) {
-            return Err(Refusal::NextServer(next));
+            return Err(Rejection::NextServer(next));
         }
-        self.log_step(events, EventKind::Operator(OperatorEvent::LearnerAsked(id, change, server)));
+        self.log_step(
+            events,
+            EventKind::Operator(OperatorEvent::LearnerRequested(id, change, server)),
+        );
         if is_new {
             self.add_node(server, events);
         }
@@ -166,11 +169,11 @@ impl Cluster {
         &mut self,
         id: ServerId,
         events: &mut Vec<Event>,
-    ) -> Result<(), Refusal> {
+    ) -> Result<(), Rejection> {
         if self.running_server(id)?.last_to_compact().is_none() {
-            return Err(Refusal::NothingToCompact(id));
+            return Err(Rejection::NothingToCompact(id));
         }
-        self.log_step(events, EventKind::Operator(OperatorEvent::SnapshotAsked(id)));
+        self.log_step(events, EventKind::Operator(OperatorEvent::SnapshotRequested(id)));
         self.step_server(id, Input::TakeSnapshot, events);
         Ok(())
     }
@@ -180,12 +183,12 @@ impl Cluster {
         from: ServerId,
         to: ServerId,
         events: &mut Vec<Event>,
-    ) -> Result<(), Refusal> {
+    ) -> Result<(), Rejection> {
         self.existing_node(to)?;
-        if let Some(rejection) = self.running_server(from)?.reason_to_refuse_transfer(to) {
-            return Err(Refusal::Transfer(from, rejection));
+        if let Some(rejection) = self.running_server(from)?.reason_to_reject_transfer(to) {
+            return Err(Rejection::Transfer(from, rejection));
         }
-        self.log_step(events, EventKind::Operator(OperatorEvent::TransferAsked(from, to)));
+        self.log_step(events, EventKind::Operator(OperatorEvent::TransferRequested(from, to)));
         self.step_server(from, Input::Transfer(to), events);
         Ok(())
     }
@@ -194,9 +197,9 @@ impl Cluster {
         &mut self,
         rule: BreakableRule,
         events: &mut Vec<Event>,
-    ) -> Result<(), Refusal> {
+    ) -> Result<(), Rejection> {
         if self.settings.raft.broken.contains(rule) {
-            return Err(Refusal::IsBroken(rule));
+            return Err(Rejection::IsBroken(rule));
         }
         self.set_broken_rules(self.settings.raft.broken.with(rule));
         self.log(events, EventKind::Operator(OperatorEvent::Broken(rule)));
@@ -207,12 +210,12 @@ impl Cluster {
         &mut self,
         rule: BreakableRule,
         events: &mut Vec<Event>,
-    ) -> Result<(), Refusal> {
+    ) -> Result<(), Rejection> {
         if !self.settings.raft.broken.contains(rule) {
-            return Err(Refusal::IsNotBroken(rule));
+            return Err(Rejection::IsNotBroken(rule));
         }
         self.set_broken_rules(self.settings.raft.broken.without(rule));
-        self.log(events, EventKind::Operator(OperatorEvent::Mended(rule)));
+        self.log(events, EventKind::Operator(OperatorEvent::Restored(rule)));
         Ok(())
     }
 

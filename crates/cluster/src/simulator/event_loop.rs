@@ -14,22 +14,22 @@ use crate::client::CheckContext;
 use crate::command::{MAX_EVENTS_PER_RUN, MAX_TIME_US};
 use crate::event::{Event, EventKind, Loss, NetworkEvent, ServerEvent};
 use crate::network::{Envelope, EnvelopeId, Fate, MAX_BACKLOG, MAX_ENVELOPES, Origin};
-use crate::rejection::Refusal;
+use crate::rejection::Rejection;
 
 impl Cluster {
-    pub(crate) fn run(&mut self, until: Micros, events: &mut Vec<Event>) -> Result<(), Refusal> {
+    pub(crate) fn run(&mut self, until: Micros, events: &mut Vec<Event>) -> Result<(), Rejection> {
         self.ensure_not_stopped()?;
         if until < self.now {
-            return Err(Refusal::TimeGoesOnlyForward);
+            return Err(Rejection::TimeInPast);
         }
         if until > MAX_TIME_US {
-            return Err(Refusal::TimeTooLong);
+            return Err(Rejection::TimeTooLong);
         }
         let mut remaining = MAX_EVENTS_PER_RUN;
         while let Some((at, next)) = self.earliest_event()
             && at <= until
         {
-            remaining = remaining.checked_sub(1).ok_or(Refusal::TooManyEvents)?;
+            remaining = remaining.checked_sub(1).ok_or(Rejection::TooManyEvents)?;
             self.process(at, next, events);
             if self.violation.is_some() {
                 return Ok(());
@@ -39,11 +39,11 @@ impl Cluster {
         Ok(())
     }
 
-    pub(crate) fn step(&mut self, events: &mut Vec<Event>) -> Result<(), Refusal> {
+    pub(crate) fn step(&mut self, events: &mut Vec<Event>) -> Result<(), Rejection> {
         self.ensure_not_stopped()?;
-        let (at, next) = self.next().ok_or(Refusal::NothingCanHappen)?;
+        let (at, next) = self.next().ok_or(Rejection::NothingCanHappen)?;
         if at > MAX_TIME_US {
-            return Err(Refusal::TimeTooLong);
+            return Err(Rejection::TimeTooLong);
         }
         self.process(at, next, events);
         Ok(())
@@ -69,8 +69,8 @@ impl Cluster {
             return;
         };
         let loss = match envelope.fate {
-            Fate::LostAtWall => Some(Loss::AtWall),
-            Fate::LostByChance => Some(Loss::ByChance),
+            Fate::LostToPartition => Some(Loss::Partition),
+            Fate::LostAtRandom => Some(Loss::Random),
             Fate::Arrives => {
                 self.nodes[envelope.to.slot()].is_crashed().then_some(Loss::ReceiverCrashed)
             }
@@ -151,7 +151,7 @@ impl Cluster {
         }
         for event in step_events.drain(..) {
             let Effect::Sent { to, message, reason } = event.effect else {
-                self.log_with(events, || EventKind::Server(ServerEvent::Acted(server, event)));
+                self.log_with(events, || EventKind::Server(ServerEvent::Effect(server, event)));
                 continue;
             };
             let content = (message, reason);
@@ -243,7 +243,7 @@ impl Cluster {
     #[cold]
     pub(crate) fn discard_message(&mut self, from: ServerId, events: &mut Vec<Event>) {
         self.corrections.record_if(self.network.envelopes().len() < MAX_ENVELOPES);
-        self.log(events, EventKind::Network(NetworkEvent::NoRoom(from)));
+        self.log(events, EventKind::Network(NetworkEvent::Overflow(from)));
     }
 
     pub(crate) fn log(&self, events: &mut Vec<Event>, kind: EventKind) {

@@ -33,7 +33,7 @@ use crate::disk::Disks;
 use crate::event::Event;
 use crate::network::{Envelope, EnvelopeId, Fate, Network};
 use crate::node::Node;
-use crate::rejection::Refusal;
+use crate::rejection::Rejection;
 use crate::settings::{Settings, SettingsError};
 
 /// The clock mode, which determines what a step does.
@@ -172,9 +172,9 @@ impl Cluster {
     ///
     /// # Errors
     /// Returns the reason the command was rejected. A rejected command leaves the cluster
-    /// unchanged. The exception is [`Refusal::TooManyEvents`]: the steps that ran before the limit
+    /// unchanged. The exception is [`Rejection::TooManyEvents`]: the steps that ran before the limit
     /// was reached are not undone.
-    pub fn apply(&mut self, command: &Command, events: &mut Vec<Event>) -> Result<(), Refusal> {
+    pub fn apply(&mut self, command: &Command, events: &mut Vec<Event>) -> Result<(), Rejection> {
         match command {
             Command::Hold => self.mode = Mode::Hold,
             Command::Flow => self.mode = Mode::Flow,
@@ -200,7 +200,9 @@ impl Cluster {
             Command::HealLink(from, to) => self.heal_link(*from, *to, events)?,
             Command::SplitVote => self.force_split_vote(events)?,
             Command::Read(server) => self.read(*server, Operation::Read, events)?,
-            Command::ReadHere(server) => self.read(Some(*server), Operation::ReadHere, events)?,
+            Command::FollowerRead(server) => {
+                self.read(Some(*server), Operation::FollowerRead, events)?
+            }
             Command::ChangeMembers(target) => self.change_members(*target, events)?,
             Command::ChangeLearner(change, server) => {
                 self.change_learner(*change, *server, events)?;
@@ -208,7 +210,7 @@ impl Cluster {
             Command::TakeSnapshot(server) => self.take_snapshot(*server, events)?,
             Command::Transfer(from, to) => self.transfer(*from, *to, events)?,
             Command::Break(rule) => self.disable_rule(*rule, events)?,
-            Command::Mend(rule) => self.restore_rule(*rule, events)?,
+            Command::Restore(rule) => self.restore_rule(*rule, events)?,
             Command::Wipe(server) => self.wipe(*server, events)?,
             Command::Deviate(server, deviation) => self.deviate(*server, *deviation, events)?,
             Command::FailWrite(server) => self.fail_write(*server, events)?,
@@ -228,7 +230,7 @@ impl Cluster {
         &mut self,
         command: &Command,
         events: &mut Vec<Event>,
-    ) -> Result<(), Refusal> {
+    ) -> Result<(), Rejection> {
         let checker = (self.safety.take(), self.violation.take());
         let result = self.apply(command, events);
         (self.safety, self.violation) = checker;
@@ -239,7 +241,7 @@ impl Cluster {
     ///
     /// # Errors
     /// Returns the error that [`Cluster::apply`] would return.
-    pub fn check(&self, command: &Command) -> Result<(), Refusal> {
+    pub fn check(&self, command: &Command) -> Result<(), Rejection> {
         self.clone().apply(command, &mut Vec::new())
     }
 }
@@ -424,7 +426,7 @@ impl Cluster {
     }
 
     /// Returns whether this run might have behaved differently under version 2 of the simulation
-    /// rules. See `docs/compatibility.md`.
+    /// rules. See `CHANGELOG.md`.
     #[must_use]
     pub fn met_corrected_rule(&self) -> bool {
         self.corrections.was_triggered()

@@ -7,7 +7,7 @@ use crate::client::{CheckContext, MAX_CLIENTS, Operation, PendingRequest, Reques
 use crate::command::MAX_LOG_ENTRIES;
 use crate::event::{ClientEvent, Event, EventKind};
 use crate::node::Node;
-use crate::rejection::Refusal;
+use crate::rejection::Rejection;
 
 /// A server's immediate response to a client request.
 enum Response {
@@ -28,11 +28,11 @@ impl Cluster {
         id: Option<ServerId>,
         value: Value,
         events: &mut Vec<Event>,
-    ) -> Result<(), Refusal> {
+    ) -> Result<(), Rejection> {
         let first = self.first_server(id)?;
         if let Some(server) = self.route(first).iter().find(|&it| self.is_leader_with_full_log(it))
         {
-            return Err(Refusal::LogFull(server));
+            return Err(Rejection::LogFull(server));
         }
         let session = self.settings.client_retry_us.map(|_| self.clients.new_session());
         self.begin_request(Operation::Write(session, value), first, events);
@@ -44,7 +44,7 @@ impl Cluster {
         id: Option<ServerId>,
         operation: Operation,
         events: &mut Vec<Event>,
-    ) -> Result<(), Refusal> {
+    ) -> Result<(), Rejection> {
         let first = self.first_server(id)?;
         self.begin_request(operation, first, events);
         Ok(())
@@ -52,12 +52,12 @@ impl Cluster {
 
     /// Chooses the server to contact first. We use `id` if it is given, and the leader otherwise.
     /// If there is no leader and client retries are on, any running server will do.
-    fn first_server(&self, id: Option<ServerId>) -> Result<ServerId, Refusal> {
+    fn first_server(&self, id: Option<ServerId>) -> Result<ServerId, Rejection> {
         self.ensure_not_stopped()?;
         let has_retries = self.settings.client_retry_us.is_some();
         let any_server = || self.nodes.iter().find(|node| node.is_up()).map(Node::id);
         let id = id.or_else(|| self.leader());
-        let id = id.or_else(|| any_server().filter(|_| has_retries)).ok_or(Refusal::NoLeader)?;
+        let id = id.or_else(|| any_server().filter(|_| has_retries)).ok_or(Rejection::NoLeader)?;
         if has_retries {
             self.existing_node(id)?;
         } else {
@@ -66,7 +66,7 @@ impl Cluster {
         if self.clients.waiting() >= MAX_CLIENTS
             && self.clients.competing_for(self.route(id)) >= MAX_CLIENTS
         {
-            return Err(Refusal::TooManyClients);
+            return Err(Rejection::TooManyClients);
         }
         Ok(id)
     }
@@ -168,7 +168,7 @@ impl Cluster {
         events: &mut Vec<Event>,
     ) -> Response {
         // Reads do not append to the log, so a full log does not block them.
-        let is_full = !matches!(input, Input::Read(_) | Input::ReadHere(_))
+        let is_full = !matches!(input, Input::Read(_) | Input::FollowerRead(_))
             && self.is_leader_with_full_log(server);
         if !self.nodes[server.slot()].is_up() || is_full {
             return Response::Unavailable;
@@ -191,11 +191,11 @@ impl Cluster {
 fn to_response(event: &raft::StepEvent) -> Option<Response> {
     Some(match event.effect {
         Effect::Appended { id, .. } => Response::Accepted(Some(id)),
-        Effect::ReadTaken { .. } | Effect::IndexAsked { .. } => Response::Accepted(None),
+        Effect::ReadAccepted { .. } | Effect::ReadIndexRequested { .. } => Response::Accepted(None),
         Effect::Redirected { leader, .. } | Effect::ReadRedirected { leader, .. } => {
             Response::Redirected(leader)
         }
-        Effect::KnowsAnswer { value, .. } => Response::AlreadyApplied(value),
+        Effect::AnsweredFromSession { value, .. } => Response::AlreadyApplied(value),
         _ => return None,
     })
 }

@@ -36,7 +36,7 @@ use crate::client::{Clients, MAX_CLIENTS};
 use crate::command::{MAX_INDEX, MAX_TERM};
 use crate::network::{Envelope, EnvelopeId, MAX_ENVELOPES, Network, Origin};
 use crate::node::Node;
-use crate::rejection::Refusal;
+use crate::rejection::Rejection;
 use crate::settings::{Settings, SettingsError};
 
 /// The latest time at which a run can start when it continues from another run. Such a run starts
@@ -62,13 +62,11 @@ const SEED_STREAM: usize = MAX_SERVERS + 1;
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct StartingNode {
     /// The cluster's initial voters.
-    #[doc(alias = "initial_members")]
-    pub first_members: ServerSet,
+    pub initial_members: ServerSet,
     /// The persistent state.
     pub persistent: Persistent,
     /// The process state (running, paused or crashed), together with any volatile state.
-    #[doc(alias = "process")]
-    pub head: ProcessState,
+    pub process: ProcessState,
 }
 
 /// A server's process state, with its volatile state.
@@ -117,8 +115,7 @@ pub struct StartingState {
     /// The ID that will be assigned to the next new message.
     pub next_envelope: u64,
     /// The groups into which the network is partitioned. Empty if there is no partition.
-    #[doc(alias = "partitions")]
-    pub sides: Vec<ServerSet>,
+    pub partitions: Vec<ServerSet>,
     /// For each sender, the set of receivers that it cannot reach because of a cut link. Cut links
     /// are tracked separately from the partition.
     pub cuts: [ServerSet; MAX_SERVERS],
@@ -131,8 +128,7 @@ pub struct StartingState {
     /// The servers that have ever deviated from the protocol.
     pub deviators: ServerSet,
     /// A summary of the safety checker's state.
-    #[doc(alias = "safety")]
-    pub account: SafetySummary,
+    pub safety: SafetySummary,
 }
 
 /// The reason a [`StartingState`] is invalid.
@@ -145,20 +141,17 @@ pub enum StartError {
     /// A timestamp is out of range.
     Time,
     /// The partition, a cut link or the split vote is invalid.
-    #[doc(alias = "Partition")]
-    Walls,
+    Partition,
     /// This message cannot be in flight in this cluster.
     Envelope(EnvelopeId),
     /// There are too many messages or clients, or a counter is out of range.
     TooMany,
     /// This server violates an invariant.
-    #[doc(alias = "Invariant")]
-    Unsound(ServerId, InvariantViolation),
+    Invariant(ServerId, InvariantViolation),
     /// A term exceeds [`MAX_TERM`], or an index exceeds [`MAX_INDEX`].
     TooHigh,
     /// The safety checker's summary is inconsistent with the logs.
-    #[doc(alias = "Summary")]
-    Account,
+    Summary,
     /// The state violates this property.
     Violates(Property),
 }
@@ -169,16 +162,18 @@ impl fmt::Display for StartError {
             Self::Settings(error) => error.fmt(f),
             Self::Servers => write!(f, "the servers do not match the settings"),
             Self::Time => write!(f, "a timestamp is out of range"),
-            Self::Walls => write!(f, "the network partition or a cut link is invalid"),
+            Self::Partition => write!(f, "the network partition or a cut link is invalid"),
             Self::Envelope(envelope) => {
                 write!(f, "message {envelope} cannot be in flight in this cluster")
             }
             Self::TooMany => write!(f, "there are too many messages or clients"),
-            Self::Unsound(server, error) => write!(f, "the state of {server} is invalid: {error}"),
+            Self::Invariant(server, error) => {
+                write!(f, "the state of {server} is invalid: {error}")
+            }
             Self::TooHigh => {
                 write!(f, "a term exceeds {MAX_TERM} or an index exceeds {MAX_INDEX}")
             }
-            Self::Account => write!(f, "the committed or applied entries are not in any log"),
+            Self::Summary => write!(f, "the committed or applied entries are not in any log"),
             Self::Violates(property) => write!(f, "the state violates {}", property.name()),
         }
     }
@@ -191,7 +186,7 @@ impl Cluster {
     ///
     /// # Errors
     /// Fails if a safety violation has stopped the run.
-    pub fn starting_state(&self) -> Result<(Settings, StartingState), Refusal> {
+    pub fn starting_state(&self) -> Result<(Settings, StartingState), Rejection> {
         self.ensure_not_stopped()?;
         // Destructure exhaustively, so that adding a field forces a decision about whether it
         // carries over.
@@ -221,13 +216,13 @@ impl Cluster {
             nodes: nodes.iter().map(|node| StartingNode::of(node, *now)).collect(),
             envelopes: network.envelopes().iter().map(|it| Envelope::clone(it)).collect(),
             next_envelope: network.next_id(),
-            sides: network.sides().to_vec(),
+            partitions: network.sides().to_vec(),
             cuts: network.cuts(),
             requests: *requests,
             serials: serials.clone(),
             split_vote: split_vote.clone(),
             deviators: *deviators,
-            account: safety.as_ref().map(|it| it.summarize(nodes)).unwrap_or_default(),
+            safety: safety.as_ref().map(|it| it.summarize(nodes)).unwrap_or_default(),
         };
         state.rebase_times();
         let seed = random(settings, SEED_STREAM).next_u64() % SEED_LIMIT;
@@ -245,16 +240,19 @@ impl Cluster {
         let nodes = servers.iter().zip(&state.nodes);
         let nodes = nodes.map(|(id, node)| node.restore(id, &settings));
         let nodes = nodes.collect::<Result<Vec<Node>, StartError>>()?;
-        let safety = Safety::restore(&nodes, &state.envelopes, &state.account).map_err(
-            |error| match error {
-                RestoreError::InconsistentSummary => StartError::Account,
-                RestoreError::Violation(violation) => StartError::Violates(violation.property()),
-            },
-        )?;
+        let safety =
+            Safety::restore(&nodes, &state.envelopes, &state.safety).map_err(
+                |error| match error {
+                    RestoreError::InconsistentSummary => StartError::Summary,
+                    RestoreError::Violation(violation) => {
+                        StartError::Violates(violation.property())
+                    }
+                },
+            )?;
         let StartingState { requests, ref serials, .. } = *state;
         let envelopes = state.envelopes.iter().cloned().map(Rc::new).collect();
         let in_flight = (envelopes, state.next_envelope);
-        let connectivity = (state.sides.clone(), state.cuts);
+        let connectivity = (state.partitions.clone(), state.cuts);
         let furthest_answer = safety.furthest_answer(state.now);
         let mut cluster = Self {
             settings,
@@ -299,28 +297,28 @@ impl StartingNode {
             volatile.reads = Vec::new();
             if let Role::Leader(leader) = &mut volatile.role {
                 leader.reads = Vec::new();
-                if leader.lease != Lease::GivenUp && !has_lease {
+                if leader.lease != Lease::Released && !has_lease {
                     leader.lease = Lease::None;
                 }
             }
         }
         let persistent = node.persistent().clone();
-        Self { first_members: node.first_members(), persistent, head: process_state }
+        Self { initial_members: node.initial_members(), persistent, process: process_state }
     }
 
     fn restore(&self, id: ServerId, settings: &Settings) -> Result<Node, StartError> {
         let (servers, random) = (ServerSet::first(settings.servers), random(settings, id.number()));
-        let to_error = |error| StartError::Unsound(id, error);
-        let (first_members, persistent) = (self.first_members, self.persistent.clone());
-        let Some(volatile) = self.head.volatile() else {
-            persistent.check(first_members, servers).map_err(to_error)?;
-            return Ok(Node::Crashed { id, first_members, persistent, random });
+        let to_error = |error| StartError::Invariant(id, error);
+        let (initial_members, persistent) = (self.initial_members, self.persistent.clone());
+        let Some(volatile) = self.process.volatile() else {
+            persistent.check(initial_members, servers).map_err(to_error)?;
+            return Ok(Node::Crashed { id, initial_members, persistent, random });
         };
         let state = (persistent, volatile.clone());
         let server =
-            Server::resume((id, servers), first_members, settings.config_of(id), state, random);
+            Server::resume((id, servers), initial_members, settings.config_of(id), state, random);
         let server = server.map_err(to_error)?;
-        let is_paused = matches!(self.head, ProcessState::Paused(_));
+        let is_paused = matches!(self.process, ProcessState::Paused(_));
         Ok(if is_paused { Node::Paused(server) } else { Node::Up(server) })
     }
 }
@@ -344,7 +342,7 @@ impl StartingState {
             visit(&mut envelope.sent_at);
             visit(&mut envelope.arrives_at);
         }
-        for volatile in self.nodes.iter_mut().filter_map(|node| node.head.volatile_mut()) {
+        for volatile in self.nodes.iter_mut().filter_map(|node| node.process.volatile_mut()) {
             volatile.leader_contact_at.iter_mut().for_each(&mut visit);
             visit_role_times(&mut volatile.role, &mut visit);
         }
@@ -370,8 +368,8 @@ fn visit_role_times(role: &mut Role, visit: &mut impl FnMut(&mut Micros)) {
             }
             leader.transfer.iter_mut().for_each(|transfer| visit(&mut transfer.ends_at));
             if let Some(watch) = &mut leader.quorum_watch {
-                watch.answered_at.iter_mut().for_each(&mut *visit);
-                visit(&mut watch.looks_at);
+                watch.replied_at.iter_mut().for_each(&mut *visit);
+                visit(&mut watch.check_at);
             }
         }
     }
@@ -392,11 +390,11 @@ impl StartingState {
         self.check_envelopes(servers)?;
         self.nodes.iter().try_for_each(check_size)?;
         self.split_vote.as_ref().map_or(Ok(()), |split| {
-            let assigned = split.first_caller.iter().flatten().copied();
+            let assigned = split.first_candidate.iter().flatten().copied();
             let referenced = split.candidates.union(assigned.collect());
             ensure(
                 referenced.difference(servers).is_empty() && split.term <= MAX_TERM,
-                StartError::Walls,
+                StartError::Partition,
             )
         })
     }
@@ -410,17 +408,17 @@ impl StartingState {
 
     fn check_partition(&self, servers: ServerSet) -> Result<(), StartError> {
         let mut assigned = ServerSet::default();
-        for side in &self.sides {
+        for side in &self.partitions {
             let is_valid_group = !side.is_empty()
                 && side.difference(servers).is_empty()
                 && side.intersection(assigned).is_empty();
-            ensure(is_valid_group && self.sides.len() > 1, StartError::Walls)?;
+            ensure(is_valid_group && self.partitions.len() > 1, StartError::Partition)?;
             assigned = assigned.union(*side);
         }
         for (slot, cut) in self.cuts.iter().enumerate() {
             let from = ServerId::new(slot + 1).filter(|from| servers.contains(*from));
             let others = from.map_or(ServerSet::default(), |from| servers.without(from));
-            ensure(cut.difference(others).is_empty(), StartError::Walls)?;
+            ensure(cut.difference(others).is_empty(), StartError::Partition)?;
         }
         Ok(())
     }
@@ -460,7 +458,7 @@ impl StartingState {
 fn check_size(node: &StartingNode) -> Result<(), StartError> {
     let Persistent { current_term, log, snapshot, .. } = &node.persistent;
     let snapshot = snapshot.as_ref();
-    let volatile = node.head.volatile();
+    let volatile = node.process.volatile();
     let machines =
         snapshot.map(|it| &it.state).into_iter().chain(volatile.map(|it| &it.state_machine));
     let values = machines.map(|machine| machine.values().len() as Index).max();

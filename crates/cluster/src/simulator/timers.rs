@@ -5,16 +5,16 @@ use raft::{Input, MAX_TIMER_US, Micros, ServerId, Timer};
 use super::faults::SplitVote;
 use super::{Cluster, overrides_stickiness};
 use crate::event::{Event, EventKind, OperatorEvent};
-use crate::rejection::Refusal;
+use crate::rejection::Rejection;
 
 impl Cluster {
     pub(crate) fn time_out(
         &mut self,
         id: ServerId,
         events: &mut Vec<Event>,
-    ) -> Result<(), Refusal> {
+    ) -> Result<(), Rejection> {
         if self.follower_or_candidate(id)?.never_campaigns() {
-            return Err(Refusal::NotAVoter(id));
+            return Err(Rejection::NotAVoter(id));
         }
         self.steps += 1;
         self.force_election(id, events);
@@ -40,12 +40,12 @@ impl Cluster {
         id: ServerId,
         in_us: Micros,
         events: &mut Vec<Event>,
-    ) -> Result<(), Refusal> {
+    ) -> Result<(), Rejection> {
         if !self.follower_or_candidate(id)?.may_campaign() {
-            return Err(Refusal::NotAVoter(id));
+            return Err(Rejection::NotAVoter(id));
         }
         if in_us > MAX_TIMER_US {
-            return Err(Refusal::TimerTooLong);
+            return Err(Rejection::TimerTooLong);
         }
         let now = self.now;
         if let Some(server) = self.nodes[id.slot()].up_mut() {
@@ -59,19 +59,19 @@ impl Cluster {
         &mut self,
         id: ServerId,
         events: &mut Vec<Event>,
-    ) -> Result<(), Refusal> {
+    ) -> Result<(), Rejection> {
         if !self.running_server(id)?.is_leader() {
-            return Err(Refusal::IsNotLeader(id));
+            return Err(Rejection::IsNotLeader(id));
         }
         self.steps += 1;
         self.fire(id, Timer::Heartbeat, events);
         Ok(())
     }
 
-    pub(crate) fn force_split_vote(&mut self, events: &mut Vec<Event>) -> Result<(), Refusal> {
+    pub(crate) fn force_split_vote(&mut self, events: &mut Vec<Event>) -> Result<(), Rejection> {
         self.ensure_not_stopped()?;
         if self.split_vote.is_some() {
-            return Err(Refusal::SplitVoteUnderWay);
+            return Err(Rejection::SplitVoteInProgress);
         }
         let (members, pre_vote) = (self.configuration().old(), self.settings.raft.pre_vote);
         let split = SplitVote::plan(&self.nodes, &self.network, members, pre_vote)?;

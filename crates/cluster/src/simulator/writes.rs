@@ -15,7 +15,7 @@ use crate::disk::{
 use crate::event::{DiskEvent, Event, EventKind, OperatorEvent, ServerEvent};
 use crate::network::{MAX_BACKLOG, Origin};
 use crate::node::Node;
-use crate::rejection::Refusal;
+use crate::rejection::Rejection;
 use crate::settings::Settings;
 
 /// The random number stream for write latencies. No other part of the simulator uses this stream.
@@ -213,7 +213,7 @@ impl Cluster {
         self.log_disk(
             events,
             id,
-            DiskEvent::Writes { what: change, answers: has_waiting_messages },
+            DiskEvent::WriteStarted { what: change, blocks_reply: has_waiting_messages },
         );
     }
 
@@ -306,7 +306,7 @@ impl Cluster {
         id: ServerId,
         latency: Option<(Micros, Micros)>,
         events: &mut Vec<Event>,
-    ) -> Result<(), Refusal> {
+    ) -> Result<(), Rejection> {
         self.existing_node(id)?;
         Settings { disk_us: latency, ..self.settings }.validate()?;
         self.disk_latencies.retain(|(server, _)| *server != id);
@@ -322,15 +322,15 @@ impl Cluster {
         &mut self,
         id: ServerId,
         events: &mut Vec<Event>,
-    ) -> Result<(), Refusal> {
+    ) -> Result<(), Rejection> {
         if self.existing_node(id)?.is_crashed() {
-            return Err(Refusal::IsCrashed(id));
+            return Err(Rejection::IsCrashed(id));
         }
         if self.settings.disk_lies.contains(id) {
-            return Err(Refusal::DiskLies(id));
+            return Err(Rejection::DiskLies(id));
         }
         if self.will_fail_to_write(id) {
-            return Err(Refusal::WillFailToWrite(id));
+            return Err(Rejection::WillFailToWrite(id));
         }
         let disks = Disks::new(&self.nodes, random(&self.settings, STREAM));
         let disks = self.disks.get_or_insert_with(|| Box::new(disks));
@@ -352,10 +352,10 @@ impl Cluster {
         &mut self,
         id: ServerId,
         events: &mut Vec<Event>,
-    ) -> Result<(), Refusal> {
+    ) -> Result<(), Rejection> {
         self.running_server(id)?;
         if !self.writing().any(|server| server == id) {
-            return Err(Refusal::NotWriting(id));
+            return Err(Rejection::NotWriting(id));
         }
         self.process(self.now, Next::Write(id), events);
         Ok(())

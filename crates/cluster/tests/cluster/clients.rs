@@ -1,6 +1,8 @@
 //! Client requests: responses, redirects and requests that go unanswered.
 
-use cluster::{ClientEvent, Command, EventKind, NetworkEvent, OperatorEvent, Refusal, ServerEvent};
+use cluster::{
+    ClientEvent, Command, EventKind, NetworkEvent, OperatorEvent, Rejection, ServerEvent,
+};
 use raft::{Effect, ServerId};
 use test_support::harness::TestCluster;
 use test_support::{append_entries, at, request, s, value};
@@ -12,7 +14,7 @@ fn submit(sim: &mut TestCluster, server: ServerId, text: &str) -> Vec<EventKind>
         .filter(|kind| {
             !matches!(
                 kind,
-                EventKind::Server(ServerEvent::Acted(..))
+                EventKind::Server(ServerEvent::Effect(..))
                     | EventKind::Network(NetworkEvent::Sent(_))
             )
         })
@@ -25,7 +27,7 @@ fn the_leader_answers_when_the_entry_is_committed() {
     sim.elect_manually(1);
     assert_eq!(
         submit(&mut sim, s(1), "x"),
-        [EventKind::Client(ClientEvent::Asked(s(1), value("x")))]
+        [EventKind::Client(ClientEvent::Requested(s(1), value("x")))]
     );
     assert_eq!(sim.cluster.clients().waiting(), 1);
     sim.deliver(1, 2);
@@ -42,7 +44,10 @@ fn a_request_without_a_server_goes_to_the_leader_of_the_newest_term() {
     sim.apply(Command::Timeout(s(2)));
     sim.settle();
     assert_eq!(sim.cluster.leaders().map(|server| server.id()).collect::<Vec<_>>(), [s(2), s(1)]);
-    assert_eq!(sim.apply(request("x"))[0], EventKind::Client(ClientEvent::Asked(s(2), value("x"))));
+    assert_eq!(
+        sim.apply(request("x"))[0],
+        EventKind::Client(ClientEvent::Requested(s(2), value("x")))
+    );
 }
 
 #[test]
@@ -51,9 +56,9 @@ fn a_follower_redirects_the_client_to_the_leader() {
     sim.elect_manually(1);
     let events = submit(&mut sim, s(3), "x");
     let expected = [
-        EventKind::Client(ClientEvent::Asked(s(3), value("x"))),
-        EventKind::Client(ClientEvent::SentOn(s(3), s(1), value("x"))),
-        EventKind::Client(ClientEvent::Asked(s(1), value("x"))),
+        EventKind::Client(ClientEvent::Requested(s(3), value("x"))),
+        EventKind::Client(ClientEvent::Redirected(s(3), s(1), value("x"))),
+        EventKind::Client(ClientEvent::Requested(s(1), value("x"))),
     ];
     assert_eq!(events, expected);
     sim.settle();
@@ -71,7 +76,7 @@ fn a_server_reports_that_it_knows_no_leader() {
     assert_eq!(
         submit(&mut sim, s(3), "x"),
         [
-            EventKind::Client(ClientEvent::Asked(s(3), value("x"))),
+            EventKind::Client(ClientEvent::Requested(s(3), value("x"))),
             EventKind::Client(ClientEvent::NoLeaderKnown(s(3), value("x")))
         ]
     );
@@ -79,11 +84,11 @@ fn a_server_reports_that_it_knows_no_leader() {
     assert_eq!(
         submit(&mut sim, s(2), "x"),
         [
-            EventKind::Client(ClientEvent::Asked(s(2), value("x"))),
+            EventKind::Client(ClientEvent::Requested(s(2), value("x"))),
             EventKind::Client(ClientEvent::NoLeaderKnown(s(2), value("x")))
         ]
     );
-    sim.assert_rejected(request("x"), Refusal::NoLeader);
+    sim.assert_rejected(request("x"), Rejection::NoLeader);
 }
 
 #[test]
@@ -94,8 +99,8 @@ fn a_redirect_to_an_unavailable_leader_goes_unanswered() {
         sim.apply(fault);
         let events = submit(&mut sim, s(2), "x");
         let expected = [
-            EventKind::Client(ClientEvent::Asked(s(2), value("x"))),
-            EventKind::Client(ClientEvent::SentOn(s(2), s(1), value("x"))),
+            EventKind::Client(ClientEvent::Requested(s(2), value("x"))),
+            EventKind::Client(ClientEvent::Redirected(s(2), s(1), value("x"))),
             EventKind::Client(ClientEvent::Unanswered(s(1), value("x"))),
         ];
         assert_eq!(events, expected);
@@ -112,7 +117,7 @@ fn a_client_gives_up_on_a_redirect_loop() {
     let events = submit(&mut sim, s(1), "x");
     let asked = events
         .iter()
-        .filter(|kind| matches!(kind, EventKind::Client(ClientEvent::Asked(..))))
+        .filter(|kind| matches!(kind, EventKind::Client(ClientEvent::Requested(..))))
         .count();
     assert_eq!(asked, 2, "{events:?}");
 }
@@ -197,7 +202,7 @@ fn every_request_has_exactly_one_outcome() {
         }
     }
     let is_redirect = |kind: &EventKind| match kind {
-        EventKind::Server(ServerEvent::Acted(_, event)) => {
+        EventKind::Server(ServerEvent::Effect(_, event)) => {
             matches!(event.effect, Effect::Redirected { .. })
         }
         _ => false,

@@ -1,8 +1,8 @@
 //! Tests the changes in behavior between versions 2 and 3 of the simulator's rules (see
-//! `docs/compatibility.md`). Also tests the flag that reports whether one of those changes affected
+//! `CHANGELOG.md`). Also tests the flag that reports whether one of those changes affected
 //! a run.
 
-use cluster::{Command, Refusal, Settings, SettingsError};
+use cluster::{Command, Rejection, Settings, SettingsError};
 use raft::{Config, RoleKind};
 use test_support::harness::TestCluster;
 use test_support::{at, request, request_vote, s, servers, value};
@@ -178,7 +178,7 @@ fn one_slow_disk_delays_only_its_own_server() {
     sim.run(20_000);
     assert_eq!(written(&sim), [Some(2); 3]);
     let reversed = Command::SetDisk(s(2), Some((2, 1)));
-    sim.assert_rejected(reversed, Refusal::Settings(SettingsError::DiskRange));
+    sim.assert_rejected(reversed, Rejection::Settings(SettingsError::DiskRange));
 }
 
 #[test]

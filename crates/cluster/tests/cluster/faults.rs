@@ -232,8 +232,8 @@ fn every_step_begins_with_its_cause() {
         before = Some(event);
     }
     let has_sent_effect = sim.events.iter().any(|event| {
-        matches!(&event.kind, EventKind::Server(ServerEvent::Acted(_, acted))
-            if matches!(acted.effect, Effect::Sent { .. }))
+        matches!(&event.kind, EventKind::Server(ServerEvent::Effect(_, effect))
+            if matches!(effect.effect, Effect::Sent { .. }))
     });
     assert!(!has_sent_effect, "sends are reported as network events");
 }

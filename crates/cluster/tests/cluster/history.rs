@@ -6,9 +6,9 @@ use std::rc::Rc;
 
 use cluster::history::{
     Bookmark, Branch, BranchId, History, MAX_BOOKMARKS, MAX_BRANCHES, MAX_CACHED_BRANCHES,
-    MAX_COMMANDS, MAX_MOMENTS, MarkKind, Run, RunError, TimedCommand,
+    MAX_COMMANDS, MAX_STEPS, MarkKind, Run, RunError, TimedCommand,
 };
-use cluster::{Cluster, Command, Event, EventKind, Refusal, ServerEvent, Settings};
+use cluster::{Cluster, Command, Event, EventKind, Rejection, ServerEvent, Settings};
 use raft::{Log, Persistent, ServerId, Timer};
 use test_support::s;
 
@@ -35,7 +35,7 @@ fn crash(server: usize) -> Command {
 }
 
 fn marks(branch: &Branch) -> Vec<(u64, MarkKind)> {
-    branch.marks().map(|mark| (mark.place, mark.kind)).collect()
+    branch.marks().map(|mark| (mark.position, mark.kind)).collect()
 }
 
 #[test]
@@ -83,7 +83,7 @@ fn a_forked_branch_replays_as_a_standalone_run() {
     let run = history.branch().run();
     let actions =
         [TimedCommand { after: 10, at: history.branch().seek(10).now(), command: crash(3) }];
-    assert_eq!((&run.acts[..], run.moments), (&actions[..], 11));
+    assert_eq!((&run.commands[..], run.steps), (&actions[..], 11));
     let mut other = History::new(Settings::default()).expect("the default settings are valid");
     other.open(&run, None, Vec::new()).expect("a recorded run replays");
     assert_eq!(other.branch().tip(), history.branch().tip());
@@ -139,7 +139,7 @@ fn eviction_spares_named_and_bookmarked_branches() {
     history.rename(named, Some("kept".into()));
     history.start_over(Settings::default(), &[]).expect("the default settings are valid");
     let bookmarked = history.branch().id();
-    let bookmark = Bookmark { place: 0, at: 0, name: "here".into() };
+    let bookmark = Bookmark { position: 0, at: 0, name: "here".into() };
     assert!(history.bookmark(bookmarked, 0, Some(bookmark)).is_some());
     for _ in 0..2 * MAX_BRANCHES {
         history.start_over(Settings::default(), &[]).expect("the default settings are valid");
@@ -178,7 +178,7 @@ fn imported_branches_drop_their_keyframes() {
 fn bookmarks_can_be_set_replaced_and_removed() {
     let mut history = with_steps(10);
     let bookmark =
-        |position: u64, name: &str| Bookmark { place: position, at: position, name: name.into() };
+        |position: u64, name: &str| Bookmark { position, at: position, name: name.into() };
     let set_bookmark = |history: &mut History, position: u64, name: Option<&str>| {
         let id = history.branch().id();
         let before = history.bookmark(id, position, name.map(|name| bookmark(position, name)))?;
@@ -211,8 +211,8 @@ fn events_of_a_server_are_found_in_both_directions() {
     let branch = history.branch();
     let positions_of = |server: ServerId| {
         let involves_server = |position: &u64| {
-            let moments = branch.moments(*position - 1..*position);
-            moments[0]
+            let steps = branch.steps(*position - 1..*position);
+            steps[0]
                 .events
                 .iter()
                 .any(|event| cluster::history::servers_involved(event).contains(server))
@@ -242,7 +242,7 @@ fn boot_commands_are_part_of_the_initial_state() {
     assert_eq!(history.branch().len(), 0);
     record(&mut history, 0, &crash(1));
     let run = history.branch().run();
-    assert_eq!((run.moments, run.acts.len()), (1, 4));
+    assert_eq!((run.steps, run.commands.len()), (1, 4));
     assert_eq!(run.play(|_, _| ()).as_ref(), Ok(&**history.branch().tip()));
     let terms = history.branch().seek(0);
     let terms: Vec<u64> = terms.nodes().iter().map(|node| node.persistent().current_term).collect();
@@ -278,31 +278,31 @@ fn a_fork_at_the_start_keeps_the_boot_commands() {
 }
 
 #[test]
-fn an_invalid_run_reports_the_failing_action_or_moment() {
+fn an_invalid_run_reports_the_failing_action_or_step() {
     let settings = Settings::default();
     let action = |after, at, command| TimedCommand { after, at, command };
     let play = |actions: Vec<TimedCommand>, moments| {
-        Run { settings, start: None, acts: actions, moments }.play(|_, _| ()).err()
+        Run { settings, start: None, commands: actions, steps: moments }.play(|_, _| ()).err()
     };
     assert_eq!(play(Vec::new(), 100), None);
-    assert_eq!(play(Vec::new(), MAX_MOMENTS + 1), Some(RunError::TooLong));
+    assert_eq!(play(Vec::new(), MAX_STEPS + 1), Some(RunError::TooLong));
     let heal = action(3, 200_000, Command::Heal);
     assert_eq!(play(vec![heal.clone()], 3), Some(RunError::OutOfOrder(1)), "after the end");
-    let too_late = Some(RunError::Act(1, Refusal::TimeGoesOnlyForward));
+    let too_late = Some(RunError::Command(1, Rejection::TimeInPast));
     assert_eq!(play(vec![action(0, 900_000, crash(1))], 5), too_late);
     let crashed_twice = vec![action(0, 0, crash(1)), action(1, 0, crash(1))];
-    assert_eq!(play(crashed_twice, 5), Some(RunError::Act(2, Refusal::IsCrashed(s(1)))));
+    assert_eq!(play(crashed_twice, 5), Some(RunError::Command(2, Rejection::IsCrashed(s(1)))));
     let backward = vec![action(1, 0, crash(1)), action(0, 0, crash(2))];
-    assert!(matches!(play(backward, 5), Some(RunError::Act(1, _) | RunError::OutOfOrder(2))));
+    assert!(matches!(play(backward, 5), Some(RunError::Command(1, _) | RunError::OutOfOrder(2))));
     let steps = vec![action(0, 0, Command::Step)];
     assert_eq!(play(steps, 5), Some(RunError::OutOfOrder(1)), "a step is not an action");
     let all_crash = (0..5).map(|nth| action(nth, 0, crash(nth as usize + 1))).collect();
-    assert_eq!(play(all_crash, 6), Some(RunError::Moment(6, Refusal::NothingCanHappen)));
+    assert_eq!(play(all_crash, 6), Some(RunError::Step(6, Rejection::NothingCanHappen)));
     let many = vec![action(0, 0, Command::Hold); MAX_COMMANDS + 1];
-    assert_eq!(play(many, 6), Some(RunError::TooManyActs));
+    assert_eq!(play(many, 6), Some(RunError::TooManyCommands));
     let no_servers = Settings { servers: 0, ..settings };
     let none =
-        Run { settings: no_servers, start: None, acts: Vec::new(), moments: 0 }.play(|_, _| ());
+        Run { settings: no_servers, start: None, commands: Vec::new(), steps: 0 }.play(|_, _| ());
     assert!(matches!(none, Err(RunError::Settings(_))));
 }
 
@@ -318,9 +318,9 @@ fn heartbeats_are_counted_up_to_every_position() {
         record(&mut history, position, &crash(1));
         let branch = history.branch().clone();
         let mut counted = 0;
-        for moment in branch.moments(0..branch.len()) {
-            assert_eq!(branch.heartbeats_before(moment.place), counted, "at {}", moment.place);
-            counted += moment.events.iter().filter(|event| is_heartbeat(event)).count() as u64;
+        for step in branch.steps(0..branch.len()) {
+            assert_eq!(branch.heartbeats_before(step.position), counted, "at {}", step.position);
+            counted += step.events.iter().filter(|event| is_heartbeat(event)).count() as u64;
         }
         assert_eq!(branch.heartbeats_before(u64::MAX), counted);
         assert!(counted > 10, "{counted}");
@@ -338,5 +338,5 @@ fn a_denied_vote_is_marked_on_the_timeline() {
     append(&Command::Timeout(s(2)));
     (0..8).for_each(|_| append(&Command::Step));
     let marks = marks(history.branch());
-    assert!(marks.iter().any(|(_, kind)| matches!(kind, MarkKind::Refused(_))), "{marks:?}");
+    assert!(marks.iter().any(|(_, kind)| matches!(kind, MarkKind::Rejected(_))), "{marks:?}");
 }

@@ -4,7 +4,7 @@ use std::sync::Arc;
 
 use cluster::{
     Command, EventKind, MAX_CLIENTS, MAX_ENVELOPES, MAX_INDEX, MAX_LOG_ENTRIES, MAX_TERM,
-    MAX_TIME_US, NetworkEvent, Refusal, Settings,
+    MAX_TIME_US, NetworkEvent, Rejection, Settings,
 };
 use raft::{AppendEntriesReply, Config, InstallSnapshot, Message, Value, ValueError};
 use test_support::harness::TestCluster;
@@ -21,14 +21,14 @@ fn messages_in_flight_are_limited() {
     while sim.envelopes().len() < MAX_ENVELOPES {
         sim.apply(Command::Duplicate(envelope));
     }
-    sim.assert_rejected(Command::Duplicate(envelope), Refusal::TooManyEnvelopes);
-    sim.assert_rejected(Command::Forge(s(1), s(2), granted(1)), Refusal::TooManyEnvelopes);
+    sim.assert_rejected(Command::Duplicate(envelope), Rejection::TooManyEnvelopes);
+    sim.assert_rejected(Command::Forge(s(1), s(2), granted(1)), Rejection::TooManyEnvelopes);
     // Messages that do not fit are reported and discarded, which Raft tolerates.
     let events = sim.apply(Command::Timeout(s(2)));
     assert_eq!(
         events
             .iter()
-            .filter(|kind| **kind == EventKind::Network(NetworkEvent::NoRoom(s(2))))
+            .filter(|kind| **kind == EventKind::Network(NetworkEvent::Overflow(s(2))))
             .count(),
         2
     );
@@ -45,7 +45,7 @@ fn the_log_length_is_limited() {
         sim.apply(request("x"));
         sim.events.clear();
     }
-    sim.assert_rejected(request("x"), Refusal::LogFull(s(1)));
+    sim.assert_rejected(request("x"), Rejection::LogFull(s(1)));
     assert_eq!(sim.commit(1), MAX_LOG_ENTRIES as u64);
 }
 
@@ -57,10 +57,10 @@ fn the_length_of_an_initial_log_is_limited() {
         state.log = log(&vec![1; entries]);
         Command::Boot(s(1), state)
     };
-    sim.assert_rejected(full(MAX_LOG_ENTRIES + 1), Refusal::ImpossibleState);
+    sim.assert_rejected(full(MAX_LOG_ENTRIES + 1), Rejection::ImpossibleState);
     sim.apply(full(MAX_LOG_ENTRIES));
     sim.elect_manually(1);
-    sim.assert_rejected(request("x"), Refusal::LogFull(s(1)));
+    sim.assert_rejected(request("x"), Rejection::LogFull(s(1)));
 }
 
 #[test]
@@ -88,7 +88,7 @@ fn requests_stranded_on_a_deposed_leader_block_no_others() {
         sim.apply(request("x"));
     }
     sim.apply(Command::Run(2_000_000));
-    sim.assert_rejected(Command::Request(Some(s(1)), value("x")), Refusal::TooManyClients);
+    sim.assert_rejected(Command::Request(Some(s(1)), value("x")), Rejection::TooManyClients);
     sim.apply(request("y"));
     sim.apply(Command::Run(3_000_000));
     assert_eq!((sim.commit(1), sim.commit(2), sim.commit(3)), (0, 1, 1));
@@ -134,7 +134,7 @@ fn terms_are_limited() {
     let mut sim = TestCluster::in_hold_mode(3);
     sim.assert_rejected(
         Command::Boot(s(1), persistent_state(MAX_TERM + 1, None, &[])),
-        Refusal::TermTooHigh,
+        Rejection::TermTooHigh,
     );
     for message in [
         granted(MAX_TERM + 1),
@@ -143,7 +143,7 @@ fn terms_are_limited() {
         append_entries(u64::MAX, at(0, 0), &[], 0),
         append_entries(1, at(0, 0), &[MAX_TERM + 1], 0),
     ] {
-        sim.assert_rejected(Command::Forge(s(1), s(2), message), Refusal::TermTooHigh);
+        sim.assert_rejected(Command::Forge(s(1), s(2), message), Rejection::TermTooHigh);
     }
     sim.apply(Command::Boot(s(1), persistent_state(MAX_TERM, None, &[])));
     sim.elect_manually(1);
@@ -165,7 +165,7 @@ fn indexes_in_forged_messages_are_limited() {
         })
     };
     for message in [append_entries(1, at(MAX_INDEX + 1, 1), &[1], 0), snapshot(MAX_INDEX + 1)] {
-        sim.assert_rejected(Command::Forge(s(1), s(2), message), Refusal::IndexTooHigh);
+        sim.assert_rejected(Command::Forge(s(1), s(2), message), Rejection::IndexTooHigh);
     }
     sim.forge(1, 2, snapshot(MAX_INDEX));
     assert_eq!(sim.node(2).persistent().log.last_index(), MAX_INDEX);
@@ -181,7 +181,7 @@ fn a_configuration_cannot_name_an_unknown_server() {
     let invalid = members_entry(1, joint(&[1, 2], &[1, 7]));
     let mut state = persistent_state(1, None, &[]);
     state.log.push(invalid);
-    let rejection = Refusal::NoSuchServer(s(7));
+    let rejection = Rejection::NoSuchServer(s(7));
     sim.assert_rejected(Command::Boot(s(1), state), rejection);
     let message = append(1, at(0, 0), &[invalid], 0);
     sim.assert_rejected(Command::Forge(s(1), s(2), message), rejection);
@@ -233,11 +233,11 @@ fn virtual_time_is_limited() {
     let mut sim =
         TestCluster::with(Settings { servers: 1, raft: slow_heartbeats, ..Settings::default() });
     sim.apply(Command::Run(MAX_TIME_US));
-    sim.assert_rejected(Command::Run(MAX_TIME_US + 1), Refusal::TimeTooLong);
+    sim.assert_rejected(Command::Run(MAX_TIME_US + 1), Rejection::TimeTooLong);
     while sim.cluster.next().is_some_and(|(at, _)| at <= MAX_TIME_US) {
         sim.apply(Command::Step);
     }
-    sim.assert_rejected(Command::Step, Refusal::TimeTooLong);
+    sim.assert_rejected(Command::Step, Rejection::TimeTooLong);
 }
 
 #[test]
@@ -246,7 +246,7 @@ fn the_steps_of_one_run_command_are_limited() {
     let mut sim =
         TestCluster::with(Settings { servers: 1, raft: fast_heartbeats, ..Settings::default() });
     let result = sim.cluster.apply(&Command::Run(2_000_000_000), &mut sim.events);
-    assert_eq!(result, Err(Refusal::TooManyEvents));
+    assert_eq!(result, Err(Rejection::TooManyEvents));
     assert_eq!(sim.cluster.steps(), 1_000_000);
     let now = sim.cluster.now();
     assert!((1_000_000_000..1_001_000_000).contains(&now), "the clock stopped at the limit: {now}");

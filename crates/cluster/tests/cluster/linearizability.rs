@@ -59,8 +59,8 @@ fn a_stale_read_is_a_violation_that_names_both_operations() {
     let Violation::StaleRead { answer, known, lacking } = violation else {
         panic!("{violation}");
     };
-    assert_eq!((answer.server, answer.at, answer.to_read), (s(1), written_at + 5_000, true));
-    assert_eq!((known.server, known.at, known.to_read), (s(2), written_at, false));
+    assert_eq!((answer.server, answer.at, answer.is_read), (s(1), written_at + 5_000, true));
+    assert_eq!((known.server, known.at, known.is_read), (s(2), written_at, false));
     assert_eq!(lacking, value("b"));
     assert!(sim.cluster.check(&Command::Step).is_err(), "the run stops there");
 }

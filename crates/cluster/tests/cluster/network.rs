@@ -62,7 +62,7 @@ fn without_faults_every_message_arrives_once_and_intact() {
             }
             EventKind::Network(NetworkEvent::Lost(..))
             | EventKind::Network(NetworkEvent::Duplicated(..))
-            | EventKind::Network(NetworkEvent::NoRoom(..)) => {
+            | EventKind::Network(NetworkEvent::Overflow(..)) => {
                 panic!("nothing is lost or duplicated: {event:?}")
             }
             _ => {}
@@ -80,7 +80,7 @@ fn a_lost_message_disappears_halfway() {
     });
     let mut count = 0;
     for (at, envelope, loss) in lost {
-        assert_eq!(loss, Loss::ByChance);
+        assert_eq!(loss, Loss::Random);
         assert_eq!((at, at), (envelope.halfway_at(), envelope.ends_at()));
         assert!(envelope.sent_at < at && at < envelope.arrives_at);
         count += 1;
@@ -107,7 +107,7 @@ fn loss_and_duplication_match_their_configured_rates() {
     let sent = count(|kind| matches!(kind, EventKind::Network(NetworkEvent::Sent(_))));
     let copied = count(|kind| matches!(kind, EventKind::Network(NetworkEvent::Duplicated(..))));
     let lost =
-        count(|kind| matches!(kind, EventKind::Network(NetworkEvent::Lost(_, Loss::ByChance))));
+        count(|kind| matches!(kind, EventKind::Network(NetworkEvent::Lost(_, Loss::Random))));
     assert!(sent > 2_000.0);
     assert!((0.08..0.12).contains(&(copied / sent)), "{copied} copies of {sent}");
     assert!((0.17..0.23).contains(&(lost / (sent + copied))), "{lost} lost of {sent} + {copied}");
@@ -168,7 +168,7 @@ fn a_cut_stops_one_direction_only() {
     sim.apply(Command::Timeout(s(1)));
     sim.apply(Command::Timeout(s(2)));
     let lost = sim.deliver(1, 2);
-    assert!(matches!(lost[..], [EventKind::Network(NetworkEvent::Lost(_, Loss::AtWall))]));
+    assert!(matches!(lost[..], [EventKind::Network(NetworkEvent::Lost(_, Loss::Partition))]));
     let arrived = sim.deliver(2, 1);
     assert!(matches!(arrived[0], EventKind::Network(NetworkEvent::Delivered(_))));
     assert_eq!(sim.deliver(1, 3).len(), 5, "other links are unaffected");
@@ -218,9 +218,9 @@ fn a_partition_stops_a_message_before_its_midpoint() {
     let (mut sim, id, halfway_at, _) = message_in_flight();
     sim.run(halfway_at - 1);
     sim.partition(&[1]);
-    assert_eq!(sim.envelopes()[0].fate, Fate::LostAtWall);
+    assert_eq!(sim.envelopes()[0].fate, Fate::LostToPartition);
     sim.apply(Command::Step);
-    assert_eq!(outcomes(&sim)[&id], (halfway_at, Some(Loss::AtWall)));
+    assert_eq!(outcomes(&sim)[&id], (halfway_at, Some(Loss::Partition)));
 }
 
 #[test]
@@ -251,7 +251,7 @@ fn healing_a_partition_does_not_undo_random_loss() {
     sim.apply(Command::Timeout(s(1)));
     sim.partition(&[1]);
     sim.apply(Command::Heal);
-    assert_eq!(sim.envelopes()[0].fate, Fate::LostByChance);
+    assert_eq!(sim.envelopes()[0].fate, Fate::LostAtRandom);
 }
 
 #[test]
@@ -263,7 +263,7 @@ fn a_message_sent_across_a_partition_is_lost() {
     sim.apply(Command::Step);
     assert_eq!(
         outcomes(&sim).into_values().collect::<Vec<_>>(),
-        [(halfway_at, Some(Loss::AtWall))]
+        [(halfway_at, Some(Loss::Partition))]
     );
 }
 
@@ -278,7 +278,7 @@ fn a_partition_also_stops_messages_to_a_paused_server() {
     sim.apply(Command::Heal);
     assert_eq!(
         outcomes(&sim).into_values().collect::<Vec<_>>(),
-        [(halfway_at, Some(Loss::AtWall))]
+        [(halfway_at, Some(Loss::Partition))]
     );
 }
 

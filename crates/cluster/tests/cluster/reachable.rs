@@ -44,7 +44,7 @@ fn reports_why_a_state_is_unreachable() {
         (vec![(2, None, &[1, 2]), (2, None, &[2]), fresh], Some(Unreachable::TwoLeaders(2))),
         (
             vec![(1, Some(1), &[1]), (1, Some(2), &[1]), (1, Some(3), &[])],
-            Some(Unreachable::VotesElsewhere(1)),
+            Some(Unreachable::NoPossibleMajority(1)),
         ),
         (
             vec![(1, Some(1), &[]), (1, Some(1), &[1]), (1, Some(1), &[1])],

@@ -1,7 +1,7 @@
 //! Rejected commands and their reasons. A rejected command changes nothing.
 
-use cluster::{Cluster, Command, EnvelopeId, Refusal, Settings, SettingsError};
-use raft::{BreakableRule, ChangeRefusal, Config, ConfigError, MAX_PIPELINE, TransferRefusal};
+use cluster::{Cluster, Command, EnvelopeId, Rejection, Settings, SettingsError};
+use raft::{BreakableRule, ChangeRejection, Config, ConfigError, MAX_PIPELINE, TransferRejection};
 use test_support::harness::TestCluster;
 use test_support::{granted, joint, persistent_state, request, s, servers, value};
 
@@ -26,7 +26,7 @@ fn commands_on_an_unknown_server() {
         Command::Cut(absent, s(1)),
         Command::HealLink(absent, s(1)),
     ] {
-        sim.assert_rejected(command, Refusal::NoSuchServer(absent));
+        sim.assert_rejected(command, Rejection::NoSuchServer(absent));
     }
 }
 
@@ -38,7 +38,7 @@ fn commands_on_an_unknown_message() {
     sim.apply(Command::Drop(gone));
     for id in [gone, EnvelopeId(0), EnvelopeId(u64::MAX)] {
         for command in [Command::Deliver(id), Command::Drop(id), Command::Duplicate(id)] {
-            sim.assert_rejected(command, Refusal::NoSuchEnvelope(id));
+            sim.assert_rejected(command, Rejection::NoSuchEnvelope(id));
         }
     }
 }
@@ -55,9 +55,9 @@ fn commands_on_a_crashed_server() {
         Command::Heartbeat(s(1)),
         Command::Request(Some(s(1)), value("x")),
     ] {
-        sim.assert_rejected(command, Refusal::IsCrashed(s(1)));
+        sim.assert_rejected(command, Rejection::IsCrashed(s(1)));
     }
-    sim.assert_rejected(Command::Resume(s(1)), Refusal::IsNotPaused(s(1)));
+    sim.assert_rejected(Command::Resume(s(1)), Rejection::IsNotPaused(s(1)));
 }
 
 #[test]
@@ -72,29 +72,29 @@ fn commands_on_a_paused_server() {
         Command::Heartbeat(s(1)),
         Command::Request(Some(s(1)), value("x")),
     ] {
-        sim.assert_rejected(command, Refusal::IsPaused(s(1)));
+        sim.assert_rejected(command, Rejection::IsPaused(s(1)));
     }
     let envelope = sim.envelope(2, 1);
-    sim.assert_rejected(Command::Deliver(envelope), Refusal::ReceiverPaused(envelope, s(1)));
-    sim.assert_rejected(Command::Restart(s(1)), Refusal::IsNotCrashed(s(1)));
+    sim.assert_rejected(Command::Deliver(envelope), Rejection::ReceiverPaused(envelope, s(1)));
+    sim.assert_rejected(Command::Restart(s(1)), Rejection::IsNotCrashed(s(1)));
     sim.apply(Command::Crash(s(1)));
 }
 
 #[test]
 fn commands_on_a_running_follower() {
     let mut sim = TestCluster::new(3);
-    sim.assert_rejected(Command::Restart(s(1)), Refusal::IsNotCrashed(s(1)));
-    sim.assert_rejected(Command::Resume(s(1)), Refusal::IsNotPaused(s(1)));
-    sim.assert_rejected(Command::Heartbeat(s(1)), Refusal::IsNotLeader(s(1)));
-    sim.assert_rejected(request("x"), Refusal::NoLeader);
+    sim.assert_rejected(Command::Restart(s(1)), Rejection::IsNotCrashed(s(1)));
+    sim.assert_rejected(Command::Resume(s(1)), Rejection::IsNotPaused(s(1)));
+    sim.assert_rejected(Command::Heartbeat(s(1)), Rejection::IsNotLeader(s(1)));
+    sim.assert_rejected(request("x"), Rejection::NoLeader);
 }
 
 #[test]
 fn timer_commands_on_a_leader() {
     let mut sim = TestCluster::in_hold_mode(3);
     sim.elect_manually(1);
-    sim.assert_rejected(Command::Timeout(s(1)), Refusal::IsLeader(s(1)));
-    sim.assert_rejected(Command::SetTimer(s(1), 1_000), Refusal::IsLeader(s(1)));
+    sim.assert_rejected(Command::Timeout(s(1)), Rejection::IsLeader(s(1)));
+    sim.assert_rejected(Command::SetTimer(s(1), 1_000), Rejection::IsLeader(s(1)));
 }
 
 #[test]
@@ -105,9 +105,9 @@ fn boot_after_the_run_has_started() {
     sim.apply(boot.clone());
     let mut later = sim.clone();
     later.apply(Command::Run(1));
-    later.assert_rejected(boot.clone(), Refusal::AlreadyRunning);
+    later.assert_rejected(boot.clone(), Rejection::AlreadyRunning);
     sim.apply(Command::Timeout(s(2)));
-    sim.assert_rejected(boot, Refusal::AlreadyRunning);
+    sim.assert_rejected(boot, Rejection::AlreadyRunning);
 }
 
 #[test]
@@ -119,7 +119,7 @@ fn boot_with_an_impossible_state() {
         persistent_state(3, None, &[0, 1]),
         persistent_state(3, Some(4), &[]),
     ] {
-        sim.assert_rejected(Command::Boot(s(1), impossible), Refusal::ImpossibleState);
+        sim.assert_rejected(Command::Boot(s(1), impossible), Rejection::ImpossibleState);
     }
     for possible in [
         persistent_state(2, Some(3), &[1, 1, 2]),
@@ -134,18 +134,18 @@ fn boot_with_an_impossible_state() {
 fn invalid_partitions_and_cuts() {
     let mut sim = TestCluster::new(5);
     for (sides, rejection) in [
-        (vec![], Refusal::OneSideOnly),
-        (vec![servers(&[])], Refusal::OneSideOnly),
-        (vec![servers(&[1, 2, 3, 4, 5])], Refusal::OneSideOnly),
-        (vec![servers(&[1, 2]), servers(&[2, 3])], Refusal::OnTwoSides(s(2))),
+        (vec![], Rejection::OneSideOnly),
+        (vec![servers(&[])], Rejection::OneSideOnly),
+        (vec![servers(&[1, 2, 3, 4, 5])], Rejection::OneSideOnly),
+        (vec![servers(&[1, 2]), servers(&[2, 3])], Rejection::OnTwoSides(s(2))),
     ] {
         sim.assert_rejected(Command::Split(sides), rejection);
     }
-    sim.assert_rejected(Command::Heal, Refusal::NothingToHeal);
-    sim.assert_rejected(Command::Cut(s(1), s(1)), Refusal::AlreadyCut);
+    sim.assert_rejected(Command::Heal, Rejection::NothingToHeal);
+    sim.assert_rejected(Command::Cut(s(1), s(1)), Rejection::AlreadyCut);
     sim.apply(Command::Cut(s(1), s(2)));
-    sim.assert_rejected(Command::Cut(s(1), s(2)), Refusal::AlreadyCut);
-    sim.assert_rejected(Command::HealLink(s(2), s(1)), Refusal::IsNotCut);
+    sim.assert_rejected(Command::Cut(s(1), s(2)), Rejection::AlreadyCut);
+    sim.assert_rejected(Command::HealLink(s(2), s(1)), Rejection::IsNotCut);
     sim.apply(Command::Cut(s(2), s(1)));
     sim.apply(Command::Heal);
 }
@@ -188,7 +188,7 @@ fn invalid_settings() {
     for (settings, error) in cases {
         assert_eq!(Cluster::new(settings).err(), Some(error));
         if (1..=9).contains(&settings.servers) {
-            TestCluster::new(3).assert_rejected(Command::Set(settings), Refusal::Settings(error));
+            TestCluster::new(3).assert_rejected(Command::Set(settings), Rejection::Settings(error));
         }
     }
 }
@@ -197,9 +197,9 @@ fn invalid_settings() {
 fn time_and_timers_out_of_range() {
     let mut sim = TestCluster::new(3);
     sim.run(1_000);
-    sim.assert_rejected(Command::Run(999), Refusal::TimeGoesOnlyForward);
-    sim.assert_rejected(Command::Run(u64::MAX), Refusal::TimeTooLong);
-    sim.assert_rejected(Command::SetTimer(s(1), 60_000_001), Refusal::TimerTooLong);
+    sim.assert_rejected(Command::Run(999), Rejection::TimeInPast);
+    sim.assert_rejected(Command::Run(u64::MAX), Rejection::TimeTooLong);
+    sim.assert_rejected(Command::SetTimer(s(1), 60_000_001), Rejection::TimerTooLong);
     sim.apply(Command::SetTimer(s(1), 60_000_000));
 }
 
@@ -208,7 +208,7 @@ fn a_step_when_nothing_can_happen() {
     let mut sim = TestCluster::new(3);
     sim.crash(&[1, 2]);
     sim.apply(Command::Pause(s(3)));
-    sim.assert_rejected(Command::Step, Refusal::NothingCanHappen);
+    sim.assert_rejected(Command::Step, Rejection::NothingCanHappen);
     sim.run(1_000_000);
 }
 
@@ -219,32 +219,32 @@ fn timer_commands_on_a_non_voter() {
     sim.apply(request("a"));
     sim.settle();
     sim.apply(Command::ChangeMembers(servers(&[1, 2, 3])));
-    sim.assert_rejected(Command::Timeout(s(3)), Refusal::NotAVoter(s(3)));
-    sim.assert_rejected(Command::SetTimer(s(3), 1_000), Refusal::NotAVoter(s(3)));
+    sim.assert_rejected(Command::Timeout(s(3)), Rejection::NotAVoter(s(3)));
+    sim.assert_rejected(Command::SetTimer(s(3), 1_000), Rejection::NotAVoter(s(3)));
 }
 
 #[test]
 fn a_snapshot_with_nothing_to_compact() {
     let mut sim = TestCluster::in_hold_mode(1);
-    sim.assert_rejected(Command::TakeSnapshot(s(1)), Refusal::NothingToCompact(s(1)));
+    sim.assert_rejected(Command::TakeSnapshot(s(1)), Rejection::NothingToCompact(s(1)));
     sim.elect_manually(1);
     sim.apply(request("a"));
     sim.apply(Command::TakeSnapshot(s(1)));
-    sim.assert_rejected(Command::TakeSnapshot(s(1)), Refusal::NothingToCompact(s(1)));
+    sim.assert_rejected(Command::TakeSnapshot(s(1)), Rejection::NothingToCompact(s(1)));
     sim.crash(&[1]);
-    sim.assert_rejected(Command::TakeSnapshot(s(1)), Refusal::IsCrashed(s(1)));
+    sim.assert_rejected(Command::TakeSnapshot(s(1)), Rejection::IsCrashed(s(1)));
 }
 
 #[test]
 fn disabling_or_restoring_a_rule_twice() {
     let mut sim = TestCluster::new(1);
     for rule in BreakableRule::ALL {
-        sim.assert_rejected(Command::Mend(rule), Refusal::IsNotBroken(rule));
+        sim.assert_rejected(Command::Restore(rule), Rejection::IsNotBroken(rule));
         sim.apply(Command::Break(rule));
-        sim.assert_rejected(Command::Break(rule), Refusal::IsBroken(rule));
+        sim.assert_rejected(Command::Break(rule), Rejection::IsBroken(rule));
         sim.apply(Command::Set(Settings { loss_percent: 1, ..Settings::default() }));
         assert!(sim.cluster.settings().raft.broken.contains(rule), "new settings keep it");
-        sim.apply(Command::Mend(rule));
+        sim.apply(Command::Restore(rule));
     }
     assert!(sim.cluster.settings().raft.broken.is_empty());
 }
@@ -252,30 +252,30 @@ fn disabling_or_restoring_a_rule_twice() {
 #[test]
 fn rejections_have_readable_messages() {
     let rejections = [
-        Refusal::Settings(SettingsError::Servers),
-        Refusal::Settings(SettingsError::Raft(ConfigError::RetryRange)),
-        Refusal::NoSuchServer(s(7)),
-        Refusal::NoSuchEnvelope(EnvelopeId(12)),
-        Refusal::AlreadyRunning,
-        Refusal::IsCrashed(s(1)),
-        Refusal::TooManyEnvelopes,
-        Refusal::LogFull(s(2)),
-        Refusal::TermTooHigh,
-        Refusal::TimeTooLong,
-        Refusal::TooManyEvents,
-        Refusal::OnTwoSides(s(3)),
-        Refusal::SplitVoteAlone,
-        Refusal::SplitVotePreVote,
-        Refusal::IndexTooHigh,
-        Refusal::NotAVoter(s(4)),
-        Refusal::Change(ChangeRefusal::CatchingUp(servers(&[6]))),
-        Refusal::Change(ChangeRefusal::NotCommitted(joint(&[1, 2], &[2, 5]))),
-        Refusal::NextServer(s(8)),
-        Refusal::Transfer(s(1), TransferRefusal::UnderWay(s(9))),
-        Refusal::NothingToCompact(s(1)),
-        Refusal::IsBroken(BreakableRule::VoteOnce),
-        Refusal::IsNotBroken(BreakableRule::VoteOnce),
-        Refusal::TooManyClients,
+        Rejection::Settings(SettingsError::Servers),
+        Rejection::Settings(SettingsError::Raft(ConfigError::RetryRange)),
+        Rejection::NoSuchServer(s(7)),
+        Rejection::NoSuchEnvelope(EnvelopeId(12)),
+        Rejection::AlreadyRunning,
+        Rejection::IsCrashed(s(1)),
+        Rejection::TooManyEnvelopes,
+        Rejection::LogFull(s(2)),
+        Rejection::TermTooHigh,
+        Rejection::TimeTooLong,
+        Rejection::TooManyEvents,
+        Rejection::OnTwoSides(s(3)),
+        Rejection::SplitVoteAlone,
+        Rejection::SplitVotePreVote,
+        Rejection::IndexTooHigh,
+        Rejection::NotAVoter(s(4)),
+        Rejection::Change(ChangeRejection::CatchingUp(servers(&[6]))),
+        Rejection::Change(ChangeRejection::NotCommitted(joint(&[1, 2], &[2, 5]))),
+        Rejection::NextServer(s(8)),
+        Rejection::Transfer(s(1), TransferRejection::InProgress(s(9))),
+        Rejection::NothingToCompact(s(1)),
+        Rejection::IsBroken(BreakableRule::VoteOnce),
+        Rejection::IsNotBroken(BreakableRule::VoteOnce),
+        Rejection::TooManyClients,
     ];
     let texts: String = rejections.iter().map(|rejection| format!("{rejection}\n")).collect();
     expect_test::expect![[r#"

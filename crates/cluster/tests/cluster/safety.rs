@@ -1,7 +1,7 @@
 //! Violates each of the five properties of Figure 3 with forged messages or inconsistent initial
 //! states, and checks that the violation names the right servers, indexes and terms.
 
-use cluster::{Command, EventKind, Property, Refusal, Violation};
+use cluster::{Command, EventKind, Property, Rejection, Violation};
 use raft::RoleKind::Leader;
 use raft::{AppendEntries, Entry, Message, Payload, Persistent};
 use test_support::harness::TestCluster;
@@ -20,7 +20,7 @@ fn assert_violated(sim: &mut TestCluster, violation: Violation, names: &[&str]) 
     for name in names {
         assert!(text.contains(name), "{name} in {text}");
     }
-    let stopped = Refusal::Stopped(property);
+    let stopped = Rejection::Stopped(property);
     for command in [
         Command::Step,
         Command::Run(1_000_000),

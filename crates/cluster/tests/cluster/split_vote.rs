@@ -1,7 +1,7 @@
 //! Forced split votes work for every cluster size and from every state, using only timeouts and
 //! delayed messages.
 
-use cluster::{Command, EventKind, OperatorEvent, Refusal, ServerEvent, Settings};
+use cluster::{Command, EventKind, OperatorEvent, Rejection, ServerEvent, Settings};
 use raft::RoleKind::Leader;
 use raft::{Config, Effect, Message, RequestVote, Term, Timer};
 use test_support::cases::seeds;
@@ -118,7 +118,7 @@ fn split_the_vote(sim: &mut TestCluster) -> Term {
     let campaigning: Vec<_> = events
         .iter()
         .filter_map(|kind| match kind {
-            EventKind::Server(ServerEvent::Acted(server, event)) => Some((*server, &event.effect)),
+            EventKind::Server(ServerEvent::Effect(server, event)) => Some((*server, &event.effect)),
             _ => None,
         })
         .filter(|(_, effect)| **effect == Effect::BecameCandidate { term })
@@ -132,7 +132,7 @@ fn split_the_vote(sim: &mut TestCluster) -> Term {
     });
     assert!(sim.cluster.is_leaderless(term));
     let elected = sim.events[before..].iter().any(|event| {
-        matches!(&event.kind, EventKind::Server(ServerEvent::Acted(_, acted))
+        matches!(&event.kind, EventKind::Server(ServerEvent::Effect(_, acted))
             if matches!(acted.effect, Effect::BecameLeader { term: won, .. } if won == term))
     });
     assert!(!elected, "a leader was elected in term {term}");
@@ -254,7 +254,7 @@ fn held_back_messages_are_visible_but_cannot_be_delivered() {
     for envelope in &held {
         assert!(matches!(envelope.message, Message::RequestVote(RequestVote { term, .. })
                 if term == split.term));
-        sim.assert_rejected(Command::Deliver(envelope.id), Refusal::HeldBack(envelope.id));
+        sim.assert_rejected(Command::Deliver(envelope.id), Rejection::HeldBack(envelope.id));
     }
     // Once a voter has voted, the requests held back from it are harmless and are released.
     let free = sim.envelopes().iter().find(|envelope| {
@@ -310,7 +310,7 @@ fn held_back_messages_are_released_after_the_term() {
 
 #[test]
 fn one_server_cannot_split_a_vote() {
-    TestCluster::new(1).assert_rejected(Command::SplitVote, Refusal::SplitVoteAlone);
+    TestCluster::new(1).assert_rejected(Command::SplitVote, Rejection::SplitVoteAlone);
 }
 
 #[test]
@@ -319,21 +319,21 @@ fn a_split_vote_is_rejected_without_a_majority() {
         let missing = servers - servers / 2;
         let mut sim = TestCluster::new(servers);
         sim.crash(&(1..=missing).collect::<Vec<_>>());
-        sim.assert_rejected(Command::SplitVote, Refusal::SplitVoteNoMajority);
+        sim.assert_rejected(Command::SplitVote, Rejection::SplitVoteNoMajority);
         let mut sim = TestCluster::new(servers);
         (1..=missing).for_each(|server| drop(sim.apply(Command::Pause(s(server)))));
-        sim.assert_rejected(Command::SplitVote, Refusal::SplitVoteNoMajority);
+        sim.assert_rejected(Command::SplitVote, Rejection::SplitVoteNoMajority);
     }
     let mut sim = TestCluster::new(4);
     sim.partition(&[1, 2]);
-    sim.assert_rejected(Command::SplitVote, Refusal::SplitVoteNoMajority);
+    sim.assert_rejected(Command::SplitVote, Rejection::SplitVoteNoMajority);
 }
 
 #[test]
 fn only_one_split_vote_runs_at_a_time() {
     let mut sim = TestCluster::new(5);
     sim.apply(Command::SplitVote);
-    sim.assert_rejected(Command::SplitVote, Refusal::SplitVoteUnderWay);
+    sim.assert_rejected(Command::SplitVote, Rejection::SplitVoteInProgress);
     sim.until("the end of the term", |sim| sim.cluster.split_vote().is_none());
     sim.apply(Command::SplitVote);
 }
@@ -349,7 +349,7 @@ fn a_server_too_many_terms_behind_is_not_a_candidate() {
     sim.settle_among(&[1, 2]);
     assert_eq!(sim.role(1), Leader);
     sim.crash(&[2]);
-    sim.assert_rejected(Command::SplitVote, Refusal::SplitVoteNoCandidate);
+    sim.assert_rejected(Command::SplitVote, Rejection::SplitVoteNoCandidate);
 }
 
 #[test]
@@ -414,7 +414,7 @@ fn with_pre_vote_a_split_vote_can_be_forced_only_without_a_leader() {
         let mut leader_lost = fresh.clone();
         let leader = leader_lost.elect();
         leader_lost.run(200_000);
-        leader_lost.assert_rejected(Command::SplitVote, Refusal::SplitVotePreVote);
+        leader_lost.assert_rejected(Command::SplitVote, Rejection::SplitVotePreVote);
         leader_lost.apply(Command::Crash(leader));
         for sim in [&mut fresh, &mut leader_lost] {
             if sim.cluster.nodes().iter().filter(|node| node.is_up()).count() <= servers / 2 {
@@ -453,5 +453,5 @@ fn a_server_unaware_of_its_membership_is_not_a_candidate() {
     assert_eq!(sim.server(1).configuration(), test_support::simple(&[1, 2, 3]));
     assert!(!sim.server(3).may_campaign());
     sim.crash(&[2]);
-    sim.assert_rejected(Command::SplitVote, Refusal::SplitVoteNoCandidate);
+    sim.assert_rejected(Command::SplitVote, Rejection::SplitVoteNoCandidate);
 }

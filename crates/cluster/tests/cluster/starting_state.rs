@@ -3,7 +3,7 @@
 
 use cluster::{
     Cluster, Command, EnvelopeId, MAX_ELECTED, MAX_START_ID, MAX_START_US, ProcessState, Property,
-    Refusal, Settings, StartError, StartingState,
+    Rejection, Settings, StartError, StartingState,
 };
 use raft::{
     BreakableRule, InvariantViolation, Log, MAX_TIMER_US, Persistent, Role, ServerId, ServerSet,
@@ -24,13 +24,13 @@ fn state() -> (Settings, StartingState) {
 
 fn leader(state: &StartingState) -> usize {
     let is_leader = |node: &cluster::StartingNode| {
-        node.head.volatile().is_some_and(|volatile| volatile.role.as_leader().is_some())
+        node.process.volatile().is_some_and(|volatile| volatile.role.as_leader().is_some())
     };
     state.nodes.iter().position(is_leader).expect("there is a leader")
 }
 
 fn volatile(state: &mut StartingState, at: usize) -> &mut Volatile {
-    match &mut state.nodes[at].head {
+    match &mut state.nodes[at].process {
         ProcessState::Up(volatile) | ProcessState::Paused(volatile) => volatile,
         ProcessState::Crashed => panic!("the server is crashed"),
     }
@@ -95,7 +95,7 @@ fn boot_is_rejected_in_a_continued_run() {
     let (settings, state) = state();
     let cluster = Cluster::starting_from(settings, &state).expect("the state is valid");
     let mut sim = TestCluster { cluster, events: Vec::new() };
-    sim.assert_rejected(Command::Boot(s(1), Persistent::default()), Refusal::AlreadyRunning);
+    sim.assert_rejected(Command::Boot(s(1), Persistent::default()), Rejection::AlreadyRunning);
 }
 
 #[test]
@@ -109,7 +109,7 @@ fn earlier_leaders_are_remembered() {
     sim.apply(Command::Crash(s(1)));
     sim.apply(Command::Timeout(s(2)));
     let (settings, state) = sim.cluster.starting_state().expect("there is no violation");
-    assert!(state.account.elected.contains(&(1, s(1))), "{:?}", state.account);
+    assert!(state.safety.elected.contains(&(1, s(1))), "{:?}", state.safety);
     let cluster = Cluster::starting_from(settings, &state).expect("the state is valid");
     let mut continued = TestCluster { cluster, events: Vec::new() };
     continued.apply(Command::Forge(s(3), s(2), granted(1)));
@@ -135,7 +135,7 @@ fn the_doubted_flag_carries_over() {
         let leader = cluster.nodes()[0].server().and_then(|server| server.role().as_leader());
         leader.expect("S1 leads").progress[1]
     };
-    assert!(progress(&sim.cluster).doubted);
+    assert!(progress(&sim.cluster).log_lost);
     assert_eq!(progress(&cluster), progress(&sim.cluster));
 }
 
@@ -150,13 +150,15 @@ fn times_partitions_and_counters_are_validated() {
             leader.heartbeat_at = u64::MAX;
         }
     });
-    assert_rejected(StartError::Walls, |state| state.sides = vec![servers(&[1, 2, 3])]);
-    assert_rejected(StartError::Walls, |state| {
-        state.sides = vec![servers(&[1, 2]), servers(&[2, 3])]
+    assert_rejected(StartError::Partition, |state| state.partitions = vec![servers(&[1, 2, 3])]);
+    assert_rejected(StartError::Partition, |state| {
+        state.partitions = vec![servers(&[1, 2]), servers(&[2, 3])]
     });
-    assert_rejected(StartError::Walls, |state| state.sides = vec![servers(&[1]), servers(&[9])]);
-    assert_rejected(StartError::Walls, |state| state.cuts[0] = servers(&[1]));
-    assert_rejected(StartError::Walls, |state| state.cuts[5] = servers(&[1]));
+    assert_rejected(StartError::Partition, |state| {
+        state.partitions = vec![servers(&[1]), servers(&[9])]
+    });
+    assert_rejected(StartError::Partition, |state| state.cuts[0] = servers(&[1]));
+    assert_rejected(StartError::Partition, |state| state.cuts[5] = servers(&[1]));
     assert_rejected(StartError::TooMany, |state| state.requests = MAX_START_ID + 1);
     assert_rejected(StartError::TooMany, |state| state.next_envelope = 0);
     assert_rejected(StartError::TooMany, |state| state.serials = vec![1; 2_000]);
@@ -184,27 +186,30 @@ fn messages_in_flight_are_validated() {
 fn server_invariants_are_validated() {
     let id = |at: usize| ServerId::new(at + 1).expect("the server number is valid");
     assert_rejected(
-        StartError::Unsound(s(1), InvariantViolation::Applied { applied: 9, commit: 1 }),
+        StartError::Invariant(s(1), InvariantViolation::Applied { applied: 9, commit: 1 }),
         |state| volatile(state, 0).last_applied = 9,
     );
     assert_rejected(
-        StartError::Unsound(s(2), InvariantViolation::SnapshotEnd(at(3, 1))),
+        StartError::Invariant(s(2), InvariantViolation::SnapshotEnd(at(3, 1))),
         |state| {
-            state.nodes[1].head = ProcessState::Crashed;
+            state.nodes[1].process = ProcessState::Crashed;
             state.nodes[1].persistent.log = Log::after(at(3, 1), [entry(4, 1)]);
         },
     );
-    assert_rejected(StartError::Unsound(s(3), InvariantViolation::Stranger(s(7))), |state| {
-        state.nodes[2].persistent.voted_for = Some(s(7));
-    });
+    assert_rejected(
+        StartError::Invariant(s(3), InvariantViolation::UnknownServer(s(7))),
+        |state| {
+            state.nodes[2].persistent.voted_for = Some(s(7));
+        },
+    );
     let (_, unchanged) = state();
     let at = leader(&unchanged);
-    assert_rejected(StartError::Unsound(id(at), InvariantViolation::OwnVote), |state| {
+    assert_rejected(StartError::Invariant(id(at), InvariantViolation::OwnVote), |state| {
         if let Role::Leader(leader) = &mut volatile(state, at).role {
             leader.votes = ServerSet::default();
         }
     });
-    assert_rejected(StartError::Unsound(id(at), InvariantViolation::Progress), |state| {
+    assert_rejected(StartError::Invariant(id(at), InvariantViolation::Progress), |state| {
         if let Role::Leader(leader) = &mut volatile(state, at).role {
             leader.progress.truncate(2);
         }
@@ -213,15 +218,13 @@ fn server_invariants_are_validated() {
 
 #[test]
 fn the_checkers_summary_is_validated_against_the_logs() {
-    assert_rejected(StartError::Account, |state| state.account.applied.up_to = 9);
-    assert_rejected(StartError::Account, |state| state.account.committed.up_to = 9);
-    assert_rejected(StartError::Account, |state| state.account.committed_in.clear());
-    assert_rejected(StartError::Account, |state| state.account.elected = vec![(1, s(9))]);
-    assert_rejected(StartError::Account, |state| {
-        state.account.elected = vec![(1, s(1)), (1, s(2))]
-    });
-    assert_rejected(StartError::Account, |state| {
-        state.account.elected = (1..=MAX_ELECTED as u64 + 1).map(|term| (term, s(1))).collect();
+    assert_rejected(StartError::Summary, |state| state.safety.applied.up_to = 9);
+    assert_rejected(StartError::Summary, |state| state.safety.committed.up_to = 9);
+    assert_rejected(StartError::Summary, |state| state.safety.committed_in.clear());
+    assert_rejected(StartError::Summary, |state| state.safety.elected = vec![(1, s(9))]);
+    assert_rejected(StartError::Summary, |state| state.safety.elected = vec![(1, s(1)), (1, s(2))]);
+    assert_rejected(StartError::Summary, |state| {
+        state.safety.elected = (1..=MAX_ELECTED as u64 + 1).map(|term| (term, s(1))).collect();
     });
     assert_rejected(StartError::Violates(Property::LogMatching), |state| {
         let other = (leader(state) + 1) % 3;

@@ -134,7 +134,7 @@ impl Monitor {
                 EventKind::Client(ClientEvent::Read(id, server, news)) => {
                     self.observe_read(cluster, *id, *server, news);
                 }
-                EventKind::Server(ServerEvent::Acted(server, event))
+                EventKind::Server(ServerEvent::Effect(server, event))
                     if matches!(event.effect, Effect::SteppedDown { .. })
                         && self.established == Some(*server) =>
                 {
@@ -147,7 +147,7 @@ impl Monitor {
 
     fn observe_read(&mut self, cluster: &Cluster, id: u64, server: ServerId, news: &ReadEvent) {
         match news {
-            ReadEvent::Asked => {
+            ReadEvent::Requested => {
                 self.reads.entry(id).or_insert_with(|| (server, deadline(cluster))).0 = server;
                 if cluster.leader() == Some(server) {
                     self.answer_due.get_or_insert_with(|| deadline(cluster));
@@ -157,7 +157,7 @@ impl Monitor {
                 self.reads.remove(&id);
                 self.answer_due = None;
             }
-            ReadEvent::SentOn(_) | ReadEvent::NoLeaderKnown | ReadEvent::Unanswered => {
+            ReadEvent::Redirected(_) | ReadEvent::NoLeaderKnown | ReadEvent::Unanswered => {
                 self.reads.remove(&id);
             }
         }

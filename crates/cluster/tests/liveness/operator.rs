@@ -178,7 +178,7 @@ impl Run {
         let connected = self.cluster.leader().map(|leader| connected_to(&self.cluster, leader));
         let readers = self.cluster.members().intersection(connected.unwrap_or_default());
         let reader = self.random.server(readers.intersection(self.core));
-        self.apply(reader.map_or(Command::Read(None), Command::ReadHere));
+        self.apply(reader.map_or(Command::Read(None), Command::FollowerRead));
         let in_flight = self.cluster.network().envelopes().iter().map(|it| it.id);
         for id in in_flight.filter(|id| Some(*id) > sent_before).collect::<Vec<_>>() {
             self.apply(Command::Drop(id));

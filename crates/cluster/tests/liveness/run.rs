@@ -56,7 +56,7 @@ impl Run {
             println!("{} {command:?}: {result:?}", self.cluster.now());
             self.events.iter().for_each(|event| println!("  {} {:?}", event.at, event.kind));
         }
-        if let (Command::Read(_) | Command::ReadHere(_), Some(event)) =
+        if let (Command::Read(_) | Command::FollowerRead(_), Some(event)) =
             (command, self.events.first())
             && let EventKind::Client(ClientEvent::Read(id, ..)) = event.kind
         {
@@ -112,7 +112,7 @@ impl Run {
             self.next_read_at += self.plan.read_interval.unwrap_or_default();
             self.send(Command::Read(None));
             if let Some(server) = self.random.server(self.cluster.servers()) {
-                self.send(Command::ReadHere(server));
+                self.send(Command::FollowerRead(server));
             }
         }
         let keeps_reading = self.plan.read_interval.is_some();

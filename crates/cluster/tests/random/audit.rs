@@ -128,8 +128,8 @@ impl Audit {
 
     fn record_appended(&mut self, events: &[Event]) {
         for event in events {
-            if let EventKind::Server(ServerEvent::Acted(server, acted)) = &event.kind
-                && let Effect::Appended { id, payload } = acted.effect
+            if let EventKind::Server(ServerEvent::Effect(server, effect)) = &event.kind
+                && let Effect::Appended { id, payload } = effect.effect
             {
                 let log = &mut self.logs[server.slot()];
                 log.truncate(id.index as usize - 1);
@@ -141,9 +141,9 @@ impl Audit {
     /// Records the commits of a leader that crashed in the same step because a write failed.
     fn record_last_commits(&mut self, cluster: &Cluster, events: &[Event]) {
         for event in events {
-            if let EventKind::Server(ServerEvent::Acted(server, acted)) = &event.kind
-                && let Effect::CommitAdvanced { to, .. } = acted.effect
-                && acted.rule == Rule::AdvanceCommitIndex
+            if let EventKind::Server(ServerEvent::Effect(server, effect)) = &event.kind
+                && let Effect::CommitAdvanced { to, .. } = effect.effect
+                && effect.rule == Rule::AdvanceCommitIndex
                 && cluster.node(*server).is_some_and(Node::is_crashed)
             {
                 let log = &self.logs[server.slot()];
@@ -400,7 +400,7 @@ impl Audit {
                         "{value} is acknowledged but not committed"
                     );
                 }
-                EventKind::Client(ClientEvent::Read(id, _, ReadEvent::Asked)) => {
+                EventKind::Client(ClientEvent::Read(id, _, ReadEvent::Requested)) => {
                     self.reads.entry(*id).or_insert(self.machine.values.len());
                 }
                 EventKind::Client(ClientEvent::Read(id, server, ReadEvent::Answered(text))) => {
@@ -421,17 +421,17 @@ impl Audit {
     fn count(&mut self, events: &[Event]) {
         for event in events {
             match &event.kind {
-                EventKind::Server(ServerEvent::Acted(_, acted)) => match acted.effect {
+                EventKind::Server(ServerEvent::Effect(_, effect)) => match effect.effect {
                     Effect::MembersChanged { to, .. } if !to.is_joint() => {
                         self.coverage.changes += 1
                     }
-                    Effect::SteppedDown { .. } if acted.rule == raft::Rule::LeaveCluster => {
+                    Effect::SteppedDown { .. } if effect.rule == raft::Rule::LeaveCluster => {
                         self.coverage.removed_leaders += 1;
                     }
                     Effect::SnapshotTaken { .. } => self.coverage.snapshots += 1,
                     Effect::SnapshotInstalled { .. } => self.coverage.installs += 1,
                     Effect::TransferStarted { .. } => self.coverage.transfers += 1,
-                    Effect::SkippedDuplicate { .. } | Effect::KnowsAnswer { .. } => {
+                    Effect::SkippedDuplicate { .. } | Effect::AnsweredFromSession { .. } => {
                         self.coverage.repeated += 1;
                     }
                     _ => {}

@@ -1,7 +1,7 @@
 //! Fuzzes the cluster with arbitrary commands, including forged messages and impossible persistent
 //! states. Nothing may panic, and a rejected command must change nothing.
 
-use cluster::{ClockDrifts, Command, EnvelopeId, MAX_TERM, Refusal, Settings};
+use cluster::{ClockDrifts, Command, EnvelopeId, MAX_TERM, Rejection, Settings};
 use proptest::collection::vec;
 use proptest::prelude::*;
 use raft::{BreakableRule, Config, LearnerChange, Persistent, ServerId, ServerSet, Term};
@@ -101,14 +101,14 @@ fn command() -> impl Strategy<Value = Command> {
         1 => server().prop_map(Command::Timeout),
         1 => Just(Command::SplitVote),
         1 => prop::option::of(server()).prop_map(Command::Read),
-        1 => server().prop_map(Command::ReadHere),
+        1 => server().prop_map(Command::FollowerRead),
         3 => group().prop_map(Command::ChangeMembers),
         3 => (prop::sample::select(LearnerChange::ALL.to_vec()), server())
             .prop_map(|(change, id)| Command::ChangeLearner(change, id)),
         2 => server().prop_map(Command::TakeSnapshot),
         1 => (server(), server()).prop_map(|(from, to)| Command::Transfer(from, to)),
         1 => rule().prop_map(Command::Break),
-        1 => rule().prop_map(Command::Mend),
+        1 => rule().prop_map(Command::Restore),
         1 => server().prop_map(Command::Wipe),
         1 => server().prop_map(Command::FailWrite),
         1 => server().prop_map(Command::FinishWrite),
@@ -154,7 +154,7 @@ proptest! {
                     }
                     let before = (cluster.clone(), events.len());
                     if let Err(rejection) = cluster.apply(&command, &mut events) {
-                        prop_assert_ne!(rejection, Refusal::TooManyEvents);
+                        prop_assert_ne!(rejection, Rejection::TooManyEvents);
                         prop_assert!(before == (cluster.clone(), events.len()), "{:?}", command);
                     }
                 }

@@ -60,16 +60,16 @@ impl Recorder {
     }
 }
 
-fn assert_every_moment_is_reachable(recorder: &Recorder) {
+fn assert_every_step_is_reachable(recorder: &Recorder) {
     let branch = recorder.history.branch();
     assert_eq!(branch.len() as usize, recorder.states.len() - 1);
     for (position, (cluster, _)) in recorder.states.iter().enumerate() {
         assert_eq!(branch.seek(position as u64), *cluster, "at position {position}");
     }
-    let moments = branch.moments(0..branch.len());
-    assert_eq!(moments.len() as u64, branch.len());
-    for (moment, (_, events)) in moments.iter().zip(&recorder.states[1..]) {
-        assert_eq!(*moment.events, events[..]);
+    let steps = branch.steps(0..branch.len());
+    assert_eq!(steps.len() as u64, branch.len());
+    for (step, (_, events)) in steps.iter().zip(&recorder.states[1..]) {
+        assert_eq!(*step.events, events[..]);
     }
 }
 
@@ -87,9 +87,9 @@ proptest! {
     #![proptest_config(cases(150))]
 
     #[test]
-    fn every_moment_is_reachable_and_matches_a_replay(schedule in schedules(1..60)) {
+    fn every_step_is_reachable_and_matches_a_replay(schedule in schedules(1..60)) {
         let recorder = Recorder::new(&schedule).run_schedule(&schedule);
-        assert_every_moment_is_reachable(&recorder);
+        assert_every_step_is_reachable(&recorder);
         assert_replay_matches(&recorder.history.branch().run(), &recorder);
     }
 
@@ -110,18 +110,18 @@ proptest! {
             // The new commands repeated the old ones, so no branch was needed.
             prop_assert!(new.len() as usize >= len - 1);
         } else {
-            assert_every_moment_is_reachable(&recorder);
+            assert_every_step_is_reachable(&recorder);
             let fork = new.fork().expect("the new branch has a fork");
             prop_assert_eq!(fork.branch, old);
-            prop_assert!(fork.place >= position);
+            prop_assert!(fork.position >= position);
             prop_assert!(recorder.history.switch_to(old));
             recorder.states = old_states;
-            assert_every_moment_is_reachable(&recorder);
+            assert_every_step_is_reachable(&recorder);
         }
     }
 
     #[test]
-    fn seeking_by_time_finds_the_last_moment_at_or_before_it(schedule in schedules(1..40)) {
+    fn seeking_by_time_finds_the_last_step_at_or_before_it(schedule in schedules(1..40)) {
         let recorder = Recorder::new(&schedule).run_schedule(&schedule);
         let branch = recorder.history.branch();
         let times: Vec<u64> = recorder.states.iter().map(|(cluster, _)| cluster.now()).collect();
@@ -133,12 +133,12 @@ proptest! {
     }
 
     #[test]
-    fn marks_are_in_order_and_belong_to_moments(schedule in schedules(1..40)) {
+    fn marks_are_in_order_and_belong_to_steps(schedule in schedules(1..40)) {
         let recorder = Recorder::new(&schedule).run_schedule(&schedule);
         let branch = recorder.history.branch();
-        prop_assert!(branch.marks().is_sorted_by_key(|mark| mark.place));
+        prop_assert!(branch.marks().is_sorted_by_key(|mark| mark.position));
         for mark in branch.marks() {
-            let (_, events) = &recorder.states[mark.place as usize];
+            let (_, events) = &recorder.states[mark.position as usize];
             prop_assert!(events.iter().any(|event| event.at == mark.at), "{:?}", mark);
         }
     }

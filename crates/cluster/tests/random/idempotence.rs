@@ -44,7 +44,7 @@ fn try_messages(cluster: &Cluster, coverage: &mut Coverage) {
 fn try_message(before: &Server, envelope: &Rc<Envelope>, now: Micros, coverage: &mut Coverage) {
     // Skip this message if the extra microsecond would make a follower read due for a retry.
     let timeout = 2 * before.config().retry_us;
-    if before.volatile().reads.iter().any(|read| read.asked_at + timeout == now + 1) {
+    if before.volatile().reads.iter().any(|read| read.requested_at + timeout == now + 1) {
         return;
     }
     let deliver = |server: &Server, now: Micros| {

@@ -31,8 +31,8 @@ fn run_with_leases(schedule: &Schedule, clocks: ClockDrifts) -> (Option<Property
 
 fn is_by_lease(event: &cluster::Event) -> bool {
     match &event.kind {
-        cluster::EventKind::Server(cluster::ServerEvent::Acted(_, acted)) => {
-            matches!(acted.effect, raft::Effect::ReadByLease { .. })
+        cluster::EventKind::Server(cluster::ServerEvent::Effect(_, effect)) => {
+            matches!(effect.effect, raft::Effect::ReadByLease { .. })
         }
         _ => false,
     }

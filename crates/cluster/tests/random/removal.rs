@@ -24,7 +24,7 @@ impl Removals {
     /// Returns the removals that are in a new leader's log.
     fn inherited_by(server: &Server) -> Self {
         let state = server.persistent();
-        let (first, _) = state.configuration_at(server.first_members(), state.log.start().index);
+        let (first, _) = state.configuration_at(server.initial_members(), state.log.start().index);
         let mut removals = Self { members: first.everyone(), ..Self::default() };
         for (id, entry) in state.log.iter() {
             if let Some(configuration) = entry.payload.members() {
@@ -45,7 +45,7 @@ impl Removals {
 fn check(before: &Cluster, events: &[Event], leaders: &mut BTreeMap<ServerId, (Term, Removals)>) {
     for event in events {
         match &event.kind {
-            EventKind::Server(ServerEvent::Acted(id, step)) => {
+            EventKind::Server(ServerEvent::Effect(id, step)) => {
                 match (&step.effect, leaders.get_mut(id)) {
                     (Effect::BecameLeader { term, .. }, _) => {
                         let server = before.nodes()[id.slot()].server().expect("it is running");

@@ -97,7 +97,7 @@ impl Driver {
             0..=3 => Command::Timeout(server),
             4 | 5 => Command::Request(None, request),
             6..=8 => Command::Read(oldest_leader),
-            9 => Command::ReadHere(server),
+            9 => Command::FollowerRead(server),
             10 => Command::Run(self.cluster.now() + 1),
             11 | 12 => {
                 self.isolated = self.isolated.xor(self.cluster.leader());

@@ -144,7 +144,7 @@ fn faults_can_be_injected_after_a_lesson() {
 
 fn narrates_staging(state: &AppState) -> bool {
     let Some(report) = state.report().filter(|_| !state.is_at_lesson_setup()) else { return false };
-    report.moment.events.iter().any(|event| {
+    report.step.events.iter().any(|event| {
         matches!(
             event.kind,
             EventKind::Network(NetworkEvent::Lost(_, Loss::Dropped))
@@ -193,7 +193,7 @@ fn a_task_that_delivers_a_message_gets_a_caption_of_its_own() {
             let delivers = task.is_some_and(|task| task.starts_with("deliver"))
                 && after.position() > before.position();
             let is_own =
-                after.report().is_some_and(|report| report.moment.place >= before.position());
+                after.report().is_some_and(|report| report.step.position >= before.position());
             require(!delivers || is_own, &caption(after))
         })
     });
@@ -242,7 +242,7 @@ fn a_message_that_an_explanation_names_is_a_subject_of_its_page() {
         let targets = reading(end).lesson().pages[reading(end).page()].explanation_targets();
         let subject = reading(end).subject_messages(end.cluster()).unwrap_or_default();
         end.cluster().network().envelopes().iter().try_for_each(|message| {
-            let is_named = targets.contains(&Target::Notes(message.from, message.to, None));
+            let is_named = targets.contains(&Target::Messages(message.from, message.to, None));
             require(!is_named || subject.contains(&message.id), "a named message recedes")
         })
     });

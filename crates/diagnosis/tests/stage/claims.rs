@@ -156,7 +156,7 @@ fn timing_out(cluster: &Cluster, claim: ShortTimeout) -> Checked {
             || new_timers.any(|timer| !is_in(timer.ends_at - timer.started_at, claim.timeout))
     };
     require!(!within(cluster, IMPOSSIBLE_US, contradicts), claim);
-    let randomized = after(cluster, &Command::Mend(BreakableRule::RandomTimeouts));
+    let randomized = after(cluster, &Command::Restore(BreakableRule::RandomTimeouts));
     let mut settings = *randomized.settings();
     settings.raft.election_timeout_min_us = 2 * claim.round_trip.1;
     settings.raft.election_timeout_max_us = 4 * claim.round_trip.1;
@@ -317,7 +317,7 @@ fn rejoined(now: &Cluster, before: &Cluster, id: ServerId, claim: (ServerId, Ter
 
 /// Checks one turning point of a report.
 fn turning_point(now: &Cluster, report: &Report, claim: &TurningPoint) -> Checked {
-    let before = &report.moment.before;
+    let before = &report.step.before;
     match claim {
         TurningPoint::TimedOut(servers, role, term) => {
             let cards = || servers.iter().map(|id| card(now, id));
@@ -371,7 +371,7 @@ fn turning_point(now: &Cluster, report: &Report, claim: &TurningPoint) -> Checke
             let payload = |cluster, id| card(cluster, id).log.get(*index).map(|it| it.payload);
             // A server may have appended the entry in an earlier step of the same report.
             let had_entry = |id| {
-                let mut steps = report.moments.iter();
+                let mut steps = report.steps.iter();
                 steps.any(|step| payload(&step.before, id) == old.first().copied())
             };
             require!(servers.iter().all(had_entry), claim);
@@ -393,16 +393,16 @@ pub fn report(now: &Cluster, report: &Report) -> Checked {
     if report.turning_points.is_empty() {
         // A denial because of the log stays true after a vote for another candidate.
         let is_about_log = report.outcomes.len() == 1
-            && report.moment.events.iter().any(|event| {
-                matches!(&event.kind, EventKind::Server(ServerEvent::Acted(_, step))
-                    if matches!(step.effect, Effect::Refused { reason: Reason::LogBehind { .. }, .. }))
+            && report.step.events.iter().any(|event| {
+                matches!(&event.kind, EventKind::Server(ServerEvent::Effect(_, step))
+                    if matches!(step.effect, Effect::Rejected { reason: Reason::LogBehind { .. }, .. }))
             });
         let facts = |view: ServerView| {
             let vote = view.voted_for.filter(|_| !is_about_log);
             (view.state, view.role, view.term, vote, view.commit, view.log.last())
         };
         let is_current = |id| facts(card(now, id)) == facts(card(&report.after, id));
-        require!(report.servers.iter().all(is_current), report.moment.events);
+        require!(report.servers.iter().all(is_current), report.step.events);
     }
     report.consequence.as_ref().map_or(Ok(()), |claim| outlook(now, claim))
 }
@@ -460,7 +460,7 @@ pub fn client(state: &AppState, claim: &ClientRpc) -> Checked {
         }
         // Some server has shown this state, or shows it now.
         ClientRpc::ReadResult(result) => {
-            let clusters = state.past().iter().map(|moment| &moment.before).chain([cluster]);
+            let clusters = state.past().iter().map(|step| &step.before).chain([cluster]);
             let mut columns = clusters.flat_map(|cluster| cluster.nodes()).map(Logs::machine);
             let result = result.plain();
             let agrees = |column: String| match result.strip_prefix('…') {

@@ -1,7 +1,7 @@
 //! Checks, in every language, that only a leader is said to commit, and that a follower is said to
 //! apply only the commands that it does apply.
 
-use cluster::history::Moment;
+use cluster::history::RecordedStep;
 use cluster::{EventKind, ServerEvent};
 use diagnosis::Report;
 use raft::{Effect, Rule, ServerId, StepEvent};
@@ -28,30 +28,30 @@ impl Language {
 
     /// Checks the narration line, which may speak for several followers.
     pub fn check_narration(&self, report: &Report) {
-        if report.moments.iter().any(|moment| advances_commit(moment)) {
+        if report.steps.iter().any(|step| advances_commit(step)) {
             let line = explain::narrate_step(&self.texts, report);
             let text = format!("{} {}", line.headline, line.reason);
             for server in report.after.servers().iter() {
                 let leads = report.after.leaders().any(|leader| leader.id() == server);
-                let has_led = report.moments.iter().any(|moment| commits(moment, server));
+                let has_led = report.steps.iter().any(|step| commits(step, server));
                 assert!(leads || has_led || !says(&text, server, self.commit), "{text}");
             }
         }
     }
 
     /// Checks the history's lines about one step.
-    pub fn check_history(&self, moment: &Moment) {
-        if !advances_commit(moment) {
+    pub fn check_history(&self, step: &RecordedStep) {
+        if !advances_commit(step) {
             return;
         }
-        for line in explain::explain_step_with_state(&self.texts, &moment.before, &moment.events) {
+        for line in explain::explain_step_with_state(&self.texts, &step.before, &step.events) {
             let (text, Some(server)) = (&line.text, line.server) else { continue };
-            assert!(commits(moment, server) || !says(text, server, self.commit), "{text}");
+            assert!(commits(step, server) || !says(text, server, self.commit), "{text}");
             if line.rule != Some(Rule::FollowCommitIndex) || !line.violated_rules.is_empty() {
                 continue;
             }
             let (mut has_command, mut has_configuration, mut has_skipped) = (false, false, false);
-            for (_, event) in server_events(moment).filter(|(actor, _)| *actor == server) {
+            for (_, event) in server_events(step).filter(|(actor, _)| *actor == server) {
                 has_skipped |= matches!(event.effect, Effect::SkippedDuplicate { .. });
                 if let Effect::Applied { payload, .. } = event.effect {
                     has_command |= payload.value().is_some();
@@ -74,19 +74,19 @@ fn says(text: &str, subject: ServerId, verb: &str) -> bool {
     text.contains(&format!("{subject} {verb}"))
 }
 
-fn server_events(moment: &Moment) -> impl Iterator<Item = (ServerId, &StepEvent)> {
-    moment.events.iter().filter_map(|event| match &event.kind {
-        EventKind::Server(ServerEvent::Acted(server, acted)) => Some((*server, acted)),
+fn server_events(step: &RecordedStep) -> impl Iterator<Item = (ServerId, &StepEvent)> {
+    step.events.iter().filter_map(|event| match &event.kind {
+        EventKind::Server(ServerEvent::Effect(server, effect)) => Some((*server, effect)),
         _ => None,
     })
 }
 
-fn advances_commit(moment: &Moment) -> bool {
-    server_events(moment).any(|(_, event)| matches!(event.effect, Effect::CommitAdvanced { .. }))
+fn advances_commit(step: &RecordedStep) -> bool {
+    server_events(step).any(|(_, event)| matches!(event.effect, Effect::CommitAdvanced { .. }))
 }
 
 /// Returns whether a server commits as the leader in this step.
-fn commits(moment: &Moment, server: ServerId) -> bool {
-    server_events(moment)
+fn commits(step: &RecordedStep, server: ServerId) -> bool {
+    server_events(step)
         .any(|(actor, event)| actor == server && event.rule == Rule::AdvanceCommitIndex)
 }

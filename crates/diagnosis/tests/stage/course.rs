@@ -140,7 +140,7 @@ fn no_caption_returns_while_a_step_plays() {
         let animated = presented().after(ClockAction::Animate(true));
         let mut state = animated.after(LessonAction::Open(lesson, 0));
         let (mut frames, mut clock, mut at_ms) = (FrameClock::default(), 0.0, 0.0);
-        let narrated = |state: &AppState| state.report().map(|report| report.moment.place);
+        let narrated = |state: &AppState| state.report().map(|report| report.step.position);
         while state.forward() != Some(Forward::End) {
             let (page, before) = (reading(&state).page(), narrated(&state));
             if state.is_moving() && state.forward() == Some(Forward::Skip) {
@@ -151,7 +151,7 @@ fn no_caption_returns_while_a_step_plays() {
             } else {
                 state = state.after(LessonAction::Forward);
             }
-            let is_older = narrated(&state).is_some_and(|place| Some(place) < before);
+            let is_older = narrated(&state).is_some_and(|position| Some(position) < before);
             let is_on_page = reading(&state).page() == page;
             assert!(!(is_older && is_on_page), "{}: {}", place(&state), caption(&state));
         }

@@ -265,7 +265,7 @@ fn a_candidate_with_a_short_log_loses_with_the_same_words_however_it_is_played()
 }
 
 #[test]
-fn a_refusal_that_keeps_repeating_is_explained_once() {
+fn a_rejection_that_keeps_repeating_is_explained_once() {
     let texts = Texts::english();
     let mut demo = Demo::with_leader(&texts, 5);
     demo.press(Action::play_lines("cut S1->S4\ncut S4->S1"));

@@ -33,8 +33,8 @@ fn each_press_in_an_idle_cluster_takes_one_step_and_narrates_it() {
             let after = state.clone().after(ClockAction::Step);
             assert_eq!(after.position(), state.position() + 1, "seed {seed}");
             let report = after.report().expect("the step is narrated");
-            assert_eq!(report.moment.place, state.position(), "seed {seed}");
-            assert_eq!(state.next_message(), message_of(&report.moment).map(|message| message.id));
+            assert_eq!(report.step.position, state.position(), "seed {seed}");
+            assert_eq!(state.next_message(), message_of(&report.step).map(|message| message.id));
             assert_eq!(after.clone().after(TravelAction::Back).position(), state.position());
             state = after;
         }

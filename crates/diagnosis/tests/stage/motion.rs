@@ -3,7 +3,7 @@
 use app_state::{
     Action, AppState, ClockAction, ClusterAction, FrameClock, StepDelivery, TravelAction,
 };
-use cluster::history::Moment;
+use cluster::history::RecordedStep;
 use cluster::{Command, EnvelopeId, EventKind, Loss, NetworkEvent, Settings};
 use layout::ClientTraffic;
 use raft::Message;
@@ -47,10 +47,10 @@ fn watch(mut state: AppState) -> (AppState, Vec<StepDelivery>) {
     (state, flown)
 }
 
-fn delivery_in(moment: &Moment) -> Option<StepDelivery> {
-    let message = diagnosis::message_of(moment)?.id;
+fn delivery_in(step: &RecordedStep) -> Option<StepDelivery> {
+    let message = diagnosis::message_of(step)?.id;
     let is_lost =
-        matches!(moment.events[0].kind, EventKind::Network(NetworkEvent::Lost(_, Loss::ByChance)));
+        matches!(step.events[0].kind, EventKind::Network(NetworkEvent::Lost(_, Loss::Random)));
     Some(StepDelivery { message, is_lost })
 }
 
@@ -66,13 +66,13 @@ fn exactly_the_messages_that_a_new_or_replayed_step_delivers_or_loses_are_seen_t
             is_step && before.next_message().is_none() && started.position() > before.position();
         let runs_clock = started.is_leaping() || passes_overdue;
         let (after, mut flown) = watch(started);
-        let moments = after
+        let steps = after
             .history()
             .branch()
-            .moments(before.position().min(after.position())..after.position());
-        let first = if runs_clock { moments.len() - 1 } else { 0 };
+            .steps(before.position().min(after.position())..after.position());
+        let first = if runs_clock { steps.len() - 1 } else { 0 };
         let mut delivered: Vec<_> =
-            moments[first..].iter().filter_map(|moment| delivery_in(moment)).collect();
+            steps[first..].iter().filter_map(|step| delivery_in(step)).collect();
         for deliveries in [&mut flown, &mut delivered] {
             deliveries.sort_by_key(|delivery| delivery.message);
         }

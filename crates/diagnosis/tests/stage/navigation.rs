@@ -100,7 +100,7 @@ fn rewind_stops_just_before_the_last_command_and_announces_it() {
         let branch = state.history().branch();
         let last = branch.commands().iter().rfind(|it| {
             let is_message = matches!(it.command, Command::Deliver(_) | Command::Drop(_));
-            it.is_moment() && it.after < state.position() && !is_message
+            it.is_step() && it.after < state.position() && !is_message
         });
         let Some(last) = last.map(|it| it.after) else { return };
         let before = state.clone().after(TravelAction::Rewind);
@@ -130,7 +130,7 @@ fn a_batch_handles_only_the_listed_messages_as_one_step_with_a_true_summary() {
                 continue;
             }
             let report = after.inspected().expect("a batch is inspected");
-            assert_eq!(report.moments.len(), gone.len(), "{context}");
+            assert_eq!(report.steps.len(), gone.len(), "{context}");
             assert_eq!(claims::report(cluster, &report), Ok(()), "{context}");
             for undo in [TravelAction::Undo, TravelAction::Back] {
                 assert_eq!(after.clone().after(undo).position(), state.position(), "{context}");

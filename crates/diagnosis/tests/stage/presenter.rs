@@ -70,7 +70,7 @@ impl Presenter {
             0 | 1 => Command::ChangeMembers(cluster.members().with(next)),
             2 => Command::ChangeLearner(LearnerChange::Add, next),
             3 => Command::Transfer(cluster.leader().unwrap_or(server), server),
-            _ => Command::ReadHere(server),
+            _ => Command::FollowerRead(server),
         }
     }
 

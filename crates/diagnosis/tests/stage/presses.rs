@@ -4,7 +4,7 @@
 use std::rc::Rc;
 
 use app_state::{AppState, ClockAction, ClusterAction, Preset, TravelAction, UiAction};
-use cluster::history::Moment;
+use cluster::history::RecordedStep;
 use cluster::{Cluster, Command, Envelope, EventKind, NetworkEvent, Settings};
 use diagnosis::message_of;
 use layout::{Flight, Form, LabeledMessage, Layout, Scene, ServerView, Space, Traffic};
@@ -66,9 +66,9 @@ pub fn cards(cluster: &Cluster) -> Vec<impl PartialEq + use<>> {
 }
 
 /// Returns the reply that a step sent, if it voted, denied a vote, appended or rejected entries.
-fn decision(moment: &Moment) -> Option<&Envelope> {
-    let request = message_of(moment)?;
-    let reply = moment.events.iter().find_map(|event| match &event.kind {
+fn decision(step: &RecordedStep) -> Option<&Envelope> {
+    let request = message_of(step)?;
+    let reply = step.events.iter().find_map(|event| match &event.kind {
         EventKind::Network(NetworkEvent::Sent(reply)) => Some(&**reply),
         _ => None,
     })?;
@@ -84,16 +84,18 @@ fn decision(moment: &Moment) -> Option<&Envelope> {
 /// Presses Step at the end of a run, and checks the two frames. Returns the new state.
 fn press(before: &AppState, is_usual: bool, context: &str) -> AppState {
     let after = before.clone().after(ClockAction::Step);
-    let steps = after.history().branch().moments(before.position()..after.position());
+    let steps = after.history().branch().steps(before.position()..after.position());
     let Some((last, passed)) = steps.split_last() else { return after };
     // After an Undo, a press can lead back into recorded commands, which are replayed as they were.
-    if (last.place..=after.position()).any(|place| after.history().branch().is_command(place)) {
+    if (last.position..=after.position())
+        .any(|position| after.history().branch().is_command(position))
+    {
         return after;
     }
     let context = format!("{context}, position {}: {}", after.position(), caption(&after));
     assert!(cards(&last.before) == cards(before.cluster()), "{context}: news was skipped");
     let frame = drawn(before);
-    for message in passed.iter().filter_map(|moment| message_of(moment)) {
+    for message in passed.iter().filter_map(|step| message_of(step)) {
         let flight = frame.iter().find(|flight| flight.envelope.id == message.id);
         let is_subject = before.narrated_messages().contains(&message.id);
         assert!(
@@ -107,7 +109,7 @@ fn press(before: &AppState, is_usual: bool, context: &str) -> AppState {
     assert_eq!(before.next_message(), in_flight.map(|message| message.id), "{context}");
     let Some(message) = delivered.filter(|_| !before.timeline().is_holding()) else { return after };
     let report = after.report().expect("a delivery is narrated");
-    assert_eq!(report.moments.iter().map(|moment| moment.place).collect::<Vec<_>>(), [last.place]);
+    assert_eq!(report.steps.iter().map(|step| step.position).collect::<Vec<_>>(), [last.position]);
     if is_usual {
         let is_card = |frame: &[Flight], message: &Envelope| {
             frame.iter().any(|flight| flight.envelope.id == message.id && flight.form == Form::Card)

@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 use std::rc::Rc;
 
 use app_state::{Action, AppState, ClockAction, ClusterAction, TravelAction};
-use cluster::history::Moment;
+use cluster::history::RecordedStep;
 use cluster::{ClientEvent, Command, EventKind, NetworkEvent, ReadEvent, ServerEvent};
 use raft::{Effect, Index, Reason, Rule, ServerId, StepEvent};
 use test_support::cases::{has_fresh_seeds, seeds};
@@ -20,7 +20,7 @@ const RARE_SEEDS: &[u64] =
 
 /// Presses random controls with the extensions on, and then steps or delivers everything a few times.
 /// Calls `check` with the steps that each such press does not pass over, and the line that it leaves on screen.
-fn narrations(mut check: impl FnMut(&[Rc<Moment>], &str) -> bool) {
+fn narrations(mut check: impl FnMut(&[Rc<RecordedStep>], &str) -> bool) {
     let (texts, mut failures) = (Texts::english(), Vec::new());
     let usual = seeds(0..SEQUENCES).map(|it| it % FIRST_EXPERT + FIRST_EXPERT);
     for seed in usual.chain(RARE_SEEDS.iter().copied()) {
@@ -44,12 +44,12 @@ fn narrations(mut check: impl FnMut(&[Rc<Moment>], &str) -> bool) {
                 state = state.after(action.clone());
                 let Some(report) = state.report() else { continue };
                 // An earlier conclusion has been checked already.
-                if report.moment.place < start {
+                if report.step.position < start {
                     continue;
                 }
                 let line = explain::narrate_step(&texts, &report);
                 let line = format!("{} {}", line.headline, line.reason);
-                if line.contains('{') || !check(&report.moments, &line) {
+                if line.contains('{') || !check(&report.steps, &line) {
                     failures.push(format!("seed {seed}, position {start}: {line}"));
                 }
             }
@@ -63,9 +63,9 @@ fn narrations(mut check: impl FnMut(&[Rc<Moment>], &str) -> bool) {
     );
 }
 
-fn effects(moment: &Moment) -> impl Iterator<Item = (ServerId, &StepEvent)> {
-    moment.events.iter().filter_map(|event| match &event.kind {
-        EventKind::Server(ServerEvent::Acted(id, event)) => Some((*id, event)),
+fn effects(step: &RecordedStep) -> impl Iterator<Item = (ServerId, &StepEvent)> {
+    step.events.iter().filter_map(|event| match &event.kind {
+        EventKind::Server(ServerEvent::Effect(id, event)) => Some((*id, event)),
         _ => None,
     })
 }
@@ -82,7 +82,7 @@ fn phrases(reason: Reason) -> &'static str {
         Reason::NotLeader => "not the leader",
         Reason::AlreadyMatched(_) => "known to match|already 1",
         Reason::AlreadyBackedUp(_) => "has changed since|earlier term",
-        Reason::LeadsItself => "itself|both are leaders",
+        Reason::ReceiverIsLeader => "itself|both are leaders",
         Reason::LeaderAlive(_) => "heard from leader|the leader itself|still active",
         Reason::NotAVoter => "not a voting member",
         Reason::ChunkMissing { .. } => "chunk is missing",
@@ -94,9 +94,9 @@ fn phrases(reason: Reason) -> &'static str {
 }
 
 /// Returns the phrases for each way in which Raft says no in a step.
-fn refusals(moment: &Moment) -> Vec<&'static str> {
+fn rejections(step: &RecordedStep) -> Vec<&'static str> {
     // These are the real news of a step that also ignores a reply, or ends a candidacy.
-    let has = |is_it: fn(&Effect) -> bool| effects(moment).any(|(_, it)| is_it(&it.effect));
+    let has = |is_it: fn(&Effect) -> bool| effects(step).any(|(_, it)| is_it(&it.effect));
     let adopts_term = has(|it| matches!(it, Effect::TermAdvanced { .. }));
     let campaigns = has(|effect| matches!(effect, Effect::BecameCandidate { .. }));
     let accepts = has(|it| {
@@ -104,73 +104,71 @@ fn refusals(moment: &Moment) -> Vec<&'static str> {
     });
     // A commit that was already held back is no news.
     let was_on_majority = |id: ServerId, index| {
-        let node = &moment.before.nodes()[id.slot()];
+        let node = &step.before.nodes()[id.slot()];
         let leader = node.server().and_then(|it| it.role().as_leader());
         let stores = |it: &ServerId| {
             *it == id
                 || leader.is_some_and(|leader| leader.progress[it.slot()].match_index >= index)
         };
         node.configuration()
-            .has_quorum(moment.before.servers().iter().filter(stores).collect(), Default::default())
+            .has_quorum(step.before.servers().iter().filter(stores).collect(), Default::default())
     };
     let has_own_entry = |id: ServerId| {
-        let state = moment.before.nodes()[id.slot()].persistent();
+        let state = step.before.nodes()[id.slot()].persistent();
         state.log.last().term == state.current_term
     };
-    let of_event =
-        |(id, event): (ServerId, &StepEvent)| match (&event.effect, &moment.events[0].kind) {
-            (Effect::Ignored { .. }, _) if adopts_term => None,
-            (Effect::Refused { reason, .. } | Effect::Ignored { reason, .. }, _) => {
-                Some(phrases(*reason))
-            }
-            (Effect::RefusalCounted { .. }, EventKind::Network(NetworkEvent::Delivered(reply))) => {
-                reply.reason.as_deref().copied().map(phrases)
-            }
-            (Effect::SkippedDuplicate { .. }, _) => Some("applied only once"),
-            (Effect::KnowsAnswer { .. }, _) => Some("already applied"),
-            (Effect::CommitHeldBack { id: entry, .. }, _) if was_on_majority(id, entry.index) => {
-                None
-            }
-            // Nor is one that the leader's own entry is about to make.
-            (Effect::CommitHeldBack { .. }, _) if has_own_entry(id) => None,
-            (Effect::CommitHeldBack { .. }, _) => {
-                Some("an earlier term’s entry|an entry of its own term|its own next entry")
-            }
-            (Effect::ReadTaken { index: None, .. }, _) => Some("must first commit"),
-            (Effect::Progressed { .. }, _) if event.rule == Rule::BackUp => {
-                Some("log did not match|log ends|log is empty|conflicting term|lacked earlier")
-            }
-            (Effect::SteppedDown { .. }, _) if campaigns => None,
-            (Effect::SteppedDown { .. }, _) => Some(match event.rule {
-                Rule::CheckQuorum => "not heard from a majority",
-                Rule::LeaveCluster => "not a voter in it|does not include it|no longer a voter",
-                _ if accepts && !moment.before.node(id)?.is_leader() => return None,
-                _ => "higher term|the leader of term",
-            }),
-            _ => None,
-        };
-    effects(moment).filter_map(of_event).collect()
+    let of_event = |(id, event): (ServerId, &StepEvent)| match (&event.effect, &step.events[0].kind)
+    {
+        (Effect::Ignored { .. }, _) if adopts_term => None,
+        (Effect::Rejected { reason, .. } | Effect::Ignored { reason, .. }, _) => {
+            Some(phrases(*reason))
+        }
+        (Effect::RejectionCounted { .. }, EventKind::Network(NetworkEvent::Delivered(reply))) => {
+            reply.reason.as_deref().copied().map(phrases)
+        }
+        (Effect::SkippedDuplicate { .. }, _) => Some("applied only once"),
+        (Effect::AnsweredFromSession { .. }, _) => Some("already applied"),
+        (Effect::CommitHeldBack { id: entry, .. }, _) if was_on_majority(id, entry.index) => None,
+        // Nor is one that the leader's own entry is about to make.
+        (Effect::CommitHeldBack { .. }, _) if has_own_entry(id) => None,
+        (Effect::CommitHeldBack { .. }, _) => {
+            Some("an earlier term’s entry|an entry of its own term|its own next entry")
+        }
+        (Effect::ReadAccepted { index: None, .. }, _) => Some("must first commit"),
+        (Effect::Progressed { .. }, _) if event.rule == Rule::BackUp => {
+            Some("log did not match|log ends|log is empty|conflicting term|lacked earlier")
+        }
+        (Effect::SteppedDown { .. }, _) if campaigns => None,
+        (Effect::SteppedDown { .. }, _) => Some(match event.rule {
+            Rule::CheckQuorum => "not heard from a majority",
+            Rule::LeaveCluster => "not a voter in it|does not include it|no longer a voter",
+            _ if accepts && !step.before.node(id)?.is_leader() => return None,
+            _ => "higher term|the leader of term",
+        }),
+        _ => None,
+    };
+    effects(step).filter_map(of_event).collect()
 }
 
 /// Returns whether a step lost a message, or delivered a heartbeat or its reply to no effect. The
 /// first heartbeat of a new leader is news.
-fn is_idle(moment: &Moment) -> bool {
-    match &moment.events[0].kind {
+fn is_idle(step: &RecordedStep) -> bool {
+    match &step.events[0].kind {
         EventKind::Network(NetworkEvent::Delivered(message)) => {
-            moment.before.is_routine(message)
-                && diagnosis::is_uneventful(&moment.events)
-                && !effects(moment).any(|(_, it)| matches!(it.effect, Effect::FoundLeader { .. }))
+            step.before.is_routine(message)
+                && diagnosis::is_uneventful(&step.events)
+                && !effects(step).any(|(_, it)| matches!(it.effect, Effect::FoundLeader { .. }))
         }
         other => matches!(other, EventKind::Network(NetworkEvent::Lost(..))),
     }
 }
 
 #[test]
-fn a_refusal_that_is_the_only_news_is_narrated_with_its_reason() {
+fn a_rejection_that_is_the_only_news_is_narrated_with_its_reason() {
     let mut seen = BTreeSet::new();
     narrations(|steps, line| {
-        let all: Vec<_> = steps.iter().flat_map(|it| refusals(it)).collect();
-        if all.is_empty() || !steps.iter().all(|it| is_idle(it) || !refusals(it).is_empty()) {
+        let all: Vec<_> = steps.iter().flat_map(|it| rejections(it)).collect();
+        if all.is_empty() || !steps.iter().all(|it| is_idle(it) || !rejections(it).is_empty()) {
             return true;
         }
         seen.extend(all.iter().copied());
@@ -188,7 +186,7 @@ fn a_refusal_that_is_the_only_news_is_narrated_with_its_reason() {
 fn a_retry_that_reaches_the_leader_through_a_follower_is_said_to_be_redirected() {
     let mut retries = 0;
     narrations(|steps, line| {
-        let EventKind::Client(ClientEvent::AskedAgain(asked, ..)) = steps[0].events[0].kind else {
+        let EventKind::Client(ClientEvent::Retried(asked, ..)) = steps[0].events[0].kind else {
             return true;
         };
         let is_redirected = effects(&steps[0])
@@ -268,8 +266,8 @@ fn a_commit_names_the_terms_indexes_and_values_of_the_log() {
         if values.contains(". ") {
             return true;
         }
-        let Some(place) = between(rest, " at index", &[':', '.']) else { return true };
-        let labels: Option<Vec<_>> = indexes(place).into_iter().map(label).collect();
+        let Some(position) = between(rest, " at index", &[':', '.']) else { return true };
+        let labels: Option<Vec<_>> = indexes(position).into_iter().map(label).collect();
         // Words have their own quotation marks, and letters share one pair.
         let values = values.replace("”, “", " ").replace("” and “", " ").replace("” and ", " +");
         let values = values.trim_end_matches(" more").trim_end_matches('”');

@@ -119,7 +119,7 @@ struct Occurrences {
 }
 
 impl Occurrences {
-    fn add(&mut self, place: &'static str, text: &str, context: impl Fn() -> String) {
+    fn add(&mut self, position: &'static str, text: &str, context: impl Fn() -> String) {
         let (marks, words) = unmark(text);
         assert!(!words.contains(['{', '}']), "{words}");
         let is_shown = |mark: &str| self.found.contains_key(&(mark.to_owned(), "narration"));
@@ -127,9 +127,9 @@ impl Occurrences {
         let mut listing = None;
         for mark in new {
             let listing = || {
-                listing.get_or_insert_with(|| format!("{place}: {words}\n{}", context())).clone()
+                listing.get_or_insert_with(|| format!("{position}: {words}\n{}", context())).clone()
             };
-            self.found.entry((mark.to_owned(), place)).or_insert_with(listing);
+            self.found.entry((mark.to_owned(), position)).or_insert_with(listing);
         }
     }
 
@@ -152,7 +152,7 @@ impl Occurrences {
             let deciding: String =
                 deciding.map(|check| format!("{} ({})", check.finding, check.values)).collect();
             let title = inspection.as_ref().map_or("", |inspection| &inspection.title);
-            let before = step.map_or(&before, |report| &report.moments[0].before);
+            let before = step.map_or(&before, |report| &report.steps[0].before);
             let action = format!("{action:?}").chars().take(90).collect::<String>();
             let (before, after) = (describe(before), describe(state.cluster()));
             format!(
@@ -170,17 +170,19 @@ impl Occurrences {
                 findings.chain([inspection.title, inspection.result]).collect();
             self.add("inspector", &lines.join(" | "), context);
         }
-        let is_recent = state.past().front().is_none_or(|oldest| oldest.place <= start);
-        let moments = match is_recent {
-            true => state.past().iter().filter(|moment| moment.place >= start).cloned().collect(),
-            false => state.history().branch().moments(start..state.position()),
+        let is_recent = state.past().front().is_none_or(|oldest| oldest.position <= start);
+        let steps = match is_recent {
+            true => {
+                state.past().iter().filter(|moment| moment.position >= start).cloned().collect()
+            }
+            false => state.history().branch().steps(start..state.position()),
         };
         // Only a leader commits. A follower learns of the commit, and applies the entry.
         for language in &self.languages {
             report.iter().for_each(|report| language.check_narration(report));
-            moments.iter().for_each(|moment| language.check_history(moment));
+            steps.iter().for_each(|moment| language.check_history(moment));
         }
-        for moment in moments {
+        for moment in steps {
             let lines =
                 explain::explain_step_with_state(&self.texts, &moment.before, &moment.events);
             let lines: Vec<String> = lines.into_iter().map(|line| line.text).collect();

@@ -56,7 +56,7 @@ fn a_selected_heartbeat_takes_one_press() {
     let round = with_leader(3).after(ClusterAction::SendHeartbeat);
     let heartbeat = round.in_flight()[2].id;
     let after = round.after(UiAction::SelectMessage(Some(heartbeat))).after(ClockAction::Step);
-    let delivered = after.timeline().latest().and_then(|moment| message_of(moment));
+    let delivered = after.timeline().latest().and_then(|step| message_of(step));
     assert_eq!(delivered.map(|message| message.id), Some(heartbeat));
 }
 

@@ -222,7 +222,7 @@ impl Adversary {
         let rule = BreakableRule::ALL[self.below(BreakableRule::ALL.len())];
         cluster = after(&cluster, &Command::Break(rule));
         if self.below(2) == 0 {
-            cluster = after(&cluster, &Command::Mend(rule));
+            cluster = after(&cluster, &Command::Restore(rule));
         }
         for _ in 0..20 {
             let mut run = Run::new(&cluster, context);
@@ -239,7 +239,7 @@ impl Adversary {
                 _ => cluster,
             };
         }
-        after(&cluster, &Command::Mend(rule))
+        after(&cluster, &Command::Restore(rule))
     }
 
     /// Disturbs a run, and tries to overthrow each entry whenever it seems safe under a new verdict.

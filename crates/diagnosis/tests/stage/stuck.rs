@@ -49,7 +49,7 @@ fn follow_advice(texts: &Texts, copy: &mut Cluster, seen: &mut BTreeSet<String>)
         for remedy in &summary.remedies {
             for command in commands(copy, *remedy) {
                 copy.apply(&command, &mut Vec::new())
-                    .map_err(|refusal| Wrong::Forecast(format!("{summary:?}: {refusal}")))?;
+                    .map_err(|rejection| Wrong::Forecast(format!("{summary:?}: {rejection}")))?;
             }
         }
         followed.push(summary);

@@ -26,7 +26,7 @@ fn class_of(task: &Task) -> Option<usize> {
     match (task.question, task.answer) {
         // If the leader has restarted, the client never gets a reply, however many followers store
         // the entry. That makes the question too easy.
-        (ExamQuestion::IsAnswered(copies), _) if copies.led_again => None,
+        (ExamQuestion::IsAnswered(copies), _) if copies.reelected => None,
         (_, ExamAnswer::Is(yes)) => Some(usize::from(yes)),
         (_, ExamAnswer::UpTo(index)) => Some(index.checked_sub(1)?.min(2) as usize),
         // Two possible winners are class 0, three are class 1, and so on. We skip questions in

@@ -26,7 +26,7 @@ const FIGURE_8_D: &str = "S1+1 *:1 | S1+1 S2:2 | S5+1 | S1+1 S3:2 | S5+0 *:2";
 /// Figure 8 (e): an entry from the leader's own term is on a majority, so every entry is safe.
 const FIGURE_8_E: &str = "S1+1 *:1 | S1+1 S2:2 | S5+1 | S1+1 S2:3 S3:3";
 
-use ExamQuestion::{CanArise, CanWin, IsSafe};
+use ExamQuestion::{CanOccur, CanWin, IsSafe};
 
 /// The definition of a curated question.
 enum Curated {
@@ -47,7 +47,7 @@ const fn partial_replication(
     confirmed: usize,
     is_reelected: bool,
 ) -> Curated {
-    Request(Copies { servers, stored, confirmed, led_again: is_reelected })
+    Request(Copies { servers, stored, confirmed, reelected: is_reelected })
 }
 
 const ALL: &[Curated] = &[
@@ -55,7 +55,7 @@ const ALL: &[Curated] = &[
     Impossible(&[&[1, 1, 2], &[1, 2, 2], &[1]]),
     partial_replication(5, 2, 1, false),
     AfterLeaders(None, IsSafe, 3, "S1+2 *:2 | S1+2 S2:3"),
-    AfterLeaders(Some("7"), CanArise, 7, FIGURE_7),
+    AfterLeaders(Some("7"), CanOccur, 7, FIGURE_7),
     AfterLeaders(None, CanWin, 5, "S1+2 *:1 S2:2 S3:2 | S4+0 | S1+1 S5:1"),
     partial_replication(5, 3, 2, false),
     Impossible(&[&[1, 2, 1], &[1, 2], &[1]]),
@@ -63,22 +63,22 @@ const ALL: &[Curated] = &[
     AfterLeaders(Some("8 (c)"), IsSafe, 5, FIGURE_8_C),
     AfterLeaders(Some("7"), CanWin, 7, FIGURE_7),
     partial_replication(3, 2, 0, false),
-    AfterLeaders(Some("8 (d)"), CanArise, 5, FIGURE_8_D),
+    AfterLeaders(Some("8 (d)"), CanOccur, 5, FIGURE_8_D),
     Impossible(&[&[1, 1], &[1, 1], &[1, 1], &[2], &[1, 2]]),
     AfterLeaders(Some("8 (e)"), IsSafe, 5, FIGURE_8_E),
     partial_replication(5, 4, 4, true),
     AfterLeaders(Some("8 (c)"), CanWin, 5, FIGURE_8_C),
-    AfterLeaders(None, CanArise, 3, "S3+1 | S1+2 S2:2"),
+    AfterLeaders(None, CanOccur, 3, "S3+1 | S1+2 S2:2"),
     AfterLeaders(None, IsSafe, 5, "S1+3 S2:3 S3:1 | S4+0"),
     AfterLeaders(Some("7"), IsSafe, 7, FIGURE_7),
     AfterLeaders(None, CanWin, 3, "S1+3 *:1 | S2+1 S3:2"),
-    AfterLeaders(None, CanArise, 3, "S1+1 *:1 | S2+1 | S3+1 | S1+1"),
+    AfterLeaders(None, CanOccur, 3, "S1+1 *:1 | S2+1 | S3+1 | S1+1"),
     partial_replication(3, 1, 1, false),
     Impossible(&[&[1, 2], &[1, 2], &[1, 2, 3], &[1], &[1, 4]]),
     AfterLeaders(None, IsSafe, 5, "S1+2 *:1 S2:2 S3:2 | S5+1 S4:2"),
     AfterLeaders(None, CanWin, 5, "S1+2 *:2 | S2+2 S3:3 | S4+1 S5:3"),
     partial_replication(5, 4, 3, true),
-    AfterLeaders(None, CanArise, 5, "S1+1 *:1 | S2+2 S3:3 | S4+1 S5:2 | S3+1 S1:4 S2:4"),
+    AfterLeaders(None, CanOccur, 5, "S1+1 *:1 | S2+2 S3:3 | S4+1 S5:2 | S3+1 S1:4 S2:4"),
     Impossible(&[&[1, 1, 3], &[1, 1, 3], &[1, 2, 2], &[1, 2], &[1, 1, 2]]),
     AfterLeaders(None, IsSafe, 3, "S1+1 *:1 | S2+2 | S1+2 S3:3"),
     AfterLeaders(None, CanWin, 7, "S1+1 *:1 | S1+2 S2:3 S3:2 | S4+1 S5:2 | S6+1"),

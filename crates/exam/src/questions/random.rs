@@ -57,7 +57,7 @@ impl Generator {
     }
 
     fn possible_logs(&mut self) -> Option<Task> {
-        self.after_leaders(ExamQuestion::CanArise)
+        self.after_leaders(ExamQuestion::CanOccur)
     }
 
     fn election_winners(&mut self) -> Option<Task> {
@@ -88,8 +88,8 @@ impl Generator {
         // them. That gives us more of the harder cases, in which some leader could not have won its
         // election.
         let is_obvious = matches!(
-            task.why,
-            Justification::Forbidden(ImpossibleLogs::Table(Unreachable::TwoLeaders(_)))
+            task.justification,
+            Justification::Forbidden(ImpossibleLogs::Cluster(Unreachable::TwoLeaders(_)))
         );
         (!is_obvious || self.below(8) == 0).then_some(task)
     }
@@ -98,8 +98,8 @@ impl Generator {
         let servers = self.cluster_size();
         // Store the entry on a majority, so that the answer depends on the acknowledgments.
         let stored = servers / 2 + self.below(servers.div_ceil(2));
-        let (confirmed, led_again) = (self.below(stored + 1), self.below(4) == 0);
-        Task::from_replication(Copies { servers, stored, confirmed, led_again })
+        let (confirmed, reelected) = (self.below(stored + 1), self.below(4) == 0);
+        Task::from_replication(Copies { servers, stored, confirmed, reelected })
     }
 
     fn reigns(&mut self, servers: usize) -> Reigns {

@@ -16,8 +16,7 @@ pub struct Copies {
     /// The number of those followers whose acknowledgment reaches S1.
     pub confirmed: usize,
     /// Whether S1 crashes before replicating the entry and is then reelected.
-    #[doc(alias = "reelected")]
-    pub led_again: bool,
+    pub reelected: bool,
 }
 
 impl Copies {
@@ -31,7 +30,7 @@ impl Copies {
         simulation.elect(*leader)?;
         simulation.begin_last_part();
         simulation.request(*leader)?;
-        if self.led_again {
+        if self.reelected {
             simulation.elect(*leader)?;
         }
         let stored: &[ServerId] = &followers[..self.stored.min(followers.len())];

@@ -242,7 +242,7 @@ impl Simulation {
 /// Returns the voter if the event is a vote for `candidate`.
 fn voter(event: &Event, candidate: ServerId) -> Option<ServerId> {
     match &event.kind {
-        EventKind::Server(ServerEvent::Acted(voter, step)) => {
+        EventKind::Server(ServerEvent::Effect(voter, step)) => {
             (step.effect == Effect::Voted { candidate }).then_some(*voter)
         }
         _ => None,

@@ -296,7 +296,7 @@ impl Narrator<'_> {
             Cause::Timer(_) => {
                 let timeout = self.before?.settings().raft.election_timeout_max_us;
                 let since = reaction.at.saturating_sub(timeout);
-                leader.quorum_watch?.answered_after(since).with(reaction.server)
+                leader.quorum_watch?.replied_after(since).with(reaction.server)
             }
             _ => ServerSet::from_iter([reaction.server]),
         };

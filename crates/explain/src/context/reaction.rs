@@ -199,25 +199,25 @@ fn start_part(event: &Event) -> StepPart<'_> {
         EventKind::Server(ServerEvent::TimedOut(server, timer)) => {
             reaction(*server, Cause::Timer(*timer))
         }
-        EventKind::Client(ClientEvent::Asked(server, value)) => {
+        EventKind::Client(ClientEvent::Requested(server, value)) => {
             reaction(*server, Cause::Client(*value))
         }
-        EventKind::Client(ClientEvent::AskedAgain(server, session, value)) => {
+        EventKind::Client(ClientEvent::Retried(server, session, value)) => {
             reaction(*server, Cause::ClientRetry(*session, *value))
         }
-        EventKind::Client(ClientEvent::Read(_, server, ReadEvent::Asked)) => {
+        EventKind::Client(ClientEvent::Read(_, server, ReadEvent::Requested)) => {
             reaction(*server, Cause::Read)
         }
-        EventKind::Operator(OperatorEvent::MembersAsked(server, target)) => {
+        EventKind::Operator(OperatorEvent::MembersRequested(server, target)) => {
             reaction(*server, Cause::Members(*target))
         }
-        EventKind::Operator(OperatorEvent::LearnerAsked(leader, change, server)) => {
+        EventKind::Operator(OperatorEvent::LearnerRequested(leader, change, server)) => {
             reaction(*leader, Cause::Learner(*change, *server))
         }
-        EventKind::Operator(OperatorEvent::TransferAsked(server, target)) => {
+        EventKind::Operator(OperatorEvent::TransferRequested(server, target)) => {
             reaction(*server, Cause::Transfer(*target))
         }
-        EventKind::Operator(OperatorEvent::SnapshotAsked(server)) => {
+        EventKind::Operator(OperatorEvent::SnapshotRequested(server)) => {
             reaction(*server, Cause::Snapshot)
         }
         EventKind::Server(ServerEvent::Disk(server, DiskEvent::Wrote(data))) => {
@@ -236,16 +236,16 @@ impl<'a> Effects<'a> {
     /// belong to the reaction.
     fn record(&mut self, server: ServerId, kind: &'a EventKind) -> bool {
         match kind {
-            EventKind::Server(ServerEvent::Acted(_, event)) => {
+            EventKind::Server(ServerEvent::Effect(_, event)) => {
                 self.has_acted = true;
                 self.record_effect(server, event);
             }
             EventKind::Network(NetworkEvent::Sent(envelope)) => self.sent.push(envelope),
-            EventKind::Network(NetworkEvent::NoRoom(_)) => self.unsent += 1,
+            EventKind::Network(NetworkEvent::Overflow(_)) => self.unsent += 1,
             EventKind::Network(NetworkEvent::Duplicated(envelope, _)) => {
                 self.duplicated.push(*envelope)
             }
-            EventKind::Client(ClientEvent::SentOn(_, leader, _)) => {
+            EventKind::Client(ClientEvent::Redirected(_, leader, _)) => {
                 self.redirected_to = Some(*leader)
             }
             EventKind::Client(ClientEvent::NoLeaderKnown(..)) => self.knows_no_leader = true,
@@ -268,8 +268,8 @@ impl<'a> Effects<'a> {
 
     fn record_read(&mut self, server: ServerId, read_event: &'a ReadEvent) -> bool {
         match read_event {
-            ReadEvent::Asked => return false,
-            ReadEvent::SentOn(leader) => self.redirected_to = Some(*leader),
+            ReadEvent::Requested => return false,
+            ReadEvent::Redirected(leader) => self.redirected_to = Some(*leader),
             ReadEvent::NoLeaderKnown => self.knows_no_leader = true,
             ReadEvent::Answered(text) | ReadEvent::Stale(text) => self.reads_answered.push(text),
             ReadEvent::Unanswered => self.reads_unanswered.push(server),
@@ -296,7 +296,7 @@ impl<'a> Effects<'a> {
             Effect::VoteCounted { voter, ref tallies, .. } => {
                 self.vote_count = Some(VoteCount { voter, tallies: tallies.clone() });
             }
-            Effect::RefusalCounted { .. } => self.counted_denial = true,
+            Effect::RejectionCounted { .. } => self.counted_denial = true,
             // No explanation is based on this event.
             Effect::TimerStarted { .. } => {}
             Effect::Appended { id, payload } => self.appended.push((id, payload)),
@@ -310,10 +310,10 @@ impl<'a> Effects<'a> {
             Effect::Progressed { next_index, match_index, .. } => {
                 self.progress = Some(ProgressUpdate { rule: *rule, next_index, match_index });
             }
-            Effect::Refused { reason, .. } => self.rejected = Some(reason),
+            Effect::Rejected { reason, .. } => self.rejected = Some(reason),
             Effect::Ignored { reason, .. } => self.ignored = Some(reason),
             Effect::SkippedDuplicate { id, session } => self.skipped.push((id, session)),
-            Effect::KnowsAnswer { .. } => self.has_cached_reply = true,
+            Effect::AnsweredFromSession { .. } => self.has_cached_reply = true,
             Effect::MembersChanged { from, to } => {
                 self.record_commit_before_change();
                 self.config_changes.push(ConfigChange { rule: *rule, from, to });
@@ -330,8 +330,8 @@ impl<'a> Effects<'a> {
             }
             Effect::TransferStarted { target } => self.transfer = Some(target),
             Effect::TransferEnded { target } => self.transfer_ended = Some(target),
-            Effect::ReadTaken { index, .. } => self.read_accepted = Some(index),
-            Effect::IndexAsked { leader, .. } => self.read_index_source = Some(leader),
+            Effect::ReadAccepted { index, .. } => self.read_accepted = Some(index),
+            Effect::ReadIndexRequested { leader, .. } => self.read_index_source = Some(leader),
             // The cluster reports what happened to the client in a separate event.
             Effect::Redirected { .. } => {
                 self.is_transferring = *rule == Rule::TransferLeadership;
@@ -341,7 +341,7 @@ impl<'a> Effects<'a> {
                 self.lease_ends_at = Some(until);
             }
             Effect::ReadReady { .. } | Effect::ReadFromApplied { .. } => self.read_ready = true,
-            Effect::ReadRedirected { .. } | Effect::ReadGivenUp { .. } => {}
+            Effect::ReadRedirected { .. } | Effect::ReadAborted { .. } => {}
             // The network reports the message in a separate event.
             Effect::Sent { .. } => {}
         }

@@ -4,11 +4,11 @@
 
 use cluster::{
     MAX_CLIENTS, MAX_ENVELOPES, MAX_EVENTS_PER_RUN, MAX_INDEX, MAX_LATENCY_US, MAX_LOG_ENTRIES,
-    MAX_TERM, MAX_TIME_US, Property, Refusal, SettingsError, Violation,
+    MAX_TERM, MAX_TIME_US, Property, Rejection, SettingsError, Violation,
 };
 use raft::{
-    BreakableRule, ChangeRefusal, ConfigError, MAX_SERVERS, MAX_TIMER_US, MAX_VALUE_BYTES,
-    MIN_PERIOD_US, Micros, ServerId, TransferRefusal, ValueError,
+    BreakableRule, ChangeRejection, ConfigError, MAX_SERVERS, MAX_TIMER_US, MAX_VALUE_BYTES,
+    MIN_PERIOD_US, Micros, ServerId, TransferRejection, ValueError,
 };
 use text::{Key, Texts, key};
 
@@ -20,155 +20,155 @@ const US_PER_HOUR: Micros = 3_600 * US_PER_S;
 /// Explains in one sentence why a command was rejected or a button is disabled.
 #[must_use]
 #[expect(clippy::too_many_lines, reason = "one arm per variant")]
-pub fn rejection(texts: &Texts, rejection: &Refusal) -> String {
+pub fn rejection(texts: &Texts, rejection: &Rejection) -> String {
     match *rejection {
-        Refusal::Settings(error) => settings_error(texts, error),
-        Refusal::NoSuchServer(server) => {
+        Rejection::Settings(error) => settings_error(texts, error),
+        Rejection::NoSuchServer(server) => {
             texts.with(key!("rejection-no-such-server"), &[("server", server.into())])
         }
-        Refusal::NoSuchEnvelope(envelope) => {
+        Rejection::NoSuchEnvelope(envelope) => {
             texts.with(key!("rejection-no-such-message"), &[("note", text::Arg::of(envelope))])
         }
-        Refusal::Stopped(violated) => texts
+        Rejection::Stopped(violated) => texts
             .with(key!("rejection-stopped"), &[("property", property(texts, violated).0.into())]),
-        Refusal::AlreadyRunning => texts.get(key!("rejection-already-running")),
-        Refusal::IsCrashed(server) => {
+        Rejection::AlreadyRunning => texts.get(key!("rejection-already-running")),
+        Rejection::IsCrashed(server) => {
             texts.with(key!("rejection-is-crashed"), &[("server", server.into())])
         }
-        Refusal::IsNotCrashed(server) => {
+        Rejection::IsNotCrashed(server) => {
             texts.with(key!("rejection-is-not-crashed"), &[("server", server.into())])
         }
-        Refusal::IsPaused(server) => {
+        Rejection::IsPaused(server) => {
             texts.with(key!("rejection-is-paused"), &[("server", server.into())])
         }
-        Refusal::IsNotPaused(server) => {
+        Rejection::IsNotPaused(server) => {
             texts.with(key!("rejection-is-not-paused"), &[("server", server.into())])
         }
-        Refusal::IsLeader(server) => {
+        Rejection::IsLeader(server) => {
             texts.with(key!("rejection-is-leader"), &[("server", server.into())])
         }
-        Refusal::IsNotLeader(server) => {
+        Rejection::IsNotLeader(server) => {
             texts.with(key!("rejection-is-not-leader"), &[("server", server.into())])
         }
-        Refusal::NoLeader => texts.get(key!("rejection-no-leader")),
-        Refusal::ReceiverPaused(envelope, server) => texts.with(
+        Rejection::NoLeader => texts.get(key!("rejection-no-leader")),
+        Rejection::ReceiverPaused(envelope, server) => texts.with(
             key!("rejection-receiver-paused"),
             &[("note", text::Arg::of(envelope)), ("server", server.into())],
         ),
-        Refusal::HeldBack(envelope) => {
+        Rejection::HeldBack(envelope) => {
             texts.with(key!("rejection-held-back"), &[("note", text::Arg::of(envelope))])
         }
-        Refusal::TooManyEnvelopes => {
+        Rejection::TooManyEnvelopes => {
             texts.with(key!("rejection-too-many-messages"), &[("most", MAX_ENVELOPES.into())])
         }
-        Refusal::LogFull(server) => texts.with(
+        Rejection::LogFull(server) => texts.with(
             key!("rejection-log-full"),
             &[("server", server.into()), ("most", MAX_LOG_ENTRIES.into())],
         ),
-        Refusal::TermTooHigh => {
+        Rejection::TermTooHigh => {
             texts.with(key!("rejection-term-too-high"), &[("most", MAX_TERM.into())])
         }
-        Refusal::IndexTooHigh => {
+        Rejection::IndexTooHigh => {
             texts.with(key!("rejection-index-too-high"), &[("most", MAX_INDEX.into())])
         }
-        Refusal::ImpossibleState => texts.get(key!("rejection-impossible-state")),
-        Refusal::TimerTooLong => texts
+        Rejection::ImpossibleState => texts.get(key!("rejection-impossible-state")),
+        Rejection::TimerTooLong => texts
             .with(key!("rejection-timer-too-long"), &[("most", (MAX_TIMER_US / US_PER_S).into())]),
-        Refusal::TimeGoesOnlyForward => texts.get(key!("rejection-time-only-forward")),
-        Refusal::TimeTooLong => texts
+        Rejection::TimeInPast => texts.get(key!("rejection-time-only-forward")),
+        Rejection::TimeTooLong => texts
             .with(key!("rejection-time-too-long"), &[("most", (MAX_TIME_US / US_PER_HOUR).into())]),
-        Refusal::TooManyEvents => {
+        Rejection::TooManyEvents => {
             texts.with(key!("rejection-too-many-events"), &[("most", MAX_EVENTS_PER_RUN.into())])
         }
-        Refusal::NothingCanHappen => texts.get(key!("rejection-nothing-can-happen")),
-        Refusal::NothingToHeal => texts.get(key!("rejection-nothing-to-heal")),
-        Refusal::OneSideOnly => texts.get(key!("rejection-one-side-only")),
-        Refusal::OnTwoSides(server) => {
+        Rejection::NothingCanHappen => texts.get(key!("rejection-nothing-can-happen")),
+        Rejection::NothingToHeal => texts.get(key!("rejection-nothing-to-heal")),
+        Rejection::OneSideOnly => texts.get(key!("rejection-one-side-only")),
+        Rejection::OnTwoSides(server) => {
             texts.with(key!("rejection-on-two-sides"), &[("server", server.into())])
         }
-        Refusal::AlreadyCut => texts.get(key!("rejection-already-cut")),
-        Refusal::IsNotCut => texts.get(key!("rejection-is-not-cut")),
-        Refusal::SplitVoteAlone => texts.get(key!("rejection-split-vote-alone")),
-        Refusal::SplitVoteNoMajority => texts.get(key!("rejection-split-vote-no-majority")),
-        Refusal::SplitVoteNoCandidate => texts.get(key!("rejection-split-vote-no-candidate")),
-        Refusal::SplitVotePreVote => texts.get(key!("rejection-split-vote-pre-vote")),
-        Refusal::SplitVoteUnderWay => texts.get(key!("rejection-split-vote-under-way")),
-        Refusal::NotAVoter(server) => {
+        Rejection::AlreadyCut => texts.get(key!("rejection-already-cut")),
+        Rejection::IsNotCut => texts.get(key!("rejection-is-not-cut")),
+        Rejection::SplitVoteAlone => texts.get(key!("rejection-split-vote-alone")),
+        Rejection::SplitVoteNoMajority => texts.get(key!("rejection-split-vote-no-majority")),
+        Rejection::SplitVoteNoCandidate => texts.get(key!("rejection-split-vote-no-candidate")),
+        Rejection::SplitVotePreVote => texts.get(key!("rejection-split-vote-pre-vote")),
+        Rejection::SplitVoteInProgress => texts.get(key!("rejection-split-vote-under-way")),
+        Rejection::NotAVoter(server) => {
             texts.with(key!("rejection-not-a-voter"), &[("server", server.into())])
         }
-        Refusal::Change(rejection) => membership_change_rejection(texts, rejection),
-        Refusal::NextServer(server) => {
+        Rejection::Change(rejection) => membership_change_rejection(texts, rejection),
+        Rejection::NextServer(server) => {
             texts.with(key!("rejection-next-server"), &[("server", server.into())])
         }
-        Refusal::Transfer(server, rejection) => transfer_rejection(texts, server, rejection),
-        Refusal::NothingToCompact(server) => {
+        Rejection::Transfer(server, rejection) => transfer_rejection(texts, server, rejection),
+        Rejection::NothingToCompact(server) => {
             texts.with(key!("rejection-nothing-to-compact"), &[("server", server.into())])
         }
-        Refusal::IsBroken(rule) => {
+        Rejection::IsBroken(rule) => {
             texts.with(key!("rejection-is-broken"), &[("rule", rule_name(texts, rule).into())])
         }
-        Refusal::IsNotBroken(rule) => {
+        Rejection::IsNotBroken(rule) => {
             texts.with(key!("rejection-is-not-broken"), &[("rule", rule_name(texts, rule).into())])
         }
-        Refusal::TooManyClients => {
+        Rejection::TooManyClients => {
             texts.with(key!("rejection-too-many-clients"), &[("most", MAX_CLIENTS.into())])
         }
-        Refusal::NotWriting(server) => {
+        Rejection::NotWriting(server) => {
             texts.with(key!("rejection-not-writing"), &[("server", server.into())])
         }
-        Refusal::WillFailToWrite(server) => {
+        Rejection::WillFailToWrite(server) => {
             texts.with(key!("rejection-will-fail-to-write"), &[("server", server.into())])
         }
-        Refusal::DiskLies(server) => {
+        Rejection::DiskLies(server) => {
             texts.with(key!("rejection-disk-lies"), &[("server", server.into())])
         }
     }
 }
 
-fn membership_change_rejection(texts: &Texts, rejection: ChangeRefusal) -> String {
+fn membership_change_rejection(texts: &Texts, rejection: ChangeRejection) -> String {
     match rejection {
-        ChangeRefusal::NotLeader => texts.get(key!("rejection-change-not-leader")),
-        ChangeRefusal::NoMembers => texts.get(key!("rejection-change-no-members")),
-        ChangeRefusal::NoChange => texts.get(key!("rejection-change-no-change")),
-        ChangeRefusal::CatchingUp(learners) => {
+        ChangeRejection::NotLeader => texts.get(key!("rejection-change-not-leader")),
+        ChangeRejection::NoMembers => texts.get(key!("rejection-change-no-members")),
+        ChangeRejection::NoChange => texts.get(key!("rejection-change-no-change")),
+        ChangeRejection::CatchingUp(learners) => {
             let learners = servers(texts, learners).into();
             texts.with(key!("rejection-change-catching-up"), &[("servers", learners)])
         }
-        ChangeRefusal::Votes(server) => {
+        ChangeRejection::AlreadyVoter(server) => {
             texts.with(key!("rejection-learner-votes"), &[("server", server.into())])
         }
-        ChangeRefusal::HasNoVote(server) => {
+        ChangeRejection::NotVoter(server) => {
             texts.with(key!("rejection-learner-no-vote"), &[("server", server.into())])
         }
-        ChangeRefusal::IsNoLearner(server) => {
+        ChangeRejection::NotLearner(server) => {
             texts.with(key!("rejection-no-learner"), &[("server", server.into())])
         }
-        ChangeRefusal::NotCommitted(_) => texts.get(key!("rejection-change-not-committed")),
-        ChangeRefusal::SeveralServers(changed) => {
+        ChangeRejection::NotCommitted(_) => texts.get(key!("rejection-change-not-committed")),
+        ChangeRejection::SeveralServers(changed) => {
             let changed = servers(texts, changed).into();
             texts.with(key!("rejection-change-several"), &[("servers", changed)])
         }
-        ChangeRefusal::NothingCommitted(term) => {
+        ChangeRejection::NothingCommitted(term) => {
             texts.with(key!("rejection-change-nothing-committed"), &[("term", term.into())])
         }
-        ChangeRefusal::HandingOver(target) => {
+        ChangeRejection::TransferInProgress(target) => {
             texts.with(key!("rejection-change-handing-over"), &[("target", target.into())])
         }
     }
 }
 
-fn transfer_rejection(texts: &Texts, server: ServerId, rejection: TransferRefusal) -> String {
+fn transfer_rejection(texts: &Texts, server: ServerId, rejection: TransferRejection) -> String {
     match rejection {
-        TransferRefusal::NotLeader => {
+        TransferRejection::NotLeader => {
             texts.with(key!("rejection-transfer-not-leader"), &[("server", server.into())])
         }
-        TransferRefusal::ToItself => {
+        TransferRejection::ToSelf => {
             texts.with(key!("rejection-transfer-to-itself"), &[("server", server.into())])
         }
-        TransferRefusal::NotAVoter(target) => {
+        TransferRejection::NotAVoter(target) => {
             texts.with(key!("rejection-transfer-not-a-voter"), &[("target", target.into())])
         }
-        TransferRefusal::UnderWay(target) => texts.with(
+        TransferRejection::InProgress(target) => texts.with(
             key!("rejection-transfer-under-way"),
             &[("server", server.into()), ("target", target.into())],
         ),
@@ -382,7 +382,7 @@ pub fn violation(texts: &Texts, violation: &Violation) -> String {
             &[
                 ("server", answer.server.into()),
                 ("value", lacking.to_string().into()),
-                ("how", if known.to_read { "read" } else { "write" }.into()),
+                ("how", if known.is_read { "read" } else { "write" }.into()),
                 ("other", known.server.into()),
             ],
         ),

@@ -17,7 +17,7 @@ pub fn sentence(texts: &Texts, error: &Sentence) -> String {
                 .collect();
             texts.with(*key, &args)
         }
-        Sentence::Refusal(reason) => as_clause(&rejection(texts, reason)),
+        Sentence::Rejection(reason) => as_clause(&rejection(texts, reason)),
         Sentence::Violation(what) => as_clause(&violation(texts, what)),
         Sentence::Value(reason) => as_clause(&value_error(texts, *reason)),
         Sentence::Rule(rule) => rule_name(texts, *rule),
@@ -27,8 +27,8 @@ pub fn sentence(texts: &Texts, error: &Sentence) -> String {
 /// Describes an error in a file, with its location.
 #[must_use]
 pub fn file_error(texts: &Texts, error: &FileError) -> String {
-    let message = sentence(texts, &error.sentence);
-    if error.place.is_empty() { message } else { format!("{}: {message}", error.place) }
+    let message = sentence(texts, &error.message);
+    if error.path.is_empty() { message } else { format!("{}: {message}", error.path) }
 }
 
 /// Turns a sentence into a clause by removing the final period and lowercasing the first letter. A

@@ -149,11 +149,11 @@ impl Condition {
             Reason::PrevEntryMissing { .. } | Reason::PrevEntryConflicts { .. } => Self::LogMatches,
             Reason::NotCandidate => Self::IsCandidate,
             Reason::NotLeader => Self::IsLeader,
-            Reason::LeadsItself if !kind.is_reply() => Self::NotLeader,
+            Reason::ReceiverIsLeader if !kind.is_reply() => Self::NotLeader,
             Reason::LeaderAlive(_) | Reason::LeaseMayHold => Self::NoActiveLeader,
             Reason::NotAVoter => Self::IsVoter,
             Reason::ChunkMissing { .. } => Self::ChunkInOrder,
-            Reason::LeadsItself
+            Reason::ReceiverIsLeader
             | Reason::AlreadyMatched(_)
             | Reason::AlreadyBackedUp(_)
             | Reason::NoSuchRead(_)

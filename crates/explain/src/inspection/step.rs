@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use cluster::history::Moment;
+use cluster::history::RecordedStep;
 use cluster::{
     Cluster, DiskEvent, Envelope, Event, EventKind, Fate, Loss, NetworkEvent, Node, OperatorEvent,
     ServerEvent,
@@ -82,18 +82,18 @@ pub fn inspect_step(texts: &Texts, before: &Cluster, events: &[Event]) -> Inspec
 #[must_use]
 pub fn inspect_report(texts: &Texts, report: &Report) -> Inspection {
     // A sentence about several commits names the reply that completed the last one.
-    let commits = |moment: &&Rc<Moment>| {
-        moment.events.iter().any(|event| {
-            matches!(&event.kind, EventKind::Server(ServerEvent::Acted(_, acted)) if acted.rule == Rule::AdvanceCommitIndex)
+    let commits = |step: &&Rc<RecordedStep>| {
+        step.events.iter().any(|event| {
+            matches!(&event.kind, EventKind::Server(ServerEvent::Effect(_, effect)) if effect.rule == Rule::AdvanceCommitIndex)
         })
     };
-    let last_commit = report.moments.iter().rfind(commits).filter(|_| commits(&&report.moment));
-    let moment = last_commit.unwrap_or(&report.moment);
-    let mut inspection = inspect_step(texts, &moment.before, &moment.events);
+    let last_commit = report.steps.iter().rfind(commits).filter(|_| commits(&&report.step));
+    let step = last_commit.unwrap_or(&report.step);
+    let mut inspection = inspect_step(texts, &step.before, &step.events);
     let group = report.outcomes.first().filter(|it| {
         report.turning_points.is_empty() && it.steps > 1 && !matches!(it.kind, OutcomeKind::Lost(_))
     });
-    if let Some((group, shown)) = group.zip(message_of(&report.moment)) {
+    if let Some((group, shown)) = group.zip(message_of(&report.step)) {
         let others = group.receivers.union(group.senders).without(shown.from).without(shown.to);
         if !others.is_empty() {
             let args =
@@ -114,8 +114,8 @@ fn message_inspection(texts: &Texts, envelope: &Envelope) -> Inspection {
 
 fn loss_inspection(texts: &Texts, envelope: &Envelope, loss: Loss) -> Inspection {
     let loss = match loss {
-        Loss::ByChance => "chance",
-        Loss::AtWall => "partition",
+        Loss::Random => "chance",
+        Loss::Partition => "partition",
         Loss::ReceiverCrashed => "crash",
         Loss::Dropped => "dropped",
     };
@@ -237,7 +237,7 @@ fn waits_for_disk(server: ServerId, events: &[Event]) -> bool {
     events.iter().any(|event| {
         matches!(
             event.kind,
-            EventKind::Server(ServerEvent::Disk(id, DiskEvent::Writes { answers: true, .. }))
+            EventKind::Server(ServerEvent::Disk(id, DiskEvent::WriteStarted { blocks_reply: true, .. }))
                 if id == server
         )
     })

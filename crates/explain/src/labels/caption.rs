@@ -542,12 +542,12 @@ fn external_event_caption(texts: &Texts, event: &Event) -> Option<(ServerId, Cap
         | OperatorEvent::Cut(..)
         | OperatorEvent::Healed
         | OperatorEvent::LinkHealed(..)
-        | OperatorEvent::MembersAsked(..)
-        | OperatorEvent::LearnerAsked(..)
-        | OperatorEvent::TransferAsked(..)
-        | OperatorEvent::SnapshotAsked(_)
+        | OperatorEvent::MembersRequested(..)
+        | OperatorEvent::LearnerRequested(..)
+        | OperatorEvent::TransferRequested(..)
+        | OperatorEvent::SnapshotRequested(_)
         | OperatorEvent::Broken(_)
-        | OperatorEvent::Mended(_)
+        | OperatorEvent::Restored(_)
         | OperatorEvent::SplittingVote(..)
         | OperatorEvent::VoteSplit(_) => None,
     }

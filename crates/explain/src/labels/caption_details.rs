@@ -46,7 +46,7 @@ pub(super) fn rejection(
             texts.with(key!("caption-late-match"), &[from, ("match", index.into())])
         }
         Reason::AlreadyBackedUp(_) => texts.with(key!("caption-late-place"), &[from]),
-        Reason::LeadsItself => texts.with(key!("caption-leads-itself"), &[from]),
+        Reason::ReceiverIsLeader => texts.with(key!("caption-leads-itself"), &[from]),
         Reason::LeaderAlive(leader) => {
             texts.with(key!("caption-leader-alive"), &[from, ("leader", leader.into())])
         }
@@ -65,10 +65,10 @@ pub(super) fn rejection(
 pub(super) fn disk(texts: &Texts, disk_event: DiskEvent) -> Option<String> {
     let format = |key, it| texts.with(key, &[("what", describe(texts, it).into())]);
     Some(match disk_event {
-        DiskEvent::Writes { what: data, answers: true } => {
+        DiskEvent::WriteStarted { what: data, blocks_reply: true } => {
             format(key!("caption-writes-first"), data)
         }
-        DiskEvent::Writes { answers: false, .. } => return None,
+        DiskEvent::WriteStarted { blocks_reply: false, .. } => return None,
         DiskEvent::Wrote(data) => format(key!("caption-wrote"), data),
         DiskEvent::Failed => texts.get(key!("caption-write-failed")),
         DiskEvent::Lost(data) => format(key!("caption-lost-unwritten"), data),

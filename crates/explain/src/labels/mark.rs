@@ -10,7 +10,7 @@ use crate::errors::commands::property;
 pub fn mark(texts: &Texts, kind: MarkKind) -> String {
     match kind {
         MarkKind::Term(term) => texts.with(key!("mark-term"), &[("term", term.into())]),
-        MarkKind::Stood(server, term) => {
+        MarkKind::Campaigned(server, term) => {
             texts.with(key!("mark-campaigned"), &[("server", server.into()), ("term", term.into())])
         }
         MarkKind::Elected(server, term) => {
@@ -35,10 +35,10 @@ pub fn mark(texts: &Texts, kind: MarkKind) -> String {
         MarkKind::LinkHealed(from, to) => {
             texts.with(key!("mark-link-healed"), &[("from", from.into()), ("to", to.into())])
         }
-        MarkKind::Asked(server) => texts.with(key!("mark-asked"), &[("server", server.into())]),
+        MarkKind::Requested(server) => texts.with(key!("mark-asked"), &[("server", server.into())]),
         MarkKind::Committed(server, index) => texts
             .with(key!("mark-committed"), &[("server", server.into()), ("index", index.into())]),
-        MarkKind::Refused(server) => {
+        MarkKind::Rejected(server) => {
             texts.with(key!("mark-rejected"), &[("server", server.into())])
         }
         MarkKind::Members(server) => texts.with(key!("mark-members"), &[("server", server.into())]),

@@ -2,7 +2,7 @@
 
 use cluster::{Command, Settings};
 use raft::ServerId;
-use script::commands::{self, ButtonPlace};
+use script::commands::{self, ButtonLocation};
 use script::switches::{Switch, Unit};
 use script::{
     ActionCounts, ActionKind, ActionLimits, Honesty, Instruction, MessageOp, Selector, Setting,
@@ -17,7 +17,7 @@ pub fn sentence(texts: &Texts, command: &Instruction) -> String {
             || script_task(texts, command),
             |it| crate::errors::input::sentence(texts, &it),
         ),
-        Instruction::Notes(action, selector) => {
+        Instruction::Messages(action, selector) => {
             let key = match action {
                 MessageOp::Deliver => key!("task-deliver"),
                 MessageOp::Drop => key!("task-drop"),
@@ -82,7 +82,7 @@ fn switch_task(texts: &Texts, setting: Setting) -> Option<String> {
     let key = match (value, switch.unit()) {
         (None, _) => key!("task-switch-off"),
         (Some(_), Unit::None) => key!("task-switch-on"),
-        (Some(_), Unit::Entries | Unit::Milliseconds | Unit::Notes) => key!("task-switch-to"),
+        (Some(_), Unit::Entries | Unit::Milliseconds | Unit::Messages) => key!("task-switch-to"),
     };
     let name = texts.get(switch.keys().0);
     Some(texts.with(key, &[("setting", name.into()), ("value", value.unwrap_or(0).into())]))
@@ -103,7 +103,7 @@ fn with_servers(texts: &Texts, key: Key, servers: impl Iterator<Item = ServerId>
 #[must_use]
 pub fn hint(texts: &Texts, command: &Instruction) -> String {
     let key = match command {
-        Instruction::Notes(..) => key!("hint-message"),
+        Instruction::Messages(..) => key!("hint-message"),
         Instruction::Add(_) | Instruction::Remove(_) => key!("hint-members"),
         Instruction::Set(Setting::DiskOf(..)) => key!("hint-more"),
         Instruction::Set(_) => key!("hint-settings"),
@@ -118,14 +118,14 @@ pub fn hint(texts: &Texts, command: &Instruction) -> String {
 /// Returns the key of the hint that says where a command's button is.
 fn button_hint(action: &Command) -> Key {
     match commands::button(action).map(|(location, _)| location) {
-        Some(ButtonPlace::Sheet(_)) => key!("hint-card"),
-        Some(ButtonPlace::More(_)) => key!("hint-more"),
-        Some(ButtonPlace::Note) => key!("hint-message"),
-        Some(ButtonPlace::Split) => key!("hint-split"),
-        Some(ButtonPlace::Links) => key!("hint-cut"),
-        Some(ButtonPlace::Members) => key!("hint-members"),
-        Some(ButtonPlace::Rules) => key!("hint-rules"),
-        Some(ButtonPlace::Bar) | None => key!("hint-button"),
+        Some(ButtonLocation::Card(_)) => key!("hint-card"),
+        Some(ButtonLocation::More(_)) => key!("hint-more"),
+        Some(ButtonLocation::Message) => key!("hint-message"),
+        Some(ButtonLocation::Split) => key!("hint-split"),
+        Some(ButtonLocation::Links) => key!("hint-cut"),
+        Some(ButtonLocation::Members) => key!("hint-members"),
+        Some(ButtonLocation::Rules) => key!("hint-rules"),
+        Some(ButtonLocation::Bar) | None => key!("hint-button"),
     }
 }
 
@@ -144,7 +144,7 @@ pub fn limits(texts: &Texts, limits: &ActionLimits, done: &ActionCounts) -> Stri
         })
     };
     let actions: Vec<String> = limits.named.iter().map(remaining).collect();
-    let key = if limits.is_only { key!("limits-only") } else { key!("limits-some") };
+    let key = if limits.is_exclusive { key!("limits-only") } else { key!("limits-some") };
     texts.with(key, &[("acts", actions.join("; ").into())])
 }
 

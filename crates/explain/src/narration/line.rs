@@ -84,9 +84,9 @@ fn sentences(texts: &Texts, report: &Report) -> Vec<(Explanation, bool)> {
     let is_drop = report.outcomes.iter().any(|it| matches!(it.kind, OutcomeKind::Lost(_)));
     let intervention = report.intervention.filter(|_| !is_drop);
     all.extend(
-        intervention.and_then(|it| intervention_line(texts, &report.moment, it)).zip(Some(false)),
+        intervention.and_then(|it| intervention_line(texts, &report.step, it)).zip(Some(false)),
     );
-    all.extend(redirect_line(texts, &report.moment).zip(Some(report.consequence.is_none())));
+    all.extend(redirect_line(texts, &report.step).zip(Some(report.consequence.is_none())));
     for point in &report.turning_points {
         let says_no =
             matches!(point, TurningPoint::SteppedDown(..) | TurningPoint::CommitHeldBack(..));
@@ -98,16 +98,16 @@ fn sentences(texts: &Texts, report: &Report) -> Vec<(Explanation, bool)> {
         let has_rule = all.iter().any(|(_, says_no)| *says_no);
         if line.is_surprising {
             all.iter_mut().for_each(|(_, says_no)| *says_no = false);
-        } else if has_rule && !outcome.kind.is_refusal() && line.violated_rules.is_empty() {
+        } else if has_rule && !outcome.kind.is_rejection() && line.violated_rules.is_empty() {
             line.text = headline_only(line.text);
         }
         let says_no =
-            outcome.kind.is_refusal() || line.is_surprising || line.rule == Some(Rule::NewerTerm);
+            outcome.kind.is_rejection() || line.is_surprising || line.rule == Some(Rule::NewerTerm);
         all.push((line, says_no));
     }
     // What a disabled rule allowed is the point of the run, so nothing else may hide it.
     if all.iter().all(|(line, _)| line.violated_rules.is_empty()) {
-        let steps = report.moments.iter();
+        let steps = report.steps.iter();
         let mut lines = steps.flat_map(|it| explain_step_with_state(texts, &it.before, &it.events));
         all.extend(
             lines.find(|it| it.server.is_some() && !it.violated_rules.is_empty()).zip(Some(true)),

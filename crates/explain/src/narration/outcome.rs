@@ -1,6 +1,6 @@
 //! Chooses the sentence about an outcome from the explanations of its step.
 
-use cluster::history::Moment;
+use cluster::history::RecordedStep;
 use cluster::{ClientEvent, DiskEvent, EventKind, ReadEvent, ServerEvent};
 use diagnosis::{Milestone, Outcome, OutcomeKind};
 use raft::Rule;
@@ -14,11 +14,11 @@ use crate::protocol::{disk, rejection};
 
 /// Returns the sentence for an outcome. Its subject is plural if several servers share it.
 pub(super) fn outcome_line(texts: &Texts, outcome: &Outcome) -> Option<Explanation> {
-    let Moment { before, events, .. } = &*outcome.moment;
+    let RecordedStep { before, events, .. } = &*outcome.step;
     let lines =
         explain(Narrator { group: Some(outcome), ..Narrator::new(texts, Some(before)) }, events);
     let rules: &[Rule] = match outcome.kind {
-        OutcomeKind::Refused(reason) => &[rejection::rule(reason), Rule::StickToLeader],
+        OutcomeKind::Rejected(reason) => &[rejection::rule(reason), Rule::StickToLeader],
         OutcomeKind::Voted => &[Rule::GrantVote],
         OutcomeKind::Appended(..) => &[Rule::AppendEntries],
         OutcomeKind::LearnedCommit(..) => &[Rule::FollowCommitIndex],
@@ -41,11 +41,12 @@ pub(super) fn outcome_line(texts: &Texts, outcome: &Outcome) -> Option<Explanati
 /// Replaces the reason for one follower's append if its reply has to wait for the disk.
 fn with_disk_wait(texts: &Texts, outcome: &Outcome, line: Explanation) -> Explanation {
     let is_append = matches!(outcome.kind, OutcomeKind::Appended(..)) && outcome.steps == 1;
-    let narrator = Narrator::new(texts, Some(&outcome.moment.before));
-    let waits = outcome.moment.events.iter().any(|event| match event.kind {
-        EventKind::Server(ServerEvent::Disk(_, DiskEvent::Writes { what, answers })) => {
-            answers && disk::is_durable(&narrator, what)
-        }
+    let narrator = Narrator::new(texts, Some(&outcome.step.before));
+    let waits = outcome.step.events.iter().any(|event| match event.kind {
+        EventKind::Server(ServerEvent::Disk(
+            _,
+            DiskEvent::WriteStarted { what, blocks_reply: answers },
+        )) => answers && disk::is_durable(&narrator, what),
         _ => false,
     });
     if !(is_append && waits && line.violated_rules.is_empty()) {
@@ -56,19 +57,19 @@ fn with_disk_wait(texts: &Texts, outcome: &Outcome, line: Explanation) -> Explan
 }
 
 /// Returns the sentence about the redirect of a write or read, if the leader then accepts it.
-pub(super) fn redirect_line(texts: &Texts, moment: &Moment) -> Option<Explanation> {
+pub(super) fn redirect_line(texts: &Texts, step: &RecordedStep) -> Option<Explanation> {
     let is_request = matches!(
-        moment.events.first()?.kind,
+        step.events.first()?.kind,
         EventKind::Client(
-            ClientEvent::Asked(..)
-                | ClientEvent::AskedAgain(..)
-                | ClientEvent::Read(_, _, ReadEvent::Asked)
+            ClientEvent::Requested(..)
+                | ClientEvent::Retried(..)
+                | ClientEvent::Read(_, _, ReadEvent::Requested)
         )
     );
     if !is_request {
         return None;
     }
-    let lines = explain_step_with_state(texts, &moment.before, &moment.events);
+    let lines = explain_step_with_state(texts, &step.before, &step.events);
     let is_accepted =
         lines.iter().any(|line| matches!(line.rule, Some(Rule::ClientRequest | Rule::ReadIndex)));
     lines.into_iter().find(|line| is_accepted && line.rule == Some(Rule::RedirectClient))
@@ -77,25 +78,25 @@ pub(super) fn redirect_line(texts: &Texts, moment: &Moment) -> Option<Explanatio
 /// Returns the sentence for a step in which the user intervened.
 pub(super) fn intervention_line(
     texts: &Texts,
-    moment: &Moment,
+    step: &RecordedStep,
     kind: Milestone,
 ) -> Option<Explanation> {
-    let failed_write = moment.events.iter().find_map(|event| match event.kind {
+    let failed_write = step.events.iter().find_map(|event| match event.kind {
         EventKind::Server(ServerEvent::Disk(server, DiskEvent::Failed)) => Some(server),
         _ => None,
     });
     if let Some(server) = failed_write {
         return Some(disk::explain_event(&Narrator::new(texts, None), server, DiskEvent::Failed));
     }
-    let lines = explain_step_with_state(texts, &moment.before, &moment.events);
+    let lines = explain_step_with_state(texts, &step.before, &step.events);
     if let Some(violation) =
         lines.iter().find(|line| line.server.is_some() && !line.violated_rules.is_empty())
     {
         return Some(violation.clone());
     }
     if kind == Milestone::LeaderDown {
-        let leader = [("server", moment.before.leader()?.into())];
-        let mut events = moment.events.iter();
+        let leader = [("server", step.before.leader()?.into())];
+        let mut events = step.events.iter();
         let has_pending_write = events
             .any(|event| matches!(event.kind, EventKind::Client(ClientEvent::Unanswered(..))));
         let key = if has_pending_write {

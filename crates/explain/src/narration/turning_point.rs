@@ -1,6 +1,6 @@
 //! The sentences about turning points.
 
-use cluster::history::Moment;
+use cluster::history::RecordedStep;
 use cluster::{Cluster, EventKind, ServerEvent, Violation};
 use diagnosis::{Report, Survivor, TurningPoint, committed_term, message_of};
 use raft::{BreakableRule, Effect, EntryId, Payload, RoleKind, Rule, ServerId, ServerSet, Term};
@@ -35,7 +35,7 @@ pub(super) fn turning_point_line(
             return by(set.iter().next()?, &rules);
         }
         TurningPoint::TimedOut(set, role, term) => {
-            return Some(timeouts_line(texts, &report.moment, *set, *role, *term));
+            return Some(timeouts_line(texts, &report.step, *set, *role, *term));
         }
         TurningPoint::Elected(id, term, survivor) => {
             let line = by(*id, &[Rule::CountVotes])?;
@@ -50,15 +50,15 @@ pub(super) fn turning_point_line(
             return by(*id, &rules);
         }
         TurningPoint::Rejoined(id, leader, term) => {
-            return Some(rejoined_line(texts, &report.moment, *id, (*leader, *term)));
+            return Some(rejoined_line(texts, &report.step, *id, (*leader, *term)));
         }
         TurningPoint::SplitVote(split) => {
-            let text = split_vote_text(texts, cluster, split, message_of(&report.moment));
+            let text = split_vote_text(texts, cluster, split, message_of(&report.step));
             return Some(Explanation::new(text));
         }
         TurningPoint::Committed(id, _) => return by(*id, &[Rule::AdvanceCommitIndex]),
         TurningPoint::CommittedEverywhere(_, applied) => {
-            let last = ("server", message_of(&report.moment)?.to.into());
+            let last = ("server", message_of(&report.step)?.to.into());
             let count = ("count", cluster.nodes().len().into());
             let applied = values(applied);
             let args = vec![count, applied.arg(texts), applied.number_arg(), last];
@@ -97,11 +97,11 @@ pub(super) fn turning_point_line(
 /// Returns the sentence about a former leader that has heard from the leader of a later term.
 fn rejoined_line(
     texts: &Texts,
-    moment: &Moment,
+    step: &RecordedStep,
     id: ServerId,
     (leader, term): (ServerId, Term),
 ) -> Explanation {
-    let commit = if applied_in(moment).next().is_some() { "learned" } else { "unchanged" };
+    let commit = if applied_in(step).next().is_some() { "learned" } else { "unchanged" };
     let args = [
         ("server", id.into()),
         ("leader", leader.into()),
@@ -114,7 +114,7 @@ fn rejoined_line(
 /// Returns the sentence about several servers that start an election or a pre-vote in `term`.
 fn timeouts_line(
     texts: &Texts,
-    moment: &Moment,
+    step: &RecordedStep,
     set: ServerSet,
     role: RoleKind,
     term: Term,
@@ -123,7 +123,7 @@ fn timeouts_line(
         RoleKind::PreCandidate => (key!("narration-pre-votes"), term + 1),
         _ => (key!("narration-timeouts"), term),
     };
-    let cause = if message_of(moment).is_some() { "message" } else { "timer" };
+    let cause = if message_of(step).is_some() { "message" } else { "timer" };
     let args =
         [("servers", servers(texts, set).into()), ("term", term.into()), ("cause", cause.into())];
     Explanation::new(texts.with(key, &args))
@@ -166,21 +166,21 @@ fn step_line(texts: &Texts, report: &Report, id: ServerId, rules: &[Rule]) -> Op
             && line.rule.is_some_and(|it| rules.contains(&it))
     };
     let (mut found, mut applied) = (None, Vec::new());
-    for moment in &report.moments {
+    for step in &report.steps {
         let earlier_commits = Some((id, &applied[..]));
-        let narrator = Narrator { earlier_commits, ..Narrator::new(texts, Some(&moment.before)) };
-        if let Some(line) = explain(narrator, &moment.events).into_iter().find(is_wanted) {
+        let narrator = Narrator { earlier_commits, ..Narrator::new(texts, Some(&step.before)) };
+        if let Some(line) = explain(narrator, &step.events).into_iter().find(is_wanted) {
             found = Some(line);
-            let is_new = |id: EntryId| committed_term(&moment.before, id.index) != Some(id.term);
-            applied.extend(applied_in(moment).filter(|(id, _)| is_new(*id)));
+            let is_new = |id: EntryId| committed_term(&step.before, id.index) != Some(id.term);
+            applied.extend(applied_in(step).filter(|(id, _)| is_new(*id)));
         }
     }
     found
 }
 
-fn applied_in(moment: &Moment) -> impl Iterator<Item = (EntryId, Payload)> {
-    moment.events.iter().filter_map(|event| match &event.kind {
-        EventKind::Server(ServerEvent::Acted(_, acted)) => match acted.effect {
+fn applied_in(step: &RecordedStep) -> impl Iterator<Item = (EntryId, Payload)> {
+    step.events.iter().filter_map(|event| match &event.kind {
+        EventKind::Server(ServerEvent::Effect(_, effect)) => match effect.effect {
             Effect::Applied { id, payload } => Some((id, payload)),
             _ => None,
         },

@@ -2,7 +2,7 @@
 //! a list of the UI elements to highlight, which show the values that the server used. The other is
 //! the condition from Figure 2, with those values filled in.
 
-use cluster::history::Moment;
+use cluster::history::RecordedStep;
 use cluster::{Envelope, Node};
 use lesson::{CardPart, Target};
 use raft::{AppendEntries, EntryId, Index, Message, PreVote, Reason, RequestVote, Rule, ServerId};
@@ -27,12 +27,12 @@ pub struct Evidence {
 /// Returns the evidence for the decision that `line` describes. `line` must be one of the
 /// explanations of the simulation step `moment`.
 #[must_use]
-pub fn evidence(texts: &Texts, moment: &Moment, line: &Explanation) -> Evidence {
+pub fn evidence(texts: &Texts, step: &RecordedStep, line: &Explanation) -> Evidence {
     let Some(server) = line.server else {
         return Evidence::default();
     };
-    let narrator = Narrator::new(texts, Some(&moment.before));
-    let server_reaction = reaction::parts(&moment.events).into_iter().find_map(|part| match part {
+    let narrator = Narrator::new(texts, Some(&step.before));
+    let server_reaction = reaction::parts(&step.events).into_iter().find_map(|part| match part {
         StepPart::Reaction(reaction) if reaction.server == server => Some(reaction),
         _ => None,
     });

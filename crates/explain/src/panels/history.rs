@@ -11,7 +11,7 @@ use std::collections::{BTreeMap, BTreeSet, VecDeque};
 use std::rc::Rc;
 
 use cluster::Cluster;
-use cluster::history::{Branch, BranchId, Fork, Mark, MarkKind, Moment};
+use cluster::history::{Branch, BranchId, Fork, Mark, MarkKind, RecordedStep};
 use raft::Rule;
 use text::Texts;
 
@@ -29,7 +29,7 @@ const MAX_MARKS: usize = 20_000;
 
 /// The number of moments after the current position that we explain when the user has jumped back
 /// in time.
-const LOOKAHEAD_MOMENTS: u64 = 60;
+const LOOKAHEAD_STEPS: u64 = 60;
 
 /// The topic of an explanation, used to filter the list.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -59,8 +59,8 @@ impl HistoryTopic {
             | Rule::CountPreVotes
             | Rule::CheckQuorum
             | Rule::TimeoutNow => Some(Self::Election),
-            Rule::RefuseVote
-            | Rule::RefusePreVote
+            Rule::DenyVote
+            | Rule::DenyPreVote
             | Rule::StaleTerm
             | Rule::ConsistencyCheck
             | Rule::StickToLeader => Some(Self::Rejection),
@@ -74,8 +74,8 @@ impl HistoryTopic {
 
     fn from_mark(mark: &Mark) -> Option<Self> {
         match mark.kind {
-            MarkKind::Stood(..) | MarkKind::Elected(..) => Some(Self::Election),
-            MarkKind::Refused(_) => Some(Self::Rejection),
+            MarkKind::Campaigned(..) | MarkKind::Elected(..) => Some(Self::Election),
+            MarkKind::Rejected(_) => Some(Self::Rejection),
             MarkKind::Committed(..) => Some(Self::Commit),
             _ => None,
         }
@@ -130,7 +130,7 @@ pub struct HistoryQuery<'a> {
     /// The current position, counted in moments from the start of the run.
     pub position: u64,
     /// The most recent moments before the current position.
-    pub past: &'a VecDeque<Rc<Moment>>,
+    pub past: &'a VecDeque<Rc<RecordedStep>>,
     /// The topic to filter by, or `None` to show all topics.
     pub topic: Option<HistoryTopic>,
     /// Whether playback is slow enough for the user to read about every step. If so, the current
@@ -170,12 +170,10 @@ impl HistoryCache {
             let lines = self.explanations_at(texts, query.branch, position);
             selection.add(position, Tense::Later, &lines);
         }
-        for (moment, tense) in nearby_moments(query) {
-            let lines = self
-                .explained
-                .entry(moment.place)
-                .or_insert_with(|| explain_moment(texts, &moment));
-            selection.add(moment.place, tense, lines);
+        for (step, tense) in nearby_steps(query) {
+            let lines =
+                self.explained.entry(step.position).or_insert_with(|| explain_step(texts, &step));
+            selection.add(step.position, tense, lines);
         }
         for position in selection.marks_before(query, nearby_start(query)) {
             let lines = self.explanations_at(texts, query.branch, position);
@@ -200,8 +198,8 @@ impl HistoryCache {
         branch: &Branch,
         position: u64,
     ) -> Rc<[Explanation]> {
-        let replay = || match &branch.moments(position..position + 1)[..] {
-            [moment] => explain_moment(texts, moment),
+        let replay = || match &branch.steps(position..position + 1)[..] {
+            [step] => explain_step(texts, step),
             _ => Rc::default(),
         };
         self.explained.entry(position).or_insert_with(replay).clone()
@@ -252,7 +250,7 @@ impl HistoryCache {
         };
         let heartbeats = heartbeats_before(to) - heartbeats_before(from);
         let committed = committed_between(branch, from, to);
-        let has_mark = branch.marks_before(to + 1).next_back().is_some_and(|it| it.place > from);
+        let has_mark = branch.marks_before(to + 1).next_back().is_some_and(|it| it.position > from);
         let is_quiet =
             !has_mark && !omitted.iter().any(|position| (from + 1..=to).contains(position));
         (heartbeats > 0).then_some(HistoryItem::Folded { heartbeats, committed, is_quiet })
@@ -269,44 +267,44 @@ fn mark_latest(entries: &mut [HistoryEntry]) {
     }
 }
 
-fn explain_moment(texts: &Texts, moment: &Moment) -> Rc<[Explanation]> {
-    explain_step_with_state(texts, &moment.before, &moment.events).into()
+fn explain_step(texts: &Texts, step: &RecordedStep) -> Rc<[Explanation]> {
+    explain_step_with_state(texts, &step.before, &step.events).into()
 }
 
 /// Returns the moments around the current position, newest first. All of them are explained,
 /// whether or not they have a mark.
-fn nearby_moments(query: &HistoryQuery<'_>) -> Vec<(Rc<Moment>, Tense)> {
+fn nearby_steps(query: &HistoryQuery<'_>) -> Vec<(Rc<RecordedStep>, Tense)> {
     let later = if query.with_later {
-        query.branch.moments(query.position..query.position + LOOKAHEAD_MOMENTS)
+        query.branch.steps(query.position..query.position + LOOKAHEAD_STEPS)
     } else {
         Vec::new()
     };
-    let later = later.into_iter().rev().map(|moment| (moment, Tense::Later));
+    let later = later.into_iter().rev().map(|step| (step, Tense::Later));
     let tenses = [Tense::Now].into_iter().chain(std::iter::repeat(Tense::Earlier));
     later.chain(query.past.iter().rev().cloned().zip(tenses)).collect()
 }
 
-/// Looks past the end of the range that [`nearby_moments`] covers, and returns the positions of the
+/// Looks past the end of the range that [`nearby_steps`] covers, and returns the positions of the
 /// next few moments that have a mark. The newest comes first.
 fn later_marked_positions(query: &HistoryQuery<'_>) -> Vec<u64> {
     if !query.with_later {
         return Vec::new();
     }
-    let marks = query.branch.marks_after(query.position + LOOKAHEAD_MOMENTS).take(MAX_MARKS);
+    let marks = query.branch.marks_after(query.position + LOOKAHEAD_STEPS).take(MAX_MARKS);
     let topic = |mark: &&Mark| match (query.topic, HistoryTopic::from_mark(mark)) {
         (wanted, Some(topic)) => wanted.is_none_or(|wanted| wanted == topic),
         (_, None) => false,
     };
     let mut positions: Vec<u64> =
-        marks.filter(topic).map(|mark| mark.place - 1).take(MIN_PER_TOPIC).collect();
+        marks.filter(topic).map(|mark| mark.position - 1).take(MIN_PER_TOPIC).collect();
     positions.dedup();
     positions.reverse();
     positions
 }
 
-/// Returns the position at which the range covered by [`nearby_moments`] starts.
+/// Returns the position at which the range covered by [`nearby_steps`] starts.
 fn nearby_start(query: &HistoryQuery<'_>) -> u64 {
-    query.past.front().map_or(query.position, |moment| moment.place)
+    query.past.front().map_or(query.position, |step| step.position)
 }
 
 /// Returns the number of entries committed between two positions.
@@ -316,7 +314,7 @@ fn committed_between(branch: &Branch, from: u64, to: u64) -> u64 {
         _ => None,
     };
     let before = |position: u64| branch.marks_before(position + 1).rev().take(MAX_MARKS);
-    let latest = before(to).take_while(|mark| mark.place > from).find_map(index);
+    let latest = before(to).take_while(|mark| mark.position > from).find_map(index);
     latest.map_or(0, |latest| latest.saturating_sub(before(from).find_map(index).unwrap_or(0)))
 }
 
@@ -382,8 +380,8 @@ impl Selection {
             }
             missing[topic as usize] -= 1;
             // A moment can have several marks.
-            if positions.last() != Some(&(mark.place - 1)) {
-                positions.push(mark.place - 1);
+            if positions.last() != Some(&(mark.position - 1)) {
+                positions.push(mark.position - 1);
             }
             if missing == [0; HistoryTopic::ALL.len()] {
                 break;

@@ -77,11 +77,13 @@ pub fn received(
 
 fn outcome(events: &[Event], server: ServerId) -> MessageOutcome {
     let mut outcomes = events.iter().rev().filter_map(|event| match &event.kind {
-        EventKind::Server(ServerEvent::Acted(id, acted)) if *id == server => match acted.effect {
-            Effect::Refused { .. } => Some(MessageOutcome::Rejected),
-            Effect::Ignored { .. } => Some(MessageOutcome::Ignored),
-            _ => None,
-        },
+        EventKind::Server(ServerEvent::Effect(id, effect)) if *id == server => {
+            match effect.effect {
+                Effect::Rejected { .. } => Some(MessageOutcome::Rejected),
+                Effect::Ignored { .. } => Some(MessageOutcome::Ignored),
+                _ => None,
+            }
+        }
         _ => None,
     });
     outcomes.next().unwrap_or(MessageOutcome::Accepted)

@@ -1,10 +1,10 @@
-//! Builds the list of client requests, one simulation step (a [`Moment`]) at a time. The simulator
+//! Builds the list of client requests, one simulation step (a [`RecordedStep`]) at a time. The simulator
 //! knows which requests are pending and where, and a request's last step gives its outcome.
 
 use std::collections::VecDeque;
 use std::rc::Rc;
 
-use cluster::history::{Branch, Moment};
+use cluster::history::{Branch, RecordedStep};
 use cluster::{ClientEvent, Cluster, EventKind, PendingRequest, ReadEvent, RequestId, ServerEvent};
 use raft::{Effect, EntryId, Index, Micros, ServerId, Value};
 use text::{Texts, key};
@@ -100,17 +100,17 @@ impl Request {
 
     /// Sets the outcome of a request whose client stopped waiting in `moment`. `was_sent` says
     /// whether that step sent the request.
-    fn finish(&mut self, moment: &Moment, was_sent: bool) {
-        let request = moment.before.clients().request(self.id);
+    fn finish(&mut self, step: &RecordedStep, was_sent: bool) {
+        let request = step.before.clients().request(self.id);
         let entries: Vec<EntryId> = request.into_iter().flat_map(PendingRequest::entries).collect();
         // Several writes can have the same value, so an answer counts only after the write's entry.
         let mut is_answer_due = was_sent;
         self.state = RequestState::Unanswered;
-        for event in moment.events.iter() {
+        for event in step.events.iter() {
             match &event.kind {
-                EventKind::Server(ServerEvent::Acted(_, acted)) => {
+                EventKind::Server(ServerEvent::Effect(_, effect)) => {
                     if let Effect::Applied { id, .. } | Effect::SkippedDuplicate { id, .. } =
-                        acted.effect
+                        effect.effect
                     {
                         is_answer_due |= entries.contains(&id);
                     }
@@ -121,7 +121,7 @@ impl Request {
                     (self.server, self.state) = (*server, RequestState::Committed);
                     return;
                 }
-                EventKind::Client(ClientEvent::SentOn(..) | ClientEvent::NoLeaderKnown(..))
+                EventKind::Client(ClientEvent::Redirected(..) | ClientEvent::NoLeaderKnown(..))
                     if was_sent =>
                 {
                     // If an earlier attempt was appended, that is the one that got no reply.
@@ -134,13 +134,15 @@ impl Request {
                     (self.server, self.state) = (*server, RequestState::Unanswered);
                 }
                 EventKind::Client(ClientEvent::Read(id, server, read)) if *id == self.id.0 => {
-                    let result = |text| Values::of_read(moment, *server, text);
+                    let result = |text| Values::of_read(step, *server, text);
                     self.server = *server;
                     self.state = match read {
                         ReadEvent::Answered(text) => RequestState::Returned(result(text)),
                         ReadEvent::Stale(text) => RequestState::Stale(result(text)),
-                        ReadEvent::SentOn(_) | ReadEvent::NoLeaderKnown => RequestState::Rejected,
-                        ReadEvent::Asked | ReadEvent::Unanswered => RequestState::Unanswered,
+                        ReadEvent::Redirected(_) | ReadEvent::NoLeaderKnown => {
+                            RequestState::Rejected
+                        }
+                        ReadEvent::Requested | ReadEvent::Unanswered => RequestState::Unanswered,
                     };
                 }
                 _ => {}
@@ -155,7 +157,7 @@ pub struct RequestLog {
     /// The requests, oldest first.
     requests: Vec<Request>,
     /// The last moment that was recorded.
-    last_seen: Option<Rc<Moment>>,
+    last_seen: Option<Rc<RecordedStep>>,
 }
 
 impl RequestLog {
@@ -169,16 +171,22 @@ impl RequestLog {
     /// Brings the list up to date. `past` holds the recent moments of `branch`, which led to
     /// `cluster`. After a jump in the timeline, this rebuilds the list by replaying a limited
     /// number of moments, so very old requests may be missing.
-    pub fn update(&mut self, branch: &Branch, past: &VecDeque<Rc<Moment>>, cluster: &Cluster) {
+    pub fn update(
+        &mut self,
+        branch: &Branch,
+        past: &VecDeque<Rc<RecordedStep>>,
+        cluster: &Cluster,
+    ) {
         let last_seen = self.last_seen.as_ref().and_then(|last_seen| {
-            past.iter().rposition(|it| it.place == last_seen.place && it.events == last_seen.events)
+            past.iter()
+                .rposition(|it| it.position == last_seen.position && it.events == last_seen.events)
         });
         if last_seen.is_none() {
             self.requests.clear();
-            let end = past.front().map_or(0, |moment| moment.place);
+            let end = past.front().map_or(0, |step| step.position);
             for from in (end.saturating_sub(MAX_REPLAYED)..end).step_by(REPLAY_BATCH as usize) {
-                let (moments, after) = branch.replay(from..end.min(from + REPLAY_BATCH), |_| None);
-                self.record_all(moments.iter(), &after);
+                let (steps, after) = branch.replay(from..end.min(from + REPLAY_BATCH), |_| None);
+                self.record_all(steps.iter(), &after);
             }
         }
         self.record_all(past.iter().skip(last_seen.map_or(0, |nth| nth + 1)), cluster);
@@ -186,16 +194,16 @@ impl RequestLog {
     }
 
     /// Records consecutive moments, which led to `end`.
-    fn record_all<'a>(&mut self, moments: impl Iterator<Item = &'a Rc<Moment>>, end: &Cluster) {
-        let mut moments = moments.peekable();
-        while let Some(moment) = moments.next() {
-            self.record(moment, moments.peek().map_or(end, |next| &next.before));
+    fn record_all<'a>(&mut self, steps: impl Iterator<Item = &'a Rc<RecordedStep>>, end: &Cluster) {
+        let mut steps = steps.peekable();
+        while let Some(step) = steps.next() {
+            self.record(step, steps.peek().map_or(end, |next| &next.before));
         }
     }
 
     /// Records the run's next moment, which led to `after`.
-    pub fn record(&mut self, moment: &Moment, after: &Cluster) {
-        let sent = self.record_submission(moment);
+    pub fn record(&mut self, step: &RecordedStep, after: &Cluster) {
+        let sent = self.record_submission(step);
         for request in self.requests.iter_mut().filter(|request| request.is_pending()) {
             match after.clients().request(request.id).map(PendingRequest::holder) {
                 Some(Some((server, entry))) => {
@@ -203,7 +211,7 @@ impl RequestLog {
                     request.state = RequestState::Pending(entry.map(|entry| entry.index));
                 }
                 Some(None) => request.state = RequestState::AwaitsRetry,
-                None => request.finish(moment, sent == Some(request.id)),
+                None => request.finish(step, sent == Some(request.id)),
             }
         }
         let finished = self.requests.iter().filter(|it| !it.is_pending()).count();
@@ -217,23 +225,23 @@ impl RequestLog {
 
     /// If a client sent a request in this step, lists it with the last server that it reached, and
     /// returns its ID.
-    fn record_submission(&mut self, moment: &Moment) -> Option<RequestId> {
-        let mut attempts = moment.events.iter().filter_map(|event| match &event.kind {
+    fn record_submission(&mut self, step: &RecordedStep) -> Option<RequestId> {
+        let mut attempts = step.events.iter().filter_map(|event| match &event.kind {
             EventKind::Client(
-                client @ (ClientEvent::Asked(server, value)
-                | ClientEvent::AskedAgain(server, _, value)),
+                client @ (ClientEvent::Requested(server, value)
+                | ClientEvent::Retried(server, _, value)),
             ) => Some((client, *server, Some(*value))),
-            EventKind::Client(client @ ClientEvent::Read(_, server, ReadEvent::Asked)) => {
+            EventKind::Client(client @ ClientEvent::Read(_, server, ReadEvent::Requested)) => {
                 Some((client, *server, None))
             }
             _ => None,
         });
         let (first, server, value) = attempts.next()?;
-        let id = moment.before.clients().sent_by(first)?;
+        let id = step.before.clients().sent_by(first)?;
         let server = attempts.next_back().map_or(server, |(_, server, _)| server);
-        let appended_by = moment.events.iter().find_map(|event| match &event.kind {
-            EventKind::Server(ServerEvent::Acted(leader, acted)) => {
-                matches!(acted.effect, Effect::Appended { .. }).then_some(*leader)
+        let appended_by = step.events.iter().find_map(|event| match &event.kind {
+            EventKind::Server(ServerEvent::Effect(leader, effect)) => {
+                matches!(effect.effect, Effect::Appended { .. }).then_some(*leader)
             }
             _ => None,
         });
@@ -243,7 +251,7 @@ impl RequestLog {
                 request.appended_by = appended_by.or(request.appended_by);
             }
             None => {
-                let (at, state) = (moment.events[0].at, RequestState::Pending(None));
+                let (at, state) = (step.events[0].at, RequestState::Pending(None));
                 self.requests.push(Request { at, server, value, state, id, appended_by });
             }
         }

@@ -208,7 +208,7 @@ impl VariableCollector<'_> {
 
     fn candidate(&mut self, candidate: &Candidate) {
         self.add(key!("fact-votes"), self.servers(candidate.votes));
-        self.add(key!("fact-rejections"), self.servers(candidate.refusals));
+        self.add(key!("fact-rejections"), self.servers(candidate.rejections));
         self.add_timer(candidate.election_timer);
         if let Some(at) = candidate.retry_at {
             self.add_time(key!("fact-retry"), at);
@@ -238,8 +238,8 @@ impl VariableCollector<'_> {
             self.add(key!("fact-transfer"), transfer.target.to_string());
         }
         if let Some(watch) = leader.quorum_watch {
-            let since = watch.looks_at.saturating_sub(server.config().election_timeout_max_us);
-            let answered = watch.answered_after(since).with(server.id());
+            let since = watch.check_at.saturating_sub(server.config().election_timeout_max_us);
+            let answered = watch.replied_after(since).with(server.id());
             self.add(key!("fact-quorum"), self.servers(answered));
         }
         if !leader.reads.is_empty() {

@@ -70,15 +70,15 @@ fn explain_write(narrator: &Narrator<'_>, server: ServerId, disk_event: DiskEven
         )
     };
     let (text, is_notable) = match disk_event {
-        DiskEvent::Writes { what: data, .. } | DiskEvent::Wrote(data)
+        DiskEvent::WriteStarted { what: data, .. } | DiskEvent::Wrote(data)
             if !is_durable(narrator, data) =>
         {
             (format(key!("event-disk-not-durable"), data), false)
         }
-        DiskEvent::Writes { what: data, answers: true } => {
+        DiskEvent::WriteStarted { what: data, blocks_reply: true } => {
             (format(key!("event-disk-writes-first"), data), true)
         }
-        DiskEvent::Writes { what: data, answers: false } => {
+        DiskEvent::WriteStarted { what: data, blocks_reply: false } => {
             (format(key!("event-disk-writes"), data), false)
         }
         DiskEvent::Wrote(data) => (format(key!("event-disk-wrote"), data), false),

@@ -267,7 +267,7 @@ pub(crate) fn request_vote_reply(
 
 /// Explains that a candidate was denied a vote or a pre-vote, with the voter's reason.
 fn denial(narrator: &Narrator<'_>, reply: &Envelope, rule: Rule) -> Explanation {
-    let (why, other) = match reply.reason.as_deref() {
+    let (reason, other) = match reply.reason.as_deref() {
         Some(Reason::LogBehind { .. }) => ("behind", reply.from),
         Some(&Reason::AlreadyVoted(other)) if other == reply.from => ("rival", other),
         Some(&Reason::AlreadyVoted(other)) => ("voted", other),
@@ -280,7 +280,7 @@ fn denial(narrator: &Narrator<'_>, reply: &Envelope, rule: Rule) -> Explanation 
         ("server", reply.to.into()),
         ("voter", reply.from.into()),
         ("kind", if rule == Rule::CountVotes { "vote" } else { "promise" }.into()),
-        ("why", why.into()),
+        ("why", reason.into()),
         ("other", other.into()),
     ];
     let mut text = narrator.for_senders("voter", key!("event-denied"), &args);

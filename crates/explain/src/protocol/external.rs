@@ -46,7 +46,7 @@ fn network(narrator: &Narrator<'_>, event: &NetworkEvent) -> Option<Explanation>
             Explanation::new(texts.with(key!("event-forged"), &message_args(envelope))).notable(),
         ),
         NetworkEvent::Duplicated(envelope, _) => duplicated(narrator, *envelope),
-        NetworkEvent::Delivered(_) | NetworkEvent::NoRoom(_) => None,
+        NetworkEvent::Delivered(_) | NetworkEvent::Overflow(_) => None,
     }
 }
 
@@ -90,7 +90,9 @@ fn operator(narrator: &Narrator<'_>, event: &OperatorEvent, step: &[Event]) -> O
             Some(Explanation::new(texts.with(key!("event-link-healed"), &args)).notable())
         }
         OperatorEvent::Broken(rule) => Some(rule_toggled(narrator, *rule, key!("event-broken"))),
-        OperatorEvent::Mended(rule) => Some(rule_toggled(narrator, *rule, key!("event-restored"))),
+        OperatorEvent::Restored(rule) => {
+            Some(rule_toggled(narrator, *rule, key!("event-restored")))
+        }
         OperatorEvent::SplittingVote(term, candidates) => {
             Some(forced_split_vote(narrator, *term, *candidates))
         }
@@ -116,10 +118,10 @@ fn operator(narrator: &Narrator<'_>, event: &OperatorEvent, step: &[Event]) -> O
         }
         OperatorEvent::Booted(_)
         | OperatorEvent::Joined(_)
-        | OperatorEvent::MembersAsked(..)
-        | OperatorEvent::LearnerAsked(..)
-        | OperatorEvent::TransferAsked(..)
-        | OperatorEvent::SnapshotAsked(_) => None,
+        | OperatorEvent::MembersRequested(..)
+        | OperatorEvent::LearnerRequested(..)
+        | OperatorEvent::TransferRequested(..)
+        | OperatorEvent::SnapshotRequested(_) => None,
     }
 }
 
@@ -152,8 +154,8 @@ fn client(narrator: &Narrator<'_>, event: &ClientEvent) -> Option<Explanation> {
 
 fn lost(narrator: &Narrator<'_>, envelope: &Envelope, loss: Loss) -> Explanation {
     let key = match loss {
-        Loss::ByChance => key!("event-lost-by-chance"),
-        Loss::AtWall => key!("event-lost-at-partition"),
+        Loss::Random => key!("event-lost-by-chance"),
+        Loss::Partition => key!("event-lost-at-partition"),
         Loss::ReceiverCrashed => key!("event-lost-receiver-crashed"),
         Loss::Dropped => key!("event-lost-dropped"),
     };
@@ -257,7 +259,7 @@ fn switch_sentence(narrator: &Narrator<'_>, before: &Settings, now: &Settings) -
         (Some(_), Unit::None) => key!("event-switched-on"),
         (Some(_), Unit::Entries) => key!("event-set-entries"),
         (Some(_), Unit::Milliseconds) => key!("event-set-ms"),
-        (Some(_), Unit::Notes) => key!("event-set-messages"),
+        (Some(_), Unit::Messages) => key!("event-set-messages"),
     };
     Some(narrator.texts.with(key, &args))
 }
@@ -366,7 +368,7 @@ fn forced_split_vote(narrator: &Narrator<'_>, term: Term, candidates: ServerSet)
     after.take_if(|cluster| cluster.apply(&Command::SplitVote, &mut Vec::new()).is_err());
     let held = after.as_ref().map(held_voters).unwrap_or_default();
     let plan = after.as_ref().and_then(Cluster::split_vote);
-    let is_ordered = plan.is_some_and(|plan| plan.first_caller.iter().any(Option::is_some));
+    let is_ordered = plan.is_some_and(|plan| plan.first_candidate.iter().any(Option::is_some));
     let delays = match narrator.before {
         _ if !held.is_empty() => "held",
         Some(before) if is_ordered && may_elect_despite_a_tie(before) => "winnable",

@@ -16,7 +16,7 @@ pub(crate) fn section(reason: Reason) -> &'static str {
         | Reason::StaleRequest
         | Reason::NotCandidate
         | Reason::NotLeader => "§5.1",
-        Reason::AlreadyVoted(_) | Reason::LeadsItself => "§5.2",
+        Reason::AlreadyVoted(_) | Reason::ReceiverIsLeader => "§5.2",
         Reason::LogBehind { .. } => "§5.4.1",
         Reason::PrevEntryMissing { .. }
         | Reason::PrevEntryConflicts { .. }
@@ -39,7 +39,7 @@ pub(crate) fn is_own_rule(envelope: &Envelope, reason: Reason) -> bool {
 pub(crate) fn rule(reason: Reason) -> Rule {
     match reason {
         Reason::StaleTerm { .. } => Rule::StaleTerm,
-        Reason::AlreadyVoted(_) | Reason::LogBehind { .. } => Rule::RefuseVote,
+        Reason::AlreadyVoted(_) | Reason::LogBehind { .. } => Rule::DenyVote,
         Reason::PrevEntryMissing { .. } | Reason::PrevEntryConflicts { .. } => {
             Rule::ConsistencyCheck
         }
@@ -51,8 +51,8 @@ pub(crate) fn rule(reason: Reason) -> Rule {
         | Reason::OtherSnapshot(_)
         | Reason::NoSuchRead(_)
         | Reason::StaleRequest
-        | Reason::LeadsItself => Rule::LateReply,
-        Reason::LeaderAlive(_) => Rule::RefusePreVote,
+        | Reason::ReceiverIsLeader => Rule::LateReply,
+        Reason::LeaderAlive(_) => Rule::DenyPreVote,
         Reason::LeaseMayHold => Rule::StickToLeader,
         Reason::ChunkMissing { .. } => Rule::InstallSnapshot,
     }
@@ -106,10 +106,10 @@ pub(crate) fn sentence(
         }
         // With all rules enabled, a term has at most one leader, so a message from a second leader
         // must be forged.
-        Reason::LeadsItself if narrator.all_rules_enabled() => {
+        Reason::ReceiverIsLeader if narrator.all_rules_enabled() => {
             format(key!("event-leads-itself"), &[])
         }
-        Reason::LeadsItself => format(key!("event-leads-too"), &[]),
+        Reason::ReceiverIsLeader => format(key!("event-leads-too"), &[]),
         Reason::LeaderAlive(leader) => return leader_alive(narrator, server, envelope, leader),
         Reason::StaleRequest => format(key!("event-stale-request"), &[]),
         Reason::LeaseMayHold => format(key!("event-lease-may-hold"), &[]),
@@ -184,7 +184,7 @@ fn leader_alive(
         ("kind", kind(&envelope.message).into()),
     ];
     let (rule, key) = if is_pre_vote {
-        (Rule::RefusePreVote, key!("event-rejects-leader-alive"))
+        (Rule::DenyPreVote, key!("event-rejects-leader-alive"))
     } else {
         (Rule::StickToLeader, key!("event-sticks-to-leader"))
     };
@@ -222,6 +222,6 @@ pub(crate) fn detail(texts: &Texts, reason: Reason) -> Option<String> {
         | Reason::StaleRequest
         | Reason::OtherSnapshot(_)
         | Reason::NoSuchRead(_)
-        | Reason::LeadsItself => None,
+        | Reason::ReceiverIsLeader => None,
     }
 }

@@ -33,7 +33,8 @@ pub(crate) fn heartbeat(narrator: &Narrator<'_>, reaction: &Reaction<'_>) -> Exp
     let mut arriving = reaction.effects.sent.iter().filter_map(|envelope| {
         let Message::AppendEntries(request) = &envelope.message else { return None };
         let follower = narrator.node(envelope.to)?.server()?;
-        (envelope.fate != Fate::LostAtWall).then_some((request, follower.volatile().commit_index))
+        (envelope.fate != Fate::LostToPartition)
+            .then_some((request, follower.volatile().commit_index))
     });
     let brings_entries = arriving.clone().any(|(request, _)| !request.entries.is_empty());
     let new_commit = arriving.find(|(request, known)| !brings_entries && *known < request.commit);
@@ -302,7 +303,7 @@ pub(crate) fn append_entries_reply(
 fn was_pipelined(narrator: &Narrator<'_>, envelope: &Envelope) -> bool {
     let leader = narrator.node(envelope.to).and_then(Node::server);
     let leader = leader.and_then(|server| server.role().as_leader());
-    leader.is_some_and(|leader| leader.under_way.iter().any(|it| it.follower == envelope.from))
+    leader.is_some_and(|leader| leader.inflights.iter().any(|it| it.follower == envelope.from))
 }
 
 /// Returns the hint from an AppendEntries rejection, if there is one. The hint lets the leader move

@@ -3,7 +3,7 @@
 use expect_test::{Expect, expect};
 use text::Texts;
 
-use super::support::{assert_lines, marked_moments, where_s1_leads};
+use super::support::{assert_lines, marked_steps, where_s1_leads};
 
 /// Checks the evidence for each notable explanation of a script's marked lines: the highlighted
 /// elements in brackets, followed by the condition if there is one.
@@ -11,10 +11,10 @@ use super::support::{assert_lines, marked_moments, where_s1_leads};
 fn assert_conditions(script: &str, expected: Expect) {
     let texts = Texts::english();
     let mut found = Vec::new();
-    for moment in marked_moments(script) {
-        let lines = explain::explain_step_with_state(&texts, &moment.before, &moment.events);
+    for step in marked_steps(script) {
+        let lines = explain::explain_step_with_state(&texts, &step.before, &step.events);
         for line in lines.iter().filter(|line| line.is_notable) {
-            let evidence = explain::evidence(&texts, &moment, line);
+            let evidence = explain::evidence(&texts, &step, line);
             let targets: Vec<String> = evidence.deciding.iter().map(ToString::to_string).collect();
             let condition = evidence.condition.unwrap_or_default();
             found.push(format!("[{}] {condition}", targets.join(" ")).trim_end().to_owned());

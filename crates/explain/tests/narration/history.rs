@@ -111,12 +111,12 @@ fn heartbeats_between_explanations_collapse_into_a_count() {
     else {
         panic!("{lines:#?}");
     };
-    let between = state.history().branch().moments(below.position..above.position - 1);
+    let between = state.history().branch().steps(below.position..above.position - 1);
     let is_heartbeat = |event: &&cluster::Event| {
         matches!(event.kind, EventKind::Server(ServerEvent::TimedOut(_, Timer::Heartbeat)))
     };
     let heartbeats =
-        between.iter().flat_map(|moment| moment.events.iter()).filter(is_heartbeat).count();
+        between.iter().flat_map(|step| step.events.iter()).filter(is_heartbeat).count();
     assert!(heartbeats > 20, "{heartbeats}");
     let expected =
         HistoryItem::Folded { heartbeats: heartbeats as u64, committed: 0, is_quiet: true };
@@ -151,7 +151,7 @@ fn later_events_can_be_shown_while_viewing_the_past() {
     let state = run(state, 400_000, |_| {}).after(ClockAction::PlayPause);
     let is_won = |mark: &&Mark| matches!(mark.kind, MarkKind::Elected(..));
     let won = state.history().branch().marks().rfind(is_won);
-    let position = won.expect("a leader was elected").place;
+    let position = won.expect("a leader was elected").position;
     let before_win = state.after(TravelAction::Seek(position - 2));
     let lines = lines_with(&mut HistoryCache::default(), &before_win, None, true);
     let tense_of = |wanted: fn(&HistoryEntry) -> bool| {

@@ -4,11 +4,11 @@ use expect_test::{Expect, expect};
 use explain::{Condition, Field, Inspection, Verdict, inspect_message, inspect_step};
 use text::Texts;
 
-use super::support::{assert_lines, explanations, marked_moments, where_s1_leads};
+use super::support::{assert_lines, explanations, marked_steps, where_s1_leads};
 
 fn inspections(script: &str) -> Vec<Inspection> {
     let texts = Texts::english();
-    marked_moments(script).iter().map(|it| inspect_step(&texts, &it.before, &it.events)).collect()
+    marked_steps(script).iter().map(|it| inspect_step(&texts, &it.before, &it.events)).collect()
 }
 
 fn describe(inspection: &Inspection) -> Vec<String> {
@@ -181,9 +181,9 @@ fn a_message_that_crosses_a_partition_is_explained() {
 
 #[test]
 fn a_message_in_flight_has_fields_but_no_checks() {
-    let moment = marked_moments("cluster 3\nhold\ntimeout S1\ndeliver S1->S2!").remove(0);
+    let step = marked_steps("cluster 3\nhold\ntimeout S1\ndeliver S1->S2!").remove(0);
     let inspection =
-        inspect_message(&Texts::english(), &moment.before, &moment.before.network().envelopes()[0]);
+        inspect_message(&Texts::english(), &step.before, &step.before.network().envelopes()[0]);
     assert_lines(
         describe(&inspection),
         expect![[r#"

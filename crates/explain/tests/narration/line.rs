@@ -9,7 +9,7 @@ use explain::{Narration, narrate_state, narrate_step};
 use raft::Rule;
 use text::{Locale, Texts};
 
-use super::support::{assert_lines, explanations, marked_moments, where_s1_leads};
+use super::support::{assert_lines, explanations, marked_steps, where_s1_leads};
 
 /// Calls `narrate` for each marked line, with its index among the marked lines and the cluster just
 /// after it.
@@ -18,13 +18,13 @@ fn narrations(script: &str, narrate: impl Fn(usize, &Rc<Cluster>) -> Narration) 
     let marked = (0..lines.len()).filter(|&nth| lines[nth].ends_with('!'));
     let after = |nth: usize| {
         let script = format!("{}\nhold!", lines[..=nth].join("\n"));
-        marked_moments(&script).pop().expect("the last line is marked").before
+        marked_steps(&script).pop().expect("the last line is marked").before
     };
     marked.enumerate().map(|(count, nth)| narrate(count, &after(nth))).collect()
 }
 
 fn steps(script: &str) -> Vec<Narration> {
-    let (texts, moments) = (Texts::english(), marked_moments(script));
+    let (texts, moments) = (Texts::english(), marked_steps(script));
     narrations(script, |nth, after| {
         narrate_step(&texts, &Report::new(&Rc::new(moments[nth].clone()), after))
     })
@@ -295,7 +295,7 @@ fn a_cut_off_leader_is_explained_by_its_newest_request() {
 #[test]
 fn a_line_takes_about_as_long_to_read_in_every_language() {
     let script = "cluster 3\nhold\ntimeout S1!\nsettle\nrequest \"a\"!\ncrash S1!\nrestart S1!";
-    let moments = marked_moments(script);
+    let moments = marked_steps(script);
     for locale in Locale::all() {
         let texts = Texts::from_ftl(locale.code(), locale.catalog()).expect("the catalog is valid");
         let lines = narrations(script, |nth, after| {

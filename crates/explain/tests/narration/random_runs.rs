@@ -60,14 +60,14 @@ fn check_lines(lines: &[Explanation], events: &[Event]) {
             event.kind,
             EventKind::Network(NetworkEvent::Delivered(_))
                 | EventKind::Server(ServerEvent::TimedOut(..))
-                | EventKind::Client(ClientEvent::Asked(..))
-                | EventKind::Client(ClientEvent::AskedAgain(..))
-                | EventKind::Client(ClientEvent::Read(_, _, ReadEvent::Asked))
+                | EventKind::Client(ClientEvent::Requested(..))
+                | EventKind::Client(ClientEvent::Retried(..))
+                | EventKind::Client(ClientEvent::Read(_, _, ReadEvent::Requested))
                 | EventKind::Operator(
-                    OperatorEvent::MembersAsked(..) | OperatorEvent::LearnerAsked(..)
+                    OperatorEvent::MembersRequested(..) | OperatorEvent::LearnerRequested(..)
                 )
-                | EventKind::Operator(OperatorEvent::TransferAsked(..))
-                | EventKind::Operator(OperatorEvent::SnapshotAsked(_))
+                | EventKind::Operator(OperatorEvent::TransferRequested(..))
+                | EventKind::Operator(OperatorEvent::SnapshotRequested(_))
         )
     });
     let reactions = causes.count();
@@ -92,20 +92,20 @@ fn is_part_of_reaction(kind: &EventKind) -> bool {
         kind,
         EventKind::Network(NetworkEvent::Delivered(_))
             | EventKind::Server(ServerEvent::TimedOut(..))
-            | EventKind::Client(ClientEvent::Asked(..))
-            | EventKind::Server(ServerEvent::Acted(..))
+            | EventKind::Client(ClientEvent::Requested(..))
+            | EventKind::Server(ServerEvent::Effect(..))
             | EventKind::Network(NetworkEvent::Sent(_))
-            | EventKind::Network(NetworkEvent::NoRoom(_))
-            | EventKind::Client(ClientEvent::SentOn(..))
+            | EventKind::Network(NetworkEvent::Overflow(_))
+            | EventKind::Client(ClientEvent::Redirected(..))
             | EventKind::Client(ClientEvent::NoLeaderKnown(..))
             | EventKind::Client(ClientEvent::Answered(..))
-            | EventKind::Client(ClientEvent::AskedAgain(..))
+            | EventKind::Client(ClientEvent::Retried(..))
             | EventKind::Client(ClientEvent::Read(..))
             | EventKind::Operator(
-                OperatorEvent::MembersAsked(..) | OperatorEvent::LearnerAsked(..)
+                OperatorEvent::MembersRequested(..) | OperatorEvent::LearnerRequested(..)
             )
-            | EventKind::Operator(OperatorEvent::TransferAsked(..))
-            | EventKind::Operator(OperatorEvent::SnapshotAsked(_))
+            | EventKind::Operator(OperatorEvent::TransferRequested(..))
+            | EventKind::Operator(OperatorEvent::SnapshotRequested(_))
             | EventKind::Operator(OperatorEvent::Joined(_))
     )
 }
@@ -144,7 +144,7 @@ fn extra_command(nth: usize, cluster: &Cluster) -> Option<Command> {
     match nth % 9 {
         0 => Some(Command::Read(None)),
         2 => Some(Command::Read(server(nth))),
-        3 => Some(Command::ReadHere(server(nth)?)),
+        3 => Some(Command::FollowerRead(server(nth)?)),
         4 => Some(Command::TakeSnapshot(server(nth)?)),
         5 => Some(Command::Transfer(cluster.leader()?, server(nth)?)),
         7 => {

@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 use std::rc::Rc;
 
-use cluster::history::Moment;
+use cluster::history::RecordedStep;
 use cluster::{Cluster, Command, Envelope, Event, EventKind, NetworkEvent, ServerEvent};
 use diagnosis::Report;
 use explain::{Check, Condition, Inspection, RequestLog, Verdict};
@@ -26,7 +26,7 @@ struct Coverage {
 
 fn effects(events: &[Event]) -> impl Iterator<Item = (Rule, &Effect)> {
     events.iter().filter_map(|event| match &event.kind {
-        EventKind::Server(ServerEvent::Acted(_, acted)) => Some((acted.rule, &acted.effect)),
+        EventKind::Server(ServerEvent::Effect(_, effect)) => Some((effect.rule, &effect.effect)),
         _ => None,
     })
 }
@@ -55,26 +55,26 @@ fn figure_2(condition: Condition, envelope: &Envelope, state: &Persistent) -> Op
 }
 
 /// Checks a delivery's inspection against the engine's outcome and against Figure 2.
-fn check_delivery(moment: &Moment, envelope: &Envelope, checks: &[Check]) {
+fn check_delivery(step: &RecordedStep, envelope: &Envelope, checks: &[Check]) {
     let has = |wanted: fn(Rule, &Effect) -> bool| {
-        effects(&moment.events).any(|(rule, effect)| wanted(rule, effect))
+        effects(&step.events).any(|(rule, effect)| wanted(rule, effect))
     };
-    let is_rejected = has(|_, it| matches!(it, Effect::Refused { .. } | Effect::Ignored { .. }));
+    let is_rejected = has(|_, it| matches!(it, Effect::Rejected { .. } | Effect::Ignored { .. }));
     let deciding = checks.iter().find(|check| check.is_deciding).expect("a check decides");
     let has_failure = checks.iter().any(|check| check.verdict == Verdict::Failed);
-    assert_eq!(has_failure, is_rejected, "{checks:#?} {:#?}", moment.events);
+    assert_eq!(has_failure, is_rejected, "{checks:#?} {:#?}", step.events);
     // The term decides if it makes the server step down. Otherwise a failed check does.
     let yields = has(|_, effect| matches!(effect, Effect::SteppedDown { .. }))
         && deciding.condition == Condition::TermIsCurrent;
     assert!(yields || (deciding.verdict == Verdict::Failed) == is_rejected, "{checks:#?}");
-    let was_leader = moment.before.node(envelope.to).is_some_and(cluster::Node::is_leader);
+    let was_leader = step.before.node(envelope.to).is_some_and(cluster::Node::is_leader);
     let is_deposed =
         has(|rule, effect| rule == Rule::NewerTerm && matches!(effect, Effect::SteppedDown { .. }));
-    assert!(yields || !(was_leader && is_deposed), "{checks:#?} {:#?}", moment.events);
-    let state = moment.before.node(envelope.to).expect("the receiver exists").persistent();
+    assert!(yields || !(was_leader && is_deposed), "{checks:#?} {:#?}", step.events);
+    let state = step.before.node(envelope.to).expect("the receiver exists").persistent();
     for check in checks {
         if let Some(holds) = figure_2(check.condition, envelope, state) {
-            assert_eq!(check.verdict == Verdict::Passed, holds, "{check:?} {:#?}", moment.events);
+            assert_eq!(check.verdict == Verdict::Passed, holds, "{check:?} {:#?}", step.events);
         }
     }
     let is_met = |condition| {
@@ -83,11 +83,11 @@ fn check_delivery(moment: &Moment, envelope: &Envelope, checks: &[Check]) {
                 && matches!(check.verdict, Verdict::Passed | Verdict::Bypassed)
         })
     };
-    let context = || format!("{checks:#?} {:#?}", moment.events);
+    let context = || format!("{checks:#?} {:#?}", step.events);
     if envelope.message.kind() == MessageKind::RequestVoteReply {
         let has_won = has(|_, it| matches!(it, Effect::BecameLeader { .. }));
         let is_elected =
-            has_won || (is_met(Condition::Granted) && completes_majority(moment, envelope));
+            has_won || (is_met(Condition::Granted) && completes_majority(step, envelope));
         assert_eq!(is_met(Condition::Elected), is_elected, "{}", context());
     }
     if envelope.message.kind() == MessageKind::AppendEntriesReply {
@@ -97,31 +97,31 @@ fn check_delivery(moment: &Moment, envelope: &Envelope, checks: &[Check]) {
 }
 
 /// Returns whether a vote and the earlier votes of its receiver are a majority.
-fn completes_majority(moment: &Moment, vote: &Envelope) -> bool {
-    let server = moment.before.node(vote.to).and_then(cluster::Node::server).expect("it is up");
+fn completes_majority(step: &RecordedStep, vote: &Envelope) -> bool {
+    let server = step.before.node(vote.to).and_then(cluster::Node::server).expect("it is up");
     server.role().as_campaigning().is_some_and(|candidate| {
         server.configuration().has_quorum(candidate.votes.with(vote.from), Default::default())
     })
 }
 
-fn check_inspection(moment: &Moment, inspection: &Inspection, coverage: &mut Coverage) {
+fn check_inspection(step: &RecordedStep, inspection: &Inspection, coverage: &mut Coverage) {
     let Inspection { title, checks, result, .. } = inspection;
-    assert!(!title.is_empty(), "{:#?}", moment.events);
+    assert!(!title.is_empty(), "{:#?}", step.events);
     let is_command = matches!(
-        moment.events[0].kind,
+        step.events[0].kind,
         EventKind::Operator(_)
             | EventKind::Server(ServerEvent::Disk(..))
             | EventKind::Network(
-                NetworkEvent::Sent(_) | NetworkEvent::Duplicated(..) | NetworkEvent::NoRoom(_)
+                NetworkEvent::Sent(_) | NetworkEvent::Duplicated(..) | NetworkEvent::Overflow(_)
             )
     );
     if !is_command {
         assert_eq!(checks.iter().filter(|it| it.is_deciding).count(), 1, "{inspection:#?}");
         assert!(!result.is_empty(), "{inspection:#?}");
     }
-    if let EventKind::Network(NetworkEvent::Delivered(envelope)) = &moment.events[0].kind {
+    if let EventKind::Network(NetworkEvent::Delivered(envelope)) = &step.events[0].kind {
         coverage.kinds.insert(envelope.message.kind().name());
-        check_delivery(moment, envelope, checks);
+        check_delivery(step, envelope, checks);
     }
     for check in checks {
         match check.verdict {
@@ -133,13 +133,13 @@ fn check_inspection(moment: &Moment, inspection: &Inspection, coverage: &mut Cov
 }
 
 /// Checks that no text has a missing argument or uses the script notation `index@term`.
-fn check_texts(texts: &Texts, moment: &Moment, after: &Cluster, inspection: &Inspection) {
-    let report = Report::new(&Rc::new(moment.clone()), &Rc::new(after.clone()));
+fn check_texts(texts: &Texts, step: &RecordedStep, after: &Cluster, inspection: &Inspection) {
+    let report = Report::new(&Rc::new(step.clone()), &Rc::new(after.clone()));
     let line = explain::narrate_step(texts, &report);
     let state = explain::narrate_state(texts, after);
     assert!(!line.headline.is_empty() && !state.headline.is_empty());
-    let lines = explain::explain_step_with_state(texts, &moment.before, &moment.events);
-    let captions = explain::caption(texts, &moment.before, &moment.events);
+    let lines = explain::explain_step_with_state(texts, &step.before, &step.events);
+    let captions = explain::caption(texts, &step.before, &step.events);
     let all_texts = [line.headline, line.reason, state.headline, state.reason]
         .into_iter()
         .chain([&inspection.title, &inspection.result, &inspection.remark].map(String::clone))
@@ -160,11 +160,11 @@ fn check_schedule(schedule: &Schedule, texts: &Texts, coverage: &mut Coverage) {
             if events.is_empty() {
                 return;
             }
-            let moment = Moment { place: 0, before, events: events.into() };
-            let inspection = explain::inspect_step(texts, &moment.before, events);
-            check_inspection(&moment, &inspection, coverage);
-            check_texts(texts, &moment, after, &inspection);
-            requests.record(&moment, after);
+            let step = RecordedStep { position: 0, before, events: events.into() };
+            let inspection = explain::inspect_step(texts, &step.before, events);
+            check_inspection(&step, &inspection, coverage);
+            check_texts(texts, &step, after, &inspection);
+            requests.record(&step, after);
             let pending = requests.requests().filter(|request| request.is_pending()).count();
             assert_eq!(pending, after.clients().waiting(), "{events:#?}");
         });
@@ -224,6 +224,6 @@ fn a_denial_can_elect_a_candidate_once_the_majority_rule_is_disabled() {
     sim.cluster.apply(&denial, &mut events).expect("the denial is in flight");
     assert_eq!(sim.leader(), s(1));
     let inspection = explain::inspect_step(&Texts::english(), &before, &events);
-    let moment = Moment { place: 0, before, events: events.into() };
-    check_inspection(&moment, &inspection, &mut Coverage::default());
+    let step = RecordedStep { position: 0, before, events: events.into() };
+    check_inspection(&step, &inspection, &mut Coverage::default());
 }

@@ -4,7 +4,7 @@ use std::collections::VecDeque;
 use std::rc::Rc;
 
 use app_state::{AppState, ClockAction, ClusterAction};
-use cluster::history::Moment;
+use cluster::history::RecordedStep;
 use cluster::{Command, Settings};
 use expect_test::expect;
 use explain::{Request, RequestLog};
@@ -25,7 +25,7 @@ fn pending_requests_come_first() {
     for line in script::lines(&script) {
         let (before, mut events) = (Rc::new(runner.cluster().clone()), Vec::new());
         runner.run_line(&line.expect("the script parses"), &mut events).expect("the script runs");
-        log.record(&Moment { place: 0, before, events: events.into() }, runner.cluster());
+        log.record(&RecordedStep { position: 0, before, events: events.into() }, runner.cluster());
     }
     let format = |it: &Request| {
         format!("{} {}: {}", it.operation_text(&texts), it.server, it.state_text(&texts))
@@ -43,7 +43,7 @@ fn pending_requests_come_first() {
 }
 
 #[test]
-fn a_request_that_is_older_than_the_recent_moments_is_found_by_replay() {
+fn a_request_that_is_older_than_the_recent_steps_is_found_by_replay() {
     let tick = |state: AppState, now| state.after(ClockAction::Tick(now));
     let run = |state: AppState, command: Command| state.after(ClusterAction::Execute(command));
     let state =

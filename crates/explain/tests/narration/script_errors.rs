@@ -7,7 +7,7 @@ use text::Texts;
 fn first_error(script: &str) -> Sentence {
     let mut runner = Runner::new();
     let mut play = |line| runner.run_line(&line?, &mut Vec::new());
-    lines(script).find_map(|line| play(line).err()).expect("the script has an error").sentence
+    lines(script).find_map(|line| play(line).err()).expect("the script has an error").message
 }
 
 const SCRIPTS: [&str; 6] = [

@@ -4,7 +4,7 @@
 
 use std::rc::Rc;
 
-use cluster::history::Moment;
+use cluster::history::RecordedStep;
 use expect_test::Expect;
 use explain::Explanation;
 use script::Runner;
@@ -15,12 +15,12 @@ pub fn where_s1_leads(rest: &str) -> String {
     format!("cluster 3\nhold\ntimeout S1\nsettle\n{rest}")
 }
 
-/// Runs a script and returns one `Moment` per marked line: the line's events and the cluster before
+/// Runs a script and returns one `RecordedStep` per marked line: the line's events and the cluster before
 /// them.
 #[track_caller]
-pub fn marked_moments(script: &str) -> Vec<Moment> {
+pub fn marked_steps(script: &str) -> Vec<RecordedStep> {
     let mut runner = Runner::new();
-    let mut moments = Vec::new();
+    let mut steps = Vec::new();
     for line in script.lines() {
         let (line, marked) = line.strip_suffix('!').map_or((line, false), |line| (line, true));
         let before = Rc::new(runner.cluster().clone());
@@ -32,10 +32,10 @@ pub fn marked_moments(script: &str) -> Vec<Moment> {
             }
         }
         if marked {
-            moments.push(Moment { place: 0, before, events: events.into() });
+            steps.push(RecordedStep { position: 0, before, events: events.into() });
         }
     }
-    moments
+    steps
 }
 
 /// Returns the explanations of a script's marked lines.
@@ -43,8 +43,8 @@ pub fn marked_moments(script: &str) -> Vec<Moment> {
 pub fn explanations(script: &str) -> Vec<Explanation> {
     let texts = Texts::english();
     let explain =
-        |moment: &Moment| explain::explain_step_with_state(&texts, &moment.before, &moment.events);
-    marked_moments(script).iter().flat_map(explain).collect()
+        |step: &RecordedStep| explain::explain_step_with_state(&texts, &step.before, &step.events);
+    marked_steps(script).iter().flat_map(explain).collect()
 }
 
 /// Compares lines of text with a snapshot.
@@ -67,8 +67,8 @@ pub fn assert_narration(script: &str, expected: Expect) {
 /// Checks the captions for a script's marked lines. Each is prefixed with its server.
 #[track_caller]
 pub fn assert_captions(script: &str, expected: Expect) {
-    let (texts, moments) = (Texts::english(), marked_moments(script));
-    let captions = moments.iter().flat_map(|it| explain::caption(&texts, &it.before, &it.events));
+    let (texts, steps) = (Texts::english(), marked_steps(script));
+    let captions = steps.iter().flat_map(|it| explain::caption(&texts, &it.before, &it.events));
     assert_lines(captions.map(|(server, caption)| format!("{server}: {caption}")), expected);
 }
 

@@ -2,15 +2,15 @@
 
 use cluster::{
     ClientAnswer, Command, Envelope, EnvelopeId, EventKind, Fate, Loss, NetworkEvent,
-    OperatorEvent, Origin, Property, Refusal, ServerEvent, Settings, SettingsError, Violation,
+    OperatorEvent, Origin, Property, Rejection, ServerEvent, Settings, SettingsError, Violation,
 };
 use expect_test::expect;
 use explain::task;
 use raft::{
-    self, AppendEntries, BreakableRule, ChangeRefusal, ClientId, ClientSession, ConfigError,
+    self, AppendEntries, BreakableRule, ChangeRejection, ClientId, ClientSession, ConfigError,
     Configuration, Effect, InstallSnapshot, InstallSnapshotReply, Message, MessageKind, PreVote,
     PreVoteReply, ReadIndex, ReadIndexReply, Reason, RequestVoteReply, Rule, StateMachine,
-    TimeoutNow, TransferRefusal,
+    TimeoutNow, TransferRejection,
 };
 use script::Instruction;
 use test_support::{at, rejected, request_vote, s, servers, value};
@@ -20,126 +20,126 @@ use super::support::{assert_filled, assert_lines, assert_sentence};
 
 /// Returns one rejection of every kind. The exhaustive `match` forces new kinds to be added here.
 #[expect(clippy::too_many_lines, reason = "one arm per variant")]
-fn rejections() -> Vec<Refusal> {
-    let number = |refusal: &Refusal| match refusal {
-        Refusal::Settings(_) => 0,
-        Refusal::NoSuchServer(_) => 1,
-        Refusal::NoSuchEnvelope(_) => 2,
-        Refusal::Stopped(_) => 3,
-        Refusal::AlreadyRunning => 4,
-        Refusal::IsCrashed(_) => 5,
-        Refusal::IsNotCrashed(_) => 6,
-        Refusal::IsPaused(_) => 7,
-        Refusal::IsNotPaused(_) => 8,
-        Refusal::IsLeader(_) => 9,
-        Refusal::IsNotLeader(_) => 10,
-        Refusal::NoLeader => 11,
-        Refusal::ReceiverPaused(..) => 12,
-        Refusal::HeldBack(_) => 13,
-        Refusal::TooManyEnvelopes => 14,
-        Refusal::LogFull(_) => 15,
-        Refusal::TermTooHigh => 16,
-        Refusal::IndexTooHigh => 17,
-        Refusal::ImpossibleState => 18,
-        Refusal::TimerTooLong => 19,
-        Refusal::TimeGoesOnlyForward => 20,
-        Refusal::TimeTooLong => 21,
-        Refusal::TooManyEvents => 22,
-        Refusal::NothingCanHappen => 23,
-        Refusal::NothingToHeal => 24,
-        Refusal::OneSideOnly => 25,
-        Refusal::OnTwoSides(_) => 26,
-        Refusal::AlreadyCut => 27,
-        Refusal::SplitVoteAlone => 28,
-        Refusal::SplitVoteNoMajority => 29,
-        Refusal::SplitVoteNoCandidate => 30,
-        Refusal::SplitVotePreVote => 31,
-        Refusal::SplitVoteUnderWay => 32,
-        Refusal::NotAVoter(_) => 33,
-        Refusal::Change(ChangeRefusal::NotLeader) => 34,
-        Refusal::Change(ChangeRefusal::NoMembers) => 35,
-        Refusal::Change(ChangeRefusal::NoChange) => 36,
-        Refusal::Change(ChangeRefusal::CatchingUp(_)) => 37,
-        Refusal::Change(ChangeRefusal::NotCommitted(_)) => 38,
-        Refusal::NextServer(_) => 39,
-        Refusal::Transfer(_, TransferRefusal::NotLeader) => 40,
-        Refusal::Transfer(_, TransferRefusal::ToItself) => 41,
-        Refusal::Transfer(_, TransferRefusal::NotAVoter(_)) => 42,
-        Refusal::Transfer(_, TransferRefusal::UnderWay(_)) => 43,
-        Refusal::NothingToCompact(_) => 44,
-        Refusal::IsBroken(_) => 45,
-        Refusal::IsNotBroken(_) => 46,
-        Refusal::TooManyClients => 47,
-        Refusal::IsNotCut => 48,
-        Refusal::Change(ChangeRefusal::HandingOver(_)) => 49,
-        Refusal::NotWriting(_) => 50,
-        Refusal::WillFailToWrite(_) => 51,
-        Refusal::DiskLies(_) => 52,
-        Refusal::Change(ChangeRefusal::Votes(_)) => 53,
-        Refusal::Change(ChangeRefusal::HasNoVote(_)) => 54,
-        Refusal::Change(ChangeRefusal::IsNoLearner(_)) => 55,
-        Refusal::Change(ChangeRefusal::SeveralServers(_)) => 56,
-        Refusal::Change(ChangeRefusal::NothingCommitted(_)) => 57,
+fn rejections() -> Vec<Rejection> {
+    let number = |rejection: &Rejection| match rejection {
+        Rejection::Settings(_) => 0,
+        Rejection::NoSuchServer(_) => 1,
+        Rejection::NoSuchEnvelope(_) => 2,
+        Rejection::Stopped(_) => 3,
+        Rejection::AlreadyRunning => 4,
+        Rejection::IsCrashed(_) => 5,
+        Rejection::IsNotCrashed(_) => 6,
+        Rejection::IsPaused(_) => 7,
+        Rejection::IsNotPaused(_) => 8,
+        Rejection::IsLeader(_) => 9,
+        Rejection::IsNotLeader(_) => 10,
+        Rejection::NoLeader => 11,
+        Rejection::ReceiverPaused(..) => 12,
+        Rejection::HeldBack(_) => 13,
+        Rejection::TooManyEnvelopes => 14,
+        Rejection::LogFull(_) => 15,
+        Rejection::TermTooHigh => 16,
+        Rejection::IndexTooHigh => 17,
+        Rejection::ImpossibleState => 18,
+        Rejection::TimerTooLong => 19,
+        Rejection::TimeInPast => 20,
+        Rejection::TimeTooLong => 21,
+        Rejection::TooManyEvents => 22,
+        Rejection::NothingCanHappen => 23,
+        Rejection::NothingToHeal => 24,
+        Rejection::OneSideOnly => 25,
+        Rejection::OnTwoSides(_) => 26,
+        Rejection::AlreadyCut => 27,
+        Rejection::SplitVoteAlone => 28,
+        Rejection::SplitVoteNoMajority => 29,
+        Rejection::SplitVoteNoCandidate => 30,
+        Rejection::SplitVotePreVote => 31,
+        Rejection::SplitVoteInProgress => 32,
+        Rejection::NotAVoter(_) => 33,
+        Rejection::Change(ChangeRejection::NotLeader) => 34,
+        Rejection::Change(ChangeRejection::NoMembers) => 35,
+        Rejection::Change(ChangeRejection::NoChange) => 36,
+        Rejection::Change(ChangeRejection::CatchingUp(_)) => 37,
+        Rejection::Change(ChangeRejection::NotCommitted(_)) => 38,
+        Rejection::NextServer(_) => 39,
+        Rejection::Transfer(_, TransferRejection::NotLeader) => 40,
+        Rejection::Transfer(_, TransferRejection::ToSelf) => 41,
+        Rejection::Transfer(_, TransferRejection::NotAVoter(_)) => 42,
+        Rejection::Transfer(_, TransferRejection::InProgress(_)) => 43,
+        Rejection::NothingToCompact(_) => 44,
+        Rejection::IsBroken(_) => 45,
+        Rejection::IsNotBroken(_) => 46,
+        Rejection::TooManyClients => 47,
+        Rejection::IsNotCut => 48,
+        Rejection::Change(ChangeRejection::TransferInProgress(_)) => 49,
+        Rejection::NotWriting(_) => 50,
+        Rejection::WillFailToWrite(_) => 51,
+        Rejection::DiskLies(_) => 52,
+        Rejection::Change(ChangeRejection::AlreadyVoter(_)) => 53,
+        Rejection::Change(ChangeRejection::NotVoter(_)) => 54,
+        Rejection::Change(ChangeRejection::NotLearner(_)) => 55,
+        Rejection::Change(ChangeRejection::SeveralServers(_)) => 56,
+        Rejection::Change(ChangeRejection::NothingCommitted(_)) => 57,
     };
     let all = vec![
-        Refusal::Settings(SettingsError::Servers),
-        Refusal::NoSuchServer(s(9)),
-        Refusal::NoSuchEnvelope(EnvelopeId(12)),
-        Refusal::Stopped(Property::LogMatching),
-        Refusal::AlreadyRunning,
-        Refusal::IsCrashed(s(1)),
-        Refusal::IsNotCrashed(s(1)),
-        Refusal::IsPaused(s(1)),
-        Refusal::IsNotPaused(s(1)),
-        Refusal::IsLeader(s(1)),
-        Refusal::IsNotLeader(s(1)),
-        Refusal::NoLeader,
-        Refusal::ReceiverPaused(EnvelopeId(12), s(2)),
-        Refusal::HeldBack(EnvelopeId(12)),
-        Refusal::TooManyEnvelopes,
-        Refusal::LogFull(s(1)),
-        Refusal::TermTooHigh,
-        Refusal::IndexTooHigh,
-        Refusal::ImpossibleState,
-        Refusal::TimerTooLong,
-        Refusal::TimeGoesOnlyForward,
-        Refusal::TimeTooLong,
-        Refusal::TooManyEvents,
-        Refusal::NothingCanHappen,
-        Refusal::NothingToHeal,
-        Refusal::OneSideOnly,
-        Refusal::OnTwoSides(s(3)),
-        Refusal::AlreadyCut,
-        Refusal::SplitVoteAlone,
-        Refusal::SplitVoteNoMajority,
-        Refusal::SplitVoteNoCandidate,
-        Refusal::SplitVotePreVote,
-        Refusal::SplitVoteUnderWay,
-        Refusal::NotAVoter(s(4)),
-        Refusal::Change(ChangeRefusal::NotLeader),
-        Refusal::Change(ChangeRefusal::NoMembers),
-        Refusal::Change(ChangeRefusal::NoChange),
-        Refusal::Change(ChangeRefusal::CatchingUp([s(4), s(5)].into_iter().collect())),
-        Refusal::Change(ChangeRefusal::NotCommitted(Configuration::default())),
-        Refusal::NextServer(s(6)),
-        Refusal::Transfer(s(1), TransferRefusal::NotLeader),
-        Refusal::Transfer(s(1), TransferRefusal::ToItself),
-        Refusal::Transfer(s(1), TransferRefusal::NotAVoter(s(4))),
-        Refusal::Transfer(s(1), TransferRefusal::UnderWay(s(2))),
-        Refusal::NothingToCompact(s(1)),
-        Refusal::IsBroken(BreakableRule::Majority),
-        Refusal::IsNotBroken(BreakableRule::Majority),
-        Refusal::TooManyClients,
-        Refusal::IsNotCut,
-        Refusal::Change(ChangeRefusal::HandingOver(s(2))),
-        Refusal::NotWriting(s(1)),
-        Refusal::WillFailToWrite(s(1)),
-        Refusal::DiskLies(s(1)),
-        Refusal::Change(ChangeRefusal::Votes(s(2))),
-        Refusal::Change(ChangeRefusal::HasNoVote(s(2))),
-        Refusal::Change(ChangeRefusal::IsNoLearner(s(2))),
-        Refusal::Change(ChangeRefusal::SeveralServers([s(4), s(5)].into_iter().collect())),
-        Refusal::Change(ChangeRefusal::NothingCommitted(2)),
+        Rejection::Settings(SettingsError::Servers),
+        Rejection::NoSuchServer(s(9)),
+        Rejection::NoSuchEnvelope(EnvelopeId(12)),
+        Rejection::Stopped(Property::LogMatching),
+        Rejection::AlreadyRunning,
+        Rejection::IsCrashed(s(1)),
+        Rejection::IsNotCrashed(s(1)),
+        Rejection::IsPaused(s(1)),
+        Rejection::IsNotPaused(s(1)),
+        Rejection::IsLeader(s(1)),
+        Rejection::IsNotLeader(s(1)),
+        Rejection::NoLeader,
+        Rejection::ReceiverPaused(EnvelopeId(12), s(2)),
+        Rejection::HeldBack(EnvelopeId(12)),
+        Rejection::TooManyEnvelopes,
+        Rejection::LogFull(s(1)),
+        Rejection::TermTooHigh,
+        Rejection::IndexTooHigh,
+        Rejection::ImpossibleState,
+        Rejection::TimerTooLong,
+        Rejection::TimeInPast,
+        Rejection::TimeTooLong,
+        Rejection::TooManyEvents,
+        Rejection::NothingCanHappen,
+        Rejection::NothingToHeal,
+        Rejection::OneSideOnly,
+        Rejection::OnTwoSides(s(3)),
+        Rejection::AlreadyCut,
+        Rejection::SplitVoteAlone,
+        Rejection::SplitVoteNoMajority,
+        Rejection::SplitVoteNoCandidate,
+        Rejection::SplitVotePreVote,
+        Rejection::SplitVoteInProgress,
+        Rejection::NotAVoter(s(4)),
+        Rejection::Change(ChangeRejection::NotLeader),
+        Rejection::Change(ChangeRejection::NoMembers),
+        Rejection::Change(ChangeRejection::NoChange),
+        Rejection::Change(ChangeRejection::CatchingUp([s(4), s(5)].into_iter().collect())),
+        Rejection::Change(ChangeRejection::NotCommitted(Configuration::default())),
+        Rejection::NextServer(s(6)),
+        Rejection::Transfer(s(1), TransferRejection::NotLeader),
+        Rejection::Transfer(s(1), TransferRejection::ToSelf),
+        Rejection::Transfer(s(1), TransferRejection::NotAVoter(s(4))),
+        Rejection::Transfer(s(1), TransferRejection::InProgress(s(2))),
+        Rejection::NothingToCompact(s(1)),
+        Rejection::IsBroken(BreakableRule::Majority),
+        Rejection::IsNotBroken(BreakableRule::Majority),
+        Rejection::TooManyClients,
+        Rejection::IsNotCut,
+        Rejection::Change(ChangeRejection::TransferInProgress(s(2))),
+        Rejection::NotWriting(s(1)),
+        Rejection::WillFailToWrite(s(1)),
+        Rejection::DiskLies(s(1)),
+        Rejection::Change(ChangeRejection::AlreadyVoter(s(2))),
+        Rejection::Change(ChangeRejection::NotVoter(s(2))),
+        Rejection::Change(ChangeRejection::NotLearner(s(2))),
+        Rejection::Change(ChangeRejection::SeveralServers([s(4), s(5)].into_iter().collect())),
+        Rejection::Change(ChangeRejection::NothingCommitted(2)),
     ];
     assert!(all.iter().map(number).eq(0..=57));
     all
@@ -148,10 +148,10 @@ fn rejections() -> Vec<Refusal> {
 #[test]
 fn every_rejection_is_a_sentence() {
     let texts = Texts::english();
-    for refusal in rejections() {
-        assert_sentence(&explain::rejection(&texts, &refusal));
+    for rejection in rejections() {
+        assert_sentence(&explain::rejection(&texts, &rejection));
     }
-    let paused = Refusal::ReceiverPaused(EnvelopeId(12), s(2));
+    let paused = Rejection::ReceiverPaused(EnvelopeId(12), s(2));
     expect!["Message #12 cannot be delivered until S2 resumes."]
         .assert_eq(&explain::rejection(&texts, &paused));
 }
@@ -178,7 +178,7 @@ fn every_settings_error_is_a_sentence() {
     ];
     for error in errors {
         assert_sentence(&explain::settings_error(&texts, error));
-        assert_sentence(&explain::rejection(&texts, &Refusal::Settings(error)));
+        assert_sentence(&explain::rejection(&texts, &Rejection::Settings(error)));
     }
 }
 
@@ -199,8 +199,8 @@ fn every_violation_names_its_servers_and_entries() {
             second: 6,
         },
         Violation::StaleRead {
-            answer: ClientAnswer { server: first, at: 310_000, to_read: true, index: 2 },
-            known: ClientAnswer { server: second, at: 290_000, to_read: false, index: 3 },
+            answer: ClientAnswer { server: first, at: 310_000, is_read: true, index: 2 },
+            known: ClientAnswer { server: second, at: 290_000, is_read: false, index: 3 },
             lacking: value("c"),
         },
     ];
@@ -263,7 +263,7 @@ fn every_kind_of_loss_is_explained() {
             loss,
         ))])
     };
-    let losses = [Loss::ByChance, Loss::AtWall, Loss::ReceiverCrashed, Loss::Dropped];
+    let losses = [Loss::Random, Loss::Partition, Loss::ReceiverCrashed, Loss::Dropped];
     assert_lines(
         losses.map(lost),
         expect![[r#"
@@ -286,7 +286,7 @@ fn reasons() -> Vec<Reason> {
         Reason::NotCandidate => 5,
         Reason::NotLeader => 6,
         Reason::AlreadyMatched(_) => 7,
-        Reason::LeadsItself => 8,
+        Reason::ReceiverIsLeader => 8,
         Reason::LeaderAlive(_) => 9,
         Reason::NotAVoter => 10,
         Reason::ChunkMissing { .. } => 11,
@@ -305,7 +305,7 @@ fn reasons() -> Vec<Reason> {
         Reason::NotCandidate,
         Reason::NotLeader,
         Reason::AlreadyMatched(4),
-        Reason::LeadsItself,
+        Reason::ReceiverIsLeader,
         Reason::LeaderAlive(s(2)),
         Reason::NotAVoter,
         Reason::ChunkMissing { received: 8 },
@@ -326,7 +326,7 @@ fn every_reason_is_explained_for_rejected_and_ignored_messages() {
         let from = s(3);
         let kind = MessageKind::RequestVote;
         for (message, effect) in [
-            (request_vote(2, at(3, 2)), Effect::Refused { from, kind, reason }),
+            (request_vote(2, at(3, 2)), Effect::Rejected { from, kind, reason }),
             (rejected(2), Effect::Ignored { from, kind, reason }),
         ] {
             let acted = raft::StepEvent { rule: Rule::LateReply, effect };
@@ -334,7 +334,7 @@ fn every_reason_is_explained_for_rejected_and_ignored_messages() {
                 EventKind::Network(NetworkEvent::Delivered(envelope(message, None).into()));
             assert_sentence(&explained(vec![
                 delivered,
-                EventKind::Server(ServerEvent::Acted(s(1), acted)),
+                EventKind::Server(ServerEvent::Effect(s(1), acted)),
             ]));
         }
         let text = explain::message_label(&texts, &envelope(rejected(3), Some(reason)));
@@ -436,7 +436,7 @@ fn explanations_are_less_detailed_without_the_previous_state() {
         raft::StepEvent { rule: Rule::ElectionTimeout, effect: became_candidate };
     let text = explained(vec![
         EventKind::Server(ServerEvent::TimedOut(s(1), raft::Timer::Election)),
-        EventKind::Server(ServerEvent::Acted(s(1), became_candidate)),
+        EventKind::Server(ServerEvent::Effect(s(1), became_candidate)),
     ]);
     expect![
         "S1 times out and starts an election for term 3: it votes for itself and requests votes."
@@ -454,7 +454,7 @@ fn a_violation_stops_the_run() {
 #[test]
 fn a_full_network_is_reported() {
     let timed_out = EventKind::Server(ServerEvent::TimedOut(s(1), raft::Timer::Heartbeat));
-    let full = || EventKind::Network(NetworkEvent::NoRoom(s(1)));
+    let full = || EventKind::Network(NetworkEvent::Overflow(s(1)));
     let text = explained(vec![timed_out.clone(), full()]);
     expect!["S1 cannot send a message: too many are in flight."].assert_eq(&text);
     let text = explained(vec![timed_out, full(), full()]);
@@ -594,7 +594,7 @@ fn every_breakable_rule_has_a_name_and_two_sentences() {
         assert_sentence(&requirement);
         assert_sentence(&instead);
         assert_sentence(&explained(vec![EventKind::Operator(OperatorEvent::Broken(rule))]));
-        assert_sentence(&explained(vec![EventKind::Operator(OperatorEvent::Mended(rule))]));
+        assert_sentence(&explained(vec![EventKind::Operator(OperatorEvent::Restored(rule))]));
     }
 }
 
@@ -603,7 +603,7 @@ fn tasks_refer_to_rules_by_display_name() {
     let texts = Texts::english();
     for rule in BreakableRule::ALL {
         let name = explain::rule_name(&texts, rule);
-        for command in [Command::Break(rule), Command::Mend(rule)] {
+        for command in [Command::Break(rule), Command::Restore(rule)] {
             let asked = task::sentence(&texts, &Instruction::apply(command));
             assert!(asked.contains(&name), "{asked}");
         }

@@ -77,7 +77,7 @@ pub fn arrows(rows: &[Row], range: Range<u64>, len: u64) -> Vec<Arrow> {
     let mut without_start: Vec<Arrow> = Vec::new();
     for row in rows {
         let position = row.position();
-        for event in row.moment.events.iter() {
+        for event in row.step.events.iter() {
             let (envelope, end) = match &event.kind {
                 EventKind::Network(NetworkEvent::Sent(envelope)) => {
                     started.insert(envelope.id, Arrow::from_row(envelope, position));

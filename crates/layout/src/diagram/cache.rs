@@ -50,7 +50,7 @@ impl RowCache {
     }
 
     fn block(&mut self, branch: &Branch, block: u64) -> &[Row] {
-        let key = (branch.id(), branch.fork().map(|fork| fork.place), block);
+        let key = (branch.id(), branch.fork().map(|fork| fork.position), block);
         let first = block * BLOCK_ROWS;
         let block_len = branch.len().saturating_sub(first).min(BLOCK_ROWS);
         let cached = self.blocks.iter().position(|(other, _)| *other == key);
@@ -70,9 +70,9 @@ impl RowCache {
 
 /// Replays a range of moments. One extra moment is replayed to get the state after the last row.
 fn replay(branch: &Branch, range: Range<u64>) -> Vec<Row> {
-    let moments = branch.moments(range.start..range.end + 1);
-    let after = moments.iter().skip(1).map(|next| next.before.clone());
+    let steps = branch.steps(range.start..range.end + 1);
+    let after = steps.iter().skip(1).map(|next| next.before.clone());
     let states_after: Vec<_> = after.chain([branch.tip().clone()]).collect();
-    let rows = moments.into_iter().zip(states_after).map(|(moment, after)| Row { moment, after });
+    let rows = steps.into_iter().zip(states_after).map(|(step, after)| Row { step, after });
     rows.take((range.end - range.start) as usize).collect()
 }

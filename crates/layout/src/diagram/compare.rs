@@ -42,7 +42,7 @@ fn ancestors(all: &[Rc<Branch>], branch: &Branch) -> Vec<(BranchId, u64)> {
     // A branch forks only from an older branch, so a valid history has no cycles. Untrusted input
     // could contain a cycle, though, so limit the loop to the total number of branches.
     while let Some(from) = fork.filter(|_| ancestors.len() <= all.len()) {
-        let shared = ancestors.last().map_or(0, |(_, rows)| from.place.min(*rows));
+        let shared = ancestors.last().map_or(0, |(_, rows)| from.position.min(*rows));
         ancestors.push((from.branch, shared));
         let parent = all.iter().find(|branch| branch.id() == from.branch);
         fork = parent.and_then(|branch| branch.fork());
@@ -58,10 +58,10 @@ pub fn first_difference(one: &Branch, other: &Branch, from: u64) -> Difference {
     let mut position = from.min(stop);
     while position < stop {
         let range = position..(position + BATCH_ROWS).min(stop);
-        let (ours, theirs) = (one.moments(range.clone()), other.moments(range.clone()));
+        let (ours, theirs) = (one.steps(range.clone()), other.steps(range.clone()));
         let mut pairs = ours.iter().zip(&theirs);
-        if let Some((moment, _)) = pairs.find(|(ours, theirs)| ours.events != theirs.events) {
-            return Difference::At(moment.place);
+        if let Some((step, _)) = pairs.find(|(ours, theirs)| ours.events != theirs.events) {
+            return Difference::At(step.position);
         }
         position = range.end;
     }

@@ -100,8 +100,7 @@ impl Drawing<'_> {
     /// Splits the drawn rows into vertical stretches, starting a new stretch whenever the result of
     /// `value_of` changes. The boundary falls in the middle of the row that caused the change.
     fn stretches<T: PartialEq>(&self, value_of: impl Fn(&Cluster) -> T) -> Vec<Stretch<T>> {
-        let values =
-            |row: &Row| (row.position(), value_of(&row.moment.before), value_of(&row.after));
+        let values = |row: &Row| (row.position(), value_of(&row.step.before), value_of(&row.after));
         self.grid().stretches(self.rows_in_range().map(values))
     }
 
@@ -242,8 +241,8 @@ impl Drawing<'_> {
 
     fn loss_label(&self, loss: Loss) -> String {
         let loss = match loss {
-            Loss::ByChance => "chance",
-            Loss::AtWall => "wall",
+            Loss::Random => "chance",
+            Loss::Partition => "wall",
             Loss::ReceiverCrashed => "crashed",
             Loss::Dropped => "dropped",
         };
@@ -255,7 +254,7 @@ impl Drawing<'_> {
         let Geometry { font, row: height, pitch, .. } = *self.geometry;
         let y = self.grid().y(row.position()) + height * 0.3;
         for (server, message) in
-            row.moment.events.iter().filter_map(|event| client_message(&event.kind, &row.moment))
+            row.step.events.iter().filter_map(|event| client_message(&event.kind, &row.step))
         {
             let lane = self.geometry.lane(server) + self.geometry.band();
             let clients = self.geometry.clients() - font * 0.15;
@@ -303,7 +302,7 @@ impl Drawing<'_> {
     }
 
     fn draw_symbols(&self, row: &Row, shapes: &mut Vec<Shape>, labels: &mut Vec<Shape>) {
-        let captions = explain::caption(self.texts, &row.moment.before, &row.moment.events);
+        let captions = explain::caption(self.texts, &row.step.before, &row.step.events);
         let mut last = None;
         for (server, symbol) in lane_symbols(row) {
             let commits = matches!(symbol, LaneSymbol::Committed(_));
@@ -330,11 +329,11 @@ impl Drawing<'_> {
         symbol: LaneSymbol,
         caption: &str,
     ) -> Option<Shape> {
-        let from_right = row.moment.events.iter().any(|event| match &event.kind {
+        let from_right = row.step.events.iter().any(|event| match &event.kind {
             EventKind::Network(NetworkEvent::Delivered(envelope)) => {
                 envelope.to == server && envelope.from > server
             }
-            EventKind::Client(ClientEvent::Asked(to, _) | ClientEvent::AskedAgain(to, ..)) => {
+            EventKind::Client(ClientEvent::Requested(to, _) | ClientEvent::Retried(to, ..)) => {
                 *to == server
             }
             _ => false,
@@ -363,7 +362,7 @@ impl Drawing<'_> {
     /// Draws a labeled line across all lanes if the row has an event that affects the whole
     /// cluster.
     fn draw_cluster_event(&self, row: &Row, shapes: &mut Vec<Shape>, labels: &mut Vec<Shape>) {
-        let events = &row.moment.events;
+        let events = &row.step.events;
         if !events.iter().any(|event| is_cluster_event(&event.kind)) {
             return;
         }
@@ -376,7 +375,7 @@ impl Drawing<'_> {
             points,
             Stroke::new(color, font * if is_violation { 0.2 } else { 0.1 }),
         ));
-        let lines = explain::explain_step_with_state(self.texts, &row.moment.before, events);
+        let lines = explain::explain_step_with_state(self.texts, &row.step.before, events);
         let line = if is_violation { lines.last() } else { lines.first() };
         let text = line.map_or("", |line| line.text.as_str());
         let available = self.geometry.chars_that_fit(self.geometry.right() - gutter - font * 2.0);
@@ -397,7 +396,7 @@ fn is_cluster_event(kind: &EventKind) -> bool {
                 | OperatorEvent::LinkHealed(..)
                 | OperatorEvent::Set(_)
                 | OperatorEvent::Broken(_)
-                | OperatorEvent::Mended(_)
+                | OperatorEvent::Restored(_)
                 | OperatorEvent::SplittingVote(..)
                 | OperatorEvent::VoteSplit(_)
         ) | EventKind::Violated(_)

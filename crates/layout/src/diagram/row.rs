@@ -3,7 +3,7 @@
 use std::rc::Rc;
 
 use cluster::Cluster;
-use cluster::history::Moment;
+use cluster::history::RecordedStep;
 use raft::Micros;
 
 /// The maximum number of rows that an arrow can span. For a message that takes longer, we draw only
@@ -14,7 +14,7 @@ pub const REACH: u64 = 128;
 #[derive(Clone, Debug)]
 pub struct Row {
     /// The step's events and the cluster state just before them.
-    pub moment: Rc<Moment>,
+    pub step: Rc<RecordedStep>,
     /// The cluster state just after the step.
     pub after: Rc<Cluster>,
 }
@@ -23,12 +23,12 @@ impl Row {
     /// Returns the row's index, which is the number of simulation steps before this one.
     #[must_use]
     pub fn position(&self) -> u64 {
-        self.moment.place
+        self.step.position
     }
 
     /// Returns the virtual time of the row.
     #[must_use]
     pub fn at(&self) -> Micros {
-        self.moment.events.first().map_or(self.moment.before.now(), |event| event.at)
+        self.step.events.first().map_or(self.step.before.now(), |event| event.at)
     }
 }

@@ -45,7 +45,7 @@ pub enum LaneSymbol {
 #[must_use]
 pub fn lane_symbols(row: &Row) -> Vec<(ServerId, LaneSymbol)> {
     let mut symbols: Vec<(ServerId, LaneSymbol)> =
-        row.moment.events.iter().filter_map(symbol).collect();
+        row.step.events.iter().filter_map(symbol).collect();
     symbols.sort_unstable();
     symbols
 }
@@ -60,8 +60,8 @@ fn symbol(event: &Event) -> Option<(ServerId, LaneSymbol)> {
         EventKind::Operator(OperatorEvent::Paused(server)) => (*server, LaneSymbol::Paused),
         EventKind::Operator(OperatorEvent::Resumed(server)) => (*server, LaneSymbol::Resumed),
         EventKind::Operator(OperatorEvent::Joined(server)) => (*server, LaneSymbol::Joined),
-        EventKind::Server(ServerEvent::Acted(server, acted)) => {
-            (*server, effect_symbol(&acted.effect)?)
+        EventKind::Server(ServerEvent::Effect(server, effect)) => {
+            (*server, effect_symbol(&effect.effect)?)
         }
         _ => return None,
     })

@@ -8,7 +8,7 @@ use cluster::EnvelopeId;
 use raft::{MessageKind, Term};
 use text::{Texts, key};
 use trace_check::{
-    ObservedEvent, ObservedMessage, ObservedMoment, ObservedRole, ObservedRpc, ObservedState,
+    ObservedEvent, ObservedMessage, ObservedRole, ObservedRpc, ObservedState, ObservedStep,
     StateChange, role_key,
 };
 
@@ -25,7 +25,7 @@ use crate::Point;
 #[derive(Clone, Debug)]
 pub struct TraceDrawing<'a> {
     /// The moments in `range`, plus [`REACH`] moments after the range and a few before it.
-    pub moments: &'a [ObservedMoment],
+    pub steps: &'a [ObservedStep],
     /// The range of trace lines to draw.
     pub range: Range<u64>,
     /// The server names, in lane order.
@@ -50,19 +50,19 @@ pub fn trace_strip(drawing: &TraceDrawing<'_>) -> String {
 #[must_use]
 pub fn draw_trace(drawing: &TraceDrawing<'_>) -> Vec<Shape> {
     let (mut shapes, mut labels) = (Vec::new(), Vec::new());
-    for moment in drawing.moments_in_range() {
-        drawing.draw_line_number(moment, &mut shapes, &mut labels);
+    for step in drawing.steps_in_range() {
+        drawing.draw_line_number(step, &mut shapes, &mut labels);
     }
     drawing.draw_lanes(&mut shapes);
-    shapes.extend(drawing.moments.iter().filter_map(|moment| drawing.arrow(moment)));
-    shapes.extend(drawing.moments.iter().flat_map(|moment| drawing.clock_arrows(moment)));
-    for moment in drawing.moments_in_range() {
-        if let Some(slot) = drawing.slot(&moment.server) {
-            let change = moment.change();
-            drawing.draw_symbols(moment, &change, slot, &mut shapes);
-            labels.extend(drawing.event_label(moment, slot));
-            labels.extend(drawing.message_label(moment, slot));
-            labels.extend(drawing.symbol_label(moment, &change, slot));
+    shapes.extend(drawing.steps.iter().filter_map(|step| drawing.arrow(step)));
+    shapes.extend(drawing.steps.iter().flat_map(|step| drawing.clock_arrows(step)));
+    for step in drawing.steps_in_range() {
+        if let Some(slot) = drawing.slot(&step.server) {
+            let change = step.change();
+            drawing.draw_symbols(step, &change, slot, &mut shapes);
+            labels.extend(drawing.event_label(step, slot));
+            labels.extend(drawing.message_label(step, slot));
+            labels.extend(drawing.symbol_label(step, &change, slot));
         }
     }
     add_labels(drawing.geometry, &mut shapes, labels);
@@ -74,34 +74,34 @@ impl TraceDrawing<'_> {
         Grid { geometry: self.geometry, first: self.range.start }
     }
 
-    fn moments_in_range(&self) -> impl Iterator<Item = &ObservedMoment> {
-        self.moments.iter().filter(|moment| self.range.contains(&(moment.place as u64)))
+    fn steps_in_range(&self) -> impl Iterator<Item = &ObservedStep> {
+        self.steps.iter().filter(|step| self.range.contains(&(step.position as u64)))
     }
 
     fn slot(&self, name: &str) -> Option<usize> {
         self.names.iter().position(|other| other == name)
     }
 
-    fn y(&self, moment: &ObservedMoment) -> f64 {
-        self.grid().y(moment.place as u64)
+    fn y(&self, step: &ObservedStep) -> f64 {
+        self.grid().y(step.position as u64)
     }
 
     /// Draws the line number of a trace line, and highlights the whole row if that line violates a
     /// rule.
     fn draw_line_number(
         &self,
-        moment: &ObservedMoment,
+        step: &ObservedStep,
         shapes: &mut Vec<Shape>,
         labels: &mut Vec<Shape>,
     ) {
         let Geometry { width, row, font, gutter, .. } = *self.geometry;
-        let y = self.y(moment);
-        let is_violation = self.violating_lines.contains(&moment.place);
+        let y = self.y(step);
+        let is_violation = self.violating_lines.contains(&step.position);
         if is_violation {
             let points = vec![Point { x: 0.0, y }, Point { x: width, y }];
             shapes.push(Shape::Line(points, Stroke::new(Color::Error, row).with_opacity(0.2)));
         }
-        let line_number = moment.number.to_string();
+        let line_number = step.number.to_string();
         labels.push(Shape::Label {
             at: Point { x: gutter - font * 0.8, y },
             side: Side::Left,
@@ -114,7 +114,7 @@ impl TraceDrawing<'_> {
 
     fn draw_lanes(&self, shapes: &mut Vec<Shape>) {
         for (slot, name) in self.names.iter().enumerate() {
-            if self.moments.first().is_some_and(has_vector_clock) {
+            if self.steps.first().is_some_and(has_vector_clock) {
                 // A vector clock log reports no roles, so draw a plain lane. Keep it faint, because
                 // the event labels are drawn across the lanes.
                 let height = (self.range.end - self.range.start) as f64 * self.geometry.row;
@@ -125,13 +125,13 @@ impl TraceDrawing<'_> {
                 ));
                 continue;
             }
-            let styles = |moment: &ObservedMoment| {
-                let after = lane_style(moment.state(name), moment.is_crashed(name));
-                let logged_this_line = moment.server == *name;
-                let before = lane_style(Some(&moment.before), moment.was_crashed);
-                (moment.place as u64, if logged_this_line { before } else { after }, after)
+            let styles = |step: &ObservedStep| {
+                let after = lane_style(step.state(name), step.is_crashed(name));
+                let logged_this_line = step.server == *name;
+                let before = lane_style(Some(&step.before), step.was_crashed);
+                (step.position as u64, if logged_this_line { before } else { after }, after)
             };
-            let stretches = self.grid().stretches(self.moments_in_range().map(styles));
+            let stretches = self.grid().stretches(self.steps_in_range().map(styles));
             shapes.extend(self.grid().lane(slot, stretches));
         }
     }
@@ -145,31 +145,31 @@ impl TraceDrawing<'_> {
 
     /// Returns the row at the other end of this moment's arrow. Returns `None` if that row is
     /// unknown or more than [`REACH`] rows away.
-    fn other_end(moment: &ObservedMoment) -> Option<u64> {
-        let end = moment.other_end?;
-        (end.abs_diff(moment.place) as u64 <= REACH).then_some(end as u64)
+    fn other_end(step: &ObservedStep) -> Option<u64> {
+        let end = step.other_end?;
+        (end.abs_diff(step.position) as u64 <= REACH).then_some(end as u64)
     }
 
     /// Returns the arrow for the message in this trace line. A message can appear in two lines: one
     /// where it is sent, and one where it is received or lost. If the two are within [`REACH`] rows
     /// of each other, we return `None` for the first so that the arrow is drawn only once. The
     /// arrow is dashed if its other end is unknown or too far away.
-    fn arrow(&self, moment: &ObservedMoment) -> Option<Shape> {
-        let message = moment.message()?;
-        let is_sent = matches!(moment.event, ObservedEvent::Sent(_));
-        let other = Self::other_end(moment);
+    fn arrow(&self, step: &ObservedStep) -> Option<Shape> {
+        let message = step.message()?;
+        let is_sent = matches!(step.event, ObservedEvent::Sent(_));
+        let other = Self::other_end(step);
         if is_sent && other.is_some() {
             return None;
         }
         let (grid, Geometry { row, font, .. }) = (self.grid(), *self.geometry);
         let (from, to) = self.endpoint_xs(message)?;
-        let to = if is_lost(moment) { self.loss_x(from, to) } else { to };
+        let to = if is_lost(step) { self.loss_x(from, to) } else { to };
         let (sent, received) =
-            (Point { x: from, y: self.y(moment) }, Point { x: to, y: self.y(moment) });
+            (Point { x: from, y: self.y(step) }, Point { x: to, y: self.y(step) });
         let (start, end) = match other {
             Some(other) => (Point { y: grid.y(other), ..sent }, received),
             None if is_sent => grid.endpoints((from, to), Some(sent), None),
-            None if moment.other_end.is_some() => grid.endpoints((from, to), None, Some(received)),
+            None if step.other_end.is_some() => grid.endpoints((from, to), None, Some(received)),
             // The trace does not say when the message was sent, so start one row above.
             None => (Point { y: sent.y - row, ..sent }, received),
         };
@@ -182,12 +182,12 @@ impl TraceDrawing<'_> {
         let stroke = if other.is_some() { solid } else { solid.dashed(font * 0.35, font * 0.3) };
         let mut parts =
             vec![Shape::HitArea(vec![start, end]), Shape::Line(vec![start, end], stroke)];
-        if is_lost(moment) {
+        if is_lost(step) {
             parts.extend(grid.pen().cross(end, font * 0.4));
         } else if !is_sent {
             parts.push(grid.pen().arrowhead(start, end, color));
         }
-        Some(Shape::Message(EnvelopeId(moment.place as u64), parts))
+        Some(Shape::Message(EnvelopeId(step.position as u64), parts))
     }
 
     /// Returns the x coordinate of the cross that marks a lost message. The cross is between two
@@ -198,32 +198,33 @@ impl TraceDrawing<'_> {
 
     /// Draws arrows to this event from its direct predecessors on other servers, as determined by
     /// the vector clocks. An arrow is dashed if the predecessor is more than [`REACH`] rows away.
-    fn clock_arrows(&self, moment: &ObservedMoment) -> Vec<Shape> {
-        let ObservedEvent::Noted { senders, .. } = &moment.event else {
+    fn clock_arrows(&self, step: &ObservedStep) -> Vec<Shape> {
+        let ObservedEvent::FreeText { senders, .. } = &step.event else {
             return Vec::new();
         };
         let (grid, font) = (self.grid(), self.geometry.font);
         let arrow = |(sender, sent): &(String, usize)| {
             let slot = self.slot(sender)?;
-            let (from, to) = grid.endpoint_xs(slot, self.slot(&moment.server)?);
-            let is_near = moment.place.abs_diff(*sent) as u64 <= REACH;
-            let row = if is_near { *sent } else { moment.place - 1 } as u64;
+            let (from, to) = grid.endpoint_xs(slot, self.slot(&step.server)?);
+            let is_near = step.position.abs_diff(*sent) as u64 <= REACH;
+            let row = if is_near { *sent } else { step.position - 1 } as u64;
             let (start, end) =
-                (Point { x: from, y: grid.y(row) }, Point { x: to, y: self.y(moment) });
+                (Point { x: from, y: grid.y(row) }, Point { x: to, y: self.y(step) });
             let color = Color::Term(lane_color_term(slot));
             let solid = Stroke::new(color, font * 0.11);
             let stroke = if is_near { solid } else { solid.dashed(font * 0.35, font * 0.3) };
             let (path, head) = (vec![start, end], grid.pen().arrowhead(start, end, color));
             let parts = vec![Shape::HitArea(path.clone()), Shape::Line(path, stroke), head];
-            (row < self.range.end).then_some(Shape::Message(EnvelopeId(moment.place as u64), parts))
+            (row < self.range.end)
+                .then_some(Shape::Message(EnvelopeId(step.position as u64), parts))
         };
         senders.iter().filter_map(arrow).collect()
     }
 
     /// Returns the label of an event in a vector clock log. The row has no other text, so the label
     /// may cross other lanes.
-    fn event_label(&self, moment: &ObservedMoment, slot: usize) -> Option<Shape> {
-        let ObservedEvent::Noted { words: message, .. } = &moment.event else {
+    fn event_label(&self, step: &ObservedStep, slot: usize) -> Option<Shape> {
+        let ObservedEvent::FreeText { text: message, .. } = &step.event else {
             return None;
         };
         let Geometry { width, gutter, font, .. } = *self.geometry;
@@ -236,14 +237,14 @@ impl TraceDrawing<'_> {
             true => (Side::Right, x + font, right),
             false => (Side::Left, x - font, left),
         };
-        let at = Point { x, y: self.y(moment) };
+        let at = Point { x, y: self.y(step) };
         Some(self.grid().label(at, side, text::truncate(message, available), Color::Text))
     }
 
     /// Returns a message's label. The label goes beside the arrowhead, or beside the sender's lane
     /// if the trace does not show the message arriving within [`REACH`] rows.
-    fn message_label(&self, moment: &ObservedMoment, slot: usize) -> Option<Shape> {
-        let message = moment.message()?;
+    fn message_label(&self, step: &ObservedStep, slot: usize) -> Option<Shape> {
+        let message = step.message()?;
         let (title, is_positive) = message.title();
         let (title, gist) = (self.texts.get(title), gist(self.texts, &message.rpc));
         let short = message_kind(&message.rpc).map(|kind| explain::short_name(kind, is_positive));
@@ -255,8 +256,8 @@ impl TraceDrawing<'_> {
             short.to_owned(),
         ];
         let endpoint_xs = self.endpoint_xs(message)?;
-        let anchor = (slot, self.y(moment));
-        if is_lost(moment) {
+        let anchor = (slot, self.y(step));
+        if is_lost(step) {
             // Treat the cross as an arrowhead and place the label beside it.
             let endpoint_xs = (endpoint_xs.0, self.loss_x(endpoint_xs.0, endpoint_xs.1));
             let anchor = (self.slot(&message.to)?, anchor.1);
@@ -267,9 +268,9 @@ impl TraceDrawing<'_> {
                 Color::Muted,
             );
         }
-        if !is_received(moment) {
+        if !is_received(step) {
             let side = if endpoint_xs.0 < endpoint_xs.1 { Side::Left } else { Side::Right };
-            return match Self::other_end(moment) {
+            return match Self::other_end(step) {
                 Some(_) => None,
                 None => self.grid().lane_label(anchor, side, variants, false),
             };
@@ -285,21 +286,21 @@ impl TraceDrawing<'_> {
     /// Draws the symbols on a server's lane that show how its state changed.
     fn draw_symbols(
         &self,
-        moment: &ObservedMoment,
+        step: &ObservedStep,
         change: &StateChange,
         slot: usize,
         shapes: &mut Vec<Shape>,
     ) {
-        let at = Point { x: self.geometry.slot(slot), y: self.y(moment) };
-        let (pen, after) = (self.grid().pen(), moment.state(&moment.server));
+        let at = Point { x: self.geometry.slot(slot), y: self.y(step) };
+        let (pen, after) = (self.grid().pen(), step.state(&step.server));
         let term = after.and_then(|after| after.term).unwrap_or_default();
-        if let Some(symbol) = symbol(moment, change) {
+        if let Some(symbol) = symbol(step, change) {
             shapes.extend(pen.mark(at, symbol, term));
-        } else if has_vector_clock(moment) {
+        } else if has_vector_clock(step) {
             shapes.push(pen.dot(at, lane_color_term(slot)));
-        } else if casts_vote(moment, change) {
+        } else if casts_vote(step, change) {
             shapes.push(pen.dot(at, term));
-        } else if moment.message().is_none() && !change.commit {
+        } else if step.message().is_none() && !change.commit {
             // Mark which server logged the line, even if nothing changed.
             shapes.push(Shape::Circle(
                 at,
@@ -309,32 +310,28 @@ impl TraceDrawing<'_> {
             ));
         }
         let commit = after.and_then(|after| after.commit);
-        if let Some(commit) = commit.filter(|_| change.commit && commit > moment.before.commit) {
+        if let Some(commit) = commit.filter(|_| change.commit && commit > step.before.commit) {
             shapes.extend(pen.mark(at, LaneSymbol::Committed(commit), term));
         }
     }
 
     /// Returns the texts that can label a state change, best first. Where the whole change does not
     /// fit, its most important part stands for it.
-    fn symbol_texts(
-        &self,
-        moment: &ObservedMoment,
-        symbol: Option<LaneSymbol>,
-    ) -> Option<Vec<String>> {
+    fn symbol_texts(&self, step: &ObservedStep, symbol: Option<LaneSymbol>) -> Option<Vec<String>> {
         use LaneSymbol::{BecameCandidate, Crashed, Elected, Restarted, SteppedDown};
-        let (texts, after) = (self.texts, moment.state(&moment.server)?);
+        let (texts, after) = (self.texts, step.state(&step.server)?);
         let parts = match (symbol, after.role) {
             (Some(Restarted), _) => {
-                let server = ("server", moment.server.as_str().into());
+                let server = ("server", step.server.as_str().into());
                 let restart = texts.with(key!("mark-restarted"), &[server]);
-                return Some([vec![restart], moment.changes(texts)].concat());
+                return Some([vec![restart], step.changes(texts)].concat());
             }
             (Some(Crashed), _) => vec![texts.get(key!("state-crashed"))],
             (Some(Elected(_) | BecameCandidate(_) | SteppedDown(_)), Some(role)) => {
                 let term = |term: Term| texts.with(key!("diagram-term"), &[("term", term.into())]);
                 [texts.get(role_key(role))].into_iter().chain(after.term.map(term)).collect()
             }
-            _ => moment.changes(texts),
+            _ => step.changes(texts),
         };
         Some([vec![parts.join(" · ")], parts].concat())
     }
@@ -343,14 +340,14 @@ impl TraceDrawing<'_> {
     /// of the lane opposite the arrow.
     fn symbol_label(
         &self,
-        moment: &ObservedMoment,
+        step: &ObservedStep,
         change: &StateChange,
         slot: usize,
     ) -> Option<Shape> {
-        let symbol = symbol(moment, change);
-        let variants = self.symbol_texts(moment, symbol)?;
-        let endpoint_xs = moment.message().and_then(|message| self.endpoint_xs(message));
-        let from_right = endpoint_xs.is_some_and(|(from, to)| (from > to) == is_received(moment));
+        let symbol = symbol(step, change);
+        let variants = self.symbol_texts(step, symbol)?;
+        let endpoint_xs = step.message().and_then(|message| self.endpoint_xs(message));
+        let from_right = endpoint_xs.is_some_and(|(from, to)| (from > to) == is_received(step));
         let side = if from_right { Side::Left } else { Side::Right };
         let is_important = symbol.is_some_and(|symbol| symbol <= LaneSymbol::Resumed);
         // Leave a margin at the right edge so that the last lane's label is not cut off. Bold and
@@ -358,7 +355,7 @@ impl TraceDrawing<'_> {
         let geometry =
             &Geometry { width: self.geometry.width - self.geometry.font * 0.7, ..*self.geometry };
         Grid { geometry, ..self.grid() }.lane_label(
-            (slot, self.y(moment)),
+            (slot, self.y(step)),
             side,
             variants,
             is_important,
@@ -366,12 +363,12 @@ impl TraceDrawing<'_> {
     }
 }
 
-fn is_received(moment: &ObservedMoment) -> bool {
-    matches!(moment.event, ObservedEvent::Received(_))
+fn is_received(step: &ObservedStep) -> bool {
+    matches!(step.event, ObservedEvent::Received(_))
 }
 
-fn has_vector_clock(moment: &ObservedMoment) -> bool {
-    matches!(moment.event, ObservedEvent::Noted { .. })
+fn has_vector_clock(step: &ObservedStep) -> bool {
+    matches!(step.event, ObservedEvent::FreeText { .. })
 }
 
 /// Returns a made-up term number that is only used to pick a lane's color. This lets us tell the
@@ -380,8 +377,8 @@ fn lane_color_term(slot: usize) -> Term {
     slot as Term + 1
 }
 
-fn is_lost(moment: &ObservedMoment) -> bool {
-    matches!(moment.event, ObservedEvent::Lost(_))
+fn is_lost(step: &ObservedStep) -> bool {
+    matches!(step.event, ObservedEvent::Lost(_))
 }
 
 /// Returns the lane style and term for a server's observed state.
@@ -398,18 +395,18 @@ fn lane_style(state: Option<&ObservedState>, is_crashed: bool) -> (LaneStyle, Te
 
 /// Returns the symbol for the most important event in a trace line. It never returns the symbol for
 /// a vote, because the caller draws votes separately.
-fn symbol(moment: &ObservedMoment, change: &StateChange) -> Option<LaneSymbol> {
-    let after = moment.state(&moment.server)?;
+fn symbol(step: &ObservedStep, change: &StateChange) -> Option<LaneSymbol> {
+    let after = step.state(&step.server)?;
     let term = after.term.unwrap_or_default();
     let is_follower = after.role == Some(ObservedRole::Follower);
-    Some(match moment.event {
+    Some(match step.event {
         ObservedEvent::TimedOut => LaneSymbol::BecameCandidate(term),
         ObservedEvent::Restarted => LaneSymbol::Restarted,
         ObservedEvent::Crashed => LaneSymbol::Crashed,
-        _ if moment.became_leader() => LaneSymbol::Elected(term),
+        _ if step.became_leader() => LaneSymbol::Elected(term),
         _ if change.role && is_follower => LaneSymbol::SteppedDown(term),
-        _ if casts_vote(moment, change) => return None,
-        _ => match (&change.torn, &change.written) {
+        _ if casts_vote(step, change) => return None,
+        _ => match (&change.truncated, &change.written) {
             (Some(truncated), _) => LaneSymbol::Truncated(*truncated.start()),
             (None, Some(appended)) => LaneSymbol::Appended(*appended.end()),
             (None, None) => return None,
@@ -418,11 +415,11 @@ fn symbol(moment: &ObservedMoment, change: &StateChange) -> Option<LaneSymbol> {
 }
 
 /// Returns whether the trace line shows a server casting a vote.
-fn casts_vote(moment: &ObservedMoment, change: &StateChange) -> bool {
-    let is_vote_request = moment
+fn casts_vote(step: &ObservedStep, change: &StateChange) -> bool {
+    let is_vote_request = step
         .message()
         .is_some_and(|message| matches!(message.rpc, ObservedRpc::RequestVote { .. }));
-    is_vote_request && moment.consent == Some(true) || change.vote && moment.message().is_none()
+    is_vote_request && step.granted == Some(true) || change.vote && step.message().is_none()
 }
 
 fn message_kind(rpc: &ObservedRpc) -> Option<MessageKind> {

@@ -5,7 +5,7 @@ mod logs;
 mod stage;
 mod subject;
 
-use cluster::Refusal;
+use cluster::Rejection;
 use text::key;
 
 use self::canvas::{Align, Canvas, Font, REM, WIDTH};
@@ -34,7 +34,7 @@ pub fn draw(subject: Subject<'_>, parts: Parts, palette: &Palette) -> String {
     let font = Font::new(REM, Color::Muted).aligned(Align::Start);
     canvas.text(Point { x: REM, y: REM * 1.2 }, &title, font, WIDTH / 2.0);
     if let Some(violation) = cluster.violation() {
-        let text = explain::rejection(texts, &Refusal::Stopped(violation.property()));
+        let text = explain::rejection(texts, &Rejection::Stopped(violation.property()));
         let font = Font::new(REM, Color::Error).bold().aligned(Align::End);
         canvas.text(Point { x: WIDTH - REM, y: REM * 1.2 }, &text, font, WIDTH * 0.6);
     }

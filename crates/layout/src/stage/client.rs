@@ -4,7 +4,7 @@
 use std::collections::VecDeque;
 use std::rc::Rc;
 
-use cluster::history::Moment;
+use cluster::history::RecordedStep;
 use cluster::{ClientEvent, Cluster, EventKind, Node, PendingRequest, ReadEvent};
 use diagnosis::committed_term;
 use explain::Values;
@@ -85,23 +85,23 @@ impl ClientRpc {
 /// describes its server, so it lasts only as long as its reason.
 #[must_use]
 pub fn latest_client_activity(
-    past: &VecDeque<Rc<Moment>>,
+    past: &VecDeque<Rc<RecordedStep>>,
     cluster: &Cluster,
 ) -> Option<ClientActivity> {
-    let (moment, nth, (server, message)) = past.iter().rev().find_map(|moment| {
-        let mut events = moment.events.iter().enumerate().rev();
-        events.find_map(|(nth, event)| Some((moment, nth, client_message(&event.kind, moment)?)))
+    let (step, nth, (server, message)) = past.iter().rev().find_map(|step| {
+        let mut events = step.events.iter().enumerate().rev();
+        events.find_map(|(nth, event)| Some((step, nth, client_message(&event.kind, step)?)))
     })?;
     let is_rejection = matches!(message, ClientRpc::NoLeader | ClientRpc::Transferring);
     if is_rejection && rejection(cluster, server).as_ref() != Some(&message) {
         return None;
     }
-    let event = &moment.events[nth];
-    let lost = lost_write(&event.kind, &moment.before, cluster);
+    let event = &step.events[nth];
+    let lost = lost_write(&event.kind, &step.before, cluster);
     // The warning about a lost write would distract from the next election.
     let newest_term =
         |cluster: &Cluster| cluster.nodes().iter().map(|node| node.persistent().current_term).max();
-    if lost.is_some() && newest_term(cluster) > newest_term(&moment.before) {
+    if lost.is_some() && newest_term(cluster) > newest_term(&step.before) {
         return None;
     }
     // Outside Raft's fault model, the write may yet replace the committed entry.
@@ -139,38 +139,41 @@ fn lost_write(event: &EventKind, before: &Cluster, now: &Cluster) -> Option<Clie
 
 /// Extracts the client request or reply from an event, along with the server involved. Returns
 /// `None` if the event is neither a request nor a reply. The event belongs to `moment`.
-pub(crate) fn client_message(kind: &EventKind, moment: &Moment) -> Option<(ServerId, ClientRpc)> {
+pub(crate) fn client_message(
+    kind: &EventKind,
+    step: &RecordedStep,
+) -> Option<(ServerId, ClientRpc)> {
     Some(match kind {
-        EventKind::Client(ClientEvent::Asked(server, value)) => {
+        EventKind::Client(ClientEvent::Requested(server, value)) => {
             (*server, ClientRpc::Request(value.to_string()))
         }
-        EventKind::Client(ClientEvent::AskedAgain(server, session, value)) => {
+        EventKind::Client(ClientEvent::Retried(server, session, value)) => {
             (*server, ClientRpc::Retry(*session, value.to_string()))
         }
-        EventKind::Client(ClientEvent::SentOn(server, leader, _)) => {
+        EventKind::Client(ClientEvent::Redirected(server, leader, _)) => {
             (*server, ClientRpc::Redirect(*leader))
         }
         EventKind::Client(ClientEvent::NoLeaderKnown(server, _)) => {
-            (*server, rejection(&moment.before, *server).unwrap_or(ClientRpc::NoLeader))
+            (*server, rejection(&step.before, *server).unwrap_or(ClientRpc::NoLeader))
         }
         EventKind::Client(ClientEvent::Answered(server, value)) => {
             (*server, ClientRpc::Committed(value.to_string()))
         }
         EventKind::Client(ClientEvent::Unanswered(server, _)) => (*server, ClientRpc::Unanswered),
         EventKind::Client(ClientEvent::Read(_, server, event)) => {
-            (*server, read(moment, *server, event))
+            (*server, read(step, *server, event))
         }
         _ => return None,
     })
 }
 
-fn read(moment: &Moment, server: ServerId, event: &ReadEvent) -> ClientRpc {
+fn read(step: &RecordedStep, server: ServerId, event: &ReadEvent) -> ClientRpc {
     match event {
-        ReadEvent::Asked => ClientRpc::Read,
-        ReadEvent::SentOn(leader) => ClientRpc::Redirect(*leader),
+        ReadEvent::Requested => ClientRpc::Read,
+        ReadEvent::Redirected(leader) => ClientRpc::Redirect(*leader),
         ReadEvent::NoLeaderKnown => ClientRpc::NoLeader,
-        ReadEvent::Answered(text) => ClientRpc::ReadResult(Values::of_read(moment, server, text)),
-        ReadEvent::Stale(text) => ClientRpc::StaleRead(Values::of_read(moment, server, text)),
+        ReadEvent::Answered(text) => ClientRpc::ReadResult(Values::of_read(step, server, text)),
+        ReadEvent::Stale(text) => ClientRpc::StaleRead(Values::of_read(step, server, text)),
         ReadEvent::Unanswered => ClientRpc::Unanswered,
     }
 }

@@ -63,8 +63,8 @@ impl LabeledMessage {
         };
         // The arrow of a blocked message ends before the receiver, so the message names it.
         let addressed = |text: String| match envelope.fate {
-            Fate::LostAtWall => format!("{text} →{}", envelope.to).trim_start().to_owned(),
-            Fate::Arrives | Fate::LostByChance => text,
+            Fate::LostToPartition => format!("{text} →{}", envelope.to).trim_start().to_owned(),
+            Fate::Arrives | Fate::LostAtRandom => text,
         };
         let title = addressed(label.title.clone());
         Self { envelope: envelope.clone(), label, title, symbol: addressed(symbol) }

@@ -152,7 +152,7 @@ impl Flight {
     /// Returns whether a partition or a cut link will stop the message.
     #[must_use]
     pub fn is_blocked(&self) -> bool {
-        self.envelope.fate == Fate::LostAtWall
+        self.envelope.fate == Fate::LostToPartition
     }
 
     /// Returns whether the message is inside a stack, or rests but has no room.

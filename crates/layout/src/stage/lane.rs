@@ -158,8 +158,8 @@ impl Layout {
             (Fate::Arrives, true) => {
                 Lane { start: self.crossing(lane.reversed(), to, from), ..lane }
             }
-            (Fate::LostAtWall, _) | (Fate::LostByChance, true) => self.blocked_lane(from, to),
-            (Fate::Arrives | Fate::LostByChance, false) => lane,
+            (Fate::LostToPartition, _) | (Fate::LostAtRandom, true) => self.blocked_lane(from, to),
+            (Fate::Arrives | Fate::LostAtRandom, false) => lane,
         }
     }
 
@@ -175,9 +175,9 @@ impl Layout {
     ) -> Lane {
         let path = self.path_of(envelope, cluster);
         let obstacle = match loss {
-            Loss::AtWall => Rect::around(path.end, (self.em, self.em)),
+            Loss::Partition => Rect::around(path.end, (self.em, self.em)),
             Loss::ReceiverCrashed => self.outline(envelope.to),
-            Loss::ByChance | Loss::Dropped => return Lane { end: path.at(0.5), ..path },
+            Loss::Random | Loss::Dropped => return Lane { end: path.at(0.5), ..path },
         };
         let inset = path.reversed().exit_fraction(&obstacle.expanded(width, 2.0 * self.em));
         // A sender that is next to the partition must not cover the label.

@@ -155,7 +155,7 @@ fn sets_in_use(current: Configuration, servers: &[&Server]) -> Vec<(QuorumKind, 
     let joint = configurations().find_map(|joint| Some((joint.old(), joint.new_members()?)));
     let direct_change = |server: &&Server| {
         let before = configuration_index(server).checked_sub(1)?;
-        let (previous, _) = server.persistent().configuration_at(server.first_members(), before);
+        let (previous, _) = server.persistent().configuration_at(server.initial_members(), before);
         let (old, new) = (previous.old(), server.configuration().old());
         (sets == [old, new] || sets == [new, old]).then_some((old, new))
     };
@@ -222,6 +222,6 @@ fn supporters_of(cluster: &Cluster, server: &Server) -> ServerSet {
 }
 
 fn configuration_index(server: &Server) -> Index {
-    let (_, index) = server.persistent().configuration_at(server.first_members(), Index::MAX);
+    let (_, index) = server.persistent().configuration_at(server.initial_members(), Index::MAX);
     index
 }

@@ -6,7 +6,7 @@
 use std::collections::VecDeque;
 use std::rc::Rc;
 
-use cluster::history::Moment;
+use cluster::history::RecordedStep;
 use cluster::{Cluster, EnvelopeId, Event, EventKind, NetworkEvent};
 use raft::{Index, ServerId};
 
@@ -40,7 +40,7 @@ impl ClientTraffic {
     #[must_use]
     pub fn updated(
         &self,
-        past: &VecDeque<Rc<Moment>>,
+        past: &VecDeque<Rc<RecordedStep>>,
         cluster: &Cluster,
         is_readable: bool,
     ) -> Self {
@@ -51,7 +51,7 @@ impl ClientTraffic {
             }
             request.is_new = delayed.is_some();
         }
-        Self { latest, delayed, position: past.back().map_or(0, |moment| moment.place + 1) }
+        Self { latest, delayed, position: past.back().map_or(0, |step| step.position + 1) }
     }
 
     /// Returns a request's effects, unless it is too late to delay them: the stage has shown them
@@ -59,14 +59,14 @@ impl ClientTraffic {
     fn effects_to_delay(
         &self,
         request: &ClientActivity,
-        past: &VecDeque<Rc<Moment>>,
+        past: &VecDeque<Rc<RecordedStep>>,
         cluster: &Cluster,
     ) -> Option<RequestEffects> {
         let (step, _) = request.key;
         let moment =
             past.iter().rfind(|moment| moment.events.iter().any(|event| event.step == step))?;
         let is_moving = self.latest.as_ref() == Some(request);
-        if moment.place < self.position && !is_moving {
+        if moment.position < self.position && !is_moving {
             return None;
         }
         let sent: Vec<EnvelopeId> = moment.events.iter().filter_map(sent_message).collect();

@@ -132,7 +132,7 @@ fn membership(cluster: &Cluster, id: ServerId) -> Membership {
     let source = leader_node.or(server_node);
     let is_committed_voter = |leader: &Server| {
         let commit = leader.volatile().commit_index;
-        let (committed, _) = leader.persistent().configuration_at(leader.first_members(), commit);
+        let (committed, _) = leader.persistent().configuration_at(leader.initial_members(), commit);
         committed.contains(id)
     };
     let competes =

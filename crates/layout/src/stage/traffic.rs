@@ -151,8 +151,8 @@ fn new_flight(scene: &Scene<'_>, envelope: &Rc<Envelope>, weight: Weight) -> Fli
     let [dot, card] = if scene.is_readable { (scene.measure)(envelope) } else { [speck; 2] };
     let lane = layout.path_of(envelope, scene.cluster);
     let end = match envelope.fate {
-        Fate::LostAtWall => Rect::around(lane.end, (0.0, 0.0)),
-        Fate::Arrives | Fate::LostByChance => layout.outline(envelope.to),
+        Fate::LostToPartition => Rect::around(lane.end, (0.0, 0.0)),
+        Fate::Arrives | Fate::LostAtRandom => layout.outline(envelope.to),
     };
     let waits = scene.cluster.is_blocked(envelope);
     Flight {

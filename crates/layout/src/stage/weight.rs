@@ -41,7 +41,7 @@ pub fn weights(cluster: &Cluster, undisclosed: ServerSet) -> Vec<Weight> {
 }
 
 fn cannot_arrive(cluster: &Cluster, envelope: &Envelope) -> bool {
-    envelope.fate == Fate::LostAtWall || cluster.node(envelope.to).is_none_or(Node::is_crashed)
+    envelope.fate == Fate::LostToPartition || cluster.node(envelope.to).is_none_or(Node::is_crashed)
 }
 
 impl Weight {

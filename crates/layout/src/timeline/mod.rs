@@ -322,11 +322,21 @@ impl ForkPoint {
         let name = |branch: &Branch| Rc::from(explain::branch_name(texts, branch));
         let origin = current.fork().and_then(|fork| {
             let other = history.get(fork.branch)?;
-            Some(Self { position: fork.place, at: fork.at, branch: fork.branch, name: name(other) })
+            Some(Self {
+                position: fork.position,
+                at: fork.at,
+                branch: fork.branch,
+                name: name(other),
+            })
         });
         let others = history.branches().into_iter().filter_map(|other| {
             let fork = other.fork().filter(|fork| fork.branch == current.id())?;
-            Some(Self { position: fork.place, at: fork.at, branch: other.id(), name: name(other) })
+            Some(Self {
+                position: fork.position,
+                at: fork.at,
+                branch: other.id(),
+                name: name(other),
+            })
         });
         let mut all: Vec<Self> = origin.into_iter().chain(others).collect();
         diagnosis::sort_by_key(&mut all, |fork_point| fork_point.position);
@@ -390,7 +400,7 @@ impl<'a> From<&'a Branch> for TimelineRun<'a> {
 
 impl<'a> TimelineRun<'a> {
     fn position(&self, mark: &Mark) -> Micros {
-        self.unit.position(mark.place, mark.at)
+        self.unit.position(mark.position, mark.at)
     }
 
     /// Returns the marks at or after a position.
@@ -412,7 +422,7 @@ impl<'a> TimelineRun<'a> {
     /// Returns the marks inside `window`, skipping those that have no icon.
     fn markers_in(&self, window: TimelineWindow) -> impl Iterator<Item = &'a Mark> {
         let (unit, marks) = (&self.unit, self.marks_from(window.from));
-        let in_window = move |mark: &&Mark| unit.position(mark.place, mark.at) <= window.to;
+        let in_window = move |mark: &&Mark| unit.position(mark.position, mark.at) <= window.to;
         marks.take_while(in_window).filter(has_marker)
     }
 
@@ -444,7 +454,8 @@ impl TimelineLayout {
     ) -> Self {
         let run = &run.into();
         let flags = flags(run, window, strip);
-        let fork = run.branch.fork().map(|fork| (run.unit.position(fork.place, fork.at), fork.at));
+        let fork =
+            run.branch.fork().map(|fork| (run.unit.position(fork.position, fork.at), fork.at));
         let fork = fork.filter(|&(position, _)| window.contains(position));
         Self {
             bands: bands(&spans(run, window), window, strip),
@@ -508,7 +519,7 @@ fn spans(run: &TimelineRun<'_>, window: TimelineWindow) -> Vec<TermSpan> {
                 if let Some(span) = spans.iter_mut().rev().find(|span| span.term == term) {
                     span.elected.get_or_insert(position);
                     span.leaders.insert(server);
-                    let end = run.branch.step_down_from(mark.place, server);
+                    let end = run.branch.step_down_from(mark.position, server);
                     let end = end.map_or(Micros::MAX, |(place, at)| run.unit.position(place, at));
                     span.led_until = span.led_until.max(end);
                 }
@@ -578,10 +589,10 @@ fn priority(kind: MarkKind) -> u8 {
         | MarkKind::Healed
         | MarkKind::LinkHealed(..) => 4,
         MarkKind::Members(_) | MarkKind::Transfer(..) | MarkKind::Settings => 3,
-        MarkKind::Asked(_) => 2,
+        MarkKind::Requested(_) => 2,
         MarkKind::Committed(..) => 1,
         // The bands or the event history already show these.
-        MarkKind::Term(_) | MarkKind::Stood(..) | MarkKind::Refused(_) => 0,
+        MarkKind::Term(_) | MarkKind::Campaigned(..) | MarkKind::Rejected(_) => 0,
     }
 }
 
@@ -620,22 +631,15 @@ fn strokes(run: &TimelineRun<'_>, window: TimelineWindow, strip: Strip) -> Vec<f
 }
 
 fn flags(run: &TimelineRun<'_>, window: TimelineWindow, strip: Strip) -> Vec<Flag> {
-    let flag = |(moment_index, at, name): (u64, Micros, &Rc<str>), branch| {
-        let position = run.unit.position(moment_index, at);
+    let flag = |(step_index, at, name): (u64, Micros, &Rc<str>), branch| {
+        let position = run.unit.position(step_index, at);
         let x = strip.clamp_icon_center(window.x(position, strip.width));
-        let flag = Flag {
-            x,
-            position: moment_index,
-            at,
-            name: name.clone(),
-            branch,
-            count: 1,
-            text: None,
-        };
+        let flag =
+            Flag { x, position: step_index, at, name: name.clone(), branch, count: 1, text: None };
         window.contains(position).then_some(flag)
     };
     let bookmarks = run.branch.bookmarks().iter();
-    let bookmarks = bookmarks.filter_map(|it| flag((it.place, it.at, &it.name), None));
+    let bookmarks = bookmarks.filter_map(|it| flag((it.position, it.at, &it.name), None));
     let forks = run.forks.iter();
     let forks = forks.filter_map(|fork_point| {
         flag((fork_point.position, fork_point.at, &fork_point.name), Some(fork_point.branch))

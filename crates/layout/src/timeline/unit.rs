@@ -24,7 +24,7 @@ const LINEAR_US: f64 = 5_000.0;
 const STEP_US: Micros = 5_000;
 
 /// Steps that average less time than this were taken by hand, and are spaced evenly.
-const BY_HAND_US: Micros = 1_000;
+const MANUAL_STEP_US: Micros = 1_000;
 
 /// The number of consecutive elections without a winner that get a knot. A server that is cut off
 /// starts them forever.
@@ -47,17 +47,17 @@ pub enum SeekTarget {
     /// A virtual time.
     Time(Micros),
     /// A number of moments.
-    Moment(u64),
+    Step(u64),
 }
 
 impl TimelineUnit {
     /// Returns a moment's position on the axis.
     #[must_use]
-    pub fn position(&self, moment_index: u64, at: Micros) -> Micros {
+    pub fn position(&self, step_index: u64, at: Micros) -> Micros {
         match self {
-            Self::Fitted(axis) => axis.position(moment_index, at),
+            Self::Fitted(axis) => axis.position(step_index, at),
             Self::Time => at,
-            Self::Events => moment_index * EVENT_US,
+            Self::Events => step_index * EVENT_US,
         }
     }
 
@@ -67,31 +67,31 @@ impl TimelineUnit {
         match self {
             Self::Fitted(axis) => axis.target(position),
             Self::Time => SeekTarget::Time(position),
-            Self::Events => SeekTarget::Moment((position + EVENT_US / 2) / EVENT_US),
+            Self::Events => SeekTarget::Step((position + EVENT_US / 2) / EVENT_US),
         }
     }
 }
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 struct Knot {
-    moment: u64,
+    step: u64,
     at: Micros,
     position: Micros,
 }
 
 impl Knot {
     /// Returns a knot that follows this one.
-    fn then(self, moment: u64, at: Micros) -> Self {
-        let wait = at.saturating_sub(self.at).max(moment.saturating_sub(self.moment) * STEP_US);
+    fn then(self, step: u64, at: Micros) -> Self {
+        let wait = at.saturating_sub(self.at).max(step.saturating_sub(self.step) * STEP_US);
         // An election gets 36% of the maximum, an election timeout 60%, and an hour 97%.
         let share = 1.0 - (1.0 + wait as f64 / LINEAR_US).sqrt().sqrt().recip();
         // Nothing happens before the first key event.
-        let distance = MAX_DISTANCE * if self.moment == 0 { share / 2.0 } else { share };
-        Self { moment, at, position: self.position + distance as Micros }
+        let distance = MAX_DISTANCE * if self.step == 0 { share / 2.0 } else { share };
+        Self { step, at, position: self.position + distance as Micros }
     }
 
-    fn is_by_hand_until(self, next: Self) -> bool {
-        next.at.saturating_sub(self.at) < (next.moment - self.moment) * BY_HAND_US
+    fn is_manual_until(self, next: Self) -> bool {
+        next.at.saturating_sub(self.at) < (next.step - self.step) * MANUAL_STEP_US
     }
 }
 
@@ -108,18 +108,18 @@ impl FittedAxis {
     /// Fits an axis to a branch.
     #[must_use]
     pub fn new(branch: &Branch) -> Self {
-        let start = Knot { moment: 0, at: branch.start().now(), position: 0 };
+        let start = Knot { step: 0, at: branch.start().now(), position: 0 };
         let mut knots = vec![start];
         let mut add = |mark: &Mark| {
             let last = knots[knots.len() - 1];
-            if mark.place > last.moment {
-                knots.push(last.then(mark.place, mark.at));
+            if mark.position > last.step {
+                knots.push(last.then(mark.position, mark.at));
             }
         };
         let (mut futile_terms, mut skipped) = (0, None);
         for mark in branch.marks() {
             match mark.kind {
-                MarkKind::Stood(..) | MarkKind::Refused(_) => {}
+                MarkKind::Campaigned(..) | MarkKind::Rejected(_) => {}
                 MarkKind::Term(_) if futile_terms == MAX_FUTILE_TERMS => skipped = Some(mark),
                 MarkKind::Term(_) => {
                     futile_terms += 1;
@@ -152,13 +152,13 @@ impl FittedAxis {
         (self.knots[next - 1], self.knots.get(next).copied().unwrap_or(self.end))
     }
 
-    fn position(&self, moment: u64, at: Micros) -> Micros {
-        let (from, to) = self.segment(|knot| knot.moment <= moment);
+    fn position(&self, step: u64, at: Micros) -> Micros {
+        let (from, to) = self.segment(|knot| knot.step <= step);
         let positions = (from.position, to.position);
-        if moment >= to.moment {
-            from.then(moment, at).position
-        } else if from.is_by_hand_until(to) {
-            rescale(moment, (from.moment, to.moment), positions)
+        if step >= to.step {
+            from.then(step, at).position
+        } else if from.is_manual_until(to) {
+            rescale(step, (from.step, to.step), positions)
         } else {
             rescale(at, (from.at, to.at), positions)
         }
@@ -168,9 +168,9 @@ impl FittedAxis {
         let (from, to) = self.segment(|knot| knot.position <= position);
         let positions = (from.position, to.position);
         if position >= to.position {
-            SeekTarget::Moment(to.moment)
-        } else if from.is_by_hand_until(to) {
-            SeekTarget::Moment(rescale(position, positions, (from.moment, to.moment)))
+            SeekTarget::Step(to.step)
+        } else if from.is_manual_until(to) {
+            SeekTarget::Step(rescale(position, positions, (from.step, to.step)))
         } else {
             let at = rescale(position, positions, (from.at, to.at));
             // Any number of later knots may share the time of the next one.

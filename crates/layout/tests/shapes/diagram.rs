@@ -522,10 +522,10 @@ fn cached_rows_stay_current_when_a_run_grows_or_forks() {
         let branch = run.branch();
         let end = branch.len();
         let rows = cache.rows(branch, 0..end + 50);
-        let moments = branch.moments(0..end);
+        let steps = branch.steps(0..end);
         assert_eq!(rows.len() as u64, end);
-        for (row, moment) in rows.iter().zip(&moments) {
-            assert_eq!(*row.moment, **moment);
+        for (row, step) in rows.iter().zip(&steps) {
+            assert_eq!(*row.step, **step);
         }
         assert_eq!(rows.last().map(|row| &row.after), Some(branch.tip()));
     };
@@ -723,7 +723,7 @@ fn a_safety_violation_is_labeled() {
     }
     let last = run.branch().len() - 1;
     let is_violation =
-        |row: &Row| row.moment.events.iter().any(|it| matches!(it.kind, EventKind::Violated(_)));
+        |row: &Row| row.step.events.iter().any(|it| matches!(it.kind, EventKind::Violated(_)));
     assert!(is_violation(run.rows(last..last + 1).last().expect("there is a row")));
     let violation = run.cluster.violation().expect("two leaders were elected");
     let text = explain::violation(&Texts::english(), violation);

@@ -4,7 +4,7 @@
 use std::collections::{BTreeMap, VecDeque};
 use std::rc::Rc;
 
-use cluster::history::Moment;
+use cluster::history::RecordedStep;
 use cluster::{Cluster, Command, EventKind, Node, ServerEvent, Settings};
 use diagnosis::Side;
 use layout::{
@@ -19,7 +19,7 @@ use test_support::harness::TestCluster;
 use test_support::{s, servers, typed_value};
 use text::{Texts, key};
 
-type Past = VecDeque<Rc<Moment>>;
+type Past = VecDeque<Rc<RecordedStep>>;
 
 /// Returns a fault, a request or a step. `topic` makes the command that a test is about.
 fn random_command(cluster: &Cluster, random: &mut Pcg32, topic: Topic) -> Command {
@@ -52,11 +52,11 @@ fn explore(topic: Topic, mut check: impl FnMut(&Cluster, &Past) -> bool) {
                 .cluster;
         let (mut random, mut past) = (Pcg32::new(seed, 5), Past::new());
         println!("seed {seed}");
-        for place in 0..400 {
+        for position in 0..400 {
             let command = random_command(&cluster, &mut random, topic);
             let (before, mut events) = (Rc::new(cluster.clone()), Vec::new());
             if cluster.apply(&command, &mut events).is_ok() {
-                past.push_back(Rc::new(Moment { place, before, events: events.into() }));
+                past.push_back(Rc::new(RecordedStep { position, before, events: events.into() }));
                 has_met_case |= check(&cluster, &past);
             }
         }
@@ -66,7 +66,7 @@ fn explore(topic: Topic, mut check: impl FnMut(&Cluster, &Past) -> bool) {
 
 fn toggle_rule(cluster: &Cluster, rule: BreakableRule) -> Command {
     if cluster.settings().raft.broken.contains(rule) {
-        Command::Mend(rule)
+        Command::Restore(rule)
     } else {
         Command::Break(rule)
     }
@@ -100,13 +100,13 @@ fn entries(cluster: &Cluster, past: &Past) -> Vec<(ServerId, Index, LogEntry)> {
     entries
 }
 
-fn last_step(past: &Past) -> &Moment {
+fn last_step(past: &Past) -> &RecordedStep {
     past.back().expect("a step was made")
 }
 
 fn effects(past: &Past) -> impl Iterator<Item = (ServerId, &Effect)> {
     last_step(past).events.iter().filter_map(|event| match &event.kind {
-        EventKind::Server(ServerEvent::Acted(server, event)) => Some((*server, &event.effect)),
+        EventKind::Server(ServerEvent::Effect(server, event)) => Some((*server, &event.effect)),
         _ => None,
     })
 }

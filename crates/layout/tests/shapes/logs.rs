@@ -5,7 +5,7 @@ use std::collections::VecDeque;
 use std::rc::Rc;
 
 use cluster::Command;
-use cluster::history::Moment;
+use cluster::history::RecordedStep;
 use layout::{CellStatus, CellText, LogEntry, LogWindow, Logs, text_length};
 use raft::{Index, Term};
 use test_support::harness::TestCluster;
@@ -14,7 +14,7 @@ use test_support::{
     typed_value, value,
 };
 
-type Past = VecDeque<Rc<Moment>>;
+type Past = VecDeque<Rc<RecordedStep>>;
 
 /// Returns the table scrolled to the end of the logs, with no recent changes highlighted.
 fn table(sim: &TestCluster, columns: usize) -> Logs {
@@ -37,7 +37,7 @@ fn record(sim: &mut TestCluster, past: &mut Past, command: Command) {
     let (before, first) = (Rc::new(sim.cluster.clone()), sim.events.len());
     sim.apply(command);
     let events = sim.events[first..].into();
-    past.push_back(Rc::new(Moment { place: past.len() as u64, before, events }));
+    past.push_back(Rc::new(RecordedStep { position: past.len() as u64, before, events }));
 }
 
 fn record_delivery(sim: &mut TestCluster, past: &mut Past, from: usize, to: usize) {

@@ -49,8 +49,8 @@ impl RecordedRun {
             self.cluster = Rc::new(after);
             return true;
         }
-        let (after, moment_index) = (Rc::new(after), self.branch().len());
-        let recorded = self.history.record(moment_index, &self.cluster, command, &after, &events);
+        let (after, step_index) = (Rc::new(after), self.branch().len());
+        let recorded = self.history.record(step_index, &self.cluster, command, &after, &events);
         recorded.expect("the run is within its limits");
         self.cluster = after;
         true
@@ -86,10 +86,10 @@ impl RecordedRun {
         TimelineLayout::new(&Texts::english(), self.branch(), self.whole(), PROJECTOR)
     }
 
-    fn bookmark(&mut self, moment_index: u64, at: Micros, name: &str) {
-        let bookmark = Bookmark { place: moment_index, at, name: name.into() };
+    fn bookmark(&mut self, step_index: u64, at: Micros, name: &str) {
+        let bookmark = Bookmark { position: step_index, at, name: name.into() };
         let branch = self.history.branch().id();
-        assert!(self.history.bookmark(branch, moment_index, Some(bookmark)).is_some());
+        assert!(self.history.bookmark(branch, step_index, Some(bookmark)).is_some());
     }
 
     fn x_of_mark(&self, wanted: impl Fn(MarkKind) -> bool) -> f64 {
@@ -123,7 +123,10 @@ fn a_band_marks_when_its_leader_was_elected() {
     assert_eq!(band.terms, 1..=1);
     assert_eq!(band.leaders, ServerSet::from_iter([leader]));
     assert!(!band.is_over);
-    assert!(is_near(band.from, recorded.x_of_mark(|kind| matches!(kind, MarkKind::Stood(..)))));
+    assert!(is_near(
+        band.from,
+        recorded.x_of_mark(|kind| matches!(kind, MarkKind::Campaigned(..)))
+    ));
     assert!(is_near(
         band.elected,
         recorded.x_of_mark(|kind| matches!(kind, MarkKind::Elected(..)))
@@ -200,9 +203,9 @@ fn overlapping_icons_merge_into_the_most_important() {
     assert_eq!(crash.until, recorded.cluster.now());
 
     let mark = recorded.branch().marks().find(|mark| mark.kind == MarkKind::Crashed(s(5)));
-    let moment_index = mark.expect("it crashed").place;
-    assert_eq!(crash.mark.place, moment_index, "the icon links to the crash");
-    assert!(recorded.branch().seek(moment_index).nodes()[4].server().is_none());
+    let step_index = mark.expect("it crashed").position;
+    assert_eq!(crash.mark.position, step_index, "the icon links to the crash");
+    assert!(recorded.branch().seek(step_index).nodes()[4].server().is_none());
 }
 
 #[test]
@@ -228,8 +231,8 @@ fn a_branch_marks_its_fork() {
     let mut recorded = RecordedRun::new(3, 1);
     recorded.elect();
     assert_eq!(recorded.timeline().fork, None);
-    let (moment_index, now) = (recorded.branch().len() / 2, recorded.cluster.now());
-    recorded.history.fork(moment_index);
+    let (step_index, now) = (recorded.branch().len() / 2, recorded.cluster.now());
+    recorded.history.fork(step_index);
     let at = recorded.branch().fork().expect("the branch is a fork").at;
     let fork = TimelineLayout::new(
         &Texts::english(),
@@ -316,8 +319,8 @@ fn other_branches_are_flagged_at_their_forks() {
     let mut events = Vec::new();
     after.apply(&Command::Crash(s(2)), &mut events).expect("it is up");
     let crash = Command::Crash(s(2));
-    let moment_index = recorded.history.record(3, &before, &crash, &Rc::new(after), &events);
-    assert_eq!((moment_index, len > 4), (Ok(4), true));
+    let step_index = recorded.history.record(3, &before, &crash, &Rc::new(after), &events);
+    assert_eq!((step_index, len > 4), (Ok(4), true));
     for (other, name) in [(first, expect!["Run 1"]), (recorded.branch().id(), expect!["Branch 2"])]
     {
         let texts = Texts::english();
@@ -420,20 +423,20 @@ proptest! {
         holds_from in 0_usize..120,
     ) {
         let mut recorded = RecordedRun::new(5, seed);
-        let (mut moments, mut live) = (Vec::new(), Vec::new());
+        let (mut steps, mut live) = (Vec::new(), Vec::new());
         for (nth, command) in commands.iter().enumerate() {
             recorded.try_apply(if nth == holds_from { &Command::Hold } else { command });
-            let (moment, at) = (recorded.branch().len(), recorded.cluster.now());
-            moments.push((moment, at));
-            live.push(recorded.fitted().position(moment, at));
+            let (step, at) = (recorded.branch().len(), recorded.cluster.now());
+            steps.push((step, at));
+            live.push(recorded.fitted().position(step, at));
         }
         let (unit, branch) = (recorded.fitted(), recorded.branch());
-        let replayed: Vec<_> = moments.iter().map(|it| unit.position(it.0, it.1)).collect();
+        let replayed: Vec<_> = steps.iter().map(|it| unit.position(it.0, it.1)).collect();
         prop_assert!(live.is_sorted() && replayed.is_sorted(), "{live:?} {replayed:?}");
         for position in replayed {
             let reached = match unit.target(position) {
                 SeekTarget::Time(at) => unit.position(branch.position_at(at), at),
-                SeekTarget::Moment(moment) => unit.position(moment, branch.seek(moment).now()),
+                SeekTarget::Step(step) => unit.position(step, branch.seek(step).now()),
             };
             prop_assert!(reached.abs_diff(position) < MIN_SPAN_US / 10, "{reached} for {position}");
         }
@@ -472,9 +475,9 @@ fn check(recorded: &RecordedRun, unit: &TimelineUnit, window: TimelineWindow, st
     assert!(timeline.markers.iter().all(|marker| inside(marker.x - strip.marker / 2.0)));
     assert!(timeline.markers.iter().all(|marker| inside(marker.x + strip.marker / 2.0)));
     let has_no_icon = |kind: MarkKind| {
-        matches!(kind, MarkKind::Term(_) | MarkKind::Stood(..) | MarkKind::Refused(_))
+        matches!(kind, MarkKind::Term(_) | MarkKind::Campaigned(..) | MarkKind::Rejected(_))
     };
-    let position = |mark: &&Mark| unit.position(mark.place, mark.at);
+    let position = |mark: &&Mark| unit.position(mark.position, mark.at);
     let marks = recorded.branch().marks().filter(|mark| !has_no_icon(mark.kind));
     let in_window =
         marks.filter(|mark| (window.from..=window.to).contains(&position(mark))).count();

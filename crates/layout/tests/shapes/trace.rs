@@ -35,7 +35,7 @@ fn render_with<T>(
 ) -> T {
     let run = ObservedRun::of(trace);
     draw(&TraceDrawing {
-        moments: &run.between(0..run.len()),
+        steps: &run.between(0..run.len()),
         range,
         names: run.names(),
         violating_lines: &[4],

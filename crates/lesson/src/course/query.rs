@@ -23,7 +23,7 @@ pub(super) struct Names(pub(super) Vec<Stems>);
 
 impl Names {
     pub(super) fn of(entry: &GlossaryEntry) -> Self {
-        Self([&entry.term].into_iter().chain(&entry.also).map(|name| Stems::of(name)).collect())
+        Self([&entry.term].into_iter().chain(&entry.synonyms).map(|name| Stems::of(name)).collect())
     }
 }
 

@@ -201,7 +201,7 @@ fn passages(lesson: &Lesson, rule_name: &dyn Fn(BreakableRule) -> String) -> Vec
         passage(None, Kind::Text, &lesson.chapter),
         passage(None, Kind::Summary, &lesson.paper),
     ];
-    passages.extend(lesson.words.iter().map(|word| passage(None, Kind::Keyword, word)));
+    passages.extend(lesson.keywords.iter().map(|word| passage(None, Kind::Keyword, word)));
     let questions = lesson.questions.iter();
     passages.extend(questions.map(|it| passage(Some(it.page), Kind::Question, &it.text)));
     for (nth, page) in lesson.pages.iter().enumerate() {

@@ -18,8 +18,7 @@ pub struct GlossaryEntry {
     /// The term, in the glossary's language.
     pub term: String,
     /// Synonyms of the term. A search for any of them also finds this entry.
-    #[doc(alias = "synonyms")]
-    pub also: Vec<String>,
+    pub synonyms: Vec<String>,
     /// The definition.
     pub definition: Vec<Block>,
 }
@@ -43,7 +42,7 @@ impl Glossary {
             let Some(heading) = first.strip_prefix("## ") else { continue };
             let entry = read_entry(line, heading, &section[1..])?;
             if entries.iter().any(|earlier| earlier.id == entry.id) {
-                return Err(LessonError { line, mistake: LessonErrorKind::Twice(entry.id) });
+                return Err(LessonError { line, kind: LessonErrorKind::Duplicate(entry.id) });
             }
             entries.push(entry);
         }
@@ -71,7 +70,7 @@ fn read_entry(
     let parts = heading.strip_suffix('}').and_then(|heading| heading.rsplit_once("{#"));
     let (term, id) = parts
         .filter(|(_, id)| markdown::is_slug(id))
-        .ok_or(LessonError { line, mistake: LessonErrorKind::Missing("{#id}") })?;
+        .ok_or(LessonError { line, kind: LessonErrorKind::Missing("{#id}") })?;
     let (mut also, mut text) = (Vec::new(), String::new());
     for (_, line) in rest {
         match line.strip_prefix("synonyms:").or_else(|| line.strip_prefix("also:")) {
@@ -81,14 +80,17 @@ fn read_entry(
         }
         text.push('\n');
     }
-    let definition = markdown::read(&text).map_err(
-        |MarkdownError { before: lines_before, mistake: kind }| LessonError {
-            line: line + 1 + lines_before,
-            mistake: kind,
-        },
-    )?;
+    let definition =
+        markdown::read(&text).map_err(|MarkdownError { before: lines_before, kind }| {
+            LessonError { line: line + 1 + lines_before, kind }
+        })?;
     if definition.is_empty() {
-        return Err(LessonError { line, mistake: LessonErrorKind::EmptyPage });
+        return Err(LessonError { line, kind: LessonErrorKind::EmptyPage });
     }
-    Ok(GlossaryEntry { id: id.to_owned(), term: term.trim().to_owned(), also, definition })
+    Ok(GlossaryEntry {
+        id: id.to_owned(),
+        term: term.trim().to_owned(),
+        synonyms: also,
+        definition,
+    })
 }

@@ -119,7 +119,7 @@ pub(crate) fn pack_course<'a>(
     for entry in glossary.entries() {
         packer.line(GLOSSARY_ENTRY, &entry.id);
         packer.line(TITLE, &entry.term);
-        packer.line(KEYWORDS, &entry.also.join(","));
+        packer.line(KEYWORDS, &entry.synonyms.join(","));
         packer.blocks(&entry.definition);
     }
     if redirects.iter().next().is_some() {
@@ -172,7 +172,7 @@ pub(crate) fn unpack_course(
         entries.push(GlossaryEntry {
             id: lines.unescape(id)?,
             term: lines.require_text(TITLE)?,
-            also: split_list(&lines.require_text(KEYWORDS)?),
+            synonyms: split_list(&lines.require_text(KEYWORDS)?),
             definition: lines.blocks(0)?,
         });
     }
@@ -188,13 +188,13 @@ pub fn pack_text(markdown: &str) -> String {
     let mut packer = Packer::default();
     match markdown::read(markdown) {
         Ok(blocks) => packer.blocks(&blocks),
-        Err(MarkdownError { before: lines_before, mistake: kind }) => {
+        Err(MarkdownError { before: lines_before, kind }) => {
             let (tag, detail) = match &kind {
                 LessonErrorKind::Link(to) => (ERROR_LINK, to.as_str()),
                 LessonErrorKind::NoSuchTarget(name) => (ERROR_TARGET, name.as_str()),
-                LessonErrorKind::Picture => (ERROR_IMAGE, ""),
+                LessonErrorKind::Image => (ERROR_IMAGE, ""),
                 LessonErrorKind::ChoiceCount => (ERROR_CHOICE_COUNT, ""),
-                LessonErrorKind::ChoiceWithoutWhy => (ERROR_CHOICE_WITHOUT_FEEDBACK, ""),
+                LessonErrorKind::MissingFeedback => (ERROR_CHOICE_WITHOUT_FEEDBACK, ""),
                 LessonErrorKind::ChoicesMixed => (ERROR_CHOICES_MIXED, ""),
                 _ => (ERROR_DEPTH, ""),
             };
@@ -212,7 +212,7 @@ pub fn pack_text(markdown: &str) -> String {
 /// the input is malformed or uses a different version of the format.
 pub fn unpack_text(packed: &str) -> Result<Vec<Block>, MarkdownError> {
     try_unpack_text(packed)
-        .unwrap_or(Err(MarkdownError { before: 0, mistake: LessonErrorKind::NoReader }))
+        .unwrap_or(Err(MarkdownError { before: 0, kind: LessonErrorKind::NoReader }))
 }
 
 fn try_unpack_text(packed: &str) -> Result<Result<Vec<Block>, MarkdownError>, PackError> {
@@ -220,10 +220,10 @@ fn try_unpack_text(packed: &str) -> Result<Result<Vec<Block>, MarkdownError>, Pa
     let make_kind: fn(&str) -> LessonErrorKind = match lines.tag() {
         Some(ERROR_LINK) => |to| LessonErrorKind::Link(to.to_owned()),
         Some(ERROR_TARGET) => |name| LessonErrorKind::NoSuchTarget(name.to_owned()),
-        Some(ERROR_IMAGE) => |_| LessonErrorKind::Picture,
+        Some(ERROR_IMAGE) => |_| LessonErrorKind::Image,
         Some(ERROR_DEPTH) => |_| LessonErrorKind::TooDeep,
         Some(ERROR_CHOICE_COUNT) => |_| LessonErrorKind::ChoiceCount,
-        Some(ERROR_CHOICE_WITHOUT_FEEDBACK) => |_| LessonErrorKind::ChoiceWithoutWhy,
+        Some(ERROR_CHOICE_WITHOUT_FEEDBACK) => |_| LessonErrorKind::MissingFeedback,
         Some(ERROR_CHOICES_MIXED) => |_| LessonErrorKind::ChoicesMixed,
         _ => {
             let blocks = lines.blocks(0)?;
@@ -234,7 +234,7 @@ fn try_unpack_text(packed: &str) -> Result<Result<Vec<Block>, MarkdownError>, Pa
     let (lines_before, detail) = text.split_once(' ').ok_or(lines.error())?;
     let lines_before = lines_before.parse().map_err(|_| lines.error())?;
     let kind = make_kind(&lines.unescape(detail)?);
-    lines.end().map(|()| Err(MarkdownError { before: lines_before, mistake: kind }))
+    lines.end().map(|()| Err(MarkdownError { before: lines_before, kind }))
 }
 
 /// A writer for packed lines.
@@ -268,7 +268,7 @@ impl Packer {
         self.line(ORDER, &lesson.order.to_string());
         self.line(CHAPTER, &lesson.chapter);
         self.line(PAPER, &lesson.paper);
-        self.line(KEYWORDS, &lesson.words.join(","));
+        self.line(KEYWORDS, &lesson.keywords.join(","));
         if lesson.is_story {
             self.line(STORY, "");
         }
@@ -308,8 +308,8 @@ impl Packer {
                 }
                 Block::Choices(choices) => {
                     self.line(CHOICES, "");
-                    for PageChoice { answer, why: feedback, is_right } in choices {
-                        self.inlines(if *is_right { CORRECT } else { WRONG }, "", answer);
+                    for PageChoice { answer, feedback, is_correct } in choices {
+                        self.inlines(if *is_correct { CORRECT } else { WRONG }, "", answer);
                         self.inlines(FEEDBACK, "", feedback);
                     }
                     self.line(CLOSE, "");
@@ -465,7 +465,7 @@ impl<'a> Lines<'a> {
                 return Err(PackError::Line(self.line_number + 1));
             }
             let feedback = self.inlines(0)?;
-            choices.push(PageChoice { answer, why: feedback, is_right: tag == CORRECT });
+            choices.push(PageChoice { answer, feedback, is_correct: tag == CORRECT });
         }
         self.require(CLOSE).map(|_| choices)
     }
@@ -526,7 +526,7 @@ fn unpack_lesson(
         order: lines.require_number(ORDER)?,
         chapter: lines.require_text(CHAPTER)?,
         paper: lines.require_text(PAPER)?,
-        words: split_list(&lines.require_text(KEYWORDS)?),
+        keywords: split_list(&lines.require_text(KEYWORDS)?),
         is_story: lines.take(STORY).is_some(),
         questions: Vec::new(),
         pages: Vec::new(),

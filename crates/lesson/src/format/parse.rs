@@ -47,7 +47,7 @@ pub fn read_with(
     reader: MarkdownParser<'_>,
 ) -> Result<Lesson, LessonError> {
     if text.len() > MAX_LESSON_BYTES {
-        return Err(LessonError { line: 1, mistake: LessonErrorKind::TooLong });
+        return Err(LessonError { line: 1, kind: LessonErrorKind::TooLong });
     }
     let mut lines = numbered_lines(text);
     let front = parse_front_matter(&mut lines)?;
@@ -63,7 +63,7 @@ pub(super) fn numbered_lines(text: &str) -> impl Iterator<Item = NumberedLine<'_
 }
 
 fn at_line<T>(line: usize, result: Result<T, LessonErrorKind>) -> Result<T, LessonError> {
-    result.map_err(|kind| LessonError { line, mistake: kind })
+    result.map_err(|kind| LessonError { line, kind })
 }
 
 /// The front matter, before validation.
@@ -85,7 +85,7 @@ fn parse_front_matter<'a>(
     lines: &mut impl Iterator<Item = NumberedLine<'a>>,
 ) -> Result<FrontMatter, LessonError> {
     if lines.next().is_none_or(|(_, line)| line != PAGE_SEPARATOR) {
-        return Err(LessonError { line: 1, mistake: LessonErrorKind::NoFront });
+        return Err(LessonError { line: 1, kind: LessonErrorKind::NoFrontMatter });
     }
     let mut front = FrontMatter::default();
     for (number, line) in lines {
@@ -95,7 +95,7 @@ fn parse_front_matter<'a>(
             _ => at_line(number, front.add_line(number, line))?,
         }
     }
-    Err(LessonError { line: 1, mistake: LessonErrorKind::FrontWithoutEnd })
+    Err(LessonError { line: 1, kind: LessonErrorKind::UnclosedFrontMatter })
 }
 
 impl FrontMatter {
@@ -131,12 +131,12 @@ impl FrontMatter {
     }
 
     fn into_lesson(self, slug: &str, pages: Vec<Page>) -> Result<Lesson, LessonError> {
-        let missing = |key| LessonError { line: 1, mistake: LessonErrorKind::Missing(key) };
+        let missing = |key| LessonError { line: 1, kind: LessonErrorKind::Missing(key) };
         let non_empty = |text: Option<String>| text.filter(|text| !text.is_empty());
         for (line, question) in &self.questions {
             if question.page >= pages.len() {
                 let kind = LessonErrorKind::NoSuchPage(question.page + 1);
-                return Err(LessonError { line: *line, mistake: kind });
+                return Err(LessonError { line: *line, kind });
             }
         }
         Ok(Lesson {
@@ -147,7 +147,7 @@ impl FrontMatter {
             order: self.order.ok_or(missing("order"))?,
             chapter: self.chapter.unwrap_or_default(),
             paper: self.paper.unwrap_or_default(),
-            words: split_list(&self.keywords.unwrap_or_default()),
+            keywords: split_list(&self.keywords.unwrap_or_default()),
             is_story: self.story.unwrap_or_default(),
             questions: self.questions.into_iter().map(|(_, question)| question).collect(),
             pages,
@@ -167,7 +167,7 @@ fn unquoted(value: &str) -> &str {
 fn set_once<T>(slot: &mut Option<T>, key: &str, value: T) -> Result<(), LessonErrorKind> {
     match slot.replace(value) {
         None => Ok(()),
-        Some(_) => Err(LessonErrorKind::Twice(key.to_owned())),
+        Some(_) => Err(LessonErrorKind::Duplicate(key.to_owned())),
     }
 }
 
@@ -187,7 +187,7 @@ pub(crate) fn split_list(text: &str) -> Vec<String> {
 
 fn parse_integer(text: &str) -> Result<u32, LessonErrorKind> {
     let number = text.parse().ok().filter(|&number| number <= MAX_MINUTES);
-    number.ok_or_else(|| LessonErrorKind::NoNumber(text.to_owned()))
+    number.ok_or_else(|| LessonErrorKind::InvalidNumber(text.to_owned()))
 }
 
 /// A page whose Markdown has not been parsed yet.
@@ -215,9 +215,9 @@ impl PageDraft {
     fn into_page(self, reader: MarkdownParser<'_>) -> Result<Page, LessonError> {
         let (notes_first_line, notes) = self.notes.unwrap_or_default();
         let parse_text = |first_line: usize, text: &str| {
-            let error = |MarkdownError { before: lines_before, mistake: kind }| LessonError {
+            let error = |MarkdownError { before: lines_before, kind }| LessonError {
                 line: first_line + lines_before,
-                mistake: kind,
+                kind,
             };
             reader(text).map_err(error)
         };
@@ -225,13 +225,13 @@ impl PageDraft {
         let mut notes = parse_text(notes_first_line, &notes)?;
         markdown::explanation::move_to_notes(&mut body, &mut notes);
         if body.is_empty() {
-            return Err(LessonError { line: self.first_line, mistake: LessonErrorKind::EmptyPage });
+            return Err(LessonError { line: self.first_line, kind: LessonErrorKind::EmptyPage });
         }
         let page = Page { body, notes, lines: self.lines.into() };
         let is_limit = |line: &&Statement| matches!(line.command, Instruction::Limit(_));
         match page.lines.iter().find(is_limit).filter(|_| page.goal().is_none()) {
             Some(line) => {
-                Err(LessonError { line: line.number, mistake: LessonErrorKind::LimitWithoutGoal })
+                Err(LessonError { line: line.number, kind: LessonErrorKind::LimitWithoutGoal })
             }
             None => Ok(page),
         }
@@ -261,15 +261,12 @@ fn parse_pages<'a>(
             PAGE_SEPARATOR => {
                 pages.extend(draft.take().map(|draft| draft.into_page(reader)).transpose()?);
                 if pages.len() >= MAX_PAGES {
-                    return Err(LessonError {
-                        line: number,
-                        mistake: LessonErrorKind::TooManyPages,
-                    });
+                    return Err(LessonError { line: number, kind: LessonErrorKind::TooManyPages });
                 }
                 draft = Some(PageDraft::new(number + 1));
             }
             NOTES_SEPARATOR if page.notes.is_some() => {
-                return Err(LessonError { line: number, mistake: LessonErrorKind::NotesTwice });
+                return Err(LessonError { line: number, kind: LessonErrorKind::DuplicateNotes });
             }
             NOTES_SEPARATOR => page.notes = Some((number + 1, String::new())),
             _ => {
@@ -278,7 +275,7 @@ fn parse_pages<'a>(
                 if is_raft && page.notes.is_some() {
                     return Err(LessonError {
                         line: number,
-                        mistake: LessonErrorKind::CommandsInNotes,
+                        kind: LessonErrorKind::CommandsInNotes,
                     });
                 }
                 page.add(if is_raft { "" } else { line });
@@ -286,7 +283,7 @@ fn parse_pages<'a>(
         }
     }
     if let Some(open) = fence {
-        return Err(LessonError { line: open.line, mistake: LessonErrorKind::FenceWithoutEnd });
+        return Err(LessonError { line: open.line, kind: LessonErrorKind::UnclosedFence });
     }
     let page = draft.unwrap_or_else(|| PageDraft::new(last));
     pages.push(page.into_page(reader)?);

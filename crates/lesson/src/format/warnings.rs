@@ -199,7 +199,7 @@ fn broken_link(
         Link::Stage(target) => {
             let slot = match target {
                 Target::Server(server, _) => server.slot(),
-                Target::Notes(from, to, _) => from.slot().max(to.slot()),
+                Target::Messages(from, to, _) => from.slot().max(to.slot()),
                 _ => return None,
             };
             (slot >= servers?).then(|| (key!("lesson-warning-no-server"), format!("#{target}")))

@@ -27,8 +27,7 @@ pub struct MarkdownError {
     /// The number of lines before the error.
     pub before: usize,
     /// The kind of error.
-    #[doc(alias = "kind")]
-    pub mistake: LessonErrorKind,
+    pub kind: LessonErrorKind,
 }
 
 /// Parses the Markdown of a page.
@@ -39,7 +38,7 @@ pub(super) fn read(text: &str) -> Result<Vec<Block>, MarkdownError> {
         builder.handle(event).map_err(|kind| {
             let prefix = text.as_bytes().get(..range.start).unwrap_or_default();
             let lines_before = prefix.iter().filter(|&&byte| byte == b'\n').count();
-            MarkdownError { before: lines_before, mistake: kind }
+            MarkdownError { before: lines_before, kind }
         })?;
     }
     Ok(builder.blocks)
@@ -99,7 +98,7 @@ impl Builder {
             Tag::Link { dest_url, .. } => {
                 OpenElement::Line(SpanKind::Link(link(&dest_url)?), Vec::new())
             }
-            Tag::Image { .. } => return Err(LessonErrorKind::Picture),
+            Tag::Image { .. } => return Err(LessonErrorKind::Image),
             Tag::CodeBlock(_) => OpenElement::Code(String::new()),
             Tag::List(start) => OpenElement::List(start.is_some(), Vec::new()),
             Tag::Item | Tag::BlockQuote(_) => OpenElement::Blocks(Vec::new()),
@@ -165,12 +164,12 @@ impl Builder {
         blocks.pop();
         let is_only_question = !blocks.iter().any(|block| matches!(block, Block::Choices(_)));
         let choices = choices.filter(|_| is_only_question).ok_or(LessonErrorKind::ChoicesMixed)?;
-        let is_correct = |choice: &PageChoice| choice.is_right;
+        let is_correct = |choice: &PageChoice| choice.is_correct;
         if !(2..=MAX_CHOICES).contains(&choices.len()) || !choices.iter().any(is_correct) {
             return Err(LessonErrorKind::ChoiceCount);
         }
-        if choices.iter().any(|choice| !choice.is_right && choice.why.is_empty()) {
-            return Err(LessonErrorKind::ChoiceWithoutWhy);
+        if choices.iter().any(|choice| !choice.is_correct && choice.feedback.is_empty()) {
+            return Err(LessonErrorKind::MissingFeedback);
         }
         blocks.push(Block::Choices(choices));
         if self.open.is_empty() { Ok(()) } else { Err(LessonErrorKind::ChoicesMixed) }
@@ -200,11 +199,7 @@ impl Builder {
                 let end = answer.iter().position(|part| *part == Inline::Break);
                 let feedback = answer.split_off(end.unwrap_or(answer.len()));
                 let feedback = link_sections(feedback.into_iter().skip(1).collect());
-                self.add_block(Block::Choices(vec![PageChoice {
-                    answer,
-                    why: feedback,
-                    is_right: is_correct,
-                }]))
+                self.add_block(Block::Choices(vec![PageChoice { answer, feedback, is_correct }]))
             }
             Some(OpenElement::Line(SpanKind::Strong, line)) => self.add(Inline::Strong(line)),
             Some(OpenElement::Line(SpanKind::Emphasis, line)) => self.add(Inline::Emphasis(line)),

@@ -25,11 +25,9 @@ pub struct PageChoice {
     /// The text of the answer.
     pub answer: Vec<Inline>,
     /// The feedback shown once the choice has been selected.
-    #[doc(alias = "feedback")]
-    pub why: Vec<Inline>,
+    pub feedback: Vec<Inline>,
     /// Whether the choice is correct.
-    #[doc(alias = "is_correct")]
-    pub is_right: bool,
+    pub is_correct: bool,
 }
 
 /// An inline element.
@@ -108,7 +106,7 @@ impl Block {
             Self::Code(_) => Vec::new(),
             Self::Quote(blocks) => blocks.iter().flat_map(Self::links).collect(),
             Self::Choices(choices) => {
-                let lines = choices.iter().flat_map(|choice| [&choice.answer, &choice.why]);
+                let lines = choices.iter().flat_map(|choice| [&choice.answer, &choice.feedback]);
                 lines.flat_map(|line| links_in(line)).collect()
             }
         }
@@ -172,7 +170,7 @@ fn add_block(block: &Block, text: &mut String) {
         Block::Code(code) => text.push_str(code),
         Block::Quote(blocks) => blocks.iter().for_each(|block| add_block(block, text)),
         Block::Choices(choices) => {
-            for line in choices.iter().flat_map(|choice| [&choice.answer, &choice.why]) {
+            for line in choices.iter().flat_map(|choice| [&choice.answer, &choice.feedback]) {
                 add_inlines(line, text);
                 text.push(' ');
             }

@@ -104,9 +104,9 @@ impl QuestionBuilder<'_> {
         let has_alternatives = choices.len() != 1;
         has_alternatives.then(|| Question {
             topic,
-            present: current,
+            previous: current,
             choices,
-            right: correct,
+            correct,
             rule: self.rule(topic),
         })
     }
@@ -169,9 +169,9 @@ impl QuestionBuilder<'_> {
         let known = self.before.known_leader().filter(|leader| *leader != self.server_id());
         let other = others().find(|server| Some(*server) != known);
         let leaders = [known, other].into_iter().flatten().map(Some).chain([None]);
-        [ClientHandling::Take, ClientHandling::AtOnce]
+        [ClientHandling::Accept, ClientHandling::ReplyNow]
             .into_iter()
-            .chain(leaders.map(ClientHandling::SendOn))
+            .chain(leaders.map(ClientHandling::Redirect))
             .collect()
     }
 
@@ -238,7 +238,7 @@ impl QuestionBuilder<'_> {
     /// Returns the events that the server itself produced while handling the input.
     fn step_events(&self) -> impl Iterator<Item = &raft::StepEvent> {
         self.events.iter().filter_map(|event| match &event.kind {
-            EventKind::Server(ServerEvent::Acted(server, step)) if *server == self.server_id() => {
+            EventKind::Server(ServerEvent::Effect(server, step)) if *server == self.server_id() => {
                 Some(step)
             }
             _ => None,
@@ -258,7 +258,8 @@ impl QuestionBuilder<'_> {
     }
 
     fn response(&self) -> SeatResponse {
-        let rejected = self.step_events().any(|step| matches!(step.effect, Effect::Refused { .. }));
+        let rejected =
+            self.step_events().any(|step| matches!(step.effect, Effect::Rejected { .. }));
         let replied = self.sent_messages().any(|envelope| envelope.message.kind().is_reply());
         match (rejected, replied) {
             (true, _) => SeatResponse::No,
@@ -300,15 +301,15 @@ impl QuestionBuilder<'_> {
             )
         };
         if self.step_events().any(is_ready) {
-            return Some(ClientHandling::AtOnce);
+            return Some(ClientHandling::ReplyNow);
         }
         self.step_events().find_map(|step| match step.effect {
-            Effect::Appended { .. } | Effect::ReadTaken { .. } | Effect::IndexAsked { .. } => {
-                Some(ClientHandling::Take)
-            }
-            Effect::KnowsAnswer { .. } => Some(ClientHandling::AtOnce),
+            Effect::Appended { .. }
+            | Effect::ReadAccepted { .. }
+            | Effect::ReadIndexRequested { .. } => Some(ClientHandling::Accept),
+            Effect::AnsweredFromSession { .. } => Some(ClientHandling::ReplyNow),
             Effect::Redirected { leader, .. } | Effect::ReadRedirected { leader, .. } => {
-                Some(ClientHandling::SendOn(leader))
+                Some(ClientHandling::Redirect(leader))
             }
             _ => None,
         })
@@ -326,7 +327,7 @@ impl QuestionBuilder<'_> {
         let is_rejection = |step: &&raft::StepEvent| {
             matches!(
                 step.effect,
-                Effect::Refused { .. }
+                Effect::Rejected { .. }
                     | Effect::Ignored { .. }
                     | Effect::Redirected { .. }
                     | Effect::ReadRedirected { .. }
@@ -369,7 +370,7 @@ fn answer_from_state(server: &Server, topic: Topic) -> Option<Answer> {
 /// Returns whether an effect is the one that the topic asks about.
 fn determines_answer(topic: Topic, effect: &Effect) -> bool {
     match topic {
-        Topic::Response => matches!(effect, Effect::Refused { .. } | Effect::Ignored { .. }),
+        Topic::Response => matches!(effect, Effect::Rejected { .. } | Effect::Ignored { .. }),
         Topic::Term => matches!(effect, Effect::TermAdvanced { .. }),
         Topic::Vote => matches!(effect, Effect::Voted { .. }),
         Topic::Role => matches!(
@@ -379,7 +380,7 @@ fn determines_answer(topic: Topic, effect: &Effect) -> bool {
                 | Effect::BecameLeader { .. }
                 | Effect::SteppedDown { .. }
                 | Effect::VoteCounted { .. }
-                | Effect::RefusalCounted { .. }
+                | Effect::RejectionCounted { .. }
         ),
         Topic::Log => matches!(
             effect,
@@ -394,9 +395,9 @@ fn determines_answer(topic: Topic, effect: &Effect) -> bool {
         Topic::Client => matches!(
             effect,
             Effect::Appended { .. }
-                | Effect::ReadTaken { .. }
-                | Effect::IndexAsked { .. }
-                | Effect::KnowsAnswer { .. }
+                | Effect::ReadAccepted { .. }
+                | Effect::ReadIndexRequested { .. }
+                | Effect::AnsweredFromSession { .. }
         ),
         Topic::Sends | Topic::Message => false,
     }

@@ -76,14 +76,11 @@ pub enum Receivers {
 pub enum ClientHandling {
     /// The server accepts the request. The client waits while its value is replicated or the leader
     /// confirms its leadership.
-    #[doc(alias = "Accept")]
-    Take,
+    Accept,
     /// The client gets an immediate reply.
-    #[doc(alias = "ReplyNow")]
-    AtOnce,
+    ReplyNow,
     /// The client is redirected to the leader, or told that no leader is known.
-    #[doc(alias = "Redirect")]
-    SendOn(Option<ServerId>),
+    Redirect(Option<ServerId>),
 }
 
 /// An answer to a question.
@@ -113,13 +110,11 @@ pub struct Question {
     /// The subject of the question.
     pub topic: Topic,
     /// The value before the input, if the question asks how a value changes.
-    #[doc(alias = "previous")]
-    pub present: Option<Answer>,
+    pub previous: Option<Answer>,
     /// The answers to choose from. The list is empty if the reader has to type a number.
     pub choices: Vec<Answer>,
     /// The correct answer, which is what Raft does.
-    #[doc(alias = "correct")]
-    pub right: Answer,
+    pub correct: Answer,
     /// The rule from the paper that determines the answer.
     pub rule: Option<Rule>,
 }

@@ -11,8 +11,7 @@ use super::turn::Turn;
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
 pub struct Points {
     /// The number of correct answers.
-    #[doc(alias = "correct")]
-    pub right: usize,
+    pub correct: usize,
     /// The total number of answers.
     pub asked: usize,
 }
@@ -59,7 +58,7 @@ impl Score {
         self.counted.push(fingerprint);
         let points = self.points.entry(turn.server()).or_default();
         points.asked += grades.len();
-        points.right += grades.iter().filter(|&&is_correct| is_correct).count();
+        points.correct += grades.iter().filter(|&&is_correct| is_correct).count();
     }
 
     /// Returns the points for one seat.
@@ -72,7 +71,7 @@ impl Score {
     #[must_use]
     pub fn total(&self) -> Points {
         self.points.values().fold(Points::default(), |sum, points| Points {
-            right: sum.right + points.right,
+            correct: sum.correct + points.correct,
             asked: sum.asked + points.asked,
         })
     }

@@ -61,9 +61,9 @@ fn delivered_input(event: &Event) -> Option<(ServerId, SeatInput)> {
             (*server, SeatInput::Timeout)
         }
         EventKind::Client(
-            ClientEvent::Asked(server, value) | ClientEvent::AskedAgain(server, _, value),
+            ClientEvent::Requested(server, value) | ClientEvent::Retried(server, _, value),
         ) => (*server, SeatInput::Request(*value)),
-        EventKind::Client(ClientEvent::Read(_, server, ReadEvent::Asked)) => {
+        EventKind::Client(ClientEvent::Read(_, server, ReadEvent::Requested)) => {
             (*server, SeatInput::Read)
         }
         _ => return None,
@@ -104,7 +104,8 @@ impl Turn {
         if is_request
             && self.before.nodes().iter().all(|node| node.persistent().log.last_index() == 0)
         {
-            self.questions.pop_if(|it| it.topic == Topic::Commit && it.right == Answer::Number(0));
+            self.questions
+                .pop_if(|it| it.topic == Topic::Commit && it.correct == Answer::Number(0));
         }
         self
     }
@@ -169,7 +170,7 @@ impl Turn {
             _ => false,
         };
         let changes = |event: &Event| match &event.kind {
-            EventKind::Server(ServerEvent::Acted(_, step)) => {
+            EventKind::Server(ServerEvent::Effect(_, step)) => {
                 !matches!(step.effect, Effect::TimerStarted { .. })
             }
             EventKind::Network(NetworkEvent::Delivered(_) | NetworkEvent::Sent(_)) => false,
@@ -184,7 +185,7 @@ impl Turn {
     #[must_use]
     pub fn confirms_read(&self) -> bool {
         self.state_before().is_some_and(Server::is_leader)
-            && self.questions.iter().any(|question| question.right == READ_INDEX)
+            && self.questions.iter().any(|question| question.correct == READ_INDEX)
     }
 
     /// Returns whether the simulator can make the server respond to the input in this way. For
@@ -202,8 +203,8 @@ impl Turn {
                 EventKind::Network(NetworkEvent::Sent(envelope)) => {
                     replied |= envelope.message.kind().is_reply();
                 }
-                EventKind::Server(ServerEvent::Acted(_, step)) => {
-                    rejected |= matches!(step.effect, Effect::Refused { .. });
+                EventKind::Server(ServerEvent::Effect(_, step)) => {
+                    rejected |= matches!(step.effect, Effect::Rejected { .. });
                 }
                 _ => {}
             }
@@ -222,10 +223,10 @@ impl Turn {
     #[must_use]
     pub fn grade(&self, answers: &[Answer]) -> Vec<bool> {
         let is_correct = |(nth, question): (usize, &Question)| match answers.get(nth) {
-            Some(given) if *given == HEARTBEATS && question.right == READ_INDEX => {
+            Some(given) if *given == HEARTBEATS && question.correct == READ_INDEX => {
                 self.confirms_read()
             }
-            given => given == Some(&question.right),
+            given => given == Some(&question.correct),
         };
         self.questions.iter().enumerate().map(is_correct).collect()
     }

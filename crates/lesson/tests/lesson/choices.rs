@@ -39,7 +39,7 @@ fn a_position_keeps_its_meaning() {
         for (number, page) in pages.filter(|(_, page)| !page.choices().is_empty()) {
             let _ = writeln!(snapshot, "\n{} {number}: {}", lesson.slug, question(page));
             for (position, choice) in page.choices().iter().enumerate() {
-                let mark = if choice.is_right { 'x' } else { ' ' };
+                let mark = if choice.is_correct { 'x' } else { ' ' };
                 let _ = writeln!(snapshot, "  {position} [{mark}] {}", inline_text(&choice.answer));
             }
         }

@@ -82,9 +82,9 @@ fn the_correct_choice_is_equally_likely_in_every_position() {
     for lesson in catalog("en").lessons() {
         for (index, page) in lesson.pages.iter().enumerate() {
             let choices = page.choices();
-            let correct = choices.iter().filter(|choice| choice.is_right).count() as f64;
+            let correct = choices.iter().filter(|choice| choice.is_correct).count() as f64;
             for (position, nth) in positions.iter_mut().zip(lesson.choice_order(index)) {
-                position.0 += f64::from(u8::from(choices[nth].is_right));
+                position.0 += f64::from(u8::from(choices[nth].is_correct));
                 position.1 += correct / choices.len() as f64;
             }
         }
@@ -145,16 +145,22 @@ fn a_glossary_entry_has_synonyms_and_links_to_other_entries() {
     let text = "# Title\n\n## Server {#server}\nalso: node, peer\n\nIn a [cluster](#cluster).\n";
     let glossary = Glossary::read(text).expect("the glossary is valid");
     let entry = glossary.get("server").expect("the entry exists");
-    assert_eq!((&*entry.term, &entry.also[..]), ("Server", &["node".into(), "peer".into()][..]));
+    assert_eq!(
+        (&*entry.term, &entry.synonyms[..]),
+        ("Server", &["node".into(), "peer".into()][..])
+    );
     assert_eq!(entry.definition[0].links()[0].glossary_id(), Some("cluster"));
     let error = |rest: &str| {
         let error = Glossary::read(&format!("{text}{rest}")).expect_err("the glossary is invalid");
-        (error.line, error.mistake)
+        (error.line, error.kind)
     };
-    assert_eq!(error("## Node {#server}\nAgain."), (7, LessonErrorKind::Twice("server".into())));
+    assert_eq!(
+        error("## Node {#server}\nAgain."),
+        (7, LessonErrorKind::Duplicate("server".into()))
+    );
     assert_eq!(error("## Log\nNo ID."), (7, LessonErrorKind::Missing("{#id}")));
     assert_eq!(error("## Log {#log}\n"), (7, LessonErrorKind::EmptyPage));
-    assert_eq!(error("## Log {#log}\n\n![a](a.png)"), (9, LessonErrorKind::Picture));
+    assert_eq!(error("## Log {#log}\n\n![a](a.png)"), (9, LessonErrorKind::Image));
 }
 
 #[test]
@@ -200,7 +206,7 @@ fn neither_yes_nor_no_is_a_safe_guess() {
         let pages = pages_of(track);
         let count = |word: &str| {
             let correct =
-                pages.iter().flat_map(|(_, page)| page.choices()).filter(|it| it.is_right);
+                pages.iter().flat_map(|(_, page)| page.choices()).filter(|it| it.is_correct);
             let is_word = |part: &Inline| matches!(part, Inline::Text(text) if text.split(',').next() == Some(word));
             correct.filter(|choice| is_word(&choice.answer[0])).count()
         };

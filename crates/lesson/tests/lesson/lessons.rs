@@ -107,7 +107,7 @@ fn every_page_is_short_and_has_a_script_or_highlight_and_an_explanation() {
             let is_static = is_static.then(|| format!("{line}: has no script and no highlight"));
             let is_unexplained = !lesson.is_story && page.explanation().is_empty();
             let missing = is_unexplained.then(|| format!("{line}: no explanation"));
-            let lacks_feedback = page.choices().iter().any(|choice| choice.why.is_empty());
+            let lacks_feedback = page.choices().iter().any(|choice| choice.feedback.is_empty());
             let no_feedback = lacks_feedback.then(|| format!("{line}: a choice has no feedback"));
             [long, is_static, missing, no_feedback].into_iter().flatten()
         };
@@ -239,7 +239,7 @@ fn text_of(block: &Block) -> String {
         Block::Quote(blocks) => blocks.iter().map(text_of).collect::<Vec<_>>().join(" "),
         Block::Choices(choices) => {
             let lines =
-                choices.iter().flat_map(|it| [inline_text(&it.answer), inline_text(&it.why)]);
+                choices.iter().flat_map(|it| [inline_text(&it.answer), inline_text(&it.feedback)]);
             lines.collect::<Vec<_>>().join(" ")
         }
     }
@@ -262,15 +262,15 @@ fn exists(target: &Target, cluster: &Cluster) -> bool {
             _ => true,
         }),
         Target::Leader => cluster.leader().is_some(),
-        Target::Notes(from, to, kind) => {
+        Target::Messages(from, to, kind) => {
             let mut envelopes = cluster.network().envelopes().iter();
             envelopes.any(|envelope| {
                 let kind_matches = kind.is_none_or(|kind| kind == envelope.message.kind());
                 kind_matches && (envelope.from, envelope.to) == (*from, *to)
             })
         }
-        Target::Place(Landmark::Notes) => !cluster.network().envelopes().is_empty(),
-        Target::Button(_) | Target::Lamp(_) | Target::Place(_) => true,
+        Target::Landmark(Landmark::Messages) => !cluster.network().envelopes().is_empty(),
+        Target::Button(_) | Target::Property(_) | Target::Landmark(_) => true,
     }
 }
 
@@ -360,7 +360,7 @@ fn no_two_lessons_share_a_keyword() {
     for lang in Locale::all().map(Locale::code) {
         let mut owners = BTreeMap::new();
         for (slug, text) in files(lang) {
-            for word in read(&slug, &text).map(|lesson| lesson.words).unwrap_or_default() {
+            for word in read(&slug, &text).map(|lesson| lesson.keywords).unwrap_or_default() {
                 let other = owners.insert(word.to_lowercase(), slug.clone());
                 all.extend(other.map(|it| format!("{lang}/{slug}.md: {word} is also in {it}")));
             }
@@ -387,7 +387,7 @@ fn unlinked_text(block: &Block) -> String {
     };
     match block {
         Block::Paragraph(line) => line.iter().map(word).collect(),
-        Block::Choices(choices) => choices.iter().flat_map(|it| &it.why).map(word).collect(),
+        Block::Choices(choices) => choices.iter().flat_map(|it| &it.feedback).map(word).collect(),
         Block::Quote(blocks) => blocks.iter().map(unlinked_text).collect(),
         Block::List(_, items) => items.iter().flatten().map(unlinked_text).collect(),
         block => text_of(block),
@@ -422,7 +422,7 @@ fn structure(lesson: &Lesson) -> Vec<String> {
             targets.iter().map(Target::to_string).collect()
         };
         let targets = [page.targets(), page.explanation_targets()].map(names);
-        let choices: Vec<bool> = page.choices().iter().map(|choice| choice.is_right).collect();
+        let choices: Vec<bool> = page.choices().iter().map(|choice| choice.is_correct).collect();
         let is_explained = !page.explanation().is_empty();
         format!("{targets:?}, choices {choices:?}, explained: {is_explained}, {commands:?}")
     };
@@ -449,7 +449,8 @@ fn translations_have_the_same_commands_and_targets() {
             match lessons {
                 Some((Ok(english), Ok(lesson))) if structure(&english) == structure(&lesson) => {
                     // People search for the paper's English terms in every language.
-                    let missing = english.words.iter().filter(|it| !lesson.words.contains(it));
+                    let missing =
+                        english.keywords.iter().filter(|it| !lesson.keywords.contains(it));
                     all.extend(missing.map(|word| format!("{lang}/{slug}.md lacks {word}")));
                 }
                 Some((Ok(english), Ok(lesson))) => {
@@ -474,38 +475,41 @@ const FRONT_MATTER: &str = "---\ntitle: T\nsummary: S\nminutes: 2\norder: 1\n---
 
 fn parse_error(rest: &str) -> (usize, LessonErrorKind) {
     let error = read("slip", &format!("{FRONT_MATTER}{rest}")).expect_err("the lesson is invalid");
-    (error.line, error.mistake)
+    (error.line, error.kind)
 }
 
 #[test]
 fn parse_errors_report_their_line() {
-    assert_eq!(read("a", "# Text").map_err(|error| error.mistake), Err(LessonErrorKind::NoFront));
+    assert_eq!(
+        read("a", "# Text").map_err(|error| error.kind),
+        Err(LessonErrorKind::NoFrontMatter)
+    );
     let front = read("a", "---\ntitle: T\nminutes: soon\n---\n\nText").expect_err("no number");
-    assert_eq!((front.line, front.mistake), (3, LessonErrorKind::NoNumber("soon".into())));
+    assert_eq!((front.line, front.kind), (3, LessonErrorKind::InvalidNumber("soon".into())));
     let front = read("a", "---\ntitle: T\nspeed: 1\n---\n\nText").expect_err("no such key");
-    assert_eq!((front.line, front.mistake), (3, LessonErrorKind::UnknownKey("speed".into())));
+    assert_eq!((front.line, front.kind), (3, LessonErrorKind::UnknownKey("speed".into())));
     let script = parse_error("\nText\n\n```raft\ncluster 5\n\nfly\n```\n");
     assert!(matches!(script, (13, LessonErrorKind::Script(_))), "{script:?}");
-    assert_eq!(parse_error("\nText\n\n```raft\nhold\n"), (10, LessonErrorKind::FenceWithoutEnd));
+    assert_eq!(parse_error("\nText\n\n```raft\nhold\n"), (10, LessonErrorKind::UnclosedFence));
     assert_eq!(parse_error("\nOne\n\n---\n\n\n"), (11, LessonErrorKind::EmptyPage));
-    assert_eq!(parse_error("\nOne\n\n???\n\nA\n\n???\n"), (14, LessonErrorKind::NotesTwice));
+    assert_eq!(parse_error("\nOne\n\n???\n\nA\n\n???\n"), (14, LessonErrorKind::DuplicateNotes));
     assert_eq!(parse_error("\nOne\n\n???\n\n```raft\n"), (12, LessonErrorKind::CommandsInNotes));
     let link = parse_error("\nOne\nand [two](javascript:alert(1)).\n");
     assert_eq!(link, (9, LessonErrorKind::Link("javascript:alert(1)".into())));
     let target = parse_error("\nOne\n\n[two](#S0)\n");
     assert_eq!(target, (10, LessonErrorKind::NoSuchTarget("#S0".into())));
-    assert_eq!(parse_error("\n![pic](https://a.example/x.png)\n").1, LessonErrorKind::Picture);
+    assert_eq!(parse_error("\n![pic](https://a.example/x.png)\n").1, LessonErrorKind::Image);
     assert_eq!(parse_error(&">".repeat(4_000)).1, LessonErrorKind::TooDeep);
     let question =
         read("a", "---\nquestion 4: Why?\ntitle: T\nsummary: S\nminutes: 2\norder: 1\n---\n\nA");
     let question = question.expect_err("there is one page");
-    assert_eq!((question.line, question.mistake), (2, LessonErrorKind::NoSuchPage(4)));
+    assert_eq!((question.line, question.kind), (2, LessonErrorKind::NoSuchPage(4)));
 }
 
 /// Parses a one-page lesson whose question has these choices.
 fn question(choices: &str) -> Result<Lesson, (usize, LessonErrorKind)> {
     let text = format!("{FRONT_MATTER}\nWho?\n\n{choices}\n");
-    read("q", &text).map_err(|error| (error.line, error.mistake))
+    read("q", &text).map_err(|error| (error.line, error.kind))
 }
 
 #[test]
@@ -515,8 +519,9 @@ fn a_task_list_becomes_choices_with_explanations() {
     assert_eq!(tight, loose);
     let lesson = tight.expect("the lesson is valid");
     let choices = lesson.pages[0].choices().iter();
-    let choices: Vec<_> =
-        choices.map(|it| (inline_text(&it.answer), inline_text(&it.why), it.is_right)).collect();
+    let choices: Vec<_> = choices
+        .map(|it| (inline_text(&it.answer), inline_text(&it.feedback), it.is_correct))
+        .collect();
     let first = ("S1: a".to_owned(), "Its log is short, see §5.4.1.".to_owned(), false);
     assert_eq!(choices, [first, ("S2".to_owned(), String::new(), true)]);
 }
@@ -527,7 +532,7 @@ fn errors_in_choices_report_their_line() {
     assert_eq!(error_in("- [x] S1"), (10, LessonErrorKind::ChoiceCount));
     assert_eq!(error_in("- [ ] S1\n  No.\n- [ ] S2\n  No."), (10, LessonErrorKind::ChoiceCount));
     assert_eq!(error_in(&"- [x] S1\n".repeat(5)), (10, LessonErrorKind::ChoiceCount));
-    assert_eq!(error_in("- [x] S1\n- [ ] S2"), (10, LessonErrorKind::ChoiceWithoutWhy));
+    assert_eq!(error_in("- [x] S1\n- [ ] S2"), (10, LessonErrorKind::MissingFeedback));
     assert_eq!(error_in("- [x] S1\n- S2"), (10, LessonErrorKind::ChoicesMixed));
     assert_eq!(
         error_in("- [x] S1\n- [x] S2\n\nOr\n\n- [x] S1\n- [x] S2").1,

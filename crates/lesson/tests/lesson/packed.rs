@@ -135,7 +135,7 @@ fn a_corrupt_byte_never_yields_an_invalid_lesson() {
 fn deep_nesting_does_not_overflow_the_stack() {
     let lines = "q\n".repeat(100_000);
     let packed = format!("text 2 {}\n{lines}", lines.len());
-    let no_reader = MarkdownError { before: 0, mistake: LessonErrorKind::NoReader };
+    let no_reader = MarkdownError { before: 0, kind: LessonErrorKind::NoReader };
     assert_eq!(unpack_text(&packed), Err(no_reader.clone()));
     assert_eq!(unpack_text(""), Err(no_reader));
 }
@@ -154,8 +154,7 @@ fn parsing_through_the_packed_format_gives_the_same_result() {
     ] {
         assert_eq!(read_with("each", &text, &via_packing), read("each", &text), "{text}");
     }
-    let unavailable =
-        |_: &str| Err(MarkdownError { before: 0, mistake: LessonErrorKind::NoReader });
+    let unavailable = |_: &str| Err(MarkdownError { before: 0, kind: LessonErrorKind::NoReader });
     let error = read_with("each", ALL_KINDS, &unavailable).expect_err("the parser is unavailable");
     assert_eq!(error.to_string(), format!("12: {}", LessonErrorKind::NoReader));
 }

@@ -61,7 +61,7 @@ fn assert_questions(turn: &Turn, expected: &[Case]) {
         .questions()
         .iter()
         .map(|it| {
-            (it.topic, it.present.clone(), it.right.clone(), it.rule.expect("a rule applies"))
+            (it.topic, it.previous.clone(), it.correct.clone(), it.rule.expect("a rule applies"))
         })
         .collect();
     assert_eq!(actual, expected);
@@ -123,9 +123,9 @@ fn a_denied_vote_still_advances_the_term() {
     assert_questions(
         &turn,
         &[
-            response(SeatResponse::No, Rule::RefuseVote),
+            response(SeatResponse::No, Rule::DenyVote),
             number(Topic::Term, 1, 2, Rule::NewerTerm),
-            vote(Some(2), None, Rule::RefuseVote),
+            vote(Some(2), None, Rule::DenyVote),
         ],
     );
 }
@@ -154,9 +154,9 @@ fn a_candidate_is_asked_for_its_role() {
     assert_questions(
         &rival,
         &[
-            response(SeatResponse::No, Rule::RefuseVote),
-            vote(Some(1), Some(1), Rule::RefuseVote),
-            role(RoleKind::Candidate, RoleKind::Candidate, Rule::RefuseVote),
+            response(SeatResponse::No, Rule::DenyVote),
+            vote(Some(1), Some(1), Rule::DenyVote),
+            role(RoleKind::Candidate, RoleKind::Candidate, Rule::DenyVote),
         ],
     );
     let vote = turn(&mut harness, 2, 1, granted(2));
@@ -246,9 +246,9 @@ fn append_entries_asks_for_the_reply_log_and_commit_index() {
     }
     let gap = turn(&mut harness, 1, 3, append_entries(3, at(5, 2), &[3], 2));
     let [response, log, commit] = gap.questions() else { panic!("three questions: {gap:?}") };
-    assert_eq!(response.right, Answer::Response(SeatResponse::No));
-    assert_eq!(log.right, Answer::Log(test_support::log(&[1, 1, 2])));
-    assert_eq!((&commit.right, commit.rule), (&Answer::Number(0), Some(Rule::ConsistencyCheck)));
+    assert_eq!(response.correct, Answer::Response(SeatResponse::No));
+    assert_eq!(log.correct, Answer::Log(test_support::log(&[1, 1, 2])));
+    assert_eq!((&commit.correct, commit.rule), (&Answer::Number(0), Some(Rule::ConsistencyCheck)));
 }
 
 #[test]
@@ -313,10 +313,10 @@ fn a_snapshot_asks_for_the_log() {
     let message = chunk(3, &[1, 1, 3], (0, 3), simple(&[1, 2, 3]));
     let turn = turn(&mut harness, 1, 3, message);
     let [response, log, commit] = turn.questions() else { panic!("three questions: {turn:?}") };
-    assert_eq!(response.right, Answer::Response(SeatResponse::Yes));
-    let Answer::Log(after) = &log.right else { panic!("the answer is a log") };
+    assert_eq!(response.correct, Answer::Response(SeatResponse::Yes));
+    let Answer::Log(after) = &log.correct else { panic!("the answer is a log") };
     assert_eq!((after.start(), after.last_index()), (at(3, 3), 3));
-    assert_eq!((&commit.right, commit.rule), (&Answer::Number(3), Some(Rule::FollowCommitIndex)));
+    assert_eq!((&commit.correct, commit.rule), (&Answer::Number(3), Some(Rule::FollowCommitIndex)));
 }
 
 #[test]
@@ -327,7 +327,7 @@ fn a_snapshot_reply_asks_for_match_index_and_next_index() {
     let turn = turn(&mut harness, 3, 1, installed(2, at(2, 1), 2, true));
     let topics: Vec<Topic> = turn.questions().iter().map(|question| question.topic).collect();
     assert_eq!(topics, [Topic::Match(s(3)), Topic::Next(s(3)), Topic::Commit, Topic::Sends]);
-    assert_eq!(turn.questions()[0].right, Answer::Number(2));
+    assert_eq!(turn.questions()[0].correct, Answer::Number(2));
 }
 
 #[test]
@@ -354,7 +354,7 @@ fn read_index_asks_for_the_confirmation() {
         3,
         Message::ReadIndex(ReadIndex { term: 2, round: 1, follower: false }),
     );
-    assert_eq!(question.questions()[0].right, Answer::Response(SeatResponse::Yes));
+    assert_eq!(question.questions()[0].correct, Answer::Response(SeatResponse::Yes));
     let answer = turn(
         &mut harness,
         3,
@@ -362,7 +362,7 @@ fn read_index_asks_for_the_confirmation() {
         Message::ReadIndexReply(ReadIndexReply { term: 2, round: 9, commit: None }),
     );
     let correct_answers: Vec<&Answer> =
-        answer.questions().iter().map(|question| &question.right).collect();
+        answer.questions().iter().map(|question| &question.correct).collect();
     assert_eq!(
         correct_answers,
         [&Answer::Role(RoleKind::Leader), &Answer::Sends(Receivers::Nobody)]
@@ -445,25 +445,27 @@ fn a_request_asks_the_leader_for_the_entry_and_what_it_sends() {
         (turn.server(), turn.input()),
         (s(1), &SeatInput::Request(test_support::value("x")))
     );
-    let Answer::Log(log) = turn.questions()[1].right.clone() else { panic!("the answer is a log") };
+    let Answer::Log(log) = turn.questions()[1].correct.clone() else {
+        panic!("the answer is a log")
+    };
     assert_eq!((log.last(), log.last_entry_text()), (at(2, 2), "x@2".to_owned()));
     let correct_answers: Vec<(Topic, Answer, Rule)> = turn
         .questions()
         .iter()
-        .map(|it| (it.topic, it.right.clone(), it.rule.expect("a rule applies")))
+        .map(|it| (it.topic, it.correct.clone(), it.rule.expect("a rule applies")))
         .collect();
     let kind = Some(MessageKind::AppendEntries);
     assert_eq!(
         correct_answers,
         [
-            (Topic::Client, Answer::Client(ClientHandling::Take), Rule::ClientRequest),
+            (Topic::Client, Answer::Client(ClientHandling::Accept), Rule::ClientRequest),
             (Topic::Log, Answer::Log(log.clone()), Rule::ClientRequest),
             (Topic::Commit, Answer::Number(0), Rule::AdvanceCommitIndex),
             (Topic::Message, Answer::Message(kind), Rule::ClientRequest),
         ]
     );
     let Answer::Log(current) =
-        turn.questions()[1].present.clone().expect("there is a current value")
+        turn.questions()[1].previous.clone().expect("there is a current value")
     else {
         panic!("the current value is a log");
     };
@@ -487,14 +489,14 @@ fn a_follower_redirects_the_client_if_it_knows_the_leader() {
     let mut harness = with_leader(&three_servers(1, None, &[1]));
     let to_s3 = Command::Request(Some(s(3)), test_support::value("x"));
     let unknown = turn_for(&harness, &to_s3).expect("S3 is asked");
-    assert_eq!(unknown.questions()[0].right, Answer::Client(ClientHandling::SendOn(None)));
+    assert_eq!(unknown.questions()[0].correct, Answer::Client(ClientHandling::Redirect(None)));
     deliver_forged(&mut harness, 1, 3, append_entries(2, at(1, 1), &[], 0));
     let known = turn_for(&harness, &to_s3).expect("S3 is asked");
     assert_eq!(known.server(), s(3));
     assert_questions(
         &known,
         &[
-            service(ClientHandling::SendOn(Some(s(1))), Rule::RedirectClient),
+            service(ClientHandling::Redirect(Some(s(1))), Rule::RedirectClient),
             logs(&[1], &[1], Rule::RedirectClient),
             number(Topic::Commit, 0, 0, Rule::RedirectClient),
             sends_kind(None, Rule::RedirectClient),
@@ -504,8 +506,8 @@ fn a_follower_redirects_the_client_if_it_knows_the_leader() {
     let cluster = Rc::new(harness.cluster);
     let redirected = Turn::new(servers(&[1]), &cluster, &to_s3).expect("S1 is asked");
     assert_eq!(
-        (redirected.server(), &redirected.questions()[0].right),
-        (s(1), &Answer::Client(ClientHandling::Take))
+        (redirected.server(), &redirected.questions()[0].correct),
+        (s(1), &Answer::Client(ClientHandling::Accept))
     );
 }
 
@@ -516,27 +518,27 @@ fn a_read_asks_whether_the_leader_confirms_its_leadership() {
     assert_questions(
         &turn_for(&harness, &read).expect("S1 is asked"),
         // A leader does not know the commit index until it has committed an entry of its own term.
-        &[service(ClientHandling::Take, Rule::ReadIndex), sends_kind(None, Rule::ReadIndex)],
+        &[service(ClientHandling::Accept, Rule::ReadIndex), sends_kind(None, Rule::ReadIndex)],
     );
     harness.apply(test_support::request("x"));
     deliver_forged(&mut harness, 3, 1, accepted(2, 2));
     assert_questions(
         &turn_for(&harness, &read).expect("S1 is asked"),
         &[
-            service(ClientHandling::Take, Rule::ReadIndex),
+            service(ClientHandling::Accept, Rule::ReadIndex),
             sends_kind(Some(MessageKind::ReadIndex), Rule::ReadIndex),
         ],
     );
     // The paper confirms leadership with heartbeats (§8).
     let confirming = turn_for(&harness, &read).expect("S1 is asked");
     let is_correct = |kind| {
-        confirming.grade(&[Answer::Client(ClientHandling::Take), Answer::Message(Some(kind))])[1]
+        confirming.grade(&[Answer::Client(ClientHandling::Accept), Answer::Message(Some(kind))])[1]
     };
     assert!(confirming.confirms_read());
     assert!(is_correct(MessageKind::AppendEntries) && is_correct(MessageKind::ReadIndex));
     assert!(!is_correct(MessageKind::RequestVote));
     let elsewhere = turn_for(&harness, &Command::Read(Some(s(2)))).expect("S2 is asked");
-    assert_eq!(elsewhere.questions()[0].right, Answer::Client(ClientHandling::SendOn(None)));
+    assert_eq!(elsewhere.questions()[0].correct, Answer::Client(ClientHandling::Redirect(None)));
 }
 
 #[test]
@@ -548,13 +550,13 @@ fn a_turn_is_scored_once() {
     let wrong = Answer::Response(SeatResponse::Silence);
     let answers: Vec<Answer> = [wrong]
         .into_iter()
-        .chain(first.questions()[1..].iter().map(|question| question.right.clone()))
+        .chain(first.questions()[1..].iter().map(|question| question.correct.clone()))
         .collect();
     score.count(&first, &first.grade(&answers));
     score.count(&first, &first.grade(&[]));
-    assert_eq!(score.of(s(3)), Points { right: 2, asked: 3 });
+    assert_eq!(score.of(s(3)), Points { correct: 2, asked: 3 });
     score.count(&second, &second.grade(&[]));
-    assert_eq!(score.total(), Points { right: 2, asked: 6 });
+    assert_eq!(score.total(), Points { correct: 2, asked: 6 });
     assert_eq!(score.of(s(1)), Points::default());
     // Two reads differ only in when they arrive.
     let mut reads = Score::default();
@@ -564,7 +566,7 @@ fn a_turn_is_scored_once() {
         reads.count(&read, &[false, false]);
         harness.apply(Command::Read(Some(s(2))));
     }
-    assert_eq!(reads.total(), Points { right: 4, asked: 4 });
+    assert_eq!(reads.total(), Points { correct: 4, asked: 4 });
 }
 
 /// Returns the turn for the cluster's next step.
@@ -589,11 +591,11 @@ proptest! {
                 prop_assert!((1..=MAX_QUESTIONS).contains(&turn.questions().len()), "{:?}", turn);
                 for question in turn.questions() {
                     let choices = &question.choices;
-                    prop_assert!(choices.is_empty() || choices.contains(&question.right));
+                    prop_assert!(choices.is_empty() || choices.contains(&question.correct));
                     prop_assert!(choices.len() != 1);
                 }
                 let correct: Vec<Answer> =
-                    turn.questions().iter().map(|it| it.right.clone()).collect();
+                    turn.questions().iter().map(|it| it.correct.clone()).collect();
                 prop_assert!(turn.grade(&correct).iter().all(|&correct| correct));
             }
             action.apply(&mut cluster, &mut Vec::new(), &mut |_, _| {});

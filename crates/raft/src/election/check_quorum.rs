@@ -11,7 +11,7 @@ impl Server {
     /// treated as if it had just replied.
     pub(crate) fn start_quorum_watch(&self, now: Micros) -> QuorumWatch {
         let next_check_at = now + self.config.election_timeout_max_us;
-        QuorumWatch { answered_at: [now; MAX_SERVERS], looks_at: next_check_at }
+        QuorumWatch { replied_at: [now; MAX_SERVERS], check_at: next_check_at }
     }
 
     /// Steps down if a majority has not replied within an election timeout, so that clients move on
@@ -27,11 +27,11 @@ impl Server {
         let Some(watch) = &mut leader.quorum_watch else {
             return;
         };
-        watch.answered_at[id.slot()] = step.now;
-        let answered_at = |server: ServerId| watch.answered_at[server.slot()];
-        let majority_answered_at = configuration.reached_by_quorum(answered_at, config.broken);
-        watch.looks_at = majority_answered_at + config.election_timeout_max_us;
-        if watch.looks_at <= step.now {
+        watch.replied_at[id.slot()] = step.now;
+        let replied_at = |server: ServerId| watch.replied_at[server.slot()];
+        let majority_answered_at = configuration.reached_by_quorum(replied_at, config.broken);
+        watch.check_at = majority_answered_at + config.election_timeout_max_us;
+        if watch.check_at <= step.now {
             self.become_follower(step, Rule::CheckQuorum, None);
         }
     }
@@ -42,7 +42,7 @@ impl Server {
         if let Some(leader) = self.volatile.role.as_leader_mut()
             && let Some(watch) = &mut leader.quorum_watch
         {
-            watch.answered_at[follower.slot()] = step.now;
+            watch.replied_at[follower.slot()] = step.now;
         }
     }
 

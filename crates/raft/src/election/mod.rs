@@ -5,7 +5,7 @@ mod pre_vote;
 mod stickiness;
 mod transfer;
 
-pub use transfer::TransferRefusal;
+pub use transfer::TransferRejection;
 
 use crate::breakable::BreakableRule;
 use crate::event::{Effect, Reason, Rule};
@@ -69,7 +69,7 @@ impl Server {
     pub(crate) fn new_candidate(&mut self, step: &Step<'_>, forced: bool) -> Candidate {
         Candidate {
             votes: ServerSet::from_iter([self.id]),
-            refusals: ServerSet::default(),
+            rejections: ServerSet::default(),
             election_timer: self.random_election_timer(step.now),
             retry_at: Some(step.now + self.config.retry_us),
             forced,
@@ -95,13 +95,13 @@ impl Server {
         let rule = match rejection {
             None => Rule::GrantVote,
             Some(Reason::StaleTerm { .. }) => Rule::StaleTerm,
-            Some(_) => Rule::RefuseVote,
+            Some(_) => Rule::DenyVote,
         };
         match rejection {
             None => self.vote_for(step, candidate),
             Some(reason) => {
                 let kind = MessageKind::RequestVote;
-                step.emit(rule, Effect::Refused { from: candidate, kind, reason });
+                step.emit(rule, Effect::Rejected { from: candidate, kind, reason });
             }
         }
         let reply =
@@ -182,13 +182,13 @@ impl Server {
         else {
             return;
         };
-        let tally = if granted { &mut candidate.votes } else { &mut candidate.refusals };
+        let tally = if granted { &mut candidate.votes } else { &mut candidate.rejections };
         tally.insert(voter);
         if candidate.pending_voters(peers).is_empty() {
             candidate.retry_at = None;
         }
         if !granted {
-            return step.emit(rule, Effect::RefusalCounted { voter });
+            return step.emit(rule, Effect::RejectionCounted { voter });
         }
         let votes = candidate.votes;
         let tallies = configuration.tallies(votes, self.config.broken);
@@ -231,12 +231,12 @@ impl Server {
             match_index: 0,
             retry_at: None,
             snapshot: None,
-            doubted: false,
+            log_lost: false,
         };
         self.volatile.role = Role::Leader(Leader {
             votes,
             progress: std::iter::repeat_n(progress, MAX_SERVERS).collect(),
-            under_way: Vec::new(),
+            inflights: Vec::new(),
             heartbeat_at: step.now,
             catch_up: None,
             transfer: None,

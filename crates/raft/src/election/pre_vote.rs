@@ -42,11 +42,11 @@ impl Server {
         let rule = match rejection {
             None => Rule::GrantPreVote,
             Some(Reason::StaleTerm { .. }) => Rule::StaleTerm,
-            Some(_) => Rule::RefusePreVote,
+            Some(_) => Rule::DenyPreVote,
         };
         if let Some(reason) = rejection {
             let kind = MessageKind::PreVote;
-            step.emit(rule, Effect::Refused { from: candidate, kind, reason });
+            step.emit(rule, Effect::Rejected { from: candidate, kind, reason });
         }
         let granted = rejection.is_none();
         let term = if granted { request.term } else { self.persistent.current_term };

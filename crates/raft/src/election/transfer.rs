@@ -10,26 +10,24 @@ use crate::types::{ServerId, ServerSet};
 
 /// The reason a leadership transfer cannot start.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub enum TransferRefusal {
+pub enum TransferRejection {
     /// The server is not the leader.
     NotLeader,
     /// The target is the leader itself.
-    #[doc(alias = "ToSelf")]
-    ToItself,
+    ToSelf,
     /// The target is not a voter, or will not be one after the current membership change.
     NotAVoter(ServerId),
     /// A transfer to the given server is already in progress.
-    #[doc(alias = "InProgress")]
-    UnderWay(ServerId),
+    InProgress(ServerId),
 }
 
-impl fmt::Display for TransferRefusal {
+impl fmt::Display for TransferRejection {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
             Self::NotLeader => write!(f, "it is not the leader"),
-            Self::ToItself => write!(f, "the target is already the leader"),
+            Self::ToSelf => write!(f, "the target is already the leader"),
             Self::NotAVoter(target) => write!(f, "{target} is not a voter"),
-            Self::UnderWay(target) => write!(f, "a transfer to {target} is already in progress"),
+            Self::InProgress(target) => write!(f, "a transfer to {target} is already in progress"),
         }
     }
 }
@@ -37,24 +35,24 @@ impl fmt::Display for TransferRefusal {
 impl Server {
     /// Returns why leadership cannot be transferred to `target`, or `None` if it can.
     #[must_use]
-    pub fn reason_to_refuse_transfer(&self, target: ServerId) -> Option<TransferRefusal> {
+    pub fn reason_to_reject_transfer(&self, target: ServerId) -> Option<TransferRejection> {
         let Some(leader) = self.volatile.role.as_leader() else {
-            return Some(TransferRefusal::NotLeader);
+            return Some(TransferRejection::NotLeader);
         };
         let is_voter = self.configuration.parts().last().is_some_and(|new| new.contains(target));
         if target == self.id {
-            Some(TransferRefusal::ToItself)
+            Some(TransferRejection::ToSelf)
         } else if !is_voter {
-            Some(TransferRefusal::NotAVoter(target))
+            Some(TransferRejection::NotAVoter(target))
         } else {
-            leader.transfer.map(|transfer| TransferRefusal::UnderWay(transfer.target))
+            leader.transfer.map(|transfer| TransferRejection::InProgress(transfer.target))
         }
     }
 
     /// Starts a transfer. The leader stops accepting commands, brings the target's log up to date
     /// and then sends it `TimeoutNow`.
     pub(crate) fn handle_transfer(&mut self, step: &mut Step<'_>, target: ServerId) {
-        if self.reason_to_refuse_transfer(target).is_some() {
+        if self.reason_to_reject_transfer(target).is_some() {
             return;
         }
         let Some(leader) = self.volatile.role.as_leader_mut() else {
@@ -82,7 +80,7 @@ impl Server {
         if is_caught_up {
             let message = Message::TimeoutNow(TimeoutNow { term: self.persistent.current_term });
             self.send(step, Rule::TransferLeadership, target, message, None);
-            self.give_up_lease();
+            self.release_lease();
         }
         is_caught_up
     }
@@ -118,7 +116,7 @@ impl Server {
         let reason = if term < ours {
             Some(Reason::StaleTerm { theirs: term, ours })
         } else if self.is_leader() {
-            Some(Reason::LeadsItself)
+            Some(Reason::ReceiverIsLeader)
         } else {
             (!self.may_campaign()).then_some(Reason::NotAVoter)
         };

@@ -53,7 +53,7 @@ impl BackUpHint {
 /// where the two logs match. Returns two counts: the first for backing up one term at a time, and
 /// the second for backing up one entry at a time.
 #[must_use]
-pub fn refusals_until_logs_meet(leader: &Log, follower: &Log, next_index: Index) -> (u64, u64) {
+pub fn rejections_until_logs_meet(leader: &Log, follower: &Log, next_index: Index) -> (u64, u64) {
     let agrees = |next: Index| {
         let prev_index = next.saturating_sub(1);
         prev_index <= leader.start().index.max(follower.start().index)

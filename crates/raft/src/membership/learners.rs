@@ -1,7 +1,7 @@
 //! Permanent learners (dissertation §4.2.1), which receive the log but do not count toward any
 //! quorum.
 
-use crate::membership::ChangeRefusal;
+use crate::membership::ChangeRejection;
 use crate::quorum::LearnerChange;
 use crate::server::{Server, Step};
 use crate::types::{ServerId, ServerSet};
@@ -9,23 +9,23 @@ use crate::types::{ServerId, ServerSet};
 impl Server {
     /// Returns why this change cannot be made to `server`, or `None` if it can.
     #[must_use]
-    pub fn reason_to_refuse_learner(
+    pub fn reason_to_reject_learner(
         &self,
         change: LearnerChange,
         server: ServerId,
-    ) -> Option<ChangeRefusal> {
+    ) -> Option<ChangeRejection> {
         if !self.is_leader() {
-            return Some(ChangeRefusal::NotLeader);
+            return Some(ChangeRejection::NotLeader);
         }
         let is_voter = self.configuration.old().contains(server);
         let is_learner = self.configuration.learners().contains(server);
         let invalid = match change {
-            LearnerChange::Add if is_voter => Some(ChangeRefusal::Votes(server)),
-            LearnerChange::Add if is_learner => Some(ChangeRefusal::NoChange),
+            LearnerChange::Add if is_voter => Some(ChangeRejection::AlreadyVoter(server)),
+            LearnerChange::Add if is_learner => Some(ChangeRejection::NoChange),
             LearnerChange::Remove | LearnerChange::Promote if !is_learner => {
-                Some(ChangeRefusal::IsNoLearner(server))
+                Some(ChangeRejection::NotLearner(server))
             }
-            LearnerChange::Demote if !is_voter => Some(ChangeRefusal::HasNoVote(server)),
+            LearnerChange::Demote if !is_voter => Some(ChangeRejection::NotVoter(server)),
             _ => None,
         };
         invalid.or_else(|| self.common_change_rejection(self.members_after(change, server).0))
@@ -50,7 +50,7 @@ impl Server {
         change: LearnerChange,
         server: ServerId,
     ) {
-        if self.reason_to_refuse_learner(change, server).is_some() {
+        if self.reason_to_reject_learner(change, server).is_some() {
             return;
         }
         let (voters, learners) = self.members_after(change, server);

@@ -28,7 +28,7 @@ use crate::types::{Index, ServerId, ServerSet, Term};
 
 /// The reason a membership change cannot start.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub enum ChangeRefusal {
+pub enum ChangeRejection {
     /// The server is not the leader.
     NotLeader,
     /// The new configuration would have no voters.
@@ -40,25 +40,21 @@ pub enum ChangeRefusal {
     /// Another change is in progress, and the given configuration is not committed yet.
     NotCommitted(Configuration),
     /// The leader is transferring leadership and cannot append entries (dissertation §3.10).
-    #[doc(alias = "TransferInProgress")]
-    HandingOver(ServerId),
+    TransferInProgress(ServerId),
     /// The change affects several servers, but single-server changes are on (dissertation §4.1).
     SeveralServers(ServerSet),
     /// The leader must commit an entry from its current term before it makes a single-server
     /// change.
     NothingCommitted(Term),
     /// The server cannot be added as a learner because it is a voter. It has to be demoted instead.
-    #[doc(alias = "AlreadyVoter")]
-    Votes(ServerId),
+    AlreadyVoter(ServerId),
     /// The server cannot be demoted because it is not a voter.
-    #[doc(alias = "NotVoter")]
-    HasNoVote(ServerId),
+    NotVoter(ServerId),
     /// The server is not a learner.
-    #[doc(alias = "NotLearner")]
-    IsNoLearner(ServerId),
+    NotLearner(ServerId),
 }
 
-impl fmt::Display for ChangeRefusal {
+impl fmt::Display for ChangeRejection {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
             Self::NotLeader => write!(f, "only the leader can change the membership"),
@@ -75,7 +71,7 @@ impl fmt::Display for ChangeRefusal {
                     "another membership change is in progress: {members} is not committed yet"
                 )
             }
-            Self::HandingOver(target) => {
+            Self::TransferInProgress(target) => {
                 write!(f, "a leadership transfer to {target} is in progress: try again afterward")
             }
             Self::SeveralServers(servers) => {
@@ -84,9 +80,9 @@ impl fmt::Display for ChangeRefusal {
             Self::NothingCommitted(term) => {
                 write!(f, "the leader must first commit an entry of its own term {term}")
             }
-            Self::Votes(server) => write!(f, "{server} is a voter: demote it instead"),
-            Self::HasNoVote(server) => write!(f, "{server} is not a voter"),
-            Self::IsNoLearner(server) => write!(f, "{server} is not a learner"),
+            Self::AlreadyVoter(server) => write!(f, "{server} is a voter: demote it instead"),
+            Self::NotVoter(server) => write!(f, "{server} is not a voter"),
+            Self::NotLearner(server) => write!(f, "{server} is not a learner"),
         }
     }
 }
@@ -96,14 +92,15 @@ impl Server {
     /// servers are catching up, `target` is allowed to equal the current voters. Such a request
     /// cancels the change in progress.
     #[must_use]
-    pub fn reason_to_refuse_change(&self, target: ServerSet) -> Option<ChangeRefusal> {
+    pub fn reason_to_reject_change(&self, target: ServerSet) -> Option<ChangeRejection> {
         let is_current = self.configuration.old() == target;
         match self.common_change_rejection(target) {
-            Some(ChangeRefusal::CatchingUp(_)) if is_current => None,
-            Some(ChangeRefusal::HandingOver(_) | ChangeRefusal::NothingCommitted(_)) | None
+            Some(ChangeRejection::CatchingUp(_)) if is_current => None,
+            Some(ChangeRejection::TransferInProgress(_) | ChangeRejection::NothingCommitted(_))
+            | None
                 if is_current =>
             {
-                Some(ChangeRefusal::NoChange)
+                Some(ChangeRejection::NoChange)
             }
             rejection => rejection,
         }
@@ -111,19 +108,19 @@ impl Server {
 
     /// Runs the checks shared by voter and learner changes, and returns the reason to reject the
     /// change, if any. `target` is the set of voters after the change.
-    pub(crate) fn common_change_rejection(&self, target: ServerSet) -> Option<ChangeRefusal> {
+    pub(crate) fn common_change_rejection(&self, target: ServerSet) -> Option<ChangeRejection> {
         let Some(leader) = self.volatile.role.as_leader() else {
-            return Some(ChangeRefusal::NotLeader);
+            return Some(ChangeRejection::NotLeader);
         };
         if target.is_empty() {
-            return Some(ChangeRefusal::NoMembers);
+            return Some(ChangeRejection::NoMembers);
         }
         if self.configuration.is_joint() || !self.is_configuration_committed() {
-            return Some(ChangeRefusal::NotCommitted(self.configuration));
+            return Some(ChangeRejection::NotCommitted(self.configuration));
         }
         match (leader.catch_up, leader.transfer) {
-            (Some(catch_up), _) => Some(ChangeRefusal::CatchingUp(catch_up.learners)),
-            (None, Some(transfer)) => Some(ChangeRefusal::HandingOver(transfer.target)),
+            (Some(catch_up), _) => Some(ChangeRejection::CatchingUp(catch_up.learners)),
+            (None, Some(transfer)) => Some(ChangeRejection::TransferInProgress(transfer.target)),
             (None, None) if self.config.single_server_changes => {
                 self.single_server_change_rejection(target)
             }
@@ -133,21 +130,21 @@ impl Server {
 
     /// Returns why `target` cannot be reached with a single-server change (dissertation §4.1, with
     /// the 2015 fix).
-    fn single_server_change_rejection(&self, target: ServerSet) -> Option<ChangeRefusal> {
+    fn single_server_change_rejection(&self, target: ServerSet) -> Option<ChangeRejection> {
         let old = self.configuration.old();
         let changed = old.difference(target).union(target.difference(old));
         if changed.len() > 1 {
-            return Some(ChangeRefusal::SeveralServers(changed));
+            return Some(ChangeRejection::SeveralServers(changed));
         }
         let term = self.persistent.current_term;
         let may_start = self.last_committed_term() == Some(term)
             || self.is_broken(BreakableRule::CommitBeforeChange);
-        (!may_start).then_some(ChangeRefusal::NothingCommitted(term))
+        (!may_start).then_some(ChangeRejection::NothingCommitted(term))
     }
 
     /// Starts or cancels a membership change. New servers catch up first (§6).
     pub(crate) fn handle_change_members(&mut self, step: &mut Step<'_>, target: ServerSet) {
-        if self.reason_to_refuse_change(target).is_some() {
+        if self.reason_to_reject_change(target).is_some() {
             return;
         }
         if self.catch_up().is_some() {
@@ -284,7 +281,7 @@ impl Server {
 
     /// Returns the configuration in effect at index `up_to`, and the index of its entry.
     pub(crate) fn configuration_at(&self, up_to: Index) -> (Configuration, Index) {
-        self.persistent.configuration_at(self.first_members(), up_to)
+        self.persistent.configuration_at(self.initial_members(), up_to)
     }
 
     /// Returns whether this server may start an election (§6).
@@ -321,11 +318,11 @@ impl Server {
 impl Persistent {
     /// Returns the configuration in effect at index `up_to`, and the index of its entry. If the log
     /// has no configuration entry at or before `up_to`, returns the snapshot's configuration, or
-    /// `first_members` if there is no snapshot either.
+    /// `initial_members` if there is no snapshot either.
     #[must_use]
     pub fn configuration_at(
         &self,
-        first_members: ServerSet,
+        initial_members: ServerSet,
         up_to: Index,
     ) -> (Configuration, Index) {
         let latest = self.log.iter().rev().find_map(|(id, entry)| {
@@ -333,7 +330,7 @@ impl Persistent {
         });
         latest.unwrap_or_else(|| match &self.snapshot {
             Some(snapshot) => (snapshot.configuration, snapshot.last.index),
-            None => (Configuration::simple(first_members), 0),
+            None => (Configuration::simple(initial_members), 0),
         })
     }
 }

@@ -30,7 +30,7 @@ impl Server {
         }
         // A leader from a starting state has no record of the entries in its snapshot.
         let recorded = self.leadership.removals.get(server.slot()).copied().flatten();
-        recorded.or(self.first_members().contains(server).then_some(log.start()))
+        recorded.or(self.initial_members().contains(server).then_some(log.start()))
     }
 
     /// Records where each server was removed, before a leader compacts those entries.

@@ -11,26 +11,26 @@ use crate::types::{Index, Micros, ServerId, Term};
 impl Server {
     /// Starts a follower read (dissertation §6.4). A leader handles it as an ordinary read. A
     /// non-voter might never learn of new commits, so it redirects the client.
-    pub(crate) fn handle_read_here(&mut self, step: &mut Step<'_>, id: u64) {
+    pub(crate) fn handle_follower_read(&mut self, step: &mut Step<'_>, id: u64) {
         if self.is_leader() || !self.configuration.contains(self.id) {
             return self.handle_read(step, id);
         }
         if self.is_broken(BreakableRule::ReadConfirmation) {
             let index = self.volatile.last_applied;
-            step.emit(Rule::ReadIndex, Effect::ReadTaken { id, index: Some(index) });
+            step.emit(Rule::ReadIndex, Effect::ReadAccepted { id, index: Some(index) });
             return step.emit(Rule::ReadIndex, Effect::ReadFromApplied { id, index });
         }
         let Some(leader) = self.known_leader() else {
             return step.emit(Rule::RedirectClient, Effect::ReadRedirected { id, leader: None });
         };
         if !self.volatile.reads.iter().any(|read| read.id == id) {
-            self.volatile.reads.push(FollowerRead { id, index: None, asked_at: step.now });
+            self.volatile.reads.push(FollowerRead { id, index: None, requested_at: step.now });
         }
         self.request_read_index(step, leader, id);
     }
 
     fn request_read_index(&self, step: &mut Step<'_>, leader: ServerId, id: u64) {
-        step.emit(Rule::ReadIndex, Effect::IndexAsked { id, leader });
+        step.emit(Rule::ReadIndex, Effect::ReadIndexRequested { id, leader });
         let term = self.persistent.current_term;
         self.send(
             step,
@@ -55,9 +55,9 @@ impl Server {
         let timeout: Micros = 2 * self.config.retry_us;
         let mut overdue = Vec::new();
         for read in &mut self.volatile.reads {
-            let is_overdue = now == read.asked_at || now >= read.asked_at + timeout;
+            let is_overdue = now == read.requested_at || now >= read.requested_at + timeout;
             if read.index.is_none() && is_overdue {
-                read.asked_at = now;
+                read.requested_at = now;
                 overdue.push(read.id);
             }
         }
@@ -79,7 +79,7 @@ impl Server {
             Reason::StaleTerm { theirs: term, ours }
         } else if let Some(read) = self.volatile.reads.iter_mut().find(is_pending) {
             read.index = Some(index);
-            step.emit(Rule::ReadIndex, Effect::ReadTaken { id, index: Some(index) });
+            step.emit(Rule::ReadIndex, Effect::ReadAccepted { id, index: Some(index) });
             return;
         } else {
             Reason::NoSuchRead(id)
@@ -108,7 +108,7 @@ impl Server {
     /// it then has no leader to ask.
     pub(crate) fn abort_follower_reads(&mut self, step: &mut Step<'_>) {
         for read in self.volatile.reads.drain(..) {
-            step.emit(Rule::ReadIndex, Effect::ReadGivenUp { id: read.id });
+            step.emit(Rule::ReadIndex, Effect::ReadAborted { id: read.id });
         }
     }
 }

@@ -26,7 +26,7 @@ impl Server {
     /// started at `began_at`.
     pub(crate) fn extend_lease(&mut self, started_at: Micros) {
         if let Some(leader) = self.volatile.role.as_leader_mut()
-            && leader.lease != Lease::GivenUp
+            && leader.lease != Lease::Released
         {
             leader.lease = leader.lease.max(Lease::Since(started_at));
         }
@@ -34,9 +34,9 @@ impl Server {
 
     /// Gives up the lease for the rest of the term. After sending `TimeoutNow`, the leader cannot
     /// know when the target will start its election.
-    pub(crate) fn give_up_lease(&mut self) {
+    pub(crate) fn release_lease(&mut self) {
         if let Some(leader) = self.volatile.role.as_leader_mut() {
-            leader.lease = Lease::GivenUp;
+            leader.lease = Lease::Released;
         }
     }
 

@@ -31,11 +31,11 @@ impl Server {
         };
         // If this is a retry of a queued read, keep the original read along with its confirmations.
         let is_known = leader.reads.iter().any(|read| (read.id, read.follower) == (id, follower));
-        step.emit(Rule::ReadIndex, Effect::ReadTaken { id, index });
+        step.emit(Rule::ReadIndex, Effect::ReadAccepted { id, index });
         if !is_known {
-            let asked_at = step.now;
+            let started_at = step.now;
             let (round, confirmed_by) = (0, only_leader);
-            leader.reads.push(PendingRead { id, follower, index, round, asked_at, confirmed_by });
+            leader.reads.push(PendingRead { id, follower, index, round, started_at, confirmed_by });
         }
         if index.is_some() && !is_known {
             self.confirm_leadership(step);
@@ -64,7 +64,7 @@ impl Server {
         }
         for read in leader.reads.iter_mut().filter(|read| read.index.is_none()) {
             read.index = index;
-            step.emit(Rule::ReadIndex, Effect::ReadTaken { id: read.id, index });
+            step.emit(Rule::ReadIndex, Effect::ReadAccepted { id: read.id, index });
         }
         self.confirm_leadership(step);
     }
@@ -83,7 +83,7 @@ impl Server {
         let round = leader.read_round;
         for read in leader.reads.iter_mut().filter(|read| read.index.is_some() && read.round == 0) {
             read.round = round;
-            read.asked_at = step.now;
+            read.started_at = step.now;
         }
         self.send_read_index(step, Rule::ReadIndex);
         self.answer_reads(step);
@@ -127,7 +127,7 @@ impl Server {
         let reply = |round| ReadIndexReply { term: ours, round, commit: None };
         if term < ours {
             let reason = Reason::StaleTerm { theirs: term, ours };
-            step.emit(Rule::StaleTerm, Effect::Refused { from: sender, kind, reason });
+            step.emit(Rule::StaleTerm, Effect::Rejected { from: sender, kind, reason });
             // Reply with round 0. Round numbers restart in every term, so if we echoed `round`, the
             // sender could mistake this reply for the confirmation of a later read.
             self.send(step, Rule::StaleTerm, sender, reply(0), Some(reason));
@@ -136,7 +136,7 @@ impl Server {
         } else if follower {
             self.ignore(step, sender, kind, Reason::NotLeader);
         } else if self.is_leader() {
-            self.ignore(step, sender, kind, Reason::LeadsItself);
+            self.ignore(step, sender, kind, Reason::ReceiverIsLeader);
         } else {
             self.recognize_leader(step, sender);
             self.send(step, Rule::ReadIndex, sender, reply(round), None);
@@ -199,7 +199,7 @@ impl Server {
         let confirmed = ready
             .iter()
             .filter(|read| read.round > self.leadership.last_outdated_round && is_confirmed(read));
-        if let Some(started_at) = confirmed.map(|read| read.asked_at).max() {
+        if let Some(started_at) = confirmed.map(|read| read.started_at).max() {
             self.extend_lease(started_at);
         }
         for read in ready {

@@ -38,7 +38,7 @@ impl Server {
                 if self.volatile.state_machine.has_applied(session)
                     && !self.is_broken(BreakableRule::SessionDedup) =>
             {
-                step.emit(Rule::Deduplicate, Effect::KnowsAnswer { session, value });
+                step.emit(Rule::Deduplicate, Effect::AnsweredFromSession { session, value });
             }
             _ => self.replicate(step, payload),
         }
@@ -221,7 +221,7 @@ impl Server {
         }
         if self.is_leader() {
             let kind = MessageKind::AppendEntries;
-            return self.ignore(step, leader, kind, Reason::LeadsItself);
+            return self.ignore(step, leader, kind, Reason::ReceiverIsLeader);
         }
         self.recognize_leader(step, leader);
         if let Some(reason) = self.check_consistency(prev) {
@@ -282,7 +282,7 @@ impl Server {
         reason: Reason,
     ) {
         let kind = MessageKind::AppendEntries;
-        step.emit(rule, Effect::Refused { from: leader, kind, reason });
+        step.emit(rule, Effect::Rejected { from: leader, kind, reason });
         let has_hint = self.config.back_up_by_terms && rule == Rule::ConsistencyCheck;
         let reply = AppendEntriesReply {
             term: self.persistent.current_term,
@@ -505,7 +505,7 @@ impl Progress {
     /// Resets `matchIndex` if the follower rejected that index and is known to have lost entries.
     /// If the follower has not lost any, a rejection at `matchIndex` can only be a delayed reply.
     fn reset_if_log_lost(&mut self, rejected_index: Index) {
-        if self.doubted
+        if self.log_lost
             && rejected_index == self.match_index
             && self.next_index == rejected_index + 1
         {

@@ -13,7 +13,7 @@ use crate::types::{Index, Micros, ServerId};
 
 impl Leader {
     fn in_flight_to(&self, follower: ServerId) -> usize {
-        self.under_way.iter().filter(|request| request.follower == follower).count()
+        self.inflights.iter().filter(|request| request.follower == follower).count()
     }
 
     /// Returns whether the follower's log is known to match up to `nextIndex`, apart from entries
@@ -32,10 +32,10 @@ impl Leader {
         up_to: Index,
         retry_at: Micros,
     ) -> bool {
-        let before = self.under_way.len();
-        self.under_way.retain(|request| request.follower != follower || request.last > up_to);
+        let before = self.inflights.len();
+        self.inflights.retain(|request| request.follower != follower || request.last > up_to);
         let has_in_flight = self.in_flight_to(follower) > 0;
-        if self.under_way.len() < before {
+        if self.inflights.len() < before {
             self.progress[follower.slot()].retry_at = has_in_flight.then_some(retry_at);
         }
         has_in_flight
@@ -51,14 +51,14 @@ impl Leader {
             self.fall_back(follower);
         }
         let progress = &mut self.progress[follower.slot()];
-        let Progress { next_index, doubted, .. } = *progress;
+        let Progress { next_index, log_lost, .. } = *progress;
         *progress =
-            Progress { next_index, doubted, match_index: 0, retry_at: None, snapshot: None };
+            Progress { next_index, log_lost, match_index: 0, retry_at: None, snapshot: None };
     }
 
     /// Forgets the requests in flight and resets `nextIndex` to `matchIndex + 1`.
     fn fall_back(&mut self, follower: ServerId) {
-        self.under_way.retain(|request| request.follower != follower);
+        self.inflights.retain(|request| request.follower != follower);
         let progress = &mut self.progress[follower.slot()];
         progress.next_index = progress.match_index + 1;
         progress.retry_at = None;
@@ -114,7 +114,7 @@ impl Server {
         let last = prev.index + entries.len() as Index;
         progress.next_index = last + 1;
         progress.retry_at.get_or_insert(step.now + self.config.retry_us);
-        leader.under_way.push(Inflight { follower, prev: prev.index, last });
+        leader.inflights.push(Inflight { follower, prev: prev.index, last });
         let (term, commit) = (self.persistent.current_term, self.volatile.commit_index);
         self.send(step, rule, follower, AppendEntries { term, prev, entries, commit }, None);
         true
@@ -154,8 +154,8 @@ impl Server {
         if leader.in_flight_to(follower) == 0 {
             return false;
         }
-        let Progress { match_index, doubted, .. } = leader.progress[follower.slot()];
-        if doubted && rejected_index == match_index {
+        let Progress { match_index, log_lost, .. } = leader.progress[follower.slot()];
+        if log_lost && rejected_index == match_index {
             // The follower has lost its log, so go back to probing.
             leader.fall_back(follower);
             return false;
@@ -165,7 +165,7 @@ impl Server {
         let obsolete = if rejected_index <= match_index {
             Some(Reason::AlreadyMatched(match_index))
         } else {
-            let is_in_flight = leader.under_way.iter().any(is_rejected);
+            let is_in_flight = leader.inflights.iter().any(is_rejected);
             (!is_in_flight).then_some(Reason::AlreadyBackedUp(rejected_index))
         };
         if let Some(reason) = obsolete {
@@ -183,7 +183,7 @@ impl Server {
     /// pipelining is turned off. The retry timers keep running.
     pub(crate) fn end_pipeline(&mut self) {
         if let Some(leader) = self.volatile.role.as_leader_mut() {
-            while let Some(request) = leader.under_way.first().copied() {
+            while let Some(request) = leader.inflights.first().copied() {
                 let retry_at = leader.progress[request.follower.slot()].retry_at;
                 leader.fall_back(request.follower);
                 leader.progress[request.follower.slot()].retry_at = retry_at;

@@ -45,8 +45,7 @@ pub enum InvariantViolation {
         end: Index,
     },
     /// The state refers to a server that does not exist.
-    #[doc(alias = "UnknownServer")]
-    Stranger(ServerId),
+    UnknownServer(ServerId),
 }
 
 impl fmt::Display for InvariantViolation {
@@ -70,7 +69,7 @@ impl fmt::Display for InvariantViolation {
                 write!(f, "nextIndex {next} must be greater than matchIndex {matched}")
             }
             Self::Next { next, end } => write!(f, "nextIndex {next} exceeds the maximum of {end}"),
-            Self::Stranger(server) => write!(f, "server {server} does not exist"),
+            Self::UnknownServer(server) => write!(f, "server {server} does not exist"),
         }
     }
 }
@@ -131,14 +130,14 @@ impl Persistent {
     /// Returns the first violated invariant.
     pub fn check(
         &self,
-        first_members: ServerSet,
+        initial_members: ServerSet,
         servers: ServerSet,
     ) -> Result<(), InvariantViolation> {
         self.check_snapshot()?;
         let in_log = self.log.entries().filter_map(|entry| entry.payload.members());
         let in_snapshot = self.snapshot.as_ref().map(|snapshot| snapshot.configuration);
         let referenced = in_log.chain(in_snapshot).map(|members| members.everyone());
-        let referenced = referenced.fold(first_members, ServerSet::union);
+        let referenced = referenced.fold(initial_members, ServerSet::union);
         check_known(self.voted_for.into_iter().collect::<ServerSet>().union(referenced), servers)
     }
 
@@ -155,7 +154,7 @@ impl Volatile {
         let referenced = match &self.role {
             Role::Follower { leader, .. } => leader.iter().copied().collect(),
             Role::PreCandidate(candidate) | Role::Candidate(candidate) => {
-                candidate.votes.union(candidate.refusals)
+                candidate.votes.union(candidate.rejections)
             }
             Role::Leader(leader) => {
                 let catch_up = leader.catch_up.map(|it| it.target.union(it.learners));
@@ -174,7 +173,7 @@ fn check_known(referenced: ServerSet, servers: ServerSet) -> Result<(), Invarian
         .difference(servers)
         .iter()
         .next()
-        .map_or(Ok(()), |it| Err(InvariantViolation::Stranger(it)))
+        .map_or(Ok(()), |it| Err(InvariantViolation::UnknownServer(it)))
 }
 
 fn ensure(holds: bool, error: InvariantViolation) -> Result<(), InvariantViolation> {

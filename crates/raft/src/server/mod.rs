@@ -31,7 +31,7 @@ use crate::types::{EntryId, Index, Micros, ServerId, ServerSet, Term, Value};
 pub struct Server {
     pub(crate) id: ServerId,
     /// The initial voters, used until the log or snapshot provides a configuration.
-    pub(crate) first_members: ServerSet,
+    pub(crate) initial_members: ServerSet,
     /// The latest configuration in the log, whether or not it is committed (§6).
     pub(crate) configuration: Configuration,
     /// The index of the log entry that holds `configuration`, or 0 if there is no such entry.
@@ -70,8 +70,7 @@ pub enum Input<'a> {
     /// A client reads the state machine (§8). The ID is echoed in the resulting events.
     Read(u64),
     /// Like `Read`, but a follower serves the read instead of redirecting it (dissertation §6.4).
-    #[doc(alias = "FollowerRead")]
-    ReadHere(u64),
+    FollowerRead(u64),
     /// An operator asks the leader to change the voters to this set (§6).
     ChangeMembers(ServerSet),
     /// An operator asks the leader to add, remove, promote or demote a learner.
@@ -122,13 +121,13 @@ impl Step<'_> {
 impl Server {
     /// Starts or restarts a server as a follower with the given persistent state (§5.2).
     ///
-    /// `first_members` is the cluster's initial set of voters, or the empty set for a server that
+    /// `initial_members` is the cluster's initial set of voters, or the empty set for a server that
     /// joins later. `random` generates the election timeouts. `config` must pass
     /// [`Config::validate`], but this function does not check that it does.
     #[must_use]
     pub fn start(
         id: ServerId,
-        first_members: ServerSet,
+        initial_members: ServerSet,
         config: Config,
         persistent: Persistent,
         random: Pcg32,
@@ -143,7 +142,7 @@ impl Server {
         let may_have_confirmed = config.lease && persistent.current_term > 0;
         let mut server = Self {
             id,
-            first_members,
+            initial_members: initial_members,
             configuration: Configuration::default(),
             configuration_index: 0,
             config,
@@ -194,7 +193,7 @@ impl Server {
                 self.handle_client_request(step, Payload::Command(session, value));
             }
             Input::Read(id) => self.handle_read(step, id),
-            Input::ReadHere(id) => self.handle_read_here(step, id),
+            Input::FollowerRead(id) => self.handle_follower_read(step, id),
             Input::ChangeMembers(target) => self.handle_change_members(step, target),
             Input::ChangeLearner(change, server) => {
                 self.handle_change_learner(step, change, server);
@@ -234,7 +233,7 @@ impl Server {
                     next = next.min((at, Timer::Retry));
                 }
                 if let Some(watch) = leader.quorum_watch {
-                    next = next.min((watch.looks_at, Timer::CheckQuorum));
+                    next = next.min((watch.check_at, Timer::CheckQuorum));
                 }
                 if let Some(transfer) = leader.transfer {
                     next = next.min((transfer.ends_at, Timer::Transfer));
@@ -266,7 +265,7 @@ impl Server {
     /// is a leader.
     pub fn mark_log_lost(&mut self, follower: ServerId) {
         if let Some(leader) = self.volatile.role.as_leader_mut() {
-            leader.progress[follower.slot()].doubted = true;
+            leader.progress[follower.slot()].log_lost = true;
         }
     }
 
@@ -448,8 +447,8 @@ impl Server {
 
     /// Returns the cluster's initial voters, or the empty set for a server that joined later.
     #[must_use]
-    pub fn first_members(&self) -> ServerSet {
-        self.first_members
+    pub fn initial_members(&self) -> ServerSet {
+        self.initial_members
     }
 
     /// Returns the other voters.
@@ -546,7 +545,7 @@ impl Server {
                 leader.quorum_watch = watch;
             }
             // The new election timeout may be shorter, so the current lease is no longer safe.
-            if leader.lease != Lease::GivenUp {
+            if leader.lease != Lease::Released {
                 leader.lease = Lease::None;
             }
         }

@@ -28,7 +28,7 @@ impl Server {
             Some(Reason::NotLeader)
         } else if from == self.id {
             // A message that claims to come from the leader itself must be forged.
-            Some(Reason::LeadsItself)
+            Some(Reason::ReceiverIsLeader)
         } else {
             rejects_stale_request(reply).then_some(Reason::StaleRequest)
         }

@@ -22,15 +22,15 @@ impl Server {
     /// Fails if the state violates an invariant or refers to a server outside `servers`.
     pub fn resume(
         (id, servers): (ServerId, ServerSet),
-        first_members: ServerSet,
+        initial_members: ServerSet,
         config: Config,
         (persistent, volatile): (Persistent, Volatile),
         random: Pcg32,
     ) -> Result<Self, InvariantViolation> {
-        persistent.check(first_members, servers)?;
+        persistent.check(initial_members, servers)?;
         let mut server = Self {
             id,
-            first_members,
+            initial_members: initial_members,
             configuration: Configuration::default(),
             configuration_index: 0,
             config,
@@ -46,7 +46,7 @@ impl Server {
             let sent_at = leader.heartbeat_at.saturating_sub(config.heartbeat_us);
             let learners = leader.catch_up.map_or_else(ServerSet::default, |it| it.learners);
             server.leadership.replied_at =
-                leader.quorum_watch.map_or([sent_at; _], |it| it.answered_at);
+                leader.quorum_watch.map_or([sent_at; _], |it| it.replied_at);
             server.leadership.round = server.first_round(sent_at, learners);
         }
         server.next_timer = server.find_next_timer();

@@ -70,7 +70,7 @@ impl Server {
             return self.reject_chunk(step, Rule::StaleTerm, leader, EntryId::default(), reason);
         }
         if self.is_leader() {
-            return self.ignore(step, leader, kind, Reason::LeadsItself);
+            return self.ignore(step, leader, kind, Reason::ReceiverIsLeader);
         }
         self.recognize_leader(step, leader);
         let mut reply =
@@ -168,7 +168,7 @@ impl Server {
         reason: Reason,
     ) {
         let kind = MessageKind::InstallSnapshot;
-        step.emit(rule, Effect::Refused { from: leader, kind, reason });
+        step.emit(rule, Effect::Rejected { from: leader, kind, reason });
         let term = self.persistent.current_term;
         let reply = InstallSnapshotReply { term, last, received: 0, done: false };
         self.send(step, rule, leader, reply, Some(reason));

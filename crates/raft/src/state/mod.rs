@@ -121,8 +121,7 @@ pub struct Candidate {
     /// The servers that voted for the candidate, including the candidate itself.
     pub votes: ServerSet,
     /// The servers that refused to vote for the candidate.
-    #[doc(alias = "rejections")]
-    pub refusals: ServerSet,
+    pub rejections: ServerSet,
     /// The timer that starts a new election when it expires.
     pub election_timer: Countdown,
     /// The time at which unanswered requests will be resent, or `None` once every voter has
@@ -141,8 +140,7 @@ pub struct Leader {
     /// unused.
     pub progress: ArrayVec<Progress, MAX_SERVERS>,
     /// The pipelined requests in flight (dissertation §10.2.2). Empty without pipelining.
-    #[doc(alias = "inflights")]
-    pub under_way: Vec<Inflight>,
+    pub inflights: Vec<Inflight>,
     /// The time of the next heartbeat.
     pub heartbeat_at: Micros,
     /// The membership change that is waiting for new servers to catch up (§6).
@@ -170,8 +168,7 @@ pub enum Lease {
     Since(Micros),
     /// The leader has given up its lease for the rest of its term, because it has sent `TimeoutNow`
     /// and cannot know when the recipient will start an election.
-    #[doc(alias = "Released")]
-    GivenUp,
+    Released,
 }
 
 /// A membership change that is waiting for the new servers to catch up before it makes them voters
@@ -198,12 +195,10 @@ pub struct Transfer {
 pub struct QuorumWatch {
     /// The time of each server's last reply, indexed by [`ServerId::slot`]. For a server that has
     /// not replied yet, this is the time at which tracking started.
-    #[doc(alias = "replied_at")]
-    pub answered_at: [Micros; MAX_SERVERS],
+    pub replied_at: [Micros; MAX_SERVERS],
     /// The time of the next check. At that time, the leader steps down unless a majority has
     /// replied within the maximum election timeout.
-    #[doc(alias = "check_at")]
-    pub looks_at: Micros,
+    pub check_at: Micros,
 }
 
 /// A read that a follower is serving (dissertation §6.4).
@@ -215,8 +210,7 @@ pub struct FollowerRead {
     /// until the leader has replied.
     pub index: Option<Index>,
     /// The time at which the follower last asked the leader for the read index.
-    #[doc(alias = "requested_at")]
-    pub asked_at: Micros,
+    pub requested_at: Micros,
 }
 
 /// A read that is waiting for the leader to confirm its leadership (§8).
@@ -232,8 +226,7 @@ pub struct PendingRead {
     /// The earliest `ReadIndex` round that can confirm this read, or 0 if none has started.
     pub round: u64,
     /// The time at which `round` started.
-    #[doc(alias = "started_at")]
-    pub asked_at: Micros,
+    pub started_at: Micros,
     /// The servers that have confirmed that this server is still the leader, including the leader
     /// itself.
     pub confirmed_by: ServerSet,
@@ -266,8 +259,7 @@ pub struct Progress {
     pub snapshot: Option<(EntryId, u64)>,
     /// Whether the follower is known to have lost entries that it had acknowledged. If so, a
     /// rejection at `match_index` may be genuine rather than a delayed reply.
-    #[doc(alias = "log_lost")]
-    pub doubted: bool,
+    pub log_lost: bool,
 }
 
 /// A running timer.
@@ -282,8 +274,8 @@ pub struct Countdown {
 impl QuorumWatch {
     /// Returns the servers that have replied after `time`.
     #[must_use]
-    pub fn answered_after(&self, time: Micros) -> ServerSet {
-        let answered = |server: &ServerId| self.answered_at[server.slot()] > time;
+    pub fn replied_after(&self, time: Micros) -> ServerSet {
+        let answered = |server: &ServerId| self.replied_at[server.slot()] > time;
         ServerSet::first(MAX_SERVERS).iter().filter(answered).collect()
     }
 }
@@ -292,7 +284,7 @@ impl Candidate {
     /// Returns the peers that have not replied.
     #[must_use]
     pub fn pending_voters(&self, peers: ServerSet) -> ServerSet {
-        let answered = |peer| self.votes.contains(peer) || self.refusals.contains(peer);
+        let answered = |peer| self.votes.contains(peer) || self.rejections.contains(peer);
         peers.iter().filter(|&peer| !answered(peer)).collect()
     }
 }

@@ -1,7 +1,7 @@
 //! The optimization at the end of §5.3: after a rejection, the leader backs up `nextIndex` by a
 //! whole term.
 
-use raft::{AppendEntriesReply, BackUpHint, Config, Message, refusals_until_logs_meet};
+use raft::{AppendEntriesReply, BackUpHint, Config, Message, rejections_until_logs_meet};
 use test_support::harness::TestCluster;
 use test_support::single::TestServer;
 use test_support::{append_entries, at, persistent_state, request};
@@ -69,7 +69,7 @@ fn backing_up_takes_one_rejection_per_term() {
         sim.apply(request("x"));
         sim.settle();
         assert_eq!(sim.log(1), sim.log(2));
-        let (by_terms, by_entries) = refusals_until_logs_meet(&leader, &follower, 11);
+        let (by_terms, by_entries) = rejections_until_logs_meet(&leader, &follower, 11);
         let predicted = if back_up_by_terms { by_terms } else { by_entries };
         (predicted, sim.cluster.steps())
     });

@@ -161,7 +161,7 @@ fn chunks_may_be_duplicated_delayed_and_reordered() {
     assert_eq!(follower.receive(1, chunk_of(2, 4)), [(1, installed(4, at(4, 2), 0, false))]);
     assert!(follower.step_events.iter().any(|event| matches!(
         event.effect,
-        Effect::Refused { reason: Reason::ChunkMissing { received: 0 }, .. }
+        Effect::Rejected { reason: Reason::ChunkMissing { received: 0 }, .. }
     )));
     follower.receive(1, chunk_of(0, 2));
     assert_eq!(follower.receive(1, chunk_of(0, 2)), [(1, installed(4, at(4, 2), 2, false))]);

@@ -111,7 +111,7 @@ fn a_candidate_that_times_out_starts_a_new_election() {
         assert_eq!(server.fire(Timer::Election).len(), 4, "all peers are asked");
         assert_eq!((server.role(), server.term()), (Candidate, term));
         let candidate = server.server.role().as_candidate().expect("a candidate");
-        assert_eq!((candidate.votes, candidate.refusals), (servers(&[1]), servers(&[])));
+        assert_eq!((candidate.votes, candidate.rejections), (servers(&[1]), servers(&[])));
     }
     server.receive(2, granted(4));
     assert_eq!(server.role(), Candidate, "the vote of an earlier term does not count");

@@ -34,7 +34,7 @@ fn follower() -> TestServer {
 #[test]
 fn a_follower_answers_once_it_has_applied_the_read_index() {
     let mut follower = follower();
-    assert_eq!(follower.step(Input::ReadHere(7)), [(2, index_request(2, 7))]);
+    assert_eq!(follower.step(Input::FollowerRead(7)), [(2, index_request(2, 7))]);
     follower.receive(2, index_reply(2, 7, 2));
     assert_eq!(answered(&follower), [], "it has applied one entry");
     follower.receive(2, append_entries(2, at(2, 2), &[], 2));
@@ -71,7 +71,7 @@ fn a_former_leader_returns_no_read_index() {
 #[test]
 fn a_follower_without_a_leader_rejects_the_read() {
     let mut follower = TestServer::with(3, persistent_state(2, None, &[1]));
-    assert_eq!(follower.step(Input::ReadHere(7)), []);
+    assert_eq!(follower.step(Input::FollowerRead(7)), []);
     let is_redirect = |event: &raft::StepEvent| {
         matches!(event.effect, Effect::ReadRedirected { id: 7, leader: None })
     };
@@ -82,7 +82,7 @@ fn a_follower_without_a_leader_rejects_the_read() {
 #[test]
 fn a_lost_read_index_request_is_retried() {
     let mut follower = follower();
-    follower.step(Input::ReadHere(7));
+    follower.step(Input::FollowerRead(7));
     follower.now += 50_000;
     let heartbeat = append_entries(2, at(2, 2), &[], 1);
     assert!(
@@ -103,7 +103,7 @@ fn a_lost_read_index_request_is_retried_while_the_clock_is_paused() {
     sim.elect_manually(1);
     sim.apply(request("a"));
     sim.settle();
-    sim.apply(Command::ReadHere(s(3)));
+    sim.apply(Command::FollowerRead(s(3)));
     let request_id = sim.envelope(3, 1);
     sim.apply(Command::Drop(request_id));
     sim.apply(Command::Heartbeat(s(1)));
@@ -115,14 +115,14 @@ fn a_lost_read_index_request_is_retried_while_the_clock_is_paused() {
 #[test]
 fn a_new_candidate_abandons_its_reads() {
     let mut follower = follower();
-    follower.step(Input::ReadHere(7));
+    follower.step(Input::FollowerRead(7));
     follower.fire(Timer::Election);
-    assert!(follower.step_events.iter().any(|event| event.effect == Effect::ReadGivenUp { id: 7 }));
+    assert!(follower.step_events.iter().any(|event| event.effect == Effect::ReadAborted { id: 7 }));
     assert!(follower.server.volatile().reads.is_empty());
 
     let mut sim = TestCluster::in_hold_mode(3);
     sim.elect_manually(1);
-    sim.apply(Command::ReadHere(s(3)));
+    sim.apply(Command::FollowerRead(s(3)));
     sim.clear();
     let events = sim.apply(Command::Timeout(s(3)));
     let unanswered = ClientEvent::Read(1, s(3), ReadEvent::Unanswered);
@@ -140,7 +140,7 @@ fn a_lagging_follower_answers_after_catching_up() {
     sim.deliver(2, 1);
     sim.clear();
     assert_eq!((sim.commit(1), sim.commit(3)), (1, 0));
-    sim.apply(Command::ReadHere(s(3)));
+    sim.apply(Command::FollowerRead(s(3)));
     sim.settle();
     assert_eq!(sim.cluster.clients().last_read(), None);
     sim.apply(Command::Heartbeat(s(1)));

@@ -1,7 +1,7 @@
 //! Permanent learners (dissertation §4.2.1).
 
-use cluster::{Command, Refusal};
-use raft::{ChangeRefusal, Input, LearnerChange, TransferRefusal};
+use cluster::{Command, Rejection};
+use raft::{ChangeRejection, Input, LearnerChange, TransferRejection};
 use test_support::harness::TestCluster;
 use test_support::single::TestServer;
 use test_support::{append, at, joint, members_entry, request, s, servers, simple};
@@ -90,27 +90,30 @@ fn demoting_a_voter_uses_joint_consensus() {
 #[test]
 fn invalid_learner_changes_are_rejected() {
     let mut sim = TestCluster::in_hold_mode(3);
-    let rejected = |rejection| Refusal::Change(rejection);
+    let rejected = |rejection| Rejection::Change(rejection);
     let learner = |change, server| Command::ChangeLearner(change, s(server));
-    sim.assert_rejected(learner(LearnerChange::Add, 4), Refusal::NoLeader);
+    sim.assert_rejected(learner(LearnerChange::Add, 4), Rejection::NoLeader);
     sim.elect_manually(1);
-    sim.assert_rejected(learner(LearnerChange::Add, 5), Refusal::NextServer(s(4)));
-    sim.assert_rejected(learner(LearnerChange::Add, 2), rejected(ChangeRefusal::Votes(s(2))));
+    sim.assert_rejected(learner(LearnerChange::Add, 5), Rejection::NextServer(s(4)));
+    sim.assert_rejected(
+        learner(LearnerChange::Add, 2),
+        rejected(ChangeRejection::AlreadyVoter(s(2))),
+    );
     sim.assert_rejected(
         learner(LearnerChange::Promote, 2),
-        rejected(ChangeRefusal::IsNoLearner(s(2))),
+        rejected(ChangeRejection::NotLearner(s(2))),
     );
     sim.assert_rejected(
         learner(LearnerChange::Demote, 4),
-        rejected(ChangeRefusal::HasNoVote(s(4))),
+        rejected(ChangeRejection::NotVoter(s(4))),
     );
     sim.apply(learner(LearnerChange::Add, 4));
     let pending = simple(&[1, 2, 3]).with_learners(servers(&[4]));
-    let not_committed = rejected(ChangeRefusal::NotCommitted(pending));
+    let not_committed = rejected(ChangeRejection::NotCommitted(pending));
     sim.assert_rejected(learner(LearnerChange::Promote, 4), not_committed);
     sim.settle();
-    sim.assert_rejected(learner(LearnerChange::Add, 4), rejected(ChangeRefusal::NoChange));
-    let not_a_voter = Refusal::Transfer(s(1), TransferRefusal::NotAVoter(s(4)));
+    sim.assert_rejected(learner(LearnerChange::Add, 4), rejected(ChangeRejection::NoChange));
+    let not_a_voter = Rejection::Transfer(s(1), TransferRejection::NotAVoter(s(4)));
     sim.assert_rejected(Command::Transfer(s(1), s(4)), not_a_voter);
 }
 
@@ -120,7 +123,7 @@ fn the_last_voter_cannot_be_demoted() {
     let mut sim = TestCluster::in_hold_mode(1);
     sim.elect_manually(1);
     let demote = Command::ChangeLearner(LearnerChange::Demote, s(1));
-    sim.assert_rejected(demote, Refusal::Change(ChangeRefusal::NoMembers));
+    sim.assert_rejected(demote, Rejection::Change(ChangeRejection::NoMembers));
 }
 
 /// A demoted leader leads until the change is committed, then receives the log from its successor.

@@ -1,9 +1,10 @@
 //! §6: cluster membership changes.
 
-use cluster::{ClientEvent, Command, EventKind, Refusal, Settings};
+use cluster::{ClientEvent, Command, EventKind, Rejection, Settings};
 use raft::RoleKind::{Candidate, Follower};
 use raft::{
-    ChangeRefusal, Config, Effect, Persistent, Reason, Role, Rule, Server, Tally, TimeoutNow, Timer,
+    ChangeRejection, Config, Effect, Persistent, Reason, Role, Rule, Server, Tally, TimeoutNow,
+    Timer,
 };
 use test_support::harness::TestCluster;
 use test_support::single::TestServer;
@@ -234,17 +235,17 @@ fn a_change_can_be_canceled_during_catch_up() {
 #[test]
 fn one_change_at_a_time() {
     let mut leader = leader_changing_to(&[1, 2]);
-    let rejection = |leader: &TestServer| leader.server.reason_to_refuse_change(servers(&[1, 3]));
+    let rejection = |leader: &TestServer| leader.server.reason_to_reject_change(servers(&[1, 3]));
     let pending = joint(&[1, 2, 3], &[1, 2]);
-    assert_eq!(rejection(&leader), Some(ChangeRefusal::NotCommitted(pending)));
+    assert_eq!(rejection(&leader), Some(ChangeRejection::NotCommitted(pending)));
     assert_eq!(leader.change(&[1, 3]), []);
     leader.ack_all(2);
-    assert_eq!(rejection(&leader), Some(ChangeRefusal::NotCommitted(simple(&[1, 2]))));
+    assert_eq!(rejection(&leader), Some(ChangeRejection::NotCommitted(simple(&[1, 2]))));
     leader.ack_all(2);
     assert_eq!(rejection(&leader), None);
 
     let waiting = leader_changing_to(&[1, 2, 3, 4]);
-    let catching_up = ChangeRefusal::CatchingUp(servers(&[4]));
+    let catching_up = ChangeRejection::CatchingUp(servers(&[4]));
     assert_eq!(rejection(&waiting), Some(catching_up));
 }
 
@@ -252,18 +253,21 @@ fn one_change_at_a_time() {
 #[test]
 fn invalid_membership_changes_are_rejected() {
     let mut sim = TestCluster::new(3);
-    sim.assert_rejected(Command::ChangeMembers(servers(&[1, 2])), Refusal::NoLeader);
+    sim.assert_rejected(Command::ChangeMembers(servers(&[1, 2])), Rejection::NoLeader);
     sim.elect();
-    let rejection = |rejection| Refusal::Change(rejection);
-    sim.assert_rejected(Command::ChangeMembers(servers(&[])), rejection(ChangeRefusal::NoMembers));
+    let rejection = |rejection| Rejection::Change(rejection);
+    sim.assert_rejected(
+        Command::ChangeMembers(servers(&[])),
+        rejection(ChangeRejection::NoMembers),
+    );
     sim.assert_rejected(
         Command::ChangeMembers(servers(&[1, 2, 3])),
-        rejection(ChangeRefusal::NoChange),
+        rejection(ChangeRejection::NoChange),
     );
-    sim.assert_rejected(Command::ChangeMembers(servers(&[1, 2, 5])), Refusal::NextServer(s(4)));
+    sim.assert_rejected(Command::ChangeMembers(servers(&[1, 2, 5])), Rejection::NextServer(s(4)));
     let follower = sim.members().without(sim.leader()).iter().next().expect("there are followers");
     let server = sim.server(follower.number());
-    assert_eq!(server.reason_to_refuse_change(servers(&[1])), Some(ChangeRefusal::NotLeader));
+    assert_eq!(server.reason_to_reject_change(servers(&[1])), Some(ChangeRejection::NotLeader));
 }
 
 /// A leader that is not in C-new replicates the C-new entry, but does not count itself toward the

@@ -94,7 +94,7 @@ fn pre_votes_are_denied_while_there_is_a_leader() {
     let alive = Reason::LeaderAlive(s(2));
     assert!(server.step_events.iter().any(|event| matches!(
         event.effect,
-        Effect::Refused { reason, .. } if reason == alive
+        Effect::Rejected { reason, .. } if reason == alive
     )));
     server.now += 1;
     assert_eq!(server.receive(3, pre_vote(2, at(0, 0))), [(3, pre_vote_granted(2))]);

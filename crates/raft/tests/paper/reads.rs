@@ -1,6 +1,6 @@
 //! §8 and dissertation §6.4: linearizable reads that bypass the log.
 
-use cluster::{ClientEvent, Command, EventKind, Refusal};
+use cluster::{ClientEvent, Command, EventKind, Rejection};
 use raft::RoleKind::Follower;
 use raft::{Config, Effect, Input, Message, ReadIndex, ReadIndexReply, Rule, Term, Timer};
 use test_support::harness::TestCluster;
@@ -196,7 +196,7 @@ fn a_follower_redirects_reads() {
         Effect::ReadRedirected { id: 2, leader: Some(leader) } if leader == s(2)
     )));
     let mut sim = TestCluster::new(3);
-    sim.assert_rejected(Command::Read(None), Refusal::NoLeader);
+    sim.assert_rejected(Command::Read(None), Rejection::NoLeader);
 }
 
 /// A read that is waiting for a removed server is confirmed by the remaining voters, even if only

@@ -182,7 +182,7 @@ fn a_follower_rejects_entries_that_fail_the_consistency_check() {
         let mut server = TestServer::with(3, persistent_state(3, None, &ours));
         let reply = server.receive(2, append_entries(3, prev, &[], 0));
         let actual = server.step_events.iter().find_map(|event| match event.effect {
-            Effect::Refused { reason, .. } => Some(reason),
+            Effect::Rejected { reason, .. } => Some(reason),
             _ => None,
         });
         assert_eq!(actual, reason, "entries after {prev}");

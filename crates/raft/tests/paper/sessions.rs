@@ -77,7 +77,7 @@ fn a_retry_after_a_leader_crash_is_applied_once() {
     assert!(
         sim.events
             .iter()
-            .any(|event| matches!(event.kind, EventKind::Client(ClientEvent::AskedAgain(..))))
+            .any(|event| matches!(event.kind, EventKind::Client(ClientEvent::Retried(..))))
     );
 }
 
@@ -127,7 +127,7 @@ fn a_client_tries_each_server_despite_stale_redirects() {
     sim.apply(Command::Request(Some(s(2)), value("a")));
     let asked = |sim: &TestCluster| {
         let retries = sim.events.iter().filter_map(|event| match event.kind {
-            EventKind::Client(ClientEvent::AskedAgain(server, ..)) => Some(server.number()),
+            EventKind::Client(ClientEvent::Retried(server, ..)) => Some(server.number()),
             _ => None,
         });
         retries.collect::<Vec<_>>()

@@ -3,7 +3,7 @@
 
 use cluster::{Command, Settings};
 use raft::RoleKind::Follower;
-use raft::{BreakableRule, BrokenRules, ChangeRefusal, Config, Input, LearnerChange};
+use raft::{BreakableRule, BrokenRules, ChangeRejection, Config, Input, LearnerChange};
 use test_support::harness::TestCluster;
 use test_support::single::TestServer;
 use test_support::{joint, s, servers, simple};
@@ -45,8 +45,8 @@ fn one_entry_is_enough_for_one_server() {
 #[test]
 fn changing_several_servers_at_once_is_rejected() {
     let leader = after_first_commit();
-    let rejection = |members: &[usize]| leader.server.reason_to_refuse_change(servers(members));
-    let several = |changed: &[usize]| Some(ChangeRefusal::SeveralServers(servers(changed)));
+    let rejection = |members: &[usize]| leader.server.reason_to_reject_change(servers(members));
+    let several = |changed: &[usize]| Some(ChangeRejection::SeveralServers(servers(changed)));
     assert_eq!(rejection(&[1, 2]), several(&[3, 4]));
     assert_eq!(rejection(&[1, 2, 3, 5]), several(&[4, 5]), "one added and one removed");
     assert_eq!(rejection(&[1, 2, 3, 4, 5]), None);
@@ -57,13 +57,13 @@ fn changing_several_servers_at_once_is_rejected() {
 #[test]
 fn no_change_begins_before_a_commit_in_the_leaders_term() {
     let mut leader = just_elected(single_server());
-    let rejection = leader.server.reason_to_refuse_change(servers(&[1, 2, 3]));
-    assert_eq!(rejection, Some(ChangeRefusal::NothingCommitted(2)));
+    let rejection = leader.server.reason_to_reject_change(servers(&[1, 2, 3]));
+    assert_eq!(rejection, Some(ChangeRejection::NothingCommitted(2)));
     leader.change(&[1, 2, 3]);
     leader.step(Input::ChangeLearner(LearnerChange::Add, s(5)));
     assert_eq!(leader.entries(), ["no-op@2"]);
-    let unchanged = leader.server.reason_to_refuse_change(servers(&[1, 2, 3, 4]));
-    assert_eq!(unchanged, Some(ChangeRefusal::NoChange));
+    let unchanged = leader.server.reason_to_reject_change(servers(&[1, 2, 3, 4]));
+    assert_eq!(unchanged, Some(ChangeRejection::NoChange));
 }
 
 #[test]

@@ -1,9 +1,10 @@
 //! Dissertation §3.10: leadership transfer.
 
-use cluster::{ClientEvent, Command, EventKind, Refusal};
+use cluster::{ClientEvent, Command, EventKind, Rejection};
 use raft::RoleKind::{Candidate, Follower};
 use raft::{
-    ChangeRefusal, Effect, Input, Message, Reason, Rule, Term, TimeoutNow, Timer, TransferRefusal,
+    ChangeRejection, Effect, Input, Message, Reason, Rule, Term, TimeoutNow, Timer,
+    TransferRejection,
 };
 use test_support::harness::TestCluster;
 use test_support::single::TestServer;
@@ -55,8 +56,8 @@ fn nothing_is_appended_during_a_transfer() {
     let mut change_requested = leader.clone();
     transfer(&mut change_requested, 2);
     let target = test_support::servers(&[1, 2]);
-    let rejection = Some(ChangeRefusal::HandingOver(s(2)));
-    assert_eq!(change_requested.server.reason_to_refuse_change(target), rejection);
+    let rejection = Some(ChangeRejection::TransferInProgress(s(2)));
+    assert_eq!(change_requested.server.reason_to_reject_change(target), rejection);
     change_requested.change(&[1, 2]);
     assert_eq!(change_requested.log(), [2]);
 
@@ -133,7 +134,7 @@ fn a_stale_timeout_now_is_ignored() {
     let mut leader = TestServer::leader(3, 2, &[1]);
     assert_eq!(leader.receive(2, timeout_now(2)), []);
     let ignored = |event: &raft::StepEvent| {
-        matches!(event.effect, Effect::Ignored { reason: Reason::LeadsItself, .. })
+        matches!(event.effect, Effect::Ignored { reason: Reason::ReceiverIsLeader, .. })
     };
     assert!(leader.step_events.iter().any(ignored));
 }
@@ -143,14 +144,14 @@ fn a_stale_timeout_now_is_ignored() {
 fn invalid_transfers_are_rejected() {
     let mut sim = TestCluster::in_hold_mode(3);
     sim.elect_manually(1);
-    let rejected = |server, rejection| Refusal::Transfer(s(server), rejection);
-    sim.assert_rejected(Command::Transfer(s(2), s(3)), rejected(2, TransferRefusal::NotLeader));
-    sim.assert_rejected(Command::Transfer(s(1), s(1)), rejected(1, TransferRefusal::ToItself));
-    sim.assert_rejected(Command::Transfer(s(1), s(4)), Refusal::NoSuchServer(s(4)));
+    let rejected = |server, rejection| Rejection::Transfer(s(server), rejection);
+    sim.assert_rejected(Command::Transfer(s(2), s(3)), rejected(2, TransferRejection::NotLeader));
+    sim.assert_rejected(Command::Transfer(s(1), s(1)), rejected(1, TransferRejection::ToSelf));
+    sim.assert_rejected(Command::Transfer(s(1), s(4)), Rejection::NoSuchServer(s(4)));
     sim.apply(Command::Transfer(s(1), s(2)));
     sim.assert_rejected(
         Command::Transfer(s(1), s(3)),
-        rejected(1, TransferRefusal::UnderWay(s(2))),
+        rejected(1, TransferRejection::InProgress(s(2))),
     );
     let mut sim = TestCluster::in_hold_mode(3);
     sim.elect_manually(1);
@@ -159,7 +160,7 @@ fn invalid_transfers_are_rejected() {
     sim.apply(Command::ChangeMembers(test_support::servers(&[1, 2])));
     sim.assert_rejected(
         Command::Transfer(s(1), s(3)),
-        rejected(1, TransferRefusal::NotAVoter(s(3))),
+        rejected(1, TransferRejection::NotAVoter(s(3))),
     );
 }
 

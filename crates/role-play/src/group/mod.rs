@@ -318,7 +318,7 @@ impl Group {
         // Discard those answers, so that the error counts only once.
         if decisions
             .first()
-            .is_some_and(|it| matches!(it.given, Choice::Reply(_)) && !it.is_right())
+            .is_some_and(|it| matches!(it.given, Choice::Reply(_)) && !it.is_correct())
         {
             decisions.truncate(1);
         }
@@ -354,7 +354,7 @@ impl Group {
     /// that reply.
     fn deviation(&self, decision: &Decision, input: &Input) -> Option<Command> {
         let Choice::Reply(reply) = decision.given else { return None };
-        if !self.uncorrected || decision.is_right() {
+        if !self.uncorrected || decision.is_correct() {
             return None;
         }
         let deviation = if reply { Deviation::Yes } else { Deviation::No };

@@ -30,7 +30,7 @@ impl Quiz {
     /// Records a player's answers to the questions of one task.
     pub(super) fn record(&mut self, situation: &Situation, decisions: &[Decision]) {
         if let Some(first) = decisions.first()
-            && decisions.iter().all(Decision::is_right)
+            && decisions.iter().all(Decision::is_correct)
         {
             self.mastered.push((first.player, situation.clone()));
         }
@@ -49,7 +49,7 @@ impl Quiz {
         if self.rules == Rules::V1 {
             return is_new;
         }
-        match (&question.right, question.topic) {
+        match (&question.correct, question.topic) {
             // Most requests in Raft succeed. Asking about each of them would reward a player who
             // accepts without reading.
             (Choice::Reply(is_yes), _) => !(*is_yes && self.has_just_accepted(player)),
@@ -72,6 +72,6 @@ impl Quiz {
     fn has_just_accepted(&self, player: ParticipantId) -> bool {
         let is_reply = |it: &&Decision| it.player == player && matches!(it.given, Choice::Reply(_));
         let latest = self.decisions.iter().rfind(is_reply);
-        latest.is_some_and(|it| it.is_right() && it.given == Choice::Reply(true))
+        latest.is_some_and(|it| it.is_correct() && it.given == Choice::Reply(true))
     }
 }

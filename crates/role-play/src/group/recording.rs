@@ -62,7 +62,7 @@ impl Recording {
             command: command.clone(),
         };
         let entries = [(0, &Command::Hold)].into_iter().chain((0..).zip(&self.commands)).map(entry);
-        let moments = self.commands.len() as u64;
-        Run { settings: *self.cluster.settings(), start: None, acts: entries.collect(), moments }
+        let steps = self.commands.len() as u64;
+        Run { settings: *self.cluster.settings(), start: None, commands: entries.collect(), steps }
     }
 }

@@ -27,8 +27,8 @@ impl Class {
     }
 
     pub fn admit(&mut self) -> ParticipantId {
-        let id = ParticipantId(self.room.came + 1);
-        self.post(Some(id), RoomAction::Come { name: String::new() });
+        let id = ParticipantId(self.room.joined_count + 1);
+        self.post(Some(id), RoomAction::Join { name: String::new() });
         id
     }
 
@@ -45,8 +45,8 @@ impl Class {
     }
 
     pub fn post(&mut self, by: Option<ParticipantId>, action: impl Into<RoomAction>) {
-        let entry = RoomEntry { number: self.room.number + 1, at_ms: 0, by, act: action.into() };
-        assert_eq!(self.room.check(by, &entry.act), Ok(()));
+        let entry = RoomEntry { number: self.room.number + 1, at_ms: 0, by, action: action.into() };
+        assert_eq!(self.room.check(by, &entry.action), Ok(()));
         self.journal.record(&self.room, &entry);
         self.room.apply(&entry);
         self.play.catch_up(&self.journal);
@@ -73,7 +73,7 @@ impl Class {
     pub fn perform(&mut self, task: &Task, guess_percent: usize) {
         let mut answers = Vec::new();
         for question in &task.questions {
-            let correct = question.choices.iter().position(|it| *it == question.right);
+            let correct = question.choices.iter().position(|it| *it == question.correct);
             let should_guess = self.random_below(100) < guess_percent;
             let nth = if should_guess {
                 Some(self.random_below(question.choices.len()))

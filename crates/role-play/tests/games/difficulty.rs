@@ -68,7 +68,7 @@ fn game_4_asks_about_both_log_checks_in_any_order_of_play() {
     let mut rejections = Vec::new();
     let groups = full_groups(Game::Rollback, Rules::LATEST, seeds(0..SEEDS), |class, task| {
         if let Input::Message(envelope) = &task.input
-            && task.questions.first().is_some_and(|it| it.right == Choice::Reply(false))
+            && task.questions.first().is_some_and(|it| it.correct == Choice::Reply(false))
             && let Some(node) = class.group().cluster().node(envelope.to)
             && envelope.message.term() >= node.persistent().current_term
         {
@@ -171,7 +171,7 @@ fn a_candidate_with_only_one_of_two_majorities_is_asked_about_every_reply() {
             is_vote(task) && voters.contains(&server_of(class, task))
         });
         let questions = tasks.into_iter().flat_map(|task| task.questions);
-        questions.filter(|it| it.topic == Topic::CountVotes).map(|it| it.right).collect()
+        questions.filter(|it| it.topic == Topic::CountVotes).map(|it| it.correct).collect()
     };
     assert_eq!(answers(&[3, 4, 5]), vec![Choice::Role(RoleKind::Candidate); 2]);
     assert_eq!(answers(&[2, 3]), [Choice::Role(RoleKind::Leader)]);
@@ -217,14 +217,14 @@ fn the_correct_choice_is_equally_likely_in_every_position() {
         // Fixed seeds: the shares are those of typical runs.
         full_groups(game, Rules::LATEST, 0..SEEDS, |class, task| {
             for question in &task.questions {
-                let is_right = |nth: &u8| question.choices[usize::from(*nth)] == question.right;
+                let is_correct = |nth: &u8| question.choices[usize::from(*nth)] == question.correct;
                 if [Topic::StartElection, Topic::AppendCommand].contains(&question.topic) {
                     // Vary the task ID to get a sample that is large enough to detect a bias.
                     let mut later = task.clone();
                     for id in task.id..task.id + 100 {
                         later.id = id;
                         let order = later.display_order(question);
-                        positions[order.iter().position(is_right).expect("it is shown")] += 1;
+                        positions[order.iter().position(is_correct).expect("it is shown")] += 1;
                     }
                 }
                 let mut order = task.display_order(question);

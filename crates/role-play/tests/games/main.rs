@@ -159,10 +159,10 @@ fn a_wrong_reply_counts_as_one_mistake() {
     let mut class = Class::start(Game::SplitVote, 4, 1, false);
     let task =
         class.tasks().into_iter().find(|it| it.questions.len() > 1).expect("S3 is asked to vote");
-    let wrong = |it: &Question| it.choices.iter().position(|choice| *choice != it.right);
+    let wrong = |it: &Question| it.choices.iter().position(|choice| *choice != it.correct);
     let answers = task.questions.iter().filter_map(wrong).map(|nth| nth as u8).collect();
     class.post(Some(task.player), Move::Play { round: 0, task: task.id, answers });
-    let graded = class.group().decisions().iter().map(|it| (it.question.topic, it.is_right()));
+    let graded = class.group().decisions().iter().map(|it| (it.question.topic, it.is_correct()));
     assert_eq!(graded.collect::<Vec<_>>(), [(Topic::GrantVote, false)]);
 }
 
@@ -209,7 +209,7 @@ fn invalid_and_repeated_moves_change_nothing() {
 fn a_latecomer_gets_a_free_server_and_a_new_page_computes_the_same_state() {
     let mut class = Class::start(Game::Election, 2, 1, false);
     let late = ParticipantId(3);
-    class.post(Some(late), RoomAction::Come { name: String::new() });
+    class.post(Some(late), RoomAction::Join { name: String::new() });
     class.post(Some(late), Move::Join);
     assert_eq!(
         class.round().find_seat(late).map(|(_, seat)| seat.players.clone()),
@@ -225,24 +225,24 @@ fn a_latecomer_gets_a_free_server_and_a_new_page_computes_the_same_state() {
 fn the_ranking_uses_the_share_of_correct_answers() {
     let mut class = Class::start(Game::Election, 4, 1, false);
     let answers = [(1, 5, 17), (2, 2, 2), (3, 4, 4)];
-    for (id, right, answered) in answers {
+    for (id, correct, answered) in answers {
         class.post(
             None,
-            RoomAction::Score((0..answered).map(|n| (ParticipantId(id), n < right)).collect()),
+            RoomAction::Score((0..answered).map(|n| (ParticipantId(id), n < correct)).collect()),
         );
     }
     let ranking = results::ranking(&class.room, &class.play);
     let ranks: Vec<_> = ranking.iter().map(|it| (it.player.0, it.rank)).collect();
     assert_eq!(ranks, [(2, 1), (3, 1), (1, 3)]);
-    assert_eq!(ranking[2].tally, Tally { right: 5, answered: 17 });
+    assert_eq!(ranking[2].tally, Tally { correct: 5, answered: 17 });
 }
 
 /// Scores each participant's answers, given as (correct, total), and returns the participants from
 /// first to last, each with the minimum that they missed.
 fn rank(answers: &[(u32, u32)]) -> Vec<(u32, Option<usize>)> {
     let mut class = Class::gather(answers.len() as u32, 1);
-    for (id, &(right, answered)) in (1..).zip(answers) {
-        let points = (0..answered).map(|n| (ParticipantId(id), n < right));
+    for (id, &(correct, answered)) in (1..).zip(answers) {
+        let points = (0..answered).map(|n| (ParticipantId(id), n < correct));
         class.post(None, RoomAction::Score(points.collect()));
     }
     let ranking = results::ranking(&class.room, &class.play);

@@ -33,7 +33,7 @@ fn fingerprint(game: Game, rules: &str) -> u64 {
 /// Sometimes injects a fault, removes a player, adds one or lets a timer expire.
 fn disturb(class: &mut Class) {
     let server = 1 + class.random_below(5);
-    let player = ParticipantId(1 + class.random_below(class.room.came as usize) as u32);
+    let player = ParticipantId(1 + class.random_below(class.room.joined_count as usize) as u32);
     let faults = [Fault::Crash(server), Fault::Restart(server), Fault::Partition, Fault::Heal];
     match class.random_below(30) {
         nth @ 0..4 => class.post(None, Move::Fault { group: 0, fault: faults[nth] }),
@@ -62,13 +62,13 @@ fn describe(class: &Class) -> String {
             numbers.extend(seat.players.iter().chain(&seat.away).map(|id| u64::from(id.0)));
         }
         numbers.push(group.decisions().len() as u64);
-        numbers.push(group.decisions().iter().filter(|it| it.is_right()).count() as u64);
+        numbers.push(group.decisions().iter().filter(|it| it.is_correct()).count() as u64);
     }
     for task in class.tasks() {
         numbers.extend([task.id, task.player.0, task.delay_ms].map(u64::from));
         for question in &task.questions {
             numbers.push(question.topic as u64);
-            numbers.extend(question.choices.iter().map(|it| u64::from(*it == question.right)));
+            numbers.extend(question.choices.iter().map(|it| u64::from(*it == question.correct)));
         }
     }
     format!("{numbers:?}")

@@ -13,7 +13,7 @@ use std::collections::{BTreeSet, VecDeque};
 
 use crate::model::action::{ParticipantId, RoomAction, RoomEntry};
 use crate::model::journal::Journal;
-use crate::model::rejection::RoomRefusal;
+use crate::model::rejection::RoomRejection;
 use crate::model::state::Room;
 use crate::model::token::RoomToken;
 use crate::protocol::{FromHost, FullSnapshot, HostError, PROTOCOL, ToHost};
@@ -71,16 +71,13 @@ pub struct Client {
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum Reception {
     /// The room or the list of connected pages may have changed.
-    #[doc(alias = "Updated")]
-    News,
+    Updated,
     /// The host rejected an action. The fields are the action and the reason.
-    #[doc(alias = "Rejected")]
-    Refused(RoomAction, RoomRefusal),
+    Rejected(RoomAction, RoomRejection),
     /// A log entry is missing, so the page must reconnect.
     Gap,
     /// The host reported a fatal error and is closing the connection.
-    #[doc(alias = "Error")]
-    Trouble(HostError),
+    Error(HostError),
 }
 
 impl Client {
@@ -172,7 +169,7 @@ impl Client {
         }
         let action = self.queue.front()?.clone();
         (self.is_in_flight, self.was_sent) = (true, true);
-        Some(ToHost::Do { id: self.last_id + 1, act: action })
+        Some(ToHost::Do { id: self.last_id + 1, action })
     }
 
     /// Parses and processes a message from the host. Unlike [`Client::handle`], this method also
@@ -181,20 +178,20 @@ impl Client {
     /// mismatch.
     pub fn receive(&mut self, text: &str) -> Reception {
         let reception = if text.starts_with(FullSnapshot::PREFIX) {
-            serde_json::from_str(text).map(|FullSnapshot { journal, short: room }| {
+            serde_json::from_str(text).map(|FullSnapshot { journal, room }| {
                 (self.journal, self.room) = (journal, room);
-                Reception::News
+                Reception::Updated
             })
         } else {
             serde_json::from_str(text).map(|message| self.handle(message))
         };
-        reception.unwrap_or(Reception::Trouble(HostError::Version))
+        reception.unwrap_or(Reception::Error(HostError::Version))
     }
 
     /// Serializes the room and its journal as a message for [`Client::receive`].
     #[must_use]
     pub fn snapshot(&self) -> String {
-        let snapshot = FullSnapshot { journal: self.journal.clone(), short: self.room.clone() };
+        let snapshot = FullSnapshot { journal: self.journal.clone(), room: self.room.clone() };
         // Serialization fails only for maps with non-string keys, and no type here has one.
         serde_json::to_string(&snapshot).unwrap_or_default()
     }
@@ -215,9 +212,9 @@ impl Client {
                 last_id,
                 number,
                 address,
-                kept_hours,
+                retention_hours,
             } => {
-                (self.welcome_number, self.retention_hours) = (number, kept_hours);
+                (self.welcome_number, self.retention_hours) = (number, retention_hours);
                 (self.code, self.participant_id, self.address) = (room, participant_id, address);
                 // If the host processed the pending action but its reply was lost, keep `last_id`.
                 // The action is then resent under the same id, and the host repeats its reply.
@@ -229,13 +226,13 @@ impl Client {
                     self.last_id = self.last_id.max(last_id);
                 }
                 (self.is_member, self.is_admitted, self.is_in_flight) = (true, true, false);
-                Reception::News
+                Reception::Updated
             }
-            FromHost::Short(room) => {
+            FromHost::Snapshot(room) => {
                 self.room = *room;
-                Reception::News
+                Reception::Updated
             }
-            FromHost::News(entries) => {
+            FromHost::Entries(entries) => {
                 let seen = self.room.number;
                 for entry in entries.iter().filter(|entry| entry.number > seen) {
                     if entry.number != self.room.number + 1 {
@@ -245,22 +242,22 @@ impl Client {
                     self.room.apply(entry);
                     self.record_arrival(entry);
                 }
-                Reception::News
+                Reception::Updated
             }
             FromHost::Accepted { id, .. } => {
                 self.complete(id);
-                Reception::News
+                Reception::Updated
             }
-            FromHost::Refused { id, why: reason } => match self.complete(id) {
-                Some(action) => Reception::Refused(action, reason),
-                None => Reception::News,
+            FromHost::Rejected { id, reason } => match self.complete(id) {
+                Some(action) => Reception::Rejected(action, reason),
+                None => Reception::Updated,
             },
-            FromHost::Here(connected) => {
+            FromHost::Presence(connected) => {
                 self.is_opener_connected = connected.contains(&None);
                 self.connected = connected.into_iter().flatten().collect();
-                Reception::News
+                Reception::Updated
             }
-            FromHost::Trouble(error) => Reception::Trouble(error),
+            FromHost::Error(error) => Reception::Error(error),
         }
     }
 
@@ -269,7 +266,7 @@ impl Client {
     fn record_arrival(&mut self, entry: &RoomEntry) {
         if self.is_presenter
             && entry.number > self.welcome_number
-            && let (RoomAction::Come { .. }, Some(id)) = (&entry.act, entry.by)
+            && let (RoomAction::Join { .. }, Some(id)) = (&entry.action, entry.by)
             && !self.connected.contains(&id)
         {
             self.connected.push(id);

@@ -109,10 +109,10 @@ impl Watchdog {
         }
         match serde_json::from_str(text) {
             Ok(FromHost::Welcome { .. }) => connection.phase = Phase::Welcomed,
-            Ok(FromHost::Accepted { .. } | FromHost::Refused { .. }) => {
+            Ok(FromHost::Accepted { .. } | FromHost::Rejected { .. }) => {
                 connection.has_action_in_flight = false;
             }
-            Ok(FromHost::Trouble(HostError::TooManyTries)) => return !connection.is_joining,
+            Ok(FromHost::Error(HostError::TooManyTries)) => return !connection.is_joining,
             _ => {}
         }
         true

@@ -46,7 +46,7 @@ impl KeptVotes {
 
     /// Records the next entry of the log. `room` and `journal` are the state before that entry.
     pub fn record(&mut self, room: &Room, journal: &Journal, entry: &RoomEntry) {
-        match entry.act.as_post().filter(|_| room.is_presenter(entry.by)).and_then(Cue::parse) {
+        match entry.action.as_post().filter(|_| room.is_presenter(entry.by)).and_then(Cue::parse) {
             Some(Cue::KeepVotes) => self.is_enabled = true,
             Some(Cue::Lesson { offset: 0 }) => {
                 self.unscored.retain(|(question, _)| !is_custom(question));
@@ -54,7 +54,8 @@ impl KeptVotes {
             }
             Some(Cue::Lesson { .. }) | None => {}
         }
-        let (Some(poll), RoomAction::Ask(_) | RoomAction::PutAway) = (&room.poll, &entry.act)
+        let (Some(poll), RoomAction::StartPoll(_) | RoomAction::DismissPoll) =
+            (&room.poll, &entry.action)
         else {
             return;
         };
@@ -71,7 +72,7 @@ impl KeptVotes {
     fn scored(&self, poll: &Poll, journal: &Journal) -> Votes {
         let outdated = if is_custom(&poll.question) { self.scored_before_lesson } else { 0 };
         let scored = journal.scored().iter().skip(outdated).filter(|scored| {
-            scored.question.as_ref() == Some(&poll.question) && poll.accepts(&scored.right)
+            scored.question.as_ref() == Some(&poll.question) && poll.accepts(&scored.correct)
         });
         scored.flat_map(|it| &it.answers).map(|(id, chosen, _)| (*id, chosen.clone())).collect()
     }
@@ -89,7 +90,7 @@ impl KeptVotes {
     ) -> (Actions, Actions) {
         match (action, &room.poll) {
             _ if !self.is_enabled => Default::default(),
-            (RoomAction::Ask(poll), open) if room.acts < MAX_ACTIONS_PER_ROOM => {
+            (RoomAction::StartPoll(poll), open) if room.action_count < MAX_ACTIONS_PER_ROOM => {
                 let mut votes = self.scored(poll, journal);
                 if open.as_ref().is_some_and(|open| open.question == poll.question) {
                     votes.extend(room.votes.clone());
@@ -103,14 +104,14 @@ impl KeptVotes {
                 });
                 (Vec::new(), cast(poll, votes))
             }
-            (RoomAction::Reveal { right: Some(_) }, Some(poll)) => {
+            (RoomAction::Reveal { correct: Some(_) }, Some(poll)) => {
                 let scored = self.scored(poll, journal);
                 let (repeated, new): (Votes, Votes) =
                     room.votes.clone().into_iter().partition(|(id, _)| scored.contains_key(id));
                 if repeated.is_empty() {
                     return Default::default();
                 }
-                let clear = vec![(room.conductor, RoomAction::Ask(poll.clone()))];
+                let clear = vec![(room.conductor, RoomAction::StartPoll(poll.clone()))];
                 ([clear, cast(poll, new)].concat(), cast(poll, repeated))
             }
             _ => Default::default(),

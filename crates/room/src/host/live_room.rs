@@ -92,7 +92,7 @@ impl LiveRoom {
         let room = self.stored.room();
         let retention_ms = if room.number == 0 { HOUR_MS } else { retention_ms };
         let is_empty = self.pages.is_empty() && self.remote.is_empty();
-        is_empty && (room.over || now_ms >= self.last_occupied_ms + retention_ms)
+        is_empty && (room.has_ended || now_ms >= self.last_occupied_ms + retention_ms)
     }
 
     /// Returns the members who are connected to any host.

@@ -36,7 +36,7 @@ use self::record::StoredEntry;
 use self::stored_room::{Member, StoredRoom, to_json};
 use crate::limits::{MAX_ROOMS, WRONG_CODE_BURST, WRONG_CODE_INTERVAL_MS};
 use crate::model::action::{ParticipantId, RoomAction};
-use crate::model::rejection::RoomRefusal;
+use crate::model::rejection::RoomRejection;
 use crate::model::state::Room;
 use crate::model::token::RoomToken;
 use crate::protocol::{FromHost, HostError, ToHost};
@@ -53,8 +53,7 @@ pub struct PageMessage {
     /// The message, as parsed by [`ToHost::read`].
     pub message: Result<ToHost, HostError>,
     /// An unpredictable number, from which a new room's code is derived.
-    #[doc(alias = "entropy")]
-    pub chance: u64,
+    pub entropy: u64,
 }
 
 /// The host's configuration, which is sent to every page that enters a room.
@@ -64,8 +63,7 @@ pub struct HostConfig {
     /// URL instead.
     pub address: String,
     /// The number of hours after which an empty room expires.
-    #[doc(alias = "retention_hours")]
-    pub kept_hours: u32,
+    pub retention_hours: u32,
 }
 
 /// The state of all rooms on one host.
@@ -141,7 +139,7 @@ impl RoomHost {
         let record: StoredEntry = serde_json::from_str(text)?;
         let Some(room) = self.rooms.get_mut(code) else { return Ok(()) };
         if record.entry.number == room.stored().room().number + 1 {
-            let removed = removed_by(&record.entry.act);
+            let removed = removed_by(&record.entry.action);
             room.stored_mut().restore(record, text.len());
             room.has_updates = true;
             self.notify_removed(code, removed);
@@ -152,13 +150,13 @@ impl RoomHost {
     /// Removes a room that another host has ended, and disconnects its pages.
     pub fn end(&mut self, code: &str) {
         self.reserved_codes.remove(code);
-        self.unload(code, HostError::Refused(RoomRefusal::Over));
+        self.unload(code, HostError::Rejected(RoomRejection::Ended));
     }
 
     /// Stops serving a room whose records cannot be read. The room's code stays reserved, so that
     /// no new room overwrites those records. Returns `false` if the room was already set aside.
     pub fn quarantine(&mut self, code: &str) -> bool {
-        self.unload(code, HostError::NoRoom);
+        self.unload(code, HostError::NoSuchRoom);
         self.reserved_codes.insert(code.to_owned())
     }
 
@@ -197,7 +195,7 @@ impl RoomHost {
             let pages = pages.remove(code).unwrap_or_default();
             replaced.extend(room.record_remote_pages(now_ms, host, pages.into_iter().collect()));
         }
-        replaced.into_iter().for_each(|page| self.disconnect(page, HostError::Elsewhere));
+        replaced.into_iter().for_each(|page| self.disconnect(page, HostError::Replaced));
     }
 
     /// Returns the number of rooms and the total number of pages that are in a room on this host.
@@ -211,17 +209,17 @@ impl RoomHost {
     }
 
     fn retention_ms(&self) -> u64 {
-        u64::from(self.config.kept_hours.max(1)) * HOUR_MS
+        u64::from(self.config.retention_hours.max(1)) * HOUR_MS
     }
 
     /// Processes a message from a page.
     pub fn handle(&mut self, received: PageMessage) {
-        let PageMessage { now_ms, page, from, message, chance: random } = received;
+        let PageMessage { now_ms, page, from, message, entropy: random } = received;
         let network = network_of(from);
         let has_entered = self.page_rooms.contains_key(&page);
         let room_page = |member, seen| RoomPage { member, network, since_ms: now_ms, seen };
         let result = match message {
-            Ok(ToHost::Do { id, act: action }) if has_entered => {
+            Ok(ToHost::Do { id, action }) if has_entered => {
                 self.handle_action(now_ms, page, id, action);
                 Ok(())
             }
@@ -237,7 +235,7 @@ impl RoomHost {
             Err(error) => Err(error),
         };
         if let Err(error) = result {
-            self.replies.push((page, FromHost::Trouble(error)));
+            self.replies.push((page, FromHost::Error(error)));
         }
     }
 
@@ -258,12 +256,12 @@ impl RoomHost {
         let retention_ms = self.retention_ms();
         self.rooms.values_mut().for_each(|room| room.expire_hosts(now_ms));
         let ended = self.rooms.extract_if(.., |_, room| room.has_ended(now_ms, retention_ms));
-        self.unsaved.extend(ended.map(|(code, _)| StoreOp::Gone { code }));
+        self.unsaved.extend(ended.map(|(code, _)| StoreOp::Delete { code }));
         self.wrong_codes.retain(|_, limit| !limit.is_full(now_ms));
         self.new_rooms.retain(|_, limit| !limit.is_full(now_ms));
         for room in self.rooms.values_mut().filter(|room| room.presence_changed) {
             room.presence_changed = false;
-            let presence = FromHost::Here(room.connected_members().into_iter().collect());
+            let presence = FromHost::Presence(room.connected_members().into_iter().collect());
             let is_presenter = |page: &RoomPage| room.stored().room().is_presenter(page.member);
             let presenters = room.pages.iter().filter(|(_, page)| is_presenter(page));
             self.replies.extend(presenters.map(|(page, _)| (*page, presence.clone())));
@@ -288,7 +286,7 @@ impl RoomHost {
             }
             // If a page's queue has no space for a reply, we disconnect the page. It then retries
             // on a new connection.
-            if !has_space || matches!(message, FromHost::Trouble(_)) {
+            if !has_space || matches!(message, FromHost::Error(_)) {
                 queues.close(page);
             }
         }
@@ -311,7 +309,7 @@ impl RoomHost {
         random: u64,
     ) -> Result<String, HostError> {
         let is_opened_by_sender = |room: &LiveRoom| {
-            !room.stored().room().over && room.stored().member_with(token) == Some(None)
+            !room.stored().room().has_ended && room.stored().member_with(token) == Some(None)
         };
         if let Some((code, _)) = self.rooms.iter().find(|(_, room)| is_opened_by_sender(room)) {
             return Ok(code.clone());
@@ -347,7 +345,7 @@ impl RoomHost {
             return if room.stored().room().has_member(member) {
                 Ok(member)
             } else {
-                Err(HostError::Refused(RoomRefusal::SentOut))
+                Err(HostError::Rejected(RoomRejection::Removed))
             };
         }
         // Once a network exceeds the rate limit, even correct codes are rejected. Otherwise an
@@ -363,9 +361,9 @@ impl RoomHost {
                 limit.refund(WRONG_CODE_INTERVAL_MS);
             }
         }
-        let room = self.rooms.get_mut(code).ok_or(HostError::NoRoom)?;
+        let room = self.rooms.get_mut(code).ok_or(HostError::NoSuchRoom)?;
         let admitted = room.stored_mut().admit(now_ms, token, name, invitation);
-        let (newcomer, entry) = admitted.map_err(HostError::Refused)?;
+        let (newcomer, entry) = admitted.map_err(HostError::Rejected)?;
         self.append_entry(code, entry);
         Ok(Some(newcomer))
     }
@@ -385,9 +383,9 @@ impl RoomHost {
             last_id: room.stored().last_id(member),
             number: room.stored().room().number,
             address: self.config.address.clone(),
-            kept_hours: self.config.kept_hours,
+            retention_hours: self.config.retention_hours,
         };
-        previous.into_iter().for_each(|previous| self.disconnect(previous, HostError::Elsewhere));
+        previous.into_iter().for_each(|previous| self.disconnect(previous, HostError::Replaced));
         self.page_rooms.insert(page, code.to_owned());
         self.replies.push((page, welcome));
     }
@@ -402,7 +400,7 @@ impl RoomHost {
         entries.into_iter().for_each(|record| self.append_entry(&code, record));
         let reply = match outcome {
             Ok(number) => FromHost::Accepted { id, number },
-            Err(reason) => FromHost::Refused { id, why: reason },
+            Err(reason) => FromHost::Rejected { id, reason },
         };
         self.replies.push((page, reply));
     }
@@ -411,7 +409,7 @@ impl RoomHost {
     fn append_entry(&mut self, code: &str, record: StoredEntry) {
         let Some(room) = self.rooms.get_mut(code) else { return };
         let (number, text) = (record.entry.number, to_json(&record));
-        let removed = removed_by(&record.entry.act);
+        let removed = removed_by(&record.entry.action);
         room.stored_mut().push(record.entry, text.len());
         room.has_updates = true;
         self.unsaved.push(StoreOp::Entry { code: code.to_owned(), number, text });
@@ -424,14 +422,14 @@ impl RoomHost {
     /// Removes a page from its room and sends it the reason.
     fn disconnect(&mut self, page: PageId, reason: HostError) {
         self.page_rooms.remove(&page);
-        self.replies.push((page, FromHost::Trouble(reason)));
+        self.replies.push((page, FromHost::Error(reason)));
     }
 
     /// Notifies the pages of a participant who has just been removed.
     fn notify_removed(&mut self, code: &str, id: Option<ParticipantId>) {
         let Some(room) = self.rooms.get(code).filter(|_| id.is_some()) else { return };
         let pages = room.pages.iter().filter(|(_, page)| page.member == id);
-        let notice = FromHost::Trouble(HostError::Refused(RoomRefusal::SentOut));
+        let notice = FromHost::Error(HostError::Rejected(RoomRejection::Removed));
         self.replies.extend(pages.map(|(page, _)| (*page, notice.clone())));
     }
 }

@@ -26,8 +26,7 @@ pub enum StoreOp {
         text: String,
     },
     /// The deletion of a room.
-    #[doc(alias = "Delete")]
-    Gone {
+    Delete {
         /// The room's code.
         code: String,
     },
@@ -38,7 +37,7 @@ impl StoreOp {
     #[must_use]
     pub fn code(&self) -> &str {
         match self {
-            Self::Room { code, .. } | Self::Entry { code, .. } | Self::Gone { code } => code,
+            Self::Room { code, .. } | Self::Entry { code, .. } | Self::Delete { code } => code,
         }
     }
 }

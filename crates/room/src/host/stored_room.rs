@@ -14,7 +14,7 @@ use super::record::StoredEntry;
 use crate::limits::{MAX_ACTIONS_PER_SECOND, MAX_PARTICIPANTS, MAX_PRESENTER_ACTIONS_PER_SECOND};
 use crate::model::action::{ParticipantId, RoomAction, RoomEntry};
 use crate::model::journal::Journal;
-use crate::model::rejection::RoomRefusal;
+use crate::model::rejection::RoomRejection;
 use crate::model::state::Room;
 use crate::model::token::RoomToken;
 use crate::protocol::{FromHost, FullSnapshot};
@@ -23,7 +23,7 @@ use crate::protocol::{FromHost, FullSnapshot};
 pub type Member = Option<ParticipantId>;
 
 /// The number of the entry that an action produced, or the reason it was rejected.
-pub type ActionOutcome = Result<u64, RoomRefusal>;
+pub type ActionOutcome = Result<u64, RoomRejection>;
 
 /// The kind of page that an update is sent to. This determines how much of the journal the update
 /// includes.
@@ -139,10 +139,10 @@ impl StoredRoom {
     /// Stores the token that accompanies an entry. The token is either a new invitation secret or
     /// the token of a member who has just joined.
     fn record_token(&mut self, entry: &RoomEntry, token: Option<RoomToken>) {
-        match (&entry.act, entry.by, token) {
+        match (&entry.action, entry.by, token) {
             (RoomAction::Invite(_), ..) => self.invitation = token,
             (action, Some(newcomer), Some(token)) => {
-                self.invitation.take_if(|_| *action == RoomAction::ComeToLead);
+                self.invitation.take_if(|_| *action == RoomAction::JoinAsPresenter);
                 if self.members.len() >= MAX_MEMBER_RECORDS {
                     self.members.retain(|id, _| self.room.has_member(Some(*id)));
                 }
@@ -190,12 +190,12 @@ impl StoredRoom {
         token: RoomToken,
         name: String,
         invitation: Option<RoomToken>,
-    ) -> Result<(ParticipantId, StoredEntry), RoomRefusal> {
-        let newcomer = ParticipantId(self.room.came + 1);
+    ) -> Result<(ParticipantId, StoredEntry), RoomRejection> {
+        let newcomer = ParticipantId(self.room.joined_count + 1);
         let action = match invitation {
-            None => RoomAction::Come { name },
-            Some(_) if invitation == self.invitation => RoomAction::ComeToLead,
-            Some(_) => return Err(RoomRefusal::NotInvited),
+            None => RoomAction::Join { name },
+            Some(_) if invitation == self.invitation => RoomAction::JoinAsPresenter,
+            Some(_) => return Err(RoomRejection::NotInvited),
         };
         self.room.check(Some(newcomer), &action)?;
         let entry = self.next_entry(now_ms, Some(newcomer), action);
@@ -217,7 +217,7 @@ impl StoredRoom {
     ) -> Option<(ActionOutcome, Vec<StoredEntry>)> {
         let is_presenter = self.room.is_presenter(member);
         let Some(record) = self.record_mut(member) else {
-            return Some((Err(RoomRefusal::Nobody), Vec::new()));
+            return Some((Err(RoomRejection::NoSuchMember), Vec::new()));
         };
         if id <= record.last_id {
             return (id == record.last_id).then_some((record.outcome, Vec::new()));
@@ -229,7 +229,7 @@ impl StoredRoom {
         let checked = if is_within_limit {
             self.room.check(member, &action)
         } else {
-            Err(RoomRefusal::TooFast)
+            Err(RoomRejection::TooFast)
         };
         let checked = checked.and_then(|()| self.journal.check(is_presenter, &action));
         let around = checked.map(|()| self.kept_votes.around(&self.room, &self.journal, &action));
@@ -261,7 +261,7 @@ impl StoredRoom {
 
     fn next_entry(&self, now_ms: u64, by: Member, action: RoomAction) -> RoomEntry {
         let at_ms = now_ms.saturating_sub(self.opened_ms);
-        RoomEntry { number: self.room.number + 1, at_ms, by, act: action }
+        RoomEntry { number: self.room.number + 1, at_ms, by, action }
     }
 
     /// Appends an entry whose stored size is `bytes`.
@@ -308,7 +308,7 @@ impl StoredRoom {
             let missed = room.number.checked_sub(seen).map_or(usize::MAX, |count| count as usize);
             if seen > 0 && missed <= recent.len() {
                 let missed = recent.range(recent.len() - missed..);
-                let update = FromHost::News(missed.map(|(entry, _)| entry.clone()).collect());
+                let update = FromHost::Entries(missed.map(|(entry, _)| entry.clone()).collect());
                 return to_json(&update).into();
             }
             let journal = match recipient {
@@ -317,9 +317,9 @@ impl StoredRoom {
                 Recipient::Presenter => journal.clone(),
             };
             if journal.is_empty() {
-                return to_json(&FromHost::Short(Box::new(room.clone()))).into();
+                return to_json(&FromHost::Snapshot(Box::new(room.clone()))).into();
             }
-            to_json(&FullSnapshot { journal, short: room.clone() }).into()
+            to_json(&FullSnapshot { journal, room: room.clone() }).into()
         });
         Arc::clone(updates)
     }

@@ -8,7 +8,7 @@ use serde_json::{Value, json};
 use super::record::StoredEntry;
 use super::stored_room::StoredRoom;
 use crate::protocol::FullSnapshot;
-use crate::{FromHost, HostError, RoomAction, RoomRefusal, ToHost};
+use crate::{FromHost, HostError, RoomAction, RoomRejection, ToHost};
 
 const TOKEN: &str = "000102030405060708090a0b0c0d0e0f";
 
@@ -127,7 +127,7 @@ fn errors_keep_their_names() {
         "version", "no-room", "elsewhere", {"refused": "full"}, "too-many-rooms", "too-many-tries",
         "unreadable",
     ]));
-    assert_round_trips::<RoomRefusal>(&json!([
+    assert_round_trips::<RoomRejection>(&json!([
         "only-presenter",
         "not-conducting",
         "not-invited",

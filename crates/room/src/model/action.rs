@@ -22,8 +22,8 @@ pub struct ParticipantId(pub u32);
 #[serde(deny_unknown_fields)]
 pub struct RoomSeat {
     /// The index of the cluster, from 0.
-    #[doc(alias = "group")]
-    pub table: u8,
+    #[serde(rename = "table")]
+    pub group: u8,
     /// The server's number, such as 3 for S3.
     pub server: u8,
 }
@@ -40,8 +40,8 @@ pub struct RoomEntry {
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub by: Option<ParticipantId>,
     /// The accepted action.
-    #[doc(alias = "action")]
-    pub act: RoomAction,
+    #[serde(rename = "act")]
+    pub action: RoomAction,
 }
 
 /// An action in a room.
@@ -49,14 +49,14 @@ pub struct RoomEntry {
 #[serde(rename_all = "kebab-case", deny_unknown_fields)]
 pub enum RoomAction {
     /// A participant joined. Only the host can create this action.
-    #[doc(alias = "Join")]
-    Come {
+    #[serde(rename = "come")]
+    Join {
         /// The display name, which may be empty.
         name: String,
     },
     /// Another presenter page joined. Only the host can create this action.
-    #[doc(alias = "JoinAsPresenter")]
-    ComeToLead,
+    #[serde(rename = "come-to-lead")]
+    JoinAsPresenter,
     /// Changes the participant's name.
     Rename {
         /// The new name, which may be empty.
@@ -68,22 +68,22 @@ pub enum RoomAction {
     Sit(RoomSeat),
     /// Reports that the participant's simulation has diverged: its checksum differs from the
     /// conductor's.
-    #[doc(alias = "ReportDivergence")]
-    Differ,
+    #[serde(rename = "differ")]
+    ReportDivergence,
     /// Answers the pending question about what the participant's server should do.
     Answer {
         /// The position in the run at which the question was asked.
-        #[doc(alias = "position")]
-        place: u64,
+        #[serde(rename = "place")]
+        position: u64,
         /// The answers, in a format that only pages interpret.
         answers: String,
     },
     /// Delivers a message that the participant's server has sent.
-    #[doc(alias = "Deliver")]
-    Hand {
+    #[serde(rename = "hand")]
+    Deliver {
         /// The message's id.
-        #[doc(alias = "message")]
-        note: u64,
+        #[serde(rename = "note")]
+        message: u64,
     },
     /// Votes in the current poll, replacing any earlier vote.
     Vote {
@@ -113,17 +113,17 @@ pub enum RoomAction {
     /// Records whether each listed participant answered correctly on behalf of their server.
     Score(Vec<(ParticipantId, bool)>),
     /// Starts a poll.
-    #[doc(alias = "StartPoll")]
-    Ask(Poll),
+    #[serde(rename = "ask")]
+    StartPoll(Poll),
     /// Closes the poll and shows its results.
     Reveal {
         /// The indexes of the correct choices, or `None` if the poll is not scored.
-        #[doc(alias = "correct")]
-        right: Option<BTreeSet<u8>>,
+        #[serde(rename = "right")]
+        correct: Option<BTreeSet<u8>>,
     },
     /// Dismisses the poll.
-    #[doc(alias = "DismissPoll")]
-    PutAway,
+    #[serde(rename = "put-away")]
+    DismissPoll,
     /// Ends the room.
     End,
 }
@@ -139,14 +139,14 @@ impl RoomAction {
     /// nothing about journals can parse the entry and ignore it.
     #[must_use]
     pub fn post(text: String) -> Self {
-        Self::Answer { place: POST_POSITION, answers: text }
+        Self::Answer { position: POST_POSITION, answers: text }
     }
 
     /// Returns the text if this action is a [post](Self::post).
     #[must_use]
     pub fn as_post(&self) -> Option<&str> {
         match self {
-            Self::Answer { place: POST_POSITION, answers } => Some(answers),
+            Self::Answer { position: POST_POSITION, answers } => Some(answers),
             _ => None,
         }
     }
@@ -158,9 +158,9 @@ impl RoomAction {
             Self::Show(_)
                 | Self::Stage(_)
                 | Self::Score(_)
-                | Self::Ask(_)
+                | Self::StartPoll(_)
                 | Self::Reveal { .. }
-                | Self::PutAway
+                | Self::DismissPoll
         )
     }
 }
@@ -170,20 +170,19 @@ impl RoomAction {
 #[serde(deny_unknown_fields)]
 pub struct GroupView {
     /// The index of the cluster, from 0.
-    #[doc(alias = "group")]
-    pub table: u8,
+    #[serde(rename = "table")]
+    pub group: u8,
     /// The changes to the run, if any.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub edit: Option<RunEdit>,
     /// The position in the run, counted in moments (simulation steps).
-    #[doc(alias = "position")]
-    pub place: u64,
+    #[serde(rename = "place")]
+    pub position: u64,
     /// The virtual time in microseconds.
     pub at_us: u64,
     /// The factor by which playback is slowed down, or 0 while paused.
-    #[serde(default)]
-    #[doc(alias = "slowdown")]
-    pub slowness: u32,
+    #[serde(rename = "slowness", default)]
+    pub slowdown: u32,
     /// Whether messages are held for manual delivery.
     #[serde(default)]
     pub holds: bool,
@@ -197,17 +196,15 @@ pub struct GroupView {
     /// The question that must be answered before the run can continue, or an empty string if there
     /// is none. The string has two parts, separated by a space. The first names the server whose
     /// player must answer. The second is the pending command, written as a script line.
-    #[serde(default, skip_serializing_if = "String::is_empty")]
-    #[doc(alias = "pending_question")]
-    pub waits: String,
+    #[serde(rename = "waits", default, skip_serializing_if = "String::is_empty")]
+    pub pending_question: String,
     /// The checksum of the cluster's state. Empty while a long run is being sent in parts.
     #[serde(default, skip_serializing_if = "String::is_empty")]
     pub checksum: String,
     /// The number of an entry in the room's log. The conductor has processed all the participants'
     /// requests up to and including that entry.
-    #[serde(default)]
-    #[doc(alias = "processed_through")]
-    pub dealt_with: u64,
+    #[serde(rename = "dealt_with", default)]
+    pub processed_through: u64,
 }
 
 /// The presenter's progress in a lesson, in enough detail for another presenter page to continue
@@ -222,8 +219,8 @@ pub struct ShownLesson {
     /// The number of that page's script lines that have been executed.
     pub line: usize,
     /// The position in the run after those lines.
-    #[doc(alias = "position")]
-    pub place: u64,
+    #[serde(rename = "place")]
+    pub position: u64,
     /// The virtual time after those lines, in microseconds.
     pub at_us: u64,
     /// Whether messages were being held for manual delivery after those lines.
@@ -232,9 +229,8 @@ pub struct ShownLesson {
     #[serde(default)]
     pub is_answered: bool,
     /// Whether the run has diverged from the lesson's script since those lines were executed.
-    #[serde(default)]
-    #[doc(alias = "has_diverged")]
-    pub is_left: bool,
+    #[serde(rename = "is_left", default)]
+    pub has_diverged: bool,
 }
 
 impl ShownLesson {
@@ -251,11 +247,11 @@ impl ShownLesson {
 pub struct Answering {
     /// Whether the server does what the participant says even if the answer is wrong. Otherwise, a
     /// wrong answer is corrected and scored.
-    #[doc(alias = "applies_wrong_answers")]
-    pub happens: bool,
+    #[serde(rename = "happens")]
+    pub applies_wrong_answers: bool,
     /// The rule that picks the answer when several people share a seat.
-    #[doc(alias = "shared_seat_rule")]
-    pub together: SharedSeatRule,
+    #[serde(rename = "together")]
+    pub shared_seat_rule: SharedSeatRule,
     /// The time limit in seconds, or 0 for no limit. When it expires, the server does what Raft
     /// prescribes.
     pub limit_s: u16,

@@ -10,7 +10,7 @@ use serde::{Deserialize, Serialize};
 
 use super::action::{ParticipantId, RoomAction, RoomEntry, RoomQuestion};
 use super::post::{OpenRound, Post, count_rounds};
-use super::rejection::RoomRefusal;
+use super::rejection::RoomRejection;
 use super::state::Room;
 use crate::limits::{
     MAX_JOURNAL_BYTES, MAX_PRESENTER_JOURNAL_BYTES, MAX_RESERVED_ROUNDS, MAX_ROUND_BYTES,
@@ -36,8 +36,8 @@ pub struct ScoredQuestion {
     /// The poll's question, or `None` for a seat question.
     pub question: Option<RoomQuestion>,
     /// The poll's correct choices.
-    #[doc(alias = "correct")]
-    pub right: BTreeSet<u8>,
+    #[serde(rename = "right")]
+    pub correct: BTreeSet<u8>,
     /// Each participant's choices, and whether the answer was correct. The choices are empty for a
     /// seat question.
     pub answers: Vec<(ParticipantId, BTreeSet<u8>, bool)>,
@@ -65,12 +65,12 @@ impl Journal {
 
     /// Records the next entry of the log. `room` is the state before that entry.
     pub fn record(&mut self, room: &Room, entry: &RoomEntry) {
-        if let Some(text) = entry.act.as_post() {
+        if let Some(text) = entry.action.as_post() {
             let by = entry.by.filter(|_| !room.is_presenter(entry.by));
             let post = Post { by, text: text.to_owned() };
             self.bytes += post.bytes();
             Arc::make_mut(&mut self.posts).push(post);
-        } else if let Some(scored) = scored_by(room, &entry.act) {
+        } else if let Some(scored) = scored_by(room, &entry.action) {
             let stored: usize = self.scored.iter().map(|it| it.answers.len()).sum();
             if !scored.answers.is_empty() && stored + scored.answers.len() <= MAX_SCORED_ANSWERS {
                 Arc::make_mut(&mut self.scored).push(scored);
@@ -83,20 +83,28 @@ impl Journal {
     /// Participants can post only while a round is open, and only as much as one round may use. So
     /// whatever happens in one round, the next one has space. The presenter has a higher size limit
     /// than participants do, and so can always stop a game or start another.
-    pub(crate) fn check(&self, is_presenter: bool, action: &RoomAction) -> Result<(), RoomRefusal> {
+    pub(crate) fn check(
+        &self,
+        is_presenter: bool,
+        action: &RoomAction,
+    ) -> Result<(), RoomRejection> {
         let Some(text) = action.as_post() else {
             return Ok(());
         };
         if !is_presenter {
-            let round = OpenRound::of(&self.posts).ok_or(RoomRefusal::TooLate)?;
+            let round = OpenRound::of(&self.posts).ok_or(RoomRejection::TooLate)?;
             if round.bytes() + text.len() > MAX_ROUND_BYTES {
-                return Err(RoomRefusal::Full);
+                return Err(RoomRejection::Full);
             }
         }
         let limit = if is_presenter { MAX_PRESENTER_JOURNAL_BYTES } else { MAX_JOURNAL_BYTES };
         let reserved = || count_rounds(&self.posts).min(MAX_RESERVED_ROUNDS) * MAX_ROUND_BYTES;
         let bytes = self.bytes + text.len();
-        if bytes <= limit || bytes <= limit + reserved() { Ok(()) } else { Err(RoomRefusal::Full) }
+        if bytes <= limit || bytes <= limit + reserved() {
+            Ok(())
+        } else {
+            Err(RoomRejection::Full)
+        }
     }
 
     /// Returns whether the participants have posted far more in the open round than a game needs.
@@ -114,15 +122,15 @@ impl Journal {
 /// Returns the question and its scored answers if the action scores a question.
 fn scored_by(room: &Room, action: &RoomAction) -> Option<ScoredQuestion> {
     match action {
-        RoomAction::Reveal { right: Some(correct) } => {
+        RoomAction::Reveal { correct: Some(correct) } => {
             let answers = room.votes.iter().map(|(id, it)| (*id, it.clone(), it == correct));
             let question = Some(room.poll.as_ref()?.question.clone());
-            Some(ScoredQuestion { question, right: correct.clone(), answers: answers.collect() })
+            Some(ScoredQuestion { question, correct: correct.clone(), answers: answers.collect() })
         }
         RoomAction::Score(points) => {
             let answers =
                 points.iter().map(|(id, correct)| (*id, BTreeSet::new(), *correct)).collect();
-            Some(ScoredQuestion { question: None, right: BTreeSet::new(), answers })
+            Some(ScoredQuestion { question: None, correct: BTreeSet::new(), answers })
         }
         _ => None,
     }

@@ -5,7 +5,7 @@ use serde::{Deserialize, Serialize};
 /// The reason why an action was rejected. A rejected action has no effect.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
-pub enum RoomRefusal {
+pub enum RoomRejection {
     /// Only a presenter page (one of the presenter's browser tabs) may perform the action.
     OnlyPresenter,
     /// Only the conductor may perform the action. The conductor is the presenter page that runs the
@@ -22,14 +22,14 @@ pub enum RoomRefusal {
     /// The room is locked.
     Locked,
     /// The presenter removed this member.
-    #[doc(alias = "Removed")]
-    SentOut,
+    #[serde(rename = "sent-out")]
+    Removed,
     /// The room has ended.
-    #[doc(alias = "Ended")]
-    Over,
+    #[serde(rename = "over")]
+    Ended,
     /// No member has this id.
-    #[doc(alias = "NoSuchMember")]
-    Nobody,
+    #[serde(rename = "nobody")]
+    NoSuchMember,
     /// The name is too long or contains invisible characters.
     Name,
     /// The question is no longer current.
@@ -46,6 +46,6 @@ pub enum RoomRefusal {
     /// The sender exceeded the action rate limit.
     TooFast,
     /// The participant has reached their total action limit.
-    #[doc(alias = "QuotaExceeded")]
-    TooMuch,
+    #[serde(rename = "too-much")]
+    QuotaExceeded,
 }

@@ -13,16 +13,16 @@ use crate::limits::MAX_RUN_BYTES;
 #[serde(deny_unknown_fields)]
 pub struct RunText {
     /// The initial state, encoded as a share link with no commands.
-    #[doc(alias = "header")]
-    pub beginning: String,
+    #[serde(rename = "beginning")]
+    pub header: String,
     /// The run's commands in order. Each string has three space-separated parts: the number of
     /// moments before the command, the virtual time in microseconds and the command itself as a
     /// script line.
-    #[doc(alias = "commands")]
-    pub acts: Vec<String>,
+    #[serde(rename = "acts")]
+    pub commands: Vec<String>,
     /// The run's length in moments.
-    #[doc(alias = "steps")]
-    pub moments: u64,
+    #[serde(rename = "moments")]
+    pub steps: u64,
 }
 
 /// The changes to a run since it was last published.
@@ -30,36 +30,35 @@ pub struct RunText {
 #[serde(deny_unknown_fields)]
 pub struct RunEdit {
     /// The new initial state, or `None` if it is unchanged.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    #[doc(alias = "header")]
-    pub beginning: Option<String>,
+    #[serde(rename = "beginning", default, skip_serializing_if = "Option::is_none")]
+    pub header: Option<String>,
     /// The number of existing commands to keep. The rest were undone or belong to another branch.
     pub keep: usize,
     /// The commands to append.
-    #[doc(alias = "commands")]
-    pub acts: Vec<String>,
+    #[serde(rename = "acts")]
+    pub commands: Vec<String>,
     /// The run's new length in moments.
-    #[doc(alias = "steps")]
-    pub moments: u64,
+    #[serde(rename = "moments")]
+    pub steps: u64,
 }
 
 impl RunText {
     /// Applies an edit.
     pub(crate) fn edit(&mut self, edit: &RunEdit) {
-        if let Some(initial_state) = &edit.beginning {
-            self.beginning.clone_from(initial_state);
+        if let Some(initial_state) = &edit.header {
+            self.header.clone_from(initial_state);
         }
-        self.acts.truncate(edit.keep);
-        self.acts.extend_from_slice(&edit.acts);
-        self.moments = edit.moments;
+        self.commands.truncate(edit.keep);
+        self.commands.extend_from_slice(&edit.commands);
+        self.steps = edit.steps;
     }
 
     /// Returns whether the run would be within [`MAX_RUN_BYTES`] after an edit.
     pub(crate) fn has_space_for(&self, edit: &RunEdit) -> bool {
-        let initial_state = edit.beginning.as_ref().unwrap_or(&self.beginning).len();
+        let initial_state = edit.header.as_ref().unwrap_or(&self.header).len();
         // Even an empty command uses memory.
         let bytes = |command: &String| command.len() + size_of::<String>();
-        let sizes = self.acts.iter().take(edit.keep).chain(&edit.acts).map(bytes);
+        let sizes = self.commands.iter().take(edit.keep).chain(&edit.commands).map(bytes);
         initial_state + sizes.sum::<usize>() <= MAX_RUN_BYTES
     }
 }

@@ -12,12 +12,13 @@ use super::action::{
     Answering, GroupView, ParticipantId, Poll, RoomAction, RoomEntry, RoomQuestion, RoomSeat,
 };
 use super::name::check_name;
-use super::rejection::RoomRefusal;
+use super::rejection::RoomRejection;
 use super::run_text::RunText;
 use crate::limits::{
     MAX_ACTIONS_PER_PARTICIPANT, MAX_ACTIONS_PER_ROOM, MAX_ANSWER_BYTES, MAX_CHOICES,
     MAX_EXTRA_PRESENTERS, MAX_GROUPS, MAX_PARTICIPANTS, MAX_POST_BYTES, MAX_PRESENTER_POST_BYTES,
-    MAX_SEAT_REQUESTS, MAX_SEAT_REQUESTS_PER_PARTICIPANT, MAX_SEATS, RESERVED_ACTS_EACH,
+    MAX_SEAT_REQUESTS, MAX_SEAT_REQUESTS_PER_PARTICIPANT, MAX_SEATS,
+    RESERVED_ACTIONS_PER_PARTICIPANT,
 };
 
 /// The state of a room after applying its log up to some entry.
@@ -27,21 +28,21 @@ pub struct Room {
     /// The number of the last entry.
     pub number: u64,
     /// The number of entries that count toward [`MAX_ACTIONS_PER_ROOM`].
-    #[doc(alias = "action_count")]
-    pub acts: u64,
+    #[serde(rename = "acts")]
+    pub action_count: u64,
     /// Whether new participants are rejected.
     pub locked: bool,
     /// Whether the room has ended.
-    pub over: bool,
+    #[serde(rename = "over")]
+    pub has_ended: bool,
     /// The current participants.
     pub participants: BTreeMap<ParticipantId, Participant>,
     /// The number of members who have ever joined.
-    #[doc(alias = "joined_count")]
-    pub came: u32,
+    #[serde(rename = "came")]
+    pub joined_count: u32,
     /// The presenter pages besides the one that opened the room.
-    #[serde(default)]
-    #[doc(alias = "presenters")]
-    pub leading: BTreeSet<ParticipantId>,
+    #[serde(rename = "leading", default)]
+    pub presenters: BTreeSet<ParticipantId>,
     /// The presenter page that publishes the runs. `None` stands for the page that opened the room.
     #[serde(default)]
     pub conductor: Option<ParticipantId>,
@@ -51,8 +52,8 @@ pub struct Room {
     /// The rules for how seated participants answer.
     pub answering: Answering,
     /// The room's clusters.
-    #[doc(alias = "groups")]
-    pub tables: Vec<RoomGroup>,
+    #[serde(rename = "tables")]
+    pub groups: Vec<RoomGroup>,
     /// The current poll, if any.
     pub poll: Option<Poll>,
     /// Each participant's choices in the poll.
@@ -60,8 +61,8 @@ pub struct Room {
     /// Whether the poll's results are shown.
     pub revealed: bool,
     /// The correct choices, once revealed.
-    #[doc(alias = "correct")]
-    pub right: Option<BTreeSet<u8>>,
+    #[serde(rename = "right")]
+    pub correct: Option<BTreeSet<u8>>,
 }
 
 /// A participant in a room.
@@ -73,18 +74,16 @@ pub struct Participant {
     /// The participant's seat, if any.
     pub seat: Option<RoomSeat>,
     /// The number of correct answers, whether given in a poll or on behalf of a server.
-    #[doc(alias = "correct")]
-    pub right: u32,
+    #[serde(rename = "right")]
+    pub correct: u32,
     /// The number of scored answers.
     pub answered: u32,
     /// The number of actions by this participant, including joining.
-    #[serde(default)]
-    #[doc(alias = "action_count")]
-    pub acts: u64,
+    #[serde(rename = "acts", default)]
+    pub action_count: u64,
     /// Whether this participant's simulation has ever diverged from the conductor's.
-    #[serde(default)]
-    #[doc(alias = "has_diverged")]
-    pub has_differed: bool,
+    #[serde(rename = "has_differed", default)]
+    pub has_diverged: bool,
 }
 
 /// One cluster in a room.
@@ -99,8 +98,8 @@ pub struct RoomGroup {
     /// The number of the last log entry that updated this cluster.
     pub number: u64,
     /// The requests from seated participants that the conductor has not processed yet.
-    #[doc(alias = "requests")]
-    pub wishes: Vec<SeatRequest>,
+    #[serde(rename = "wishes")]
+    pub requests: Vec<SeatRequest>,
 }
 
 /// A request from a seated participant, for the conductor to execute.
@@ -113,9 +112,9 @@ pub struct SeatRequest {
     pub by: ParticipantId,
     /// The participant's seat at that time.
     pub seat: RoomSeat,
-    /// [`RoomAction::Answer`] or [`RoomAction::Hand`].
-    #[doc(alias = "action")]
-    pub act: RoomAction,
+    /// [`RoomAction::Answer`] or [`RoomAction::Deliver`].
+    #[serde(rename = "act")]
+    pub action: RoomAction,
 }
 
 impl Room {
@@ -128,7 +127,7 @@ impl Room {
     /// Returns the seat of every participant in a cluster. A shared seat appears once per player.
     pub fn seats_at(&self, cluster: u8) -> impl Iterator<Item = RoomSeat> {
         let seats = self.participants.values().filter_map(|participant| participant.seat);
-        seats.filter(move |seat| seat.table == cluster)
+        seats.filter(move |seat| seat.group == cluster)
     }
 
     /// Returns whether a participant may take a seat. The seat must be free, and a participant who
@@ -138,9 +137,9 @@ impl Room {
     #[must_use]
     pub fn can_take(&self, member: ParticipantId, seat: RoomSeat) -> bool {
         let player_count =
-            |seat: RoomSeat| self.seats_at(seat.table).filter(|it| *it == seat).count();
+            |seat: RoomSeat| self.seats_at(seat.group).filter(|it| *it == seat).count();
         let exists =
-            (1..=MAX_SEATS).contains(&seat.server) && self.seats_at(seat.table).next().is_some();
+            (1..=MAX_SEATS).contains(&seat.server) && self.seats_at(seat.group).next().is_some();
         exists
             && player_count(seat) == 0
             && self.seat_of(member).is_none_or(|current| player_count(current) > 1)
@@ -158,14 +157,14 @@ impl Room {
     /// Returns the number of correct votes, once the answer is revealed.
     #[must_use]
     pub fn correct_votes(&self) -> Option<usize> {
-        let correct = self.right.as_ref()?;
+        let correct = self.correct.as_ref()?;
         Some(self.votes.values().filter(|chosen| *chosen == correct).count())
     }
 
     /// Returns whether `member` is a presenter page.
     #[must_use]
     pub fn is_presenter(&self, member: Option<ParticipantId>) -> bool {
-        member.is_none_or(|id| self.leading.contains(&id))
+        member.is_none_or(|id| self.presenters.contains(&id))
     }
 
     /// Returns whether this member is still in the room.
@@ -178,18 +177,23 @@ impl Room {
     ///
     /// # Errors
     /// Returns the reason for rejecting the action.
-    pub fn check(&self, by: Option<ParticipantId>, action: &RoomAction) -> Result<(), RoomRefusal> {
-        if self.over {
-            return Err(RoomRefusal::Over);
+    pub fn check(
+        &self,
+        by: Option<ParticipantId>,
+        action: &RoomAction,
+    ) -> Result<(), RoomRejection> {
+        if self.has_ended {
+            return Err(RoomRejection::Ended);
         }
         // The action limit does not apply to the presenter, who must be able to run and end the
         // room.
         let is_presenter = self.is_presenter(by);
         let participant = by.and_then(|id| self.participants.get(&id));
-        let is_reserved = participant
-            .is_some_and(|it| it.acts < RESERVED_ACTS_EACH || *action == RoomAction::Leave);
-        if !is_presenter && !is_reserved && self.acts >= MAX_ACTIONS_PER_ROOM {
-            return Err(RoomRefusal::Full);
+        let is_reserved = participant.is_some_and(|it| {
+            it.action_count < RESERVED_ACTIONS_PER_PARTICIPANT || *action == RoomAction::Leave
+        });
+        if !is_presenter && !is_reserved && self.action_count >= MAX_ACTIONS_PER_ROOM {
+            return Err(RoomRejection::Full);
         }
         if let Some(text) = action.as_post() {
             return self.check_post(by, text);
@@ -197,47 +201,49 @@ impl Room {
         match by {
             Some(id) if !is_presenter => self.check_participant(id, action),
             _ if action.requires_conductor() && by != self.conductor => {
-                Err(RoomRefusal::NotConducting)
+                Err(RoomRejection::NotConducting)
             }
             _ => self.check_presenter(action),
         }
     }
 
-    fn check_post(&self, by: Option<ParticipantId>, text: &str) -> Result<(), RoomRefusal> {
+    fn check_post(&self, by: Option<ParticipantId>, text: &str) -> Result<(), RoomRejection> {
         let limit = match by.filter(|_| !self.is_presenter(by)) {
             None => MAX_PRESENTER_POST_BYTES,
-            Some(id) if self.participant(id)?.acts >= MAX_ACTIONS_PER_PARTICIPANT => {
-                return Err(RoomRefusal::TooMuch);
+            Some(id) if self.participant(id)?.action_count >= MAX_ACTIONS_PER_PARTICIPANT => {
+                return Err(RoomRejection::QuotaExceeded);
             }
             Some(_) => MAX_POST_BYTES,
         };
-        if text.len() <= limit { Ok(()) } else { Err(RoomRefusal::TooLong) }
+        if text.len() <= limit { Ok(()) } else { Err(RoomRejection::TooLong) }
     }
 
-    fn check_presenter(&self, action: &RoomAction) -> Result<(), RoomRefusal> {
+    fn check_presenter(&self, action: &RoomAction) -> Result<(), RoomRejection> {
         match action {
             RoomAction::Show(shown) => self.check_show(shown),
             RoomAction::Stage(cluster) if usize::from(*cluster) >= MAX_GROUPS => {
-                Err(RoomRefusal::Full)
+                Err(RoomRejection::Full)
             }
             RoomAction::Remove(id) if self.has_member(Some(*id)) => Ok(()),
-            RoomAction::Remove(_) => Err(RoomRefusal::Nobody),
+            RoomAction::Remove(_) => Err(RoomRejection::NoSuchMember),
             // The list may include participants who have left. We accept it anyway, so that the
             // others still get their seats.
             RoomAction::Seat(seats) => seats.iter().try_for_each(|(_, seat)| {
-                let exists = |seat: &RoomSeat| usize::from(seat.table) < MAX_GROUPS;
-                if seat.as_ref().is_none_or(exists) { Ok(()) } else { Err(RoomRefusal::Full) }
+                let exists = |seat: &RoomSeat| usize::from(seat.group) < MAX_GROUPS;
+                if seat.as_ref().is_none_or(exists) { Ok(()) } else { Err(RoomRejection::Full) }
             }),
-            RoomAction::Ask(poll) if poll.choices > MAX_CHOICES => Err(RoomRefusal::Full),
-            RoomAction::Ask(Poll { question: RoomQuestion::Page { lesson, .. }, .. })
+            RoomAction::StartPoll(poll) if poll.choices > MAX_CHOICES => Err(RoomRejection::Full),
+            RoomAction::StartPoll(Poll { question: RoomQuestion::Page { lesson, .. }, .. })
                 if lesson.len() > MAX_ANSWER_BYTES =>
             {
-                Err(RoomRefusal::TooLong)
+                Err(RoomRejection::TooLong)
             }
-            RoomAction::Reveal { .. } if self.revealed => Err(RoomRefusal::Revealed),
-            RoomAction::Reveal { right } => match &self.poll {
-                Some(poll) if right.as_ref().is_none_or(|right| poll.accepts(right)) => Ok(()),
-                _ => Err(RoomRefusal::NoSuchChoice),
+            RoomAction::Reveal { .. } if self.revealed => Err(RoomRejection::Revealed),
+            RoomAction::Reveal { correct } => match &self.poll {
+                Some(poll) if correct.as_ref().is_none_or(|correct| poll.accepts(correct)) => {
+                    Ok(())
+                }
+                _ => Err(RoomRejection::NoSuchChoice),
             },
             RoomAction::Conduct
             | RoomAction::Invite(_)
@@ -245,105 +251,111 @@ impl Room {
             | RoomAction::Lock(_)
             | RoomAction::Score(_)
             | RoomAction::Answering(_)
-            | RoomAction::Ask(_)
-            | RoomAction::PutAway
+            | RoomAction::StartPoll(_)
+            | RoomAction::DismissPoll
             | RoomAction::End => Ok(()),
-            RoomAction::Come { .. }
-            | RoomAction::ComeToLead
+            RoomAction::Join { .. }
+            | RoomAction::JoinAsPresenter
             | RoomAction::Rename { .. }
             | RoomAction::Leave
             | RoomAction::Sit(_)
-            | RoomAction::Differ
+            | RoomAction::ReportDivergence
             | RoomAction::Answer { .. }
-            | RoomAction::Hand { .. }
-            | RoomAction::Vote { .. } => Err(RoomRefusal::OnlyParticipant),
+            | RoomAction::Deliver { .. }
+            | RoomAction::Vote { .. } => Err(RoomRejection::OnlyParticipant),
         }
     }
 
-    fn check_show(&self, shown: &GroupView) -> Result<(), RoomRefusal> {
-        let index = usize::from(shown.table);
-        if index > self.tables.len() || index >= MAX_GROUPS {
-            return Err(RoomRefusal::Full);
+    fn check_show(&self, shown: &GroupView) -> Result<(), RoomRejection> {
+        let index = usize::from(shown.group);
+        if index > self.groups.len() || index >= MAX_GROUPS {
+            return Err(RoomRejection::Full);
         }
         let lesson = shown.lesson.as_ref().map(|lesson| &lesson.name);
-        let mut texts = [&shown.waits, &shown.checksum].into_iter().chain(lesson);
+        let mut texts = [&shown.pending_question, &shown.checksum].into_iter().chain(lesson);
         if texts.any(|text| text.len() > MAX_ANSWER_BYTES) {
-            return Err(RoomRefusal::TooLong);
+            return Err(RoomRejection::TooLong);
         }
         let Some(edit) = &shown.edit else {
             return Ok(());
         };
-        let fits = match self.tables.get(index) {
+        let fits = match self.groups.get(index) {
             Some(cluster) => cluster.run.has_space_for(edit),
             None => RunText::default().has_space_for(edit),
         };
-        if fits { Ok(()) } else { Err(RoomRefusal::TooLong) }
+        if fits { Ok(()) } else { Err(RoomRejection::TooLong) }
     }
 
-    fn check_participant(&self, id: ParticipantId, action: &RoomAction) -> Result<(), RoomRefusal> {
-        if let RoomAction::Come { name } = action {
+    fn check_participant(
+        &self,
+        id: ParticipantId,
+        action: &RoomAction,
+    ) -> Result<(), RoomRejection> {
+        if let RoomAction::Join { name } = action {
             return self.check_newcomer(name);
         }
-        if *action == RoomAction::ComeToLead {
-            let has_space = self.leading.len() < MAX_EXTRA_PRESENTERS;
-            return if has_space { Ok(()) } else { Err(RoomRefusal::Full) };
+        if *action == RoomAction::JoinAsPresenter {
+            let has_space = self.presenters.len() < MAX_EXTRA_PRESENTERS;
+            return if has_space { Ok(()) } else { Err(RoomRejection::Full) };
         }
         let participant = self.participant(id)?;
         let cluster = || {
-            let seat = participant.seat.ok_or(RoomRefusal::NoSeat)?;
-            self.tables.get(usize::from(seat.table)).ok_or(RoomRefusal::TooLate)
+            let seat = participant.seat.ok_or(RoomRejection::NoSeat)?;
+            self.groups.get(usize::from(seat.group)).ok_or(RoomRejection::TooLate)
         };
         match action {
             RoomAction::Leave => Ok(()),
-            _ if participant.acts >= MAX_ACTIONS_PER_PARTICIPANT => Err(RoomRefusal::TooMuch),
-            RoomAction::Rename { .. } if self.locked => Err(RoomRefusal::Locked),
+            _ if participant.action_count >= MAX_ACTIONS_PER_PARTICIPANT => {
+                Err(RoomRejection::QuotaExceeded)
+            }
+            RoomAction::Rename { .. } if self.locked => Err(RoomRejection::Locked),
             RoomAction::Rename { name } => check_name(name),
-            RoomAction::Sit(seat) if !self.can_take(id, *seat) => Err(RoomRefusal::SeatTaken),
-            RoomAction::Sit(_) | RoomAction::Differ => Ok(()),
+            RoomAction::Sit(seat) if !self.can_take(id, *seat) => Err(RoomRejection::SeatTaken),
+            RoomAction::Sit(_) | RoomAction::ReportDivergence => Ok(()),
             RoomAction::Answer { answers, .. } if answers.len() > MAX_ANSWER_BYTES => {
-                Err(RoomRefusal::TooLong)
+                Err(RoomRejection::TooLong)
             }
-            RoomAction::Answer { place: position, .. } => {
+            RoomAction::Answer { position, .. } => {
                 let cluster = cluster()?;
-                let is_pending =
-                    cluster.shown.place == *position && !cluster.shown.waits.is_empty();
-                if is_pending { Ok(()) } else { Err(RoomRefusal::TooLate) }
+                let is_pending = cluster.shown.position == *position
+                    && !cluster.shown.pending_question.is_empty();
+                if is_pending { Ok(()) } else { Err(RoomRejection::TooLate) }
             }
-            RoomAction::Hand { .. } => cluster()?.check_request_limit(id),
-            RoomAction::Vote { .. } if self.revealed => Err(RoomRefusal::Revealed),
+            RoomAction::Deliver { .. } => cluster()?.check_request_limit(id),
+            RoomAction::Vote { .. } if self.revealed => Err(RoomRejection::Revealed),
             RoomAction::Vote { question, chosen } => match &self.poll {
-                Some(poll) if poll.question != *question => Err(RoomRefusal::TooLate),
+                Some(poll) if poll.question != *question => Err(RoomRejection::TooLate),
                 Some(poll) if poll.accepts(chosen) => Ok(()),
-                _ => Err(RoomRefusal::NoSuchChoice),
+                _ => Err(RoomRejection::NoSuchChoice),
             },
-            _ => Err(RoomRefusal::OnlyPresenter),
+            _ => Err(RoomRejection::OnlyPresenter),
         }
     }
 
-    fn check_newcomer(&self, name: &str) -> Result<(), RoomRefusal> {
+    fn check_newcomer(&self, name: &str) -> Result<(), RoomRejection> {
         if self.locked {
-            return Err(RoomRefusal::Locked);
+            return Err(RoomRejection::Locked);
         }
         if self.participants.len() >= MAX_PARTICIPANTS {
-            return Err(RoomRefusal::Full);
+            return Err(RoomRejection::Full);
         }
         check_name(name)
     }
 
-    fn participant(&self, id: ParticipantId) -> Result<&Participant, RoomRefusal> {
-        self.participants.get(&id).ok_or(RoomRefusal::Nobody)
+    fn participant(&self, id: ParticipantId) -> Result<&Participant, RoomRejection> {
+        self.participants.get(&id).ok_or(RoomRejection::NoSuchMember)
     }
 
     /// Applies the next entry of the log.
     pub fn apply(&mut self, entry: &RoomEntry) {
         self.number = entry.number;
-        self.acts += u64::from(counts_toward_limit(&entry.act));
+        self.action_count += u64::from(counts_toward_limit(&entry.action));
         match entry.by {
             Some(id) if !self.is_presenter(entry.by) => {
-                self.apply_participant(entry.number, id, &entry.act);
+                self.apply_participant(entry.number, id, &entry.action);
             }
-            _ if entry.act == RoomAction::Conduct => self.conductor = entry.by,
-            _ => self.apply_presenter(entry.number, &entry.act),
+            _ if entry.action == RoomAction::Conduct => self.conductor = entry.by,
+            _ => self.apply_presenter(entry.number, &entry.action),
         }
     }
 
@@ -366,10 +378,10 @@ impl Room {
                     self.score(*id, *is_correct);
                 }
             }
-            RoomAction::Ask(poll) => self.set_poll(Some(poll.clone())),
-            RoomAction::Reveal { right } => self.reveal(right.as_ref()),
-            RoomAction::PutAway => self.set_poll(None),
-            RoomAction::End => self.over = true,
+            RoomAction::StartPoll(poll) => self.set_poll(Some(poll.clone())),
+            RoomAction::Reveal { correct } => self.reveal(correct.as_ref()),
+            RoomAction::DismissPoll => self.set_poll(None),
+            RoomAction::End => self.has_ended = true,
             _ => {}
         }
     }
@@ -379,29 +391,36 @@ impl Room {
             participant.apply(action);
         }
         match action {
-            RoomAction::Come { name } => {
-                self.came = id.0;
-                self.participants
-                    .insert(id, Participant { name: name.clone(), acts: 1, ..Default::default() });
+            RoomAction::Join { name } => {
+                self.joined_count = id.0;
+                self.participants.insert(
+                    id,
+                    Participant { name: name.clone(), action_count: 1, ..Default::default() },
+                );
             }
-            RoomAction::ComeToLead => {
-                self.came = id.0;
-                self.leading.insert(id);
+            RoomAction::JoinAsPresenter => {
+                self.joined_count = id.0;
+                self.presenters.insert(id);
             }
             RoomAction::Leave => self.remove_member(id),
             _ if action.as_post().is_some() => {}
-            RoomAction::Answer { .. } | RoomAction::Hand { .. } => {
+            RoomAction::Answer { .. } | RoomAction::Deliver { .. } => {
                 let seat = self.participants.get(&id).and_then(|participant| participant.seat);
                 if let Some(seat) = seat
-                    && let Some(cluster) = self.tables.get_mut(usize::from(seat.table))
+                    && let Some(cluster) = self.groups.get_mut(usize::from(seat.group))
                 {
                     // A new answer replaces the participant's previous one.
                     let is_answer =
                         |action: &RoomAction| matches!(action, RoomAction::Answer { .. });
                     cluster
-                        .wishes
-                        .retain(|it| it.by != id || !is_answer(&it.act) || !is_answer(action));
-                    cluster.wishes.push(SeatRequest { number, by: id, seat, act: action.clone() });
+                        .requests
+                        .retain(|it| it.by != id || !is_answer(&it.action) || !is_answer(action));
+                    cluster.requests.push(SeatRequest {
+                        number,
+                        by: id,
+                        seat,
+                        action: action.clone(),
+                    });
                 }
             }
             RoomAction::Vote { chosen, .. } => {
@@ -412,11 +431,11 @@ impl Room {
     }
 
     fn apply_show(&mut self, number: u64, shown: &GroupView) {
-        let index = usize::from(shown.table);
-        if index == self.tables.len() {
-            self.tables.push(RoomGroup::default());
+        let index = usize::from(shown.group);
+        if index == self.groups.len() {
+            self.groups.push(RoomGroup::default());
         }
-        let Some(cluster) = self.tables.get_mut(index) else {
+        let Some(cluster) = self.groups.get_mut(index) else {
             return;
         };
         cluster.number = number;
@@ -424,30 +443,30 @@ impl Room {
             cluster.run.edit(edit);
         }
         cluster.shown = GroupView { edit: None, ..shown.clone() };
-        cluster.wishes.retain(|request| request.number > shown.dealt_with);
+        cluster.requests.retain(|request| request.number > shown.processed_through);
     }
 
     fn remove_member(&mut self, id: ParticipantId) {
-        let actions = self.participants.remove(&id).map_or(0, |removed| removed.acts);
-        self.acts = self.acts.saturating_sub(actions);
+        let actions = self.participants.remove(&id).map_or(0, |removed| removed.action_count);
+        self.action_count = self.action_count.saturating_sub(actions);
         self.votes.remove(&id);
-        self.leading.remove(&id);
+        self.presenters.remove(&id);
         // If the conductor is removed, the page that opened the room takes over. The page that
         // opened the room can never be removed itself.
         self.conductor.take_if(|conductor| *conductor == id);
-        for cluster in &mut self.tables {
-            cluster.wishes.retain(|request| request.by != id);
+        for cluster in &mut self.groups {
+            cluster.requests.retain(|request| request.by != id);
         }
     }
 
     fn set_poll(&mut self, poll: Option<Poll>) {
         self.poll = poll;
         self.votes.clear();
-        (self.revealed, self.right) = (false, None);
+        (self.revealed, self.correct) = (false, None);
     }
 
     fn reveal(&mut self, correct: Option<&BTreeSet<u8>>) {
-        (self.revealed, self.right) = (true, correct.cloned());
+        (self.revealed, self.correct) = (true, correct.cloned());
         let Some(correct) = correct else {
             return;
         };
@@ -459,7 +478,7 @@ impl Room {
     fn score(&mut self, id: ParticipantId, is_correct: bool) {
         if let Some(participant) = self.participants.get_mut(&id) {
             participant.answered += 1;
-            participant.right += u32::from(is_correct);
+            participant.correct += u32::from(is_correct);
         }
     }
 }
@@ -467,22 +486,22 @@ impl Room {
 impl Participant {
     /// Applies one of the participant's own actions.
     fn apply(&mut self, action: &RoomAction) {
-        self.acts += 1;
+        self.action_count += 1;
         match action {
             RoomAction::Rename { name } => self.name.clone_from(name),
             RoomAction::Sit(seat) => self.seat = Some(*seat),
-            RoomAction::Differ => self.has_differed = true,
+            RoomAction::ReportDivergence => self.has_diverged = true,
             _ => {}
         }
     }
 }
 
 impl RoomGroup {
-    fn check_request_limit(&self, by: ParticipantId) -> Result<(), RoomRefusal> {
-        let by_participant = self.wishes.iter().filter(|request| request.by == by).count();
-        let has_space = self.wishes.len() < MAX_SEAT_REQUESTS
+    fn check_request_limit(&self, by: ParticipantId) -> Result<(), RoomRejection> {
+        let by_participant = self.requests.iter().filter(|request| request.by == by).count();
+        let has_space = self.requests.len() < MAX_SEAT_REQUESTS
             && by_participant < MAX_SEAT_REQUESTS_PER_PARTICIPANT;
-        if has_space { Ok(()) } else { Err(RoomRefusal::Full) }
+        if has_space { Ok(()) } else { Err(RoomRejection::Full) }
     }
 }
 
@@ -490,7 +509,9 @@ impl RoomGroup {
 /// playback progress does not count.
 fn counts_toward_limit(action: &RoomAction) -> bool {
     match action {
-        RoomAction::Show(shown) => shown.edit.as_ref().is_some_and(|edit| !edit.acts.is_empty()),
+        RoomAction::Show(shown) => {
+            shown.edit.as_ref().is_some_and(|edit| !edit.commands.is_empty())
+        }
         _ => true,
     }
 }

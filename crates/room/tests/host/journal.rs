@@ -8,7 +8,7 @@ use std::sync::Arc;
 use room::limits::{MAX_POST_BYTES, MAX_PRESENTER_POST_BYTES};
 use room::{
     Client, FromHost, PageId, PageMessage, PageQueues, ParticipantId, Poll, Reception, RoomAction,
-    RoomHost, RoomQuestion, RoomRefusal, RoomToken, StoreOp, ToHost,
+    RoomHost, RoomQuestion, RoomRejection, RoomToken, StoreOp, ToHost,
 };
 
 /// The page that does not ask for the journal.
@@ -67,10 +67,10 @@ impl Network {
     }
 
     /// Sends a message and delivers the host's output. Returns the reason if it was rejected.
-    fn send(&mut self, page: u8, message: ToHost) -> Option<RoomRefusal> {
+    fn send(&mut self, page: u8, message: ToHost) -> Option<RoomRejection> {
         self.now_ms += 100;
         let (page, from, message) = (PageId(page.into()), Ipv4Addr::LOCALHOST.into(), Ok(message));
-        self.host.handle(PageMessage { now_ms: self.now_ms, page, from, message, chance: 1 });
+        self.host.handle(PageMessage { now_ms: self.now_ms, page, from, message, entropy: 1 });
         let (mut queues, mut rejection) = (Queues::default(), None);
         self.host.flush(&mut queues);
         for (page, client) in &mut self.pages {
@@ -82,22 +82,22 @@ impl Network {
                     _ => client.receive(&text),
                 };
                 match reception {
-                    Reception::Refused(_, reason) => rejection = Some(reason),
-                    other => assert_eq!(other, Reception::News),
+                    Reception::Rejected(_, reason) => rejection = Some(reason),
+                    other => assert_eq!(other, Reception::Updated),
                 }
             }
         }
         rejection
     }
 
-    fn submit(&mut self, page: u8, action: RoomAction) -> Option<RoomRefusal> {
+    fn submit(&mut self, page: u8, action: RoomAction) -> Option<RoomRejection> {
         let client = self.pages.get_mut(&page).expect("the page is connected");
         client.submit(action);
         let message = client.next_message().expect("no other action is in flight");
         self.send(page, message)
     }
 
-    fn post(&mut self, page: u8, text: &str) -> Option<RoomRefusal> {
+    fn post(&mut self, page: u8, text: &str) -> Option<RoomRejection> {
         self.submit(page, RoomAction::post(text.to_owned()))
     }
 
@@ -124,11 +124,11 @@ fn the_journal_survives_a_restart_and_reaches_latecomers() {
     network.post(1, "play");
     network.submit(
         0,
-        RoomAction::Ask(Poll { question: question.clone(), choices: 2, several: false }),
+        RoomAction::StartPoll(Poll { question: question.clone(), choices: 2, several: false }),
     );
     network.submit(1, RoomAction::Vote { question, chosen: [1].into() });
-    network.submit(0, RoomAction::Reveal { right: Some([0].into()) });
-    network.submit(0, RoomAction::PutAway);
+    network.submit(0, RoomAction::Reveal { correct: Some([0].into()) });
+    network.submit(0, RoomAction::DismissPoll);
     let journal = network.pages[&0].journal().clone();
     let posts: Vec<_> = journal.posts().iter().map(|it| (it.by, it.text.as_str())).collect();
     assert_eq!(posts, [(None, "start"), (Some(ParticipantId(1)), "play")]);
@@ -147,16 +147,16 @@ fn the_journal_survives_a_restart_and_reaches_latecomers() {
 fn posts_are_bounded() {
     let mut network = Network::open();
     network.join(1);
-    assert_eq!(network.post(1, "early"), Some(RoomRefusal::TooLate));
+    assert_eq!(network.post(1, "early"), Some(RoomRejection::TooLate));
     let longest = "x".repeat(MAX_PRESENTER_POST_BYTES);
-    assert_eq!(network.post(0, &format!("{longest}x")), Some(RoomRefusal::TooLong));
+    assert_eq!(network.post(0, &format!("{longest}x")), Some(RoomRejection::TooLong));
     assert_eq!(network.post(0, &longest), None);
-    assert_eq!(network.post(1, &longest[..=MAX_POST_BYTES]), Some(RoomRefusal::TooLong));
+    assert_eq!(network.post(1, &longest[..=MAX_POST_BYTES]), Some(RoomRejection::TooLong));
     while network.post(1, "play").is_none() {
         assert_eq!(network.post(0, &longest), None, "the presenter's limit is higher");
     }
-    assert_eq!(network.post(1, "play"), Some(RoomRefusal::Full));
-    assert_eq!((0..20).find_map(|_| network.post(0, &longest)), Some(RoomRefusal::Full));
+    assert_eq!(network.post(1, "play"), Some(RoomRejection::Full));
+    assert_eq!((0..20).find_map(|_| network.post(0, &longest)), Some(RoomRejection::Full));
 }
 
 /// Returns the post that starts a round with these players.
@@ -171,14 +171,14 @@ fn participants_post_only_during_a_round() {
     let mut network = Network::open();
     network.join(1);
     network.post(0, r#"{"cue":{"order":""}}"#);
-    assert_eq!(network.post(1, "early"), Some(RoomRefusal::TooLate));
+    assert_eq!(network.post(1, "early"), Some(RoomRejection::TooLate));
     network.post(0, &start([1]));
     assert_eq!(network.post(1, r#""stop""#), None);
     assert_eq!(network.post(1, "play"), None, "only the presenter ends a round");
     network.post(0, r#""stop""#);
     network.restart();
     network.connect(1, Client::returning(token(1), &network.code(), Some(ParticipantId(1)), false));
-    assert_eq!(network.post(1, &start([1])), Some(RoomRefusal::TooLate));
+    assert_eq!(network.post(1, &start([1])), Some(RoomRejection::TooLate));
 }
 
 #[test]
@@ -225,6 +225,6 @@ fn names_may_contain_joiners_but_nothing_invisible() {
         assert_eq!(rename(name), None, "{name:?}");
     }
     for name in ["\u{3164}", "\u{200D}", "a\u{200C}\u{200D}b", "a\u{200B}b"] {
-        assert_eq!(rename(name), Some(RoomRefusal::Name), "{name:?}");
+        assert_eq!(rename(name), Some(RoomRejection::Name), "{name:?}");
     }
 }

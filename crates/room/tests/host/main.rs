@@ -13,13 +13,13 @@ mod watchdog;
 use replies::{accepted, host_error, received};
 use room::{
     Client, FromHost, HostError, PROTOCOL, ParticipantId, Poll, RoomAction, RoomQuestion,
-    RoomRefusal, ToHost,
+    RoomRejection, ToHost,
 };
 use simulation::Simulation;
 
 /// Returns the action that asks the exam question with this number.
 fn ask(number: u64) -> RoomAction {
-    RoomAction::Ask(Poll { question: RoomQuestion::Exam(number), choices: 2, several: false })
+    RoomAction::StartPoll(Poll { question: RoomQuestion::Exam(number), choices: 2, several: false })
 }
 
 fn rename(name: &str) -> RoomAction {
@@ -32,9 +32,9 @@ fn accepted_actions_are_broadcast() {
     let presenter = sim.open(1);
     let (anna, boris) = (sim.enter(2, "Anna"), sim.enter(3, "Борис"));
     sim.take_messages(&presenter);
-    sim.send(&anna, ToHost::Do { id: 1, act: rename("Ann") });
+    sim.send(&anna, ToHost::Do { id: 1, action: rename("Ann") });
     let entries_in = |message: &FromHost| match message {
-        FromHost::News(entries) => entries.iter().map(|entry| entry.number).max(),
+        FromHost::Entries(entries) => entries.iter().map(|entry| entry.number).max(),
         _ => None,
     };
     assert_eq!(received(&mut sim, &presenter, entries_in), 3);
@@ -42,7 +42,7 @@ fn accepted_actions_are_broadcast() {
     let to_anna = sim.take_messages(&anna);
     assert!(matches!(
         to_anna[..],
-        [.., FromHost::News(_), FromHost::Accepted { id: 1, number: 3 }]
+        [.., FromHost::Entries(_), FromHost::Accepted { id: 1, number: 3 }]
     ));
     sim.take_messages(&boris);
     assert_eq!(sim.room().participants[&ParticipantId(1)].name, "Ann");
@@ -53,13 +53,13 @@ fn a_retried_action_is_applied_once_and_gets_the_same_reply() {
     let mut sim = Simulation::default();
     let presenter = sim.open(1);
     for _ in 0..2 {
-        sim.send(&presenter, ToHost::Do { id: 1, act: ask(7) });
+        sim.send(&presenter, ToHost::Do { id: 1, action: ask(7) });
         assert_eq!(received(&mut sim, &presenter, accepted), 1);
     }
     // The outcome survives a crash.
     sim.kill();
     let presenter = sim.open(1);
-    sim.send(&presenter, ToHost::Do { id: 1, act: ask(7) });
+    sim.send(&presenter, ToHost::Do { id: 1, action: ask(7) });
     assert_eq!(received(&mut sim, &presenter, accepted), 1);
     assert_eq!(sim.room().number, 1);
 }
@@ -70,16 +70,16 @@ fn asking_again_returns_the_votes_only_after_the_presenter_opts_in() {
     let (presenter, anna) = (sim.open(1), sim.enter(2, "Anna"));
     let vote = RoomAction::Vote { question: RoomQuestion::Exam(1), chosen: [1].into() };
     let present = |sim: &mut Simulation, first_id: u64, actions: &[RoomAction]| {
-        for (id, act) in (first_id..).zip(actions.iter().cloned()) {
-            sim.send(&presenter, ToHost::Do { id, act });
+        for (id, action) in (first_id..).zip(actions.iter().cloned()) {
+            sim.send(&presenter, ToHost::Do { id, action });
             sim.take_messages(&presenter);
         }
     };
     present(&mut sim, 1, &[ask(1)]);
-    sim.send(&anna, ToHost::Do { id: 1, act: vote.clone() });
+    sim.send(&anna, ToHost::Do { id: 1, action: vote.clone() });
     present(&mut sim, 2, &[ask(2), ask(1)]);
     assert!(sim.room().votes.is_empty());
-    sim.send(&anna, ToHost::Do { id: 2, act: vote });
+    sim.send(&anna, ToHost::Do { id: 2, action: vote });
     let keep_votes = RoomAction::post(r#"{"cue":"keep-votes"}"#.to_owned());
     present(&mut sim, 4, &[keep_votes, ask(2), ask(1)]);
     assert_eq!(sim.room().votes.len(), 1);
@@ -91,7 +91,7 @@ fn a_second_connection_with_the_same_token_replaces_the_first() {
     sim.open(1);
     let phone = sim.enter(2, "Anna");
     let laptop = sim.enter(2, "Anna");
-    assert_eq!(received(&mut sim, &phone, host_error), HostError::Elsewhere);
+    assert_eq!(received(&mut sim, &phone, host_error), HostError::Replaced);
     assert!(sim.is_closed(&phone) && !sim.is_closed(&laptop));
     assert_eq!(sim.room().participants.len(), 1);
 }
@@ -101,10 +101,10 @@ fn a_removed_participant_is_notified_and_cannot_rejoin() {
     let mut sim = Simulation::default();
     let presenter = sim.open(1);
     let anna = sim.enter(2, "Anna");
-    sim.send(&presenter, ToHost::Do { id: 1, act: RoomAction::Remove(ParticipantId(1)) });
-    assert_eq!(received(&mut sim, &anna, host_error), HostError::Refused(RoomRefusal::SentOut));
+    sim.send(&presenter, ToHost::Do { id: 1, action: RoomAction::Remove(ParticipantId(1)) });
+    assert_eq!(received(&mut sim, &anna, host_error), HostError::Rejected(RoomRejection::Removed));
     let again = sim.enter(2, "Anna");
-    assert_eq!(received(&mut sim, &again, host_error), HostError::Refused(RoomRefusal::SentOut));
+    assert_eq!(received(&mut sim, &again, host_error), HostError::Rejected(RoomRejection::Removed));
 }
 
 #[test]
@@ -113,7 +113,7 @@ fn only_the_presenter_receives_the_list_of_connected_pages() {
     let presenter = sim.open(1);
     let (anna, boris) = (sim.enter(2, ""), sim.enter(3, ""));
     let presence = |message: &FromHost| match message {
-        FromHost::Here(presence) => Some(presence.iter().flatten().count()),
+        FromHost::Presence(presence) => Some(presence.iter().flatten().count()),
         _ => None,
     };
     sim.wait(1_000);
@@ -130,13 +130,13 @@ fn a_slow_page_blocks_no_one_and_catches_up_in_one_message() {
     let presenter = sim.open(1);
     let slow = sim.enter(2, "slow");
     for id in 1..=40 {
-        sim.send(&presenter, ToHost::Do { id, act: ask(id) });
+        sim.send(&presenter, ToHost::Do { id, action: ask(id) });
         assert_eq!(received(&mut sim, &presenter, accepted), id + 1);
     }
     sim.take_messages(&slow);
     sim.wait(1_000);
     let entries_in = |message: &FromHost| match message {
-        FromHost::News(entries) => Some(entries.len()),
+        FromHost::Entries(entries) => Some(entries.len()),
         _ => None,
     };
     assert!(received(&mut sim, &slow, entries_in) > 10, "the missed entries arrive in one message");
@@ -149,7 +149,7 @@ fn pages_on_other_hosts_count_as_connected() {
     let presenter = sim.open(1);
     let remote_page = sim.enter(2, "Anna");
     let presence = |message: &FromHost| match message {
-        FromHost::Here(presence) => Some(presence.clone()),
+        FromHost::Presence(presence) => Some(presence.clone()),
         _ => None,
     };
     sim.wait(1_000);
@@ -163,7 +163,7 @@ fn pages_on_other_hosts_count_as_connected() {
     // Reconnecting to another host replaces the first connection.
     let again = sim.enter(2, "Anna");
     sim.wait(1_000);
-    assert_eq!(received(&mut sim, &remote_page, host_error), HostError::Elsewhere);
+    assert_eq!(received(&mut sim, &remote_page, host_error), HostError::Replaced);
     assert!(!sim.is_closed(&again));
 }
 
@@ -174,7 +174,7 @@ fn an_empty_room_expires_after_a_day() {
     let mut client = Client::presenter(simulation::token(1));
     sim.take_messages(&presenter).into_iter().for_each(|message| drop(client.handle(message)));
     assert_eq!(client.retention_hours(), 24, "the welcome includes the retention time");
-    sim.send(&presenter, ToHost::Do { id: 1, act: RoomAction::Lock(true) });
+    sim.send(&presenter, ToHost::Do { id: 1, action: RoomAction::Lock(true) });
     sim.wait(48 * 3_600_000);
     assert_eq!(sim.rooms(), 1, "a page is still connected");
     sim.disconnect(&presenter);
@@ -191,7 +191,7 @@ fn an_empty_room_expires_after_a_day() {
 fn an_action_queued_before_the_welcome_is_applied() {
     let mut sim = Simulation::default();
     let before = sim.open(1);
-    sim.send(&before, ToHost::Do { id: 1, act: RoomAction::Lock(true) });
+    sim.send(&before, ToHost::Do { id: 1, action: RoomAction::Lock(true) });
     // The page is reloaded.
     let mut client = Client::returning(simulation::token(1), &sim.code, None, true);
     client.submit(RoomAction::Lock(false));

@@ -2,7 +2,7 @@
 //! time is the *conductor*, which runs the simulation.
 
 use room::{
-    Client, FromHost, HostError, ParticipantId, Room, RoomAction, RoomEntry, RoomRefusal, ToHost,
+    Client, FromHost, HostError, ParticipantId, Room, RoomAction, RoomEntry, RoomRejection, ToHost,
 };
 
 use crate::ask;
@@ -27,11 +27,11 @@ fn presenter_pages_have_separate_action_ids_and_one_conductor() {
     assert!(sim.room().participants.is_empty(), "a presenter page is not a participant");
     // A page that is not the conductor can still manage the room.
     assert_eq!(submit(&mut sim, &tablet, 1, RoomAction::Lock(true)), Ok(3));
-    assert_eq!(submit(&mut sim, &tablet, 2, ask(1)), Err(RoomRefusal::NotConducting));
+    assert_eq!(submit(&mut sim, &tablet, 2, ask(1)), Err(RoomRejection::NotConducting));
     assert_eq!(submit(&mut sim, &laptop, 2, ask(1)), Ok(4));
 
     assert_eq!(submit(&mut sim, &tablet, 3, RoomAction::Conduct), Ok(5));
-    assert_eq!(submit(&mut sim, &laptop, 3, ask(2)), Err(RoomRefusal::NotConducting));
+    assert_eq!(submit(&mut sim, &laptop, 3, ask(2)), Err(RoomRejection::NotConducting));
     assert_eq!(submit(&mut sim, &tablet, 4, ask(3)), Ok(6));
     assert_eq!(sim.room().exam_number(), Some(3));
 }
@@ -39,7 +39,7 @@ fn presenter_pages_have_separate_action_ids_and_one_conductor() {
 #[test]
 fn an_invitation_works_once_and_can_be_revoked() {
     let (mut sim, laptop, tablet) = laptop_and_tablet(1);
-    let rejected = HostError::Refused(RoomRefusal::NotInvited);
+    let rejected = HostError::Rejected(RoomRejection::NotInvited);
     let uninvited = sim.enter_as_presenter(3, SECRET);
     assert_eq!(
         received(&mut sim, &uninvited, host_error),
@@ -66,7 +66,7 @@ fn an_invitation_survives_a_crash_and_works_on_another_host() {
         .expect("the invitation is accepted");
     (0..2).for_each(|_| sim.kill());
     sim.enter_as_presenter(2, SECRET);
-    assert_eq!(sim.room().leading.len(), 1);
+    assert_eq!(sim.room().presenters.len(), 1);
 }
 
 #[test]
@@ -75,12 +75,12 @@ fn the_invitation_secret_is_not_broadcast() {
     let laptop = sim.open(1);
     let guest = sim.enter(3, "Anna");
     sim.take_messages(&guest);
-    sim.send(&laptop, ToHost::Do { id: 1, act: RoomAction::Invite(Some(token(SECRET))) });
+    sim.send(&laptop, ToHost::Do { id: 1, action: RoomAction::Invite(Some(token(SECRET))) });
     let entries = received(&mut sim, &guest, |message| match message {
-        FromHost::News(entries) => Some(entries.clone()),
+        FromHost::Entries(entries) => Some(entries.clone()),
         _ => None,
     });
-    assert_eq!(entries[0].act, RoomAction::Invite(None));
+    assert_eq!(entries[0].action, RoomAction::Invite(None));
 }
 
 #[test]
@@ -91,7 +91,7 @@ fn a_participant_cannot_perform_presenter_actions() {
     for (id, action) in
         (1..).zip([RoomAction::Conduct, RoomAction::Invite(None), RoomAction::Stage(1)])
     {
-        assert_eq!(submit(&mut sim, &guest, id, action), Err(RoomRefusal::OnlyPresenter));
+        assert_eq!(submit(&mut sim, &guest, id, action), Err(RoomRejection::OnlyPresenter));
     }
 }
 
@@ -101,7 +101,10 @@ fn removing_the_conductor_makes_the_first_page_the_conductor() {
     submit(&mut sim, &tablet, 1, RoomAction::Conduct).expect("the action is accepted");
     submit(&mut sim, &laptop, 2, RoomAction::Remove(ParticipantId(1)))
         .expect("the action is accepted");
-    assert_eq!(received(&mut sim, &tablet, host_error), HostError::Refused(RoomRefusal::SentOut));
+    assert_eq!(
+        received(&mut sim, &tablet, host_error),
+        HostError::Rejected(RoomRejection::Removed)
+    );
     assert_eq!(submit(&mut sim, &laptop, 3, ask(1)), Ok(5));
 }
 
@@ -115,18 +118,22 @@ fn another_page_takes_over_from_an_absent_conductor() {
         last_id: 0,
         number: 2,
         address: String::new(),
-        kept_hours: 24,
+        retention_hours: 24,
     });
     let leading = [ParticipantId(1)].into();
-    tablet.handle(FromHost::Short(Box::new(Room { number: 2, leading, ..Room::default() })));
-    tablet.handle(FromHost::Here(vec![None, you]));
+    tablet.handle(FromHost::Snapshot(Box::new(Room {
+        number: 2,
+        presenters: leading,
+        ..Room::default()
+    })));
+    tablet.handle(FromHost::Presence(vec![None, you]));
     assert!(!tablet.is_conductor() && !tablet.is_conductor_gone(0));
-    tablet.handle(FromHost::Here(vec![you]));
+    tablet.handle(FromHost::Presence(vec![you]));
     assert!(!tablet.is_conductor_gone(1_000) && !tablet.is_conductor_gone(10_999));
     // The conductor was only reloading.
-    tablet.handle(FromHost::Here(vec![None, you]));
+    tablet.handle(FromHost::Presence(vec![None, you]));
     assert!(!tablet.is_conductor_gone(11_000));
-    tablet.handle(FromHost::Here(vec![you]));
+    tablet.handle(FromHost::Presence(vec![you]));
     assert!(!tablet.is_conductor_gone(12_000) && tablet.is_conductor_gone(22_000));
 }
 
@@ -139,17 +146,17 @@ fn a_newcomer_counts_as_connected_before_the_next_report() {
         last_id: 0,
         number: 1,
         address: String::new(),
-        kept_hours: 24,
+        retention_hours: 24,
     });
     let join = |id: u8| RoomEntry {
         number: id.into(),
         at_ms: 0,
         by: Some(ParticipantId(id.into())),
-        act: RoomAction::Come { name: String::new() },
+        action: RoomAction::Join { name: String::new() },
     };
     // The first participant joined before this page did, and may have left long ago.
-    tablet.handle(FromHost::News(vec![join(1), join(2)]));
+    tablet.handle(FromHost::Entries(vec![join(1), join(2)]));
     assert_eq!(tablet.connected(), [ParticipantId(2)]);
-    tablet.handle(FromHost::Here(vec![None]));
+    tablet.handle(FromHost::Presence(vec![None]));
     assert_eq!(tablet.connected(), []);
 }

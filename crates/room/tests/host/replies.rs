@@ -1,6 +1,6 @@
 //! Helpers that inspect the host's replies.
 
-use room::{FromHost, HostError, RoomAction, RoomRefusal, ToHost};
+use room::{FromHost, HostError, RoomAction, RoomRejection, ToHost};
 
 use crate::simulation::{Connection, Simulation};
 
@@ -15,7 +15,7 @@ pub fn received<T>(
 }
 
 pub fn host_error(message: &FromHost) -> Option<HostError> {
-    if let FromHost::Trouble(error) = message { Some(*error) } else { None }
+    if let FromHost::Error(error) = message { Some(*error) } else { None }
 }
 
 pub fn accepted(message: &FromHost) -> Option<u64> {
@@ -28,12 +28,12 @@ pub fn submit(
     page: &Connection,
     id: u64,
     action: RoomAction,
-) -> Result<u64, RoomRefusal> {
+) -> Result<u64, RoomRejection> {
     sim.take_messages(page);
-    sim.send(page, ToHost::Do { id, act: action });
+    sim.send(page, ToHost::Do { id, action });
     received(sim, page, |message| match message {
         FromHost::Accepted { number, .. } => Some(Ok(*number)),
-        FromHost::Refused { why: reason, .. } => Some(Err(*reason)),
+        FromHost::Rejected { reason, .. } => Some(Err(*reason)),
         _ => None,
     })
 }

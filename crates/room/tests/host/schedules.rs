@@ -4,7 +4,7 @@
 use std::collections::{BTreeMap, VecDeque};
 
 use proptest::prelude::*;
-use room::{Client, FromHost, PageId, Reception, RoomAction, RoomRefusal, ToHost};
+use room::{Client, FromHost, PageId, Reception, RoomAction, RoomRejection, ToHost};
 use test_support::cases::cases;
 
 use crate::replies::submit;
@@ -89,8 +89,8 @@ impl Page {
             self.acknowledged.push((number, action));
         }
         match self.client.handle(message) {
-            Reception::News => {}
-            Reception::Refused(action, RoomRefusal::NotConducting) => {
+            Reception::Updated => {}
+            Reception::Rejected(action, RoomRejection::NotConducting) => {
                 assert_eq!(self.pending.pop_front().as_ref(), Some(&action));
                 self.rejected.push(action);
             }
@@ -193,10 +193,10 @@ impl World {
         else {
             return false;
         };
-        if let FromHost::News(entries) = &message {
+        if let FromHost::Entries(entries) = &message {
             for entry in entries {
-                let before = self.log.insert(entry.number, entry.act.clone());
-                assert!(before.is_none_or(|before| before == entry.act), "the log has changed");
+                let before = self.log.insert(entry.number, entry.action.clone());
+                assert!(before.is_none_or(|before| before == entry.action), "the log has changed");
             }
         }
         self.pages[index].receive(message);
@@ -251,7 +251,7 @@ impl World {
         }
         // Every page joined exactly once, every action was applied or rejected, and the only other
         // entry is the invitation.
-        assert_eq!((room.participants.len(), room.leading.len()), (PAGES - PRESENTERS, 1));
+        assert_eq!((room.participants.len(), room.presenters.len()), (PAGES - PRESENTERS, 1));
         let rejected: usize = self.pages.iter().map(|page| page.rejected.len()).sum();
         assert_eq!(room.number + rejected as u64, self.submitted + PAGES as u64);
     }

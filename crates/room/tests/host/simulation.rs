@@ -81,7 +81,7 @@ impl RunningHost {
             let read = match record {
                 StoreOp::Room { code, text } => self.host.restore(now_ms, code, text, []),
                 StoreOp::Entry { code, text, .. } => self.host.apply_remote_entry(code, text),
-                StoreOp::Gone { code } => {
+                StoreOp::Delete { code } => {
                     self.host.end(code);
                     Ok(())
                 }
@@ -117,7 +117,7 @@ impl Default for Simulation {
 }
 
 fn host_config() -> HostConfig {
-    HostConfig { address: String::new(), kept_hours: 24 }
+    HostConfig { address: String::new(), retention_hours: 24 }
 }
 
 pub fn token(number: u128) -> RoomToken {
@@ -229,7 +229,7 @@ impl Simulation {
         let from = self.address;
         // Vary the room code.
         let random = self.pages * 7_919;
-        let message = PageMessage { now_ms: self.now_ms, page, from, message, chance: random };
+        let message = PageMessage { now_ms: self.now_ms, page, from, message, entropy: random };
         let host = self.host_of(page);
         self.hosts[host].handle(HostEvent::Received(Box::new(message)));
     }
@@ -264,7 +264,7 @@ impl Simulation {
                 let (_, entries) = self.disk.get_mut(&code).expect("the room is on disk");
                 assert!(entries.insert(number, text).is_none(), "entry {number} was written twice");
             }
-            StoreOp::Gone { code } => drop(self.disk.remove(&code)),
+            StoreOp::Delete { code } => drop(self.disk.remove(&code)),
         }
     }
 
@@ -310,8 +310,8 @@ impl Simulation {
         let text = self.queues.0.get_mut(&page)?.0.pop_front()?;
         let message = serde_json::from_str(&text).expect("the host's message parses");
         let last = match &message {
-            FromHost::News(entries) => entries.last().map(|entry| entry.number),
-            FromHost::Short(room) => Some(room.number),
+            FromHost::Entries(entries) => entries.last().map(|entry| entry.number),
+            FromHost::Snapshot(room) => Some(room.number),
             _ => None,
         };
         self.seen.extend(last.map(|last| (page, last)));

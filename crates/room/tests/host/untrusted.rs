@@ -19,25 +19,26 @@ fn question() -> RoomQuestion {
 /// Returns a sample of the actions that a page can submit.
 fn actions() -> Vec<RoomAction> {
     let anna = ParticipantId(1);
-    let edit = RunEdit { beginning: Some("b".into()), keep: 0, acts: vec!["a".into()], moments: 1 };
-    let shown = GroupView { edit: Some(edit), waits: "S1 step".into(), ..Default::default() };
+    let edit = RunEdit { header: Some("b".into()), keep: 0, commands: vec!["a".into()], steps: 1 };
+    let shown =
+        GroupView { edit: Some(edit), pending_question: "S1 step".into(), ..Default::default() };
     vec![
         RoomAction::Rename { name: "Ann".into() },
         RoomAction::Leave,
-        RoomAction::Answer { place: 0, answers: "yes".into() },
-        RoomAction::Hand { note: 3 },
+        RoomAction::Answer { position: 0, answers: "yes".into() },
+        RoomAction::Deliver { message: 3 },
         RoomAction::Vote { question: question(), chosen: [1].into() },
         RoomAction::Vote { question: RoomQuestion::Exam(4), chosen: [0, 2].into() },
         RoomAction::Show(shown),
         RoomAction::Lock(false),
         RoomAction::Remove(anna),
-        RoomAction::Seat(vec![(anna, Some(RoomSeat { table: 0, server: 1 }))]),
+        RoomAction::Seat(vec![(anna, Some(RoomSeat { group: 0, server: 1 }))]),
         RoomAction::Answering(Answering { limit_s: 30, ..Answering::default() }),
         RoomAction::Score(vec![(anna, true)]),
-        RoomAction::Ask(Poll { question: question(), choices: 3, several: false }),
-        RoomAction::Ask(Poll { question: RoomQuestion::Exam(4), choices: 5, several: true }),
-        RoomAction::Reveal { right: Some([1].into()) },
-        RoomAction::PutAway,
+        RoomAction::StartPoll(Poll { question: question(), choices: 3, several: false }),
+        RoomAction::StartPoll(Poll { question: RoomQuestion::Exam(4), choices: 5, several: true }),
+        RoomAction::Reveal { correct: Some([1].into()) },
+        RoomAction::DismissPoll,
         RoomAction::End,
     ]
 }
@@ -70,7 +71,7 @@ fn corrupted() -> impl Strategy<Value = String> {
         ToHost::Open { version, token },
         ToHost::Enter { version, room, token, name, seen: 0, invitation: None },
     ];
-    let actions = actions().into_iter().map(|action| ToHost::Do { id: 1, act: action });
+    let actions = actions().into_iter().map(|action| ToHost::Do { id: 1, action });
     let messages: Vec<ToHost> = greetings.into_iter().chain(actions).collect();
     (prop::sample::select(messages), corruptions(1..4))
         .prop_map(|(message, corruptions)| corrupt(&message, &corruptions))
@@ -104,7 +105,7 @@ proptest! {
             Ok(ToHost::Do { .. }) => HostError::Unreadable,
             Ok(_) => return Ok(()),
         };
-        prop_assert_eq!(replies, [FromHost::Trouble(error)]);
+        prop_assert_eq!(replies, [FromHost::Error(error)]);
         prop_assert!(sim.is_closed(&sender));
         prop_assert_eq!((sim.room(), sim.rooms()), before);
     }
@@ -121,7 +122,7 @@ proptest! {
         let observer = sim.enter(3, "Boris");
         let mut client = Client::newcomer(token(3), &sim.code, "Boris");
         for (id, (is_presenter, action, corruptions)) in (1..).zip(inputs) {
-            let text = corrupt(&ToHost::Do { id, act: action }, &corruptions);
+            let text = corrupt(&ToHost::Do { id, action }, &corruptions);
             let before = sim.room();
             let replies = send_text(&mut sim, if is_presenter { &presenter } else { &anna }, &text);
             let is_accepted = |it: &FromHost| matches!(it, FromHost::Accepted { .. });

@@ -3,7 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use proptest::prelude::*;
-use room::{ParticipantId, Poll, Room, RoomAction, RoomEntry, RoomQuestion, RoomRefusal};
+use room::{ParticipantId, Poll, Room, RoomAction, RoomEntry, RoomQuestion, RoomRejection};
 use test_support::cases::cases;
 
 const CHOICES: u8 = 4;
@@ -19,10 +19,10 @@ fn vote(chosen: &[u8]) -> RoomAction {
 }
 
 /// Checks an action and applies it if it is allowed.
-fn submit(room: &mut Room, by: Option<u32>, action: RoomAction) -> Result<(), RoomRefusal> {
+fn submit(room: &mut Room, by: Option<u32>, action: RoomAction) -> Result<(), RoomRejection> {
     let by = by.map(ParticipantId);
     room.check(by, &action)?;
-    room.apply(&RoomEntry { number: room.number + 1, at_ms: 0, by, act: action });
+    room.apply(&RoomEntry { number: room.number + 1, at_ms: 0, by, action });
     Ok(())
 }
 
@@ -30,10 +30,11 @@ fn submit(room: &mut Room, by: Option<u32>, action: RoomAction) -> Result<(), Ro
 fn room_with_poll(participants: u32, multi_select: bool) -> Room {
     let mut room = Room::default();
     for id in 1..=participants {
-        submit(&mut room, Some(id), RoomAction::Come { name: String::new() })
+        submit(&mut room, Some(id), RoomAction::Join { name: String::new() })
             .expect("joining is accepted");
     }
-    submit(&mut room, None, RoomAction::Ask(poll(multi_select))).expect("the poll is accepted");
+    submit(&mut room, None, RoomAction::StartPoll(poll(multi_select)))
+        .expect("the poll is accepted");
     room
 }
 
@@ -41,17 +42,17 @@ fn room_with_poll(participants: u32, multi_select: bool) -> Room {
 fn a_vote_has_one_choice_unless_the_poll_allows_several() {
     let mut room = room_with_poll(1, false);
     for wrong in [&[][..], &[0, 1], &[CHOICES]] {
-        assert_eq!(submit(&mut room, Some(1), vote(wrong)), Err(RoomRefusal::NoSuchChoice));
+        assert_eq!(submit(&mut room, Some(1), vote(wrong)), Err(RoomRejection::NoSuchChoice));
     }
     assert_eq!(submit(&mut room, Some(1), vote(&[3])), Ok(()));
     let mut room = room_with_poll(1, true);
-    assert_eq!(submit(&mut room, Some(1), vote(&[0, CHOICES])), Err(RoomRefusal::NoSuchChoice));
+    assert_eq!(submit(&mut room, Some(1), vote(&[0, CHOICES])), Err(RoomRejection::NoSuchChoice));
     assert_eq!(submit(&mut room, Some(1), vote(&[])), Ok(()), "an empty selection is valid");
     assert_eq!(submit(&mut room, Some(1), vote(&[0, 3])), Ok(()));
-    let right = Some([0, CHOICES].into());
+    let correct = Some([0, CHOICES].into());
     assert_eq!(
-        submit(&mut room, None, RoomAction::Reveal { right }),
-        Err(RoomRefusal::NoSuchChoice)
+        submit(&mut room, None, RoomAction::Reveal { correct }),
+        Err(RoomRejection::NoSuchChoice)
     );
 }
 
@@ -59,8 +60,8 @@ fn a_vote_has_one_choice_unless_the_poll_allows_several() {
 fn a_vote_on_the_previous_question_is_rejected() {
     let mut room = room_with_poll(1, false);
     let next = Poll { question: RoomQuestion::Exam(18), ..poll(false) };
-    submit(&mut room, None, RoomAction::Ask(next)).expect("the poll is accepted");
-    assert_eq!(submit(&mut room, Some(1), vote(&[0])), Err(RoomRefusal::TooLate));
+    submit(&mut room, None, RoomAction::StartPoll(next)).expect("the poll is accepted");
+    assert_eq!(submit(&mut room, Some(1), vote(&[0])), Err(RoomRejection::TooLate));
 }
 
 /// A voter and their choices. If the voter is `None`, the presenter reveals these choices as the
@@ -88,11 +89,11 @@ proptest! {
             let (question, shown) = (QUESTION, Some(choices.clone()));
             let outcome = submit(&mut room, by, match by {
                 Some(_) => RoomAction::Vote { question, chosen: choices.clone() },
-                None => RoomAction::Reveal { right: shown },
+                None => RoomAction::Reveal { correct: shown },
             });
             let expected = match (&correct, is_valid) {
-                (Some(_), _) => Err(RoomRefusal::Revealed),
-                (None, false) => Err(RoomRefusal::NoSuchChoice),
+                (Some(_), _) => Err(RoomRejection::Revealed),
+                (None, false) => Err(RoomRejection::NoSuchChoice),
                 (None, true) => Ok(()),
             };
             prop_assert_eq!(outcome, expected);
@@ -106,7 +107,7 @@ proptest! {
             let is_correct =
                 chosen.get(&id.0).zip(correct.as_ref()).map(|(chosen, correct)| chosen == correct);
             let score = (is_correct.map_or(0, u32::from), is_correct.map_or(0, |_| 1));
-            prop_assert_eq!((participant.right, participant.answered), score);
+            prop_assert_eq!((participant.correct, participant.answered), score);
         }
         let count = correct.map(|correct| chosen.values().filter(|it| **it == correct).count());
         prop_assert_eq!(room.correct_votes(), count);

@@ -3,7 +3,7 @@
 
 use room::{Client, FromHost, HEARTBEAT, HostError, RoomAction, RoomToken, ToHost, Watchdog};
 
-const ACTION: ToHost = ToHost::Do { id: 1, act: RoomAction::Leave };
+const ACTION: ToHost = ToHost::Do { id: 1, action: RoomAction::Leave };
 
 fn receive(watchdog: &mut Watchdog, message: &FromHost) -> bool {
     watchdog.received(0, &serde_json::to_string(message).expect("the message serializes"))
@@ -12,7 +12,7 @@ fn receive(watchdog: &mut Watchdog, message: &FromHost) -> bool {
 fn welcome(watchdog: &mut Watchdog) {
     let (room, address) = ("222222".to_owned(), String::new());
     let welcome =
-        FromHost::Welcome { room, you: None, last_id: 0, number: 0, address, kept_hours: 24 };
+        FromHost::Welcome { room, you: None, last_id: 0, number: 0, address, retention_hours: 24 };
     assert!(receive(watchdog, &welcome));
 }
 
@@ -87,7 +87,7 @@ fn a_slow_snapshot_gets_more_time_on_each_attempt() {
         assert_eq!(expiry_in_silence(&mut watchdog), Some(expected));
     }
     connect(&mut watchdog);
-    assert!(receive(&mut watchdog, &FromHost::Short(Box::default())));
+    assert!(receive(&mut watchdog, &FromHost::Snapshot(Box::default())));
     assert_eq!(expiry_in_silence(&mut watchdog), Some(8));
 }
 
@@ -106,9 +106,9 @@ fn a_rate_limit_is_retried_when_joining_and_reported_when_opening() {
     {
         let mut watchdog = Watchdog::default();
         watchdog.sent(&client.greeting());
-        let limited = FromHost::Trouble(HostError::TooManyTries);
+        let limited = FromHost::Error(HostError::TooManyTries);
         assert_eq!(receive(&mut watchdog, &limited), is_reported);
-        assert!(receive(&mut watchdog, &FromHost::Trouble(HostError::NoRoom)));
+        assert!(receive(&mut watchdog, &FromHost::Error(HostError::NoSuchRoom)));
     }
 }
 

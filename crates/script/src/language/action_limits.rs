@@ -61,8 +61,7 @@ pub(crate) const ONLY: &str = "only";
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct ActionLimits {
     /// Whether actions that are not listed are forbidden.
-    #[doc(alias = "is_exclusive")]
-    pub is_only: bool,
+    pub is_exclusive: bool,
     /// The listed kinds of action, each with its maximum count if it has one.
     pub named: Vec<(ActionKind, Option<u64>)>,
 }
@@ -71,7 +70,7 @@ impl ActionLimits {
     /// Returns the limit for this kind, or `None` if it is unlimited.
     fn limit(&self, kind: ActionKind) -> Option<u64> {
         let named = self.named.iter().find(|(it, _)| *it == kind);
-        named.map_or(self.is_only.then_some(0), |(_, limit)| *limit)
+        named.map_or(self.is_exclusive.then_some(0), |(_, limit)| *limit)
     }
 
     /// Returns the first kind of action whose limit is exceeded.
@@ -85,9 +84,9 @@ impl ActionLimits {
 
 impl fmt::Display for ActionLimits {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.write_str(if self.is_only { ONLY } else { "" })?;
+        f.write_str(if self.is_exclusive { ONLY } else { "" })?;
         for (nth, (kind, limit)) in self.named.iter().enumerate() {
-            f.write_str(if nth > 0 || self.is_only { " " } else { "" })?;
+            f.write_str(if nth > 0 || self.is_exclusive { " " } else { "" })?;
             f.write_str(KINDS[*kind as usize].0)?;
             limit.map_or(Ok(()), |limit| write!(f, " {limit}"))?;
         }

@@ -3,7 +3,7 @@
 
 use std::rc::Rc;
 
-use cluster::{Cluster, Envelope, Node, NodeState, Property, Refusal, Safety};
+use cluster::{Cluster, Envelope, Node, NodeState, Property, Rejection, Safety};
 use raft::{
     BreakableRule, Configuration, Entry, Log, Micros, Payload, Persistent, Progress, RoleKind,
     Server, ServerId, ServerSet, Term, Value,
@@ -70,11 +70,9 @@ pub enum Fact {
     /// The term has ended without a leader.
     Leaderless(Number),
     /// The number of in-flight messages that match the filter. Scripts call a message a `note`.
-    #[doc(alias = "MessageCount")]
-    Notes(MessageFilter, Number),
+    MessageCount(MessageFilter, Number),
     /// At least one in-flight message matches the filter and has all these fields.
-    #[doc(alias = "Message")]
-    Note(MessageFilter, Vec<Field>),
+    Message(MessageFilter, Vec<Field>),
     /// The virtual time.
     Time(Number),
     /// The time left on the server's election timer.
@@ -179,8 +177,10 @@ impl Condition {
             }
             Fact::Committed(_) => cluster.safety().map_or(0, |safety| safety.committed_len()),
             Fact::Leaderless(_) => cluster.safety().map_or(0, |safety| safety.elections()),
-            Fact::Notes(..) => cluster.network().envelopes().len(),
-            Fact::Note(_, fields) => cluster.network().envelopes().len() * message_weight(fields),
+            Fact::MessageCount(..) => cluster.network().envelopes().len(),
+            Fact::Message(_, fields) => {
+                cluster.network().envelopes().len() * message_weight(fields)
+            }
             _ => 1,
         }
     }
@@ -209,7 +209,7 @@ impl Condition {
             Fact::Match(leader, other, _) | Fact::Next(leader, other, _) => {
                 ServerSet::from_iter([*leader, *other])
             }
-            Fact::Notes(filter, _) | Fact::Note(filter, _) => filter.servers(),
+            Fact::MessageCount(filter, _) | Fact::Message(filter, _) => filter.servers(),
             Fact::Leaders(_)
             | Fact::Agreed
             | Fact::Committed(_)
@@ -260,8 +260,10 @@ impl Fact {
             Self::Next(leader, other, number) => progress(cluster, *leader, *other)
                 .is_some_and(|progress| number.holds(progress.next_index)),
             Self::Leaderless(number) => some_term_is_leaderless(cluster, *number),
-            Self::Notes(filter, number) => number.holds(envelopes(cluster, *filter).count() as u64),
-            Self::Note(filter, fields) => envelopes(cluster, *filter)
+            Self::MessageCount(filter, number) => {
+                number.holds(envelopes(cluster, *filter).count() as u64)
+            }
+            Self::Message(filter, fields) => envelopes(cluster, *filter)
                 .any(|envelope| Field::all_match(fields, &envelope.message)),
             Self::Time(number) => number.holds(cluster.now()),
             Self::Timer(server, number) => {
@@ -346,12 +348,12 @@ impl Fact {
                 describe_progress(cluster, *leader, *other)
             }
             Self::Leaderless(number) => describe_term(cluster, *number),
-            Self::Notes(filter, _) => match envelopes(cluster, *filter).count() {
+            Self::MessageCount(filter, _) => match envelopes(cluster, *filter).count() {
                 0 => Sentence::of(key!("actual-no-messages")),
                 1 => Sentence::of(key!("actual-one-message")),
                 count => Sentence::with(key!("actual-messages"), [("count", count.into())]),
             },
-            Self::Note(filter, _) => describe_messages(cluster, *filter),
+            Self::Message(filter, _) => describe_messages(cluster, *filter),
             Self::Time(_) => {
                 let now = Span(cluster.now()).to_string();
                 Sentence::with(key!("actual-time"), [("time", now.into())])
@@ -635,13 +637,13 @@ fn describe_volatile(
     describe: impl Fn(&Server) -> Sentence,
 ) -> Sentence {
     match cluster.node(id) {
-        Some(node) => node.server().map_or_else(|| Refusal::IsCrashed(id).into(), describe),
+        Some(node) => node.server().map_or_else(|| Rejection::IsCrashed(id).into(), describe),
         None => no_such_server(id),
     }
 }
 
 pub(crate) fn no_such_server(id: ServerId) -> Sentence {
-    Refusal::NoSuchServer(id).into()
+    Rejection::NoSuchServer(id).into()
 }
 
 fn entries_text(log: &Log) -> SentencePart {

@@ -37,17 +37,14 @@ pub enum Instruction {
     },
     /// Starts a server from this persistent state, without checking that Raft could produce such a
     /// state. Scripts write this as `boot!`.
-    #[doc(alias = "BootUnchecked")]
-    BootAnyway(ServerId, Persistent),
+    BootUnchecked(ServerId, Persistent),
     /// Delivers, drops or duplicates messages.
-    #[doc(alias = "Messages")]
-    Notes(MessageOp, Selector),
+    Messages(MessageOp, Selector),
     /// Delivers messages, oldest first, until no deliverable message is left.
     Settle,
     /// Injects random faults at this rate, in percent, while the clock runs. `None` stops the
     /// injection and repairs the faults.
-    #[doc(alias = "InjectFaults")]
-    Trouble(Option<u8>),
+    InjectFaults(Option<u8>),
     /// Forces a split vote and runs the clock until the term of that election has ended.
     ///
     /// The line `split-vote begin` (`Command::SplitVote`) only sets up the split vote. You get that
@@ -103,8 +100,8 @@ impl Instruction {
             Self::Cluster(_)
             | Self::Seed(_)
             | Self::Set(_)
-            | Self::BootAnyway(..)
-            | Self::Trouble(Some(_)) => true,
+            | Self::BootUnchecked(..)
+            | Self::InjectFaults(Some(_)) => true,
             Self::Apply { commands } => commands.iter().all(|command| {
                 matches!(command, Command::Flow | Command::Hold | Command::Boot(..))
             }),
@@ -117,7 +114,7 @@ impl Instruction {
     #[must_use]
     pub fn starts_simulation(&self) -> bool {
         let is_setup = |command: &Command| {
-            let is_rule = matches!(command, Command::Break(_) | Command::Mend(_));
+            let is_rule = matches!(command, Command::Break(_) | Command::Restore(_));
             is_rule || matches!(command, Command::Flow | Command::Hold | Command::Boot(..))
         };
         match self {

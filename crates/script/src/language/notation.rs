@@ -150,8 +150,7 @@ pub enum Field {
     /// The follower accepted the entries.
     Accepted,
     /// The vote is denied or the entries are rejected.
-    #[doc(alias = "Rejected")]
-    Refused,
+    Rejected,
     /// The index up to which the logs are known to match.
     Match(Number),
     /// The index at which the consistency check failed.
@@ -191,7 +190,7 @@ impl Field {
             Self::Commit(_) => "commit",
             Self::Granted => "granted",
             Self::Accepted => "accepted",
-            Self::Refused => "refused",
+            Self::Rejected => "refused",
             Self::Match(_) => "match",
             Self::At(_) => "at",
             Self::Conflict(_) => "conflict",
@@ -240,7 +239,7 @@ impl Field {
             Message::PreVote(PreVote { term: t, last }) => vec![term(t), Self::Last(last)],
             Message::RequestVoteReply(RequestVoteReply { term: t, granted })
             | Message::PreVoteReply(PreVoteReply { term: t, granted }) => {
-                vec![term(t), if granted { Self::Granted } else { Self::Refused }]
+                vec![term(t), if granted { Self::Granted } else { Self::Rejected }]
             }
             Message::InstallSnapshot(InstallSnapshot {
                 term: t,
@@ -300,7 +299,7 @@ impl Field {
             BackUpHint::End(last) => Self::End(Number::exactly(last)),
         });
         let at = (match_index > 0).then_some(Self::At(index));
-        [term, Self::Refused].into_iter().chain(at).chain(hint).collect()
+        [term, Self::Rejected].into_iter().chain(at).chain(hint).collect()
     }
 
     /// Returns whether the message matches all the `expected` fields. A numeric field matches if
@@ -366,7 +365,7 @@ impl fmt::Display for Field {
             | Self::Follower
             | Self::Granted
             | Self::Accepted
-            | Self::Refused
+            | Self::Rejected
             | Self::Done => Ok(()),
         }
     }

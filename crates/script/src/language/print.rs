@@ -107,11 +107,11 @@ impl fmt::Display for Fact {
             Self::Match(leader, other, number) => write!(f, "{leader} match {other} {number}"),
             Self::Next(leader, other, number) => write!(f, "{leader} next {other} {number}"),
             Self::Leaderless(number) => write!(f, "leaderless {number}"),
-            Self::Notes(filter, number) if *filter == MessageFilter::default() => {
+            Self::MessageCount(filter, number) if *filter == MessageFilter::default() => {
                 write!(f, "notes {number}")
             }
-            Self::Notes(filter, number) => write!(f, "notes {filter} {number}"),
-            Self::Note(filter, fields) => write!(f, "note {filter}{}", SpacedItems(fields)),
+            Self::MessageCount(filter, number) => write!(f, "notes {filter} {number}"),
+            Self::Message(filter, fields) => write!(f, "note {filter}{}", SpacedItems(fields)),
             Self::Time(number) => write!(f, "time {}", TimeNumber(*number)),
             Self::Timer(server, number) => write!(f, "{server} timer {}", TimeNumber(*number)),
             Self::Safe => write!(f, "safe"),

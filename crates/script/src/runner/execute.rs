@@ -9,7 +9,7 @@ use std::rc::Rc;
 
 use cluster::{
     self, ClientEvent, Cluster, Envelope, EnvelopeId, Event, EventKind, MAX_TIME_US, Mode,
-    NetworkEvent, Node, ReadEvent, Refusal, Settings, SettingsError, next_fault_at,
+    NetworkEvent, Node, ReadEvent, Rejection, Settings, SettingsError, next_fault_at,
 };
 use raft::{
     AppendEntries, InstallSnapshot, LearnerChange, Message, Micros, Persistent, ServerId, ServerSet,
@@ -182,19 +182,19 @@ impl Runner {
             Instruction::Step(count) => self.step(*count, events),
             Instruction::Until(condition) => self.until(condition, events),
             Instruction::Apply { commands } => self.apply_all(commands, events),
-            Instruction::BootAnyway(server, persistent) => {
+            Instruction::BootUnchecked(server, persistent) => {
                 self.skips_reachability_check = true;
                 self.apply_all(&[cluster::Command::Boot(*server, persistent.clone())], events)
             }
-            Instruction::Notes(MessageOp::Deliver, selector) => self.deliver(selector, events),
-            Instruction::Notes(action, selector) => {
+            Instruction::Messages(MessageOp::Deliver, selector) => self.deliver(selector, events),
+            Instruction::Messages(action, selector) => {
                 let envelopes = self.select(selector)?;
                 envelopes
                     .into_iter()
                     .try_for_each(|envelope| self.apply(&action.to(envelope), events))
             }
             Instruction::Settle => self.settle(events),
-            Instruction::Trouble(percent) => self.set_fault_rate(*percent, events),
+            Instruction::InjectFaults(percent) => self.set_fault_rate(*percent, events),
             Instruction::SplitVote => self.split_vote(events),
             Instruction::Add(servers) => {
                 let target = self.current_members().union(*servers);
@@ -234,7 +234,7 @@ impl Runner {
         &mut self,
         command: &cluster::Command,
         events: &mut EventSink<'_>,
-    ) -> Result<(), Refusal> {
+    ) -> Result<(), Rejection> {
         self.cluster.apply(command, events.events)?;
         if let Some(record) = &mut self.record {
             record.push(AppliedChange::Command(command.clone()));
@@ -286,7 +286,7 @@ impl Runner {
 
     fn ensure_not_stopped(&self) -> Result<(), Sentence> {
         match self.cluster.violation() {
-            Some(violation) => Err(Refusal::Stopped(violation.property()).into()),
+            Some(violation) => Err(Rejection::Stopped(violation.property()).into()),
             None => Ok(()),
         }
     }
@@ -361,7 +361,7 @@ impl Runner {
     ) -> Result<(), EarlyExit> {
         for command in commands {
             match command {
-                cluster::Command::Break(_) | cluster::Command::Mend(_) => {
+                cluster::Command::Break(_) | cluster::Command::Restore(_) => {
                     self.toggle_rule(command, events)?;
                 }
                 cluster::Command::Boot(server, persistent) => {
@@ -429,7 +429,7 @@ impl Runner {
     ) -> Result<(), EarlyExit> {
         let end = self.cluster.now() + time;
         if end > MAX_TIME_US {
-            return Err(Refusal::TimeTooLong.into());
+            return Err(Rejection::TimeTooLong.into());
         }
         let mode = mode_command(self.cluster.mode());
         self.apply(&cluster::Command::Flow, events)?;

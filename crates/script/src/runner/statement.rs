@@ -57,12 +57,12 @@ impl Statement {
     pub(crate) fn error(&self, mut sentence: Sentence) -> Error {
         if let Sentence::Text(_, parts) = &mut sentence {
             for part in parts {
-                if let ("condition", SentencePart::Plain(Arg::Words(condition))) = part {
+                if let ("condition", SentencePart::Plain(Arg::Text(condition))) = part {
                     *condition = self.spelling.apply(condition);
                 }
             }
         }
-        Error { line: self.number, sentence }
+        Error { line: self.number, message: sentence }
     }
 
     pub(crate) fn check_runnable(&self) -> Result<(), Sentence> {
@@ -76,7 +76,7 @@ impl Statement {
     /// Fails if that state is unreachable. The error names the Raft invariant that it violates.
     pub fn check_reachable(&self, runner: &Runner) -> Result<(), Error> {
         let result = self.check_runnable().and_then(|()| runner.check_reachable());
-        result.map_err(|sentence| Error { line: self.number, sentence })
+        result.map_err(|sentence| Error { line: self.number, message: sentence })
     }
 }
 
@@ -86,14 +86,13 @@ pub struct Error {
     /// The line number, starting at 1.
     pub line: usize,
     /// The error message.
-    #[doc(alias = "message")]
-    pub sentence: Sentence,
+    pub message: Sentence,
 }
 
 #[cfg(feature = "english")]
 impl fmt::Display for Error {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        write!(f, "{}: {}", self.line, self.sentence)
+        write!(f, "{}: {}", self.line, self.message)
     }
 }
 
@@ -108,7 +107,7 @@ mod tests {
     fn a_statement_for_display_fails_instead_of_passing() {
         let run = |line: Statement| Runner::default().run_line(&line, &mut Vec::new());
         assert_eq!(run(Statement::new(3, Instruction::Step(1))), Ok(()));
-        let error = Error { line: 3, sentence: Sentence::of(key!("error-display-only")) };
+        let error = Error { line: 3, message: Sentence::of(key!("error-display-only")) };
         assert_eq!(run(Statement::for_display(3, Instruction::Step(1))), Err(error));
     }
 }

@@ -292,7 +292,7 @@ const FIELDS: [(&str, FieldParser); 20] = [
     ("follower", |_| Ok(Field::Follower)),
     ("granted", |_| Ok(Field::Granted)),
     ("accepted", |_| Ok(Field::Accepted)),
-    ("refused", |_| Ok(Field::Refused)),
+    ("refused", |_| Ok(Field::Rejected)),
 ];
 
 fn field(cursor: &mut Cursor<'_>, kind: MessageKind) -> Result<Field, Sentence> {
@@ -384,7 +384,7 @@ impl MessageFields {
                 Field::Granted | Field::Accepted => {
                     set_once(&mut message.answer, true, conflicting_results)?
                 }
-                Field::Refused => set_once(&mut message.answer, false, conflicting_results)?,
+                Field::Rejected => set_once(&mut message.answer, false, conflicting_results)?,
             }
         }
         message.term = term.ok_or_else(|| Sentence::of(key!("error-message-without-term")))?;
@@ -573,7 +573,7 @@ fn terms(cursor: &mut Cursor<'_>) -> Result<Vec<Term>, Sentence> {
 fn message_count(cursor: &mut Cursor<'_>) -> Result<Fact, Sentence> {
     let filtered = cursor.at_server() || cursor.peek() == "*";
     let filter = if filtered { filter(cursor)? } else { MessageFilter::default() };
-    Ok(Fact::Notes(filter, cursor.number()?))
+    Ok(Fact::MessageCount(filter, cursor.number()?))
 }
 
 /// Parses the rest of `note S2->S1 AppendEntriesReply term 1 accepted match 3`.
@@ -583,7 +583,7 @@ fn message_pattern(cursor: &mut Cursor<'_>) -> Result<Fact, Sentence> {
         Some(kind) => fields(cursor, kind)?,
         None => Vec::new(),
     };
-    Ok(Fact::Note(filter, fields))
+    Ok(Fact::Message(filter, fields))
 }
 
 /// Parses the rest of a `limit` line, such as `crash 2 forge 0` or `only timeout 1 deliver`.
@@ -601,5 +601,5 @@ pub(crate) fn action_limits(cursor: &mut Cursor<'_>) -> Result<ActionLimits, Sen
         let limit = if has_number || !is_only { Some(cursor.integer()?) } else { None };
         named.push((kind, limit));
     }
-    Ok(ActionLimits { is_only, named })
+    Ok(ActionLimits { is_exclusive: is_only, named })
 }

@@ -10,7 +10,7 @@ use cluster::{Command, Deviation};
 use raft::{LearnerChange, ServerId, ServerSet};
 use text::{Key, key};
 
-use self::ButtonPlace::{More, Sheet};
+use self::ButtonLocation::{Card, More};
 use crate::language::instruction::{Instruction, MessageOp};
 use crate::language::notation::{MessageText, Span};
 use crate::language::print::{Groups, PersistentText};
@@ -25,15 +25,13 @@ pub(crate) type Parser = fn(&mut Cursor<'_>) -> Result<Instruction, Sentence>;
 
 /// The location of a command's button on the page.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub enum ButtonPlace {
+pub enum ButtonLocation {
     /// On this server's card.
-    #[doc(alias = "Card")]
-    Sheet(ServerId),
+    Card(ServerId),
     /// In this server's details panel.
     More(ServerId),
     /// On the message that the command applies to.
-    #[doc(alias = "Message")]
-    Note,
+    Message,
     /// In the toolbar below the drawing of the cluster.
     Bar,
     /// In the network partition panel.
@@ -114,7 +112,7 @@ macro_rules! commands {
         /// Returns the location and label of the command's button, if it has one.
         #[must_use]
         #[expect(unused_variables, reason = "not every declaration uses all its arguments")]
-        pub fn button(command: &Command) -> Option<(ButtonPlace, Key)> {
+        pub fn button(command: &Command) -> Option<(ButtonLocation, Key)> {
             match *command {
                 $($($command => Some(($location, $label)),)?)*
                 _ => None,
@@ -151,12 +149,12 @@ macro_rules! commands {
 commands! {
     Command::Flow => {
         name: "flow", read: |_| apply(Command::Flow), print: (""),
-        button: ButtonPlace::Bar, key!("button-hold"),
+        button: ButtonLocation::Bar, key!("button-hold"),
         undo: key!("undo-flow"), task: key!("task-flow"),
     }
     Command::Hold => {
         name: "hold", read: |_| apply(Command::Hold), print: (""),
-        button: ButtonPlace::Bar, key!("button-hold"),
+        button: ButtonLocation::Bar, key!("button-hold"),
         undo: key!("undo-hold"), task: key!("task-hold"),
     }
     Command::Boot(server, ref persistent) => {
@@ -164,7 +162,7 @@ commands! {
     }
     Command::Timeout(server) => {
         name: "timeout", read: |cursor| each(cursor, Command::Timeout), print: (" {server}"),
-        button: Sheet(server), key!("server-timeout"),
+        button: Card(server), key!("server-timeout"),
         undo: key!("undo-timeout"), task: key!("task-timeout"), with: (server),
     }
     Command::SetTimer(server, time) => {
@@ -176,17 +174,17 @@ commands! {
         name: "heartbeat",
         read: |cursor| apply(Command::Heartbeat(cursor.server()?)),
         print: (" {server}"),
-        button: Sheet(server), key!("server-heartbeat"),
+        button: Card(server), key!("server-heartbeat"),
         undo: key!("undo-heartbeat"), task: key!("task-heartbeat"), with: (server),
     }
     Command::Request(None, value) => {
         name: "request", read: request, print: (" \"{value}\""),
-        button: ButtonPlace::Bar, key!("button-request"),
+        button: ButtonLocation::Bar, key!("button-request"),
         undo: key!("undo-request"), task: key!("task-request"), with: (value = value.as_str()),
     }
     Command::Request(Some(server), value) => {
         name: "request", read: request, print: (" {server} \"{value}\""),
-        button: Sheet(server), key!("server-request"),
+        button: Card(server), key!("server-request"),
         undo: key!("undo-request"), task: key!("task-request-of"),
         with: (server, value = value.as_str()),
     }
@@ -194,21 +192,21 @@ commands! {
         name: MessageOp::Deliver.word(),
         read: |cursor| messages(cursor, MessageOp::Deliver),
         print: (" {envelope}"),
-        button: ButtonPlace::Note, key!("message-deliver"),
+        button: ButtonLocation::Message, key!("message-deliver"),
         undo: key!("undo-deliver"),
     }
     Command::Drop(envelope) => {
         name: MessageOp::Drop.word(),
         read: |cursor| messages(cursor, MessageOp::Drop),
         print: (" {envelope}"),
-        button: ButtonPlace::Note, key!("message-drop"),
+        button: ButtonLocation::Message, key!("message-drop"),
         undo: key!("undo-drop"),
     }
     Command::Duplicate(envelope) => {
         name: MessageOp::Duplicate.word(),
         read: |cursor| messages(cursor, MessageOp::Duplicate),
         print: (" {envelope}"),
-        button: ButtonPlace::Note, key!("message-duplicate"),
+        button: ButtonLocation::Message, key!("message-duplicate"),
         undo: key!("undo-duplicate"),
     }
     Command::Forge(from, to, ref message) => {
@@ -216,55 +214,55 @@ commands! {
     }
     Command::Crash(server) => {
         name: "crash", read: |cursor| each(cursor, Command::Crash), print: (" {server}"),
-        button: Sheet(server), key!("server-crash"),
+        button: Card(server), key!("server-crash"),
         undo: key!("undo-crash"), task: key!("task-crash"), with: (server),
     }
     Command::Restart(server) => {
         name: "restart", read: |cursor| each(cursor, Command::Restart), print: (" {server}"),
-        button: Sheet(server), key!("server-restart"),
+        button: Card(server), key!("server-restart"),
         undo: key!("undo-restart"), task: key!("task-restart"), with: (server),
     }
     Command::Pause(server) => {
         name: "pause", read: |cursor| each(cursor, Command::Pause), print: (" {server}"),
-        button: Sheet(server), key!("server-pause"),
+        button: Card(server), key!("server-pause"),
         undo: key!("undo-pause"), task: key!("task-pause"), with: (server),
     }
     Command::Resume(server) => {
         name: "resume", read: |cursor| each(cursor, Command::Resume), print: (" {server}"),
-        button: Sheet(server), key!("server-resume"),
+        button: Card(server), key!("server-resume"),
         undo: key!("undo-resume"), task: key!("task-resume"), with: (server),
     }
     Command::Split(ref partition) => {
         name: "split",
         read: |cursor| apply(Command::Split(groups(cursor)?)),
         print: (" {}", Groups(partition)),
-        button: ButtonPlace::Split, key!("button-split"),
+        button: ButtonLocation::Split, key!("button-split"),
         undo: key!("undo-split"), task: key!("task-split"),
         with: (groups = Groups(partition).to_string()),
     }
     Command::Cut(from, to) => {
         name: "cut", read: |cursor| on_link(cursor, Command::Cut), print: (" {from}->{to}"),
-        button: ButtonPlace::Links, key!("button-split"),
+        button: ButtonLocation::Links, key!("button-split"),
         undo: key!("undo-cut"), task: key!("task-cut"), with: (from, to),
     }
     Command::Heal => {
         name: "heal", read: heal, print: (""),
-        button: ButtonPlace::Bar, key!("button-heal"),
+        button: ButtonLocation::Bar, key!("button-heal"),
         undo: key!("undo-heal"), task: key!("task-heal"),
     }
     Command::HealLink(from, to) => {
         name: "heal", read: heal, print: (" {from}->{to}"),
-        button: ButtonPlace::Links, key!("button-split"),
+        button: ButtonLocation::Links, key!("button-split"),
         undo: key!("undo-heal-link"), task: key!("task-heal-link"), with: (from, to),
     }
     Command::SplitVote => {
         name: "split-vote", read: split_vote, print: (" begin"),
-        button: ButtonPlace::Bar, key!("button-split-vote"),
+        button: ButtonLocation::Bar, key!("button-split-vote"),
         undo: key!("undo-split-vote"), task: key!("task-split-vote"),
     }
     Command::Read(None) => {
         name: "read", read: read, print: (""),
-        button: ButtonPlace::Bar, key!("button-read"),
+        button: ButtonLocation::Bar, key!("button-read"),
         undo: key!("undo-read"), task: key!("task-read"),
     }
     Command::Read(Some(server)) => {
@@ -272,7 +270,7 @@ commands! {
         button: More(server), key!("server-read"),
         undo: key!("undo-read"), task: key!("task-read-of"), with: (server),
     }
-    Command::ReadHere(server) => {
+    Command::FollowerRead(server) => {
         name: "read", read: read, print: (" {server} follower"),
         button: More(server), key!("server-read-itself"),
         undo: key!("undo-read"), task: key!("task-read-here"), with: (server),
@@ -281,33 +279,33 @@ commands! {
         name: "add",
         read: |cursor| members(cursor, LearnerChange::Add, Instruction::Add),
         print: (" learner {server}"),
-        button: ButtonPlace::Members, key!("button-members"),
+        button: ButtonLocation::Members, key!("button-members"),
         undo: key!("undo-learner"), task: key!("task-learner"), with: (server, change = "add"),
     }
     Command::ChangeLearner(LearnerChange::Remove, server) => {
         name: "remove",
         read: |cursor| members(cursor, LearnerChange::Remove, Instruction::Remove),
         print: (" learner {server}"),
-        button: ButtonPlace::Members, key!("button-members"),
+        button: ButtonLocation::Members, key!("button-members"),
         undo: key!("undo-learner"), task: key!("task-learner"), with: (server, change = "remove"),
     }
     Command::ChangeLearner(LearnerChange::Promote, server) => {
         name: "promote", read: |cursor| learner(cursor, LearnerChange::Promote),
         print: (" {server}"),
-        button: ButtonPlace::Members, key!("button-members"),
+        button: ButtonLocation::Members, key!("button-members"),
         undo: key!("undo-learner"), task: key!("task-learner"), with: (server, change = "promote"),
     }
     Command::ChangeLearner(LearnerChange::Demote, server) => {
         name: "demote", read: |cursor| learner(cursor, LearnerChange::Demote),
         print: (" {server}"),
-        button: ButtonPlace::Members, key!("button-members"),
+        button: ButtonLocation::Members, key!("button-members"),
         undo: key!("undo-learner"), task: key!("task-learner"), with: (server, change = "demote"),
     }
     Command::ChangeMembers(servers) => {
         name: "members",
         read: |cursor| apply(Command::ChangeMembers(server_set(cursor)?)),
         print: (" {servers}"),
-        button: ButtonPlace::Members, key!("button-members"),
+        button: ButtonLocation::Members, key!("button-members"),
         undo: key!("undo-members"), task: key!("task-members"),
         with: (servers = join_servers(servers.iter())),
     }
@@ -327,14 +325,14 @@ commands! {
         name: "break",
         read: |cursor| apply(Command::Break(rule(cursor)?)),
         print: (" {}", broken.name()),
-        button: ButtonPlace::Rules, key!("button-rules"),
+        button: ButtonLocation::Rules, key!("button-rules"),
         undo: key!("undo-break"), task: key!("task-break"), with: (rule = Sentence::Rule(broken)),
     }
-    Command::Mend(restored) => {
+    Command::Restore(restored) => {
         name: "mend",
-        read: |cursor| apply(Command::Mend(rule(cursor)?)),
+        read: |cursor| apply(Command::Restore(rule(cursor)?)),
         print: (" {}", restored.name()),
-        button: ButtonPlace::Rules, key!("button-rules"),
+        button: ButtonLocation::Rules, key!("button-rules"),
         undo: key!("undo-restore"), task: key!("task-restore"), with: (rule = Sentence::Rule(restored)),
     }
     Command::Deviate(server, deviation) => {
@@ -429,7 +427,7 @@ fn forge(cursor: &mut Cursor<'_>) -> Result<Instruction, Sentence> {
 fn read(cursor: &mut Cursor<'_>) -> Result<Instruction, Sentence> {
     let server = optional_server(cursor)?;
     match server.filter(|_| cursor.eat_word("follower")) {
-        Some(server) => apply(Command::ReadHere(server)),
+        Some(server) => apply(Command::FollowerRead(server)),
         None => apply(Command::Read(server)),
     }
 }
@@ -464,7 +462,7 @@ fn learner(cursor: &mut Cursor<'_>, change: LearnerChange) -> Result<Instruction
 }
 
 fn messages(cursor: &mut Cursor<'_>, action: MessageOp) -> Result<Instruction, Sentence> {
-    Ok(Instruction::Notes(action, selector(cursor)?))
+    Ok(Instruction::Messages(action, selector(cursor)?))
 }
 
 /// Parses a link and applies `command` to it.

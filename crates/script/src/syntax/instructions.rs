@@ -29,13 +29,13 @@ const INSTRUCTIONS: &[(&str, Parser)] = &[
     ("run", |cursor| cursor.time().map(Instruction::Run)),
     ("step", step),
     ("until", |cursor| conditions(cursor).map(Instruction::Until)),
-    ("boot!", |cursor| Ok(Instruction::BootAnyway(cursor.server()?, persistent(cursor)?))),
+    ("boot!", |cursor| Ok(Instruction::BootUnchecked(cursor.server()?, persistent(cursor)?))),
     ("settle", |_| Ok(Instruction::Settle)),
     ("trouble", |cursor| {
         let percent = |cursor: &mut Cursor<'_>| {
             if cursor.eat_word("on") { Ok(DEFAULT_FAULT_PERCENT) } else { cursor.percent() }
         };
-        off_or(cursor, percent).map(Instruction::Trouble)
+        off_or(cursor, percent).map(Instruction::InjectFaults)
     }),
     ("expect", |cursor| conditions(cursor).map(Instruction::Expect)),
     ("goal", |cursor| conditions(cursor).map(Instruction::Goal)),
@@ -92,15 +92,17 @@ impl Instruction {
     #[must_use]
     pub fn has_a_button(&self) -> bool {
         match self {
-            Self::Set(_) | Self::Step(_) | Self::Notes(..) | Self::Add(_) | Self::Remove(_) => true,
+            Self::Set(_) | Self::Step(_) | Self::Messages(..) | Self::Add(_) | Self::Remove(_) => {
+                true
+            }
             Self::Apply { commands } => commands.iter().all(|it| commands::button(it).is_some()),
             Self::Cluster(_)
             | Self::Seed(_)
-            | Self::BootAnyway(..)
+            | Self::BootUnchecked(..)
             | Self::Run(_)
             | Self::Until(_)
             | Self::Settle
-            | Self::Trouble(_)
+            | Self::InjectFaults(_)
             | Self::SplitVote
             | Self::Expect(_)
             | Self::Goal(_)
@@ -121,13 +123,13 @@ impl fmt::Display for Instruction {
             Self::Step(count) => write!(f, "step {count}"),
             Self::Until(goal) => write!(f, "until {goal}"),
             Self::Apply { commands } => write_commands(f, commands),
-            Self::BootAnyway(server, persistent) => {
+            Self::BootUnchecked(server, persistent) => {
                 write!(f, "boot! {server}{}", PersistentText(persistent))
             }
-            Self::Notes(operation, selector) => write!(f, "{} {selector}", operation.word()),
+            Self::Messages(operation, selector) => write!(f, "{} {selector}", operation.word()),
             Self::Settle => write!(f, "settle"),
-            Self::Trouble(None) => write!(f, "trouble off"),
-            Self::Trouble(Some(percent)) => write!(f, "trouble {percent}%"),
+            Self::InjectFaults(None) => write!(f, "trouble off"),
+            Self::InjectFaults(Some(percent)) => write!(f, "trouble {percent}%"),
             Self::SplitVote => write!(f, "split-vote"),
             Self::Add(servers) => write!(f, "add {servers}"),
             Self::Remove(servers) => write!(f, "remove {servers}"),

@@ -35,7 +35,7 @@ pub fn lines(text: &str) -> impl Iterator<Item = Result<Statement, Error>> {
     let is_too_long = text.len() > MAX_SCRIPT_BYTES;
     let too_long = is_too_long.then(|| {
         let limit = [("most", MAX_SCRIPT_BYTES.into())];
-        Err(Error { line: 1, sentence: Sentence::with(key!("error-script-too-long"), limit) })
+        Err(Error { line: 1, message: Sentence::with(key!("error-script-too-long"), limit) })
     });
     let text = if is_too_long { "" } else { text.strip_prefix('\u{feff}').unwrap_or(text) };
     let lines = (1..).zip(text.lines()).filter_map(|(number, line)| {
@@ -48,7 +48,7 @@ pub fn lines(text: &str) -> impl Iterator<Item = Result<Statement, Error>> {
             .map(|command| {
                 command.map(|it| Statement::new(number, it).spelled_as(without_comment(line)))
             })
-            .map_err(|sentence| Error { line: number, sentence })
+            .map_err(|sentence| Error { line: number, message: sentence })
             .transpose()
     });
     lines.chain(too_long)
@@ -116,7 +116,7 @@ impl Error {
             return start..code.len();
         };
         let is_at_token = matches!(&error, Sentence::Text(key, _) if TOKEN_ERRORS.contains(key));
-        if error != self.sentence {
+        if error != self.message {
             // Parsing the line gives a different error, so the line is not script code (it may be a
             // lesson's prose). Highlight all of it.
             let end = line.trim_end().len();

@@ -1,6 +1,6 @@
 //! Fuzzes the simulator by interpreting random bytes as commands to a cluster.
 
-use cluster::{Cluster, Command, EnvelopeId, MAX_ENVELOPES, Refusal, Settings};
+use cluster::{Cluster, Command, EnvelopeId, MAX_ENVELOPES, Rejection, Settings};
 use proptest::collection::vec;
 use proptest::prelude::*;
 use raft::{Config, MAX_SERVERS, MessageKind, ServerId, ServerSet};
@@ -154,7 +154,7 @@ proptest! {
             prop_assert!(cluster.network().envelopes().len() <= MAX_ENVELOPES);
             // A `Run` command lasts at most half a second, so only a livelock could exceed the
             // event limit.
-            prop_assert_ne!(done, Err(Refusal::TooManyEvents), "{:?}", command);
+            prop_assert_ne!(done, Err(Rejection::TooManyEvents), "{:?}", command);
             if done.is_err() {
                 prop_assert!(events.is_empty(), "rejected {:?} emitted {:?}", command, events);
                 prop_assert_eq!(cluster.steps(), steps);

@@ -95,7 +95,7 @@ fn any_command() -> impl Strategy<Value = Command> {
         server().prop_map(Command::TakeSnapshot),
         (server(), server()).prop_map(|(from, to)| Command::Transfer(from, to)),
         rule().prop_map(Command::Break),
-        rule().prop_map(Command::Mend),
+        rule().prop_map(Command::Restore),
     ]
 }
 

@@ -137,7 +137,7 @@ fn syntax_errors_have_a_message_and_a_span() {
         let span = error.span(line);
         let indent = " ".repeat(line[..span.start].chars().count());
         let carets = "^".repeat(line[span].chars().count().max(1));
-        format!("{line}\n{indent}{carets} {}\n", error.sentence)
+        format!("{line}\n{indent}{carets} {}\n", error.message)
     };
     expect_file!["../snapshots/syntax_errors.txt"]
         .assert_eq(&LINES.iter().map(report).collect::<String>());
@@ -153,7 +153,8 @@ fn a_runtime_error_highlights_the_whole_instruction() {
 
 #[test]
 fn the_fault_rate_is_at_most_100_percent() {
-    let run = |percent| Runner::new().run(&Instruction::Trouble(Some(percent)), &mut Vec::new());
+    let run =
+        |percent| Runner::new().run(&Instruction::InjectFaults(Some(percent)), &mut Vec::new());
     assert!(parse("trouble 100%").is_ok() && run(100).is_ok());
     assert!(parse("trouble 101%").is_err() && run(101).is_err());
 }

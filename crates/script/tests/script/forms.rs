@@ -262,8 +262,8 @@ fn the_reference_mentions_every_keyword() {
 fn valid_keywords(error: &Sentence) -> Option<&str> {
     let Sentence::Text(_, parts) = error else { return None };
     parts.iter().find_map(|(name, part)| match part {
-        SentencePart::Plain(Arg::Words(keywords)) if *name == "known" => Some(keywords.as_str()),
-        SentencePart::Sentence(nested) => valid_keywords(nested),
+        SentencePart::Plain(Arg::Text(keywords)) if *name == "known" => Some(keywords.as_str()),
+        SentencePart::Nested(nested) => valid_keywords(nested),
         SentencePart::Plain(_) => None,
     })
 }

@@ -123,7 +123,7 @@ impl Case {
             Ok(None) => return Vec::new(),
             Ok(Some(command)) => {
                 let line = Statement::new(number, command);
-                self.runner.run_line(&line, &mut events).err().map(|error| error.sentence)
+                self.runner.run_line(&line, &mut events).err().map(|error| error.message)
             }
             Err(sentence) => Some(sentence),
         };
@@ -159,7 +159,7 @@ fn is_muted(line: &str) -> bool {
 }
 
 fn starts_election_timer(event: &Event) -> bool {
-    matches!(&event.kind, EventKind::Server(ServerEvent::Acted(_, event))
+    matches!(&event.kind, EventKind::Server(ServerEvent::Effect(_, event))
         if matches!(event.effect, Effect::TimerStarted { .. }))
 }
 
@@ -211,7 +211,7 @@ fn every_rule_is_shown_in_some_case() {
     let fired: BTreeSet<Rule> = shown_events()
         .iter()
         .filter_map(|event| match &event.kind {
-            EventKind::Server(ServerEvent::Acted(_, event)) => Some(event.rule),
+            EventKind::Server(ServerEvent::Effect(_, event)) => Some(event.rule),
             // Booting and restarting follow the Start rule.
             EventKind::Operator(OperatorEvent::Booted(_))
             | EventKind::Operator(OperatorEvent::Restarted(_)) => Some(Rule::Start),
@@ -238,7 +238,7 @@ fn name_of(reason: Reason) -> &'static str {
         Reason::NotLeader => "NotLeader",
         Reason::AlreadyMatched(_) => "AlreadyMatched",
         Reason::AlreadyBackedUp(_) => "AlreadyBackedUp",
-        Reason::LeadsItself => "LeadsItself",
+        Reason::ReceiverIsLeader => "LeadsItself",
         Reason::LeaderAlive(_) => "LeaderAlive",
         Reason::NotAVoter => "NotAVoter",
         Reason::ChunkMissing { .. } => "ChunkMissing",
@@ -287,8 +287,8 @@ fn every_reason_is_shown_in_some_case() {
     let shown: BTreeSet<&str> = shown_events()
         .iter()
         .filter_map(|event| match &event.kind {
-            EventKind::Server(ServerEvent::Acted(_, event)) => match event.effect {
-                Effect::Refused { reason, .. } | Effect::Ignored { reason, .. } => Some(reason),
+            EventKind::Server(ServerEvent::Effect(_, event)) => match event.effect {
+                Effect::Rejected { reason, .. } | Effect::Ignored { reason, .. } => Some(reason),
                 _ => None,
             },
             _ => None,
@@ -304,7 +304,7 @@ fn every_way_to_start_an_election_timer_is_shown_in_some_case() {
         .iter()
         .filter(|event| starts_election_timer(event))
         .filter_map(|event| match &event.kind {
-            EventKind::Server(ServerEvent::Acted(_, event)) => Some(event.rule),
+            EventKind::Server(ServerEvent::Effect(_, event)) => Some(event.rule),
             _ => None,
         })
         .collect();

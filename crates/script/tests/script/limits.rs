@@ -30,7 +30,7 @@ fn error_of(script: &str) -> Error {
 }
 
 fn exceeded(line: usize, key: Key, limit: usize) -> Error {
-    Error { line, sentence: Sentence::with(key, [("most", limit.into())]) }
+    Error { line, message: Sentence::with(key, [("most", limit.into())]) }
 }
 
 fn too_many_events(line: usize) -> Error {
@@ -66,7 +66,7 @@ fn line_length_is_limited() {
 
 #[test]
 fn quoted_input_is_escaped_and_truncated() {
-    let error = |line: &str| parse(line).expect_err("the line is invalid").sentence.to_string();
+    let error = |line: &str| parse(line).expect_err("the line is invalid").message.to_string();
     assert!(error("ho\0ld").contains("`ho\\0ld`"));
     assert!(error("\u{1b}[31m").contains("`\\u{1b}[31m`"));
     let long = error(&"é".repeat(2_000));
@@ -117,7 +117,7 @@ fn waiting_for_an_expensive_condition_terminates() {
     (0..1_000).for_each(|_| script += "until not agreed\n");
     let error = error_of(&script);
     let timed_out =
-        matches!(error.sentence, Sentence::Text(key, _) if key == key!("error-not-within"));
+        matches!(error.message, Sentence::Text(key, _) if key == key!("error-not-within"));
     assert!(timed_out || error == too_many_events(error.line), "{error}");
 }
 

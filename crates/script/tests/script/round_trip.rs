@@ -123,7 +123,7 @@ fn message_condition() -> impl Strategy<Value = Fact> {
                 field => field,
             });
             let filter = MessageFilter { kind: Some(message.kind()), ..filter };
-            Fact::Note(filter, fields.collect())
+            Fact::Message(filter, fields.collect())
         },
     )
 }
@@ -150,9 +150,9 @@ fn fact() -> impl Strategy<Value = Fact> {
         (server(), server(), number()).prop_map(|(a, b, number)| Fact::Match(a, b, number)),
         (server(), server(), number()).prop_map(|(a, b, number)| Fact::Next(a, b, number)),
         number().prop_map(Fact::Leaderless),
-        (filter(), number()).prop_map(|(filter, number)| Fact::Notes(filter, number)),
+        (filter(), number()).prop_map(|(filter, number)| Fact::MessageCount(filter, number)),
         message_condition(),
-        filter().prop_map(|filter| Fact::Note(MessageFilter { kind: None, ..filter }, vec![])),
+        filter().prop_map(|filter| Fact::Message(MessageFilter { kind: None, ..filter }, vec![])),
         number().prop_map(Fact::Time),
         (server(), number()).prop_map(|(server, number)| Fact::Timer(server, number)),
         FIELDS.configuration().prop_map(Fact::Members),
@@ -187,14 +187,14 @@ fn cluster_command() -> impl Strategy<Value = Command> {
         (server(), server()).prop_map(|(from, to)| Command::Cut(from, to)),
         (server(), server()).prop_map(|(from, to)| Command::HealLink(from, to)),
         option::of(server()).prop_map(Command::Read),
-        server().prop_map(Command::ReadHere),
+        server().prop_map(Command::FollowerRead),
         group().prop_map(Command::ChangeMembers),
         (learner_change(), server()).prop_map(|(change, id)| Command::ChangeLearner(change, id)),
         (server(), server()).prop_map(|(from, to)| Command::Transfer(from, to)),
         (server(), select(vec![Deviation::Yes, Deviation::No, Deviation::Silence]))
             .prop_map(|(server, how)| Command::Deviate(server, how)),
         rule().prop_map(Command::Break),
-        rule().prop_map(Command::Mend),
+        rule().prop_map(Command::Restore),
     ]
 }
 
@@ -218,7 +218,7 @@ fn to_each() -> impl Strategy<Value = Instruction> {
 
 fn message_operation() -> impl Strategy<Value = Instruction> {
     (select(MessageOp::ALL.to_vec()), selector())
-        .prop_map(|(operation, selector)| Instruction::Notes(operation, selector))
+        .prop_map(|(operation, selector)| Instruction::Messages(operation, selector))
 }
 
 pub fn command() -> impl Strategy<Value = Instruction> {
@@ -238,7 +238,7 @@ pub fn command() -> impl Strategy<Value = Instruction> {
         group().prop_map(Instruction::Remove),
         conditions().prop_map(Instruction::Expect),
         (server(), persistent())
-            .prop_map(|(server, persistent)| Instruction::BootAnyway(server, persistent)),
+            .prop_map(|(server, persistent)| Instruction::BootUnchecked(server, persistent)),
         group().prop_map(Instruction::Ask),
         Just(Instruction::Ask(ServerSet::default())),
         to_each().prop_map(|asked| Instruction::You(asked.into())),

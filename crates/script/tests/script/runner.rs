@@ -1,6 +1,6 @@
 //! Tests of the script runner, for effects that the golden transcripts do not show well.
 
-use cluster::{Cluster, Event, EventKind, Mode, OperatorEvent, Property, Refusal, ServerEvent};
+use cluster::{Cluster, Event, EventKind, Mode, OperatorEvent, Property, Rejection, ServerEvent};
 use expect_test::{expect, expect_file};
 use raft::ServerId;
 use script::{Error, Runner, parse};
@@ -192,7 +192,7 @@ fn settle_drops_undeliverable_messages_and_keeps_blocked_ones() {
 fn a_violation_stops_the_run() {
     let violated = "cluster 3\nhold\n\
         boot S1 term 2 log a@1 c@2\nboot S2 term 2 log b@1 c@2\n";
-    let stopped = Refusal::Stopped(Property::LogMatching);
+    let stopped = Rejection::Stopped(Property::LogMatching);
     for line in [
         "run 1ms",
         "step 1",
@@ -319,7 +319,7 @@ fn unknown_servers_are_rejected() {
         "cut S1->S4",
         "split S1 | S4",
     ] {
-        let unknown = Refusal::NoSuchServer(ServerId::new(4).expect("S4 is a valid name"));
+        let unknown = Rejection::NoSuchServer(ServerId::new(4).expect("S4 is a valid name"));
         assert_eq!(error_of(&format!("cluster 3\n{line}")), format!("2: {unknown}"), "{line}");
     }
 }

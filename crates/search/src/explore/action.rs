@@ -39,7 +39,7 @@ pub(crate) enum Action {
     Members(ServerSet),
     /// The delayed message with this index is delivered. Its reply is not delivered in this action.
     DeliverLate(u16),
-    /// The in-flight message with this index is delivered. With [`Granularity::Acts`], the reply is
+    /// The in-flight message with this index is delivered. With [`Granularity::Actions`], the reply is
     /// delivered too.
     Deliver(u16),
     /// The in-flight message with this index is duplicated.
@@ -103,8 +103,8 @@ pub(crate) fn enabled_actions(state: &SearchState, cache: &StepCache, actions: &
         add_operator_actions(state, cache, actions);
         add_disk_actions(state, simulation, model, actions);
     }
-    match model.grain {
-        Granularity::Acts => {
+    match model.granularity {
+        Granularity::Actions => {
             add_faults(state, cache, actions);
             add_elections(state, cache, actions);
             add_client_actions(state, cache, actions);
@@ -138,7 +138,8 @@ fn live_peers(server: &Server, state: &SearchState) -> ServerSet {
 /// Adds the elections that stop halfway and leave their messages in flight.
 fn add_partial_elections(state: &SearchState, cache: &StepCache, actions: &mut Vec<Action>) {
     let model = &cache.model;
-    if model.grain != Granularity::Acts || state.used.lost_elections == model.bounds.lost_elections
+    if model.granularity != Granularity::Actions
+        || state.used.lost_elections == model.bounds.lost_elections
     {
         return;
     }
@@ -163,7 +164,8 @@ fn add_reads(state: &SearchState, model: &Model, actions: &mut Vec<Action>) {
         || model.broken.contains(BreakableRule::ReadConfirmation);
     for server in state.all_up().filter(|it| followers_serve_reads || it.is_leader()) {
         let sets = subsets(live_peers(server, state));
-        let sets = sets.filter(|asked| model.grain == Granularity::Acts || asked.is_empty());
+        let sets =
+            sets.filter(|asked| model.granularity == Granularity::Actions || asked.is_empty());
         actions.extend(sets.map(|asked| Action::ReadAmong { server: server.id(), asked }));
     }
 }
@@ -180,7 +182,7 @@ fn add_operator_actions(state: &SearchState, cache: &StepCache, actions: &mut Ve
             actions.extend(leader.peers().iter().map(|to| Action::Transfer(leader.id(), to)));
         }
     }
-    if extras.has(Extra::Learners) && state.used.changes < bounds.changes {
+    if extras.has(Extra::Learners) && state.used.changes < bounds.membership_changes {
         actions.extend(state.servers().iter().map(Action::Demote));
     }
 }
@@ -210,7 +212,7 @@ fn add_lease_actions(state: &SearchState, model: &Model, actions: &mut Vec<Actio
         let peers = live_peers(server, state);
         actions.extend(subsets(peers).map(|asked| Action::Confirm { leader, asked }));
     }
-    if state.used.waits < model.bounds.waits {
+    if state.used.waits < model.bounds.lease_waits {
         let honoring = state.servers().iter().filter(|&it| state.honors_lease_until(it).is_some());
         actions.extend(honoring.map(Action::Wait));
     }
@@ -231,7 +233,7 @@ fn add_faults(state: &SearchState, cache: &StepCache, actions: &mut Vec<Action>)
         }
         // The simulator remembers a wiped server while it is down, in case it is removed. Wiping it
         // after its restart has the same result and needs no such state.
-        let may_wipe = state.up(server).is_some() || cache.model.bounds.changes == 0;
+        let may_wipe = state.up(server).is_some() || cache.model.bounds.membership_changes == 0;
         if may_wipe && state.used.wipes < cache.model.bounds.wipes {
             actions.push(Action::Wipe(server));
         }
@@ -251,7 +253,7 @@ fn add_client_actions(state: &SearchState, cache: &StepCache, actions: &mut Vec<
                 }
             }
         }
-        if used.requests > 0 && used.repeats < bounds.repeats {
+        if used.requests > 0 && used.repeats < bounds.client_retries {
             actions.push(Action::Repeat(leader.id()));
         }
     }
@@ -263,7 +265,7 @@ fn add_client_actions(state: &SearchState, cache: &StepCache, actions: &mut Vec<
             |id: &ServerId| state.up(*id).is_some_and(|it| skips_confirmation || it.is_leader());
         actions.extend(state.servers().iter().filter(serves_reads).map(Action::Read));
     }
-    if used.changes < bounds.changes && newest_leader(state).is_some() {
+    if used.changes < bounds.membership_changes && newest_leader(state).is_some() {
         actions.extend(
             subsets(state.servers()).filter(|target| !target.is_empty()).map(Action::Members),
         );
@@ -343,7 +345,7 @@ fn may_time_out(server: &Server, state: &SearchState, model: &Model) -> bool {
 }
 
 fn add_exchanges(state: &SearchState, model: &Model, actions: &mut Vec<Action>) {
-    let may_be_unanswered = state.used.unanswered < model.bounds.unanswered;
+    let may_be_unanswered = state.used.unanswered < model.bounds.lost_replies;
     for leader in state.leaders() {
         for follower in leader.receivers().iter().filter(|&server| state.up(server).is_some()) {
             let leader = leader.id();
@@ -356,7 +358,7 @@ fn add_exchanges(state: &SearchState, model: &Model, actions: &mut Vec<Action>) 
 }
 
 fn add_late_deliveries(state: &SearchState, model: &Model, actions: &mut Vec<Action>) {
-    if state.used.late < model.bounds.late {
+    if state.used.late < model.bounds.late_messages {
         actions.extend(deliverable_indexes(state).map(Action::DeliverLate));
     }
 }
@@ -373,7 +375,7 @@ fn add_delayed_reads(state: &SearchState, model: &Model, actions: &mut Vec<Actio
         if envelope.message.kind().is_reply() {
             let leader = state.up(envelope.to).filter(|server| server.is_leader());
             actions.extend(leader.map(Server::id).map(Action::ReadWithLateReplies));
-        } else if state.used.late + 1 < model.bounds.late {
+        } else if state.used.late + 1 < model.bounds.late_messages {
             actions.push(Action::DeliverLate(nth));
         }
     }
@@ -475,7 +477,7 @@ impl Action {
     }
 
     /// Returns the servers whose state this action reads or changes.
-    fn touched_servers(self, state: &SearchState, grain: Granularity) -> ServerSet {
+    fn touched_servers(self, state: &SearchState, granularity: Granularity) -> ServerSet {
         let only = |server: ServerId| ServerSet::from_iter([server]);
         match self {
             Self::Elect { candidate, asked, .. } => {
@@ -489,7 +491,8 @@ impl Action {
             Self::DeliverLate(nth) => only(state.envelopes[usize::from(nth)].to),
             Self::Deliver(nth) => {
                 let envelope = &state.envelopes[usize::from(nth)];
-                let is_answered = grain == Granularity::Acts && !envelope.message.kind().is_reply();
+                let is_answered =
+                    granularity == Granularity::Actions && !envelope.message.kind().is_reply();
                 let requester = is_answered.then_some(envelope.from);
                 only(envelope.to).union(requester.into_iter().collect())
             }
@@ -523,13 +526,15 @@ impl Action {
             // If the majority rule is disabled or only one member is left, a timeout alone can
             // elect a leader, which the safety checker would see.
             Self::Timeout(server)
-                if !model.broken.contains(BreakableRule::Majority) && model.bounds.changes == 0 =>
+                if !model.broken.contains(BreakableRule::Majority)
+                    && model.bounds.membership_changes == 0 =>
             {
                 server
             }
             _ => return false,
         };
-        self.rank() < last.rank() && !last.touched_servers(before, model.grain).contains(server)
+        self.rank() < last.rank()
+            && !last.touched_servers(before, model.granularity).contains(server)
     }
 }
 

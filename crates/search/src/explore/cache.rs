@@ -101,11 +101,11 @@ impl StepCache {
             has_simulations: goal.needs_simulation() || model.needs_simulation(),
             tracked: TrackedFields {
                 known_leaders: model.depends_on_known_leaders() || goal.depends_on_known_leaders(),
-                leader_contact: model.bounds.changes > 0
+                leader_contact: model.bounds.membership_changes > 0
                     || model.leases.is_some()
                     || model.extras.has(Extra::PreVote),
                 clocks: model.leases.map(|_| model.settings().clocks),
-                first_members: model.bounds.wipes > 0 && model.bounds.changes > 0,
+                initial_members: model.bounds.wipes > 0 && model.bounds.membership_changes > 0,
             },
             only_logs_matter: goal.depends_only_on_logs() && model.is_plain(),
             required_logs: RequiredLogs::new(goal),
@@ -153,7 +153,7 @@ impl StepCache {
                 known_leaders: true,
                 leader_contact: true,
                 clocks: model.leases.map(|_| cluster.settings().clocks),
-                first_members: true,
+                initial_members: true,
             },
             ..Self::new(model, &SearchGoal::default())
         }

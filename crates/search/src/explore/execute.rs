@@ -127,7 +127,7 @@ impl Execution<'_> {
                 self.state.used.late += 1;
                 self.deliver_at(nth)?;
             }
-            Action::Deliver(nth) if self.cache.model.grain == Granularity::SingleEvents => {
+            Action::Deliver(nth) if self.cache.model.granularity == Granularity::SingleEvents => {
                 self.deliver_at(nth)?;
             }
             Action::Deliver(nth) => self.deliver_with_reply(nth)?,
@@ -188,7 +188,7 @@ impl Execution<'_> {
         let mut nodes: Vec<Node> = self.state.servers.iter().map(|it| it.node.clone()).collect();
         let mut step_events = Vec::new();
         let now = self.state.now;
-        step_node(&mut nodes[server.slot()], now, Input::ReadHere(number), &mut step_events);
+        step_node(&mut nodes[server.slot()], now, Input::FollowerRead(number), &mut step_events);
         let delivers_new_messages = late.is_none();
         let mut queue = late.unwrap_or_default();
         loop {
@@ -201,7 +201,7 @@ impl Execution<'_> {
                     {
                         let index =
                             nodes[server.slot()].up().map_or(0, |it| it.volatile().last_applied);
-                        let answer = ClientAnswer { server, at: 0, to_read: true, index };
+                        let answer = ClientAnswer { server, at: 0, is_read: true, index };
                         self.check(self.state.history.safety.check_read(answer, known))?;
                         return Ok(ActionResult::Skipped);
                     }
@@ -235,7 +235,7 @@ impl Execution<'_> {
     /// Returns the in-flight replies addressed to `leader`, up to the number of late deliveries
     /// that the bounds still allow.
     fn late_replies_to(&self, leader: ServerId) -> MessageQueue {
-        let allowed = self.cache.model.bounds.late - self.state.used.late;
+        let allowed = self.cache.model.bounds.late_messages - self.state.used.late;
         let in_flight = self.state.envelopes.iter();
         let replies = in_flight.filter(|it| it.to == leader && it.message.kind().is_reply());
         replies.take(allowed.into()).map(|it| (it.from, it.to, it.message.clone())).collect()
@@ -419,7 +419,7 @@ impl Execution<'_> {
 
     fn repeat(&mut self, leader: ServerId) -> Result<(), ActionResult> {
         self.state.used.repeats += 1;
-        self.apply_event(ScheduleEvent::Repeat(leader), |it| {
+        self.apply_event(ScheduleEvent::Retry(leader), |it| {
             it.submit(leader, it.state.used.last_value_index)
         })
     }
@@ -478,7 +478,7 @@ impl Execution<'_> {
         let Some(leader) = newest_leader(self.state) else {
             return Ok(ActionResult::Skipped);
         };
-        let rejection = self.state.up(leader).and_then(|it| it.reason_to_refuse_change(target));
+        let rejection = self.state.up(leader).and_then(|it| it.reason_to_reject_change(target));
         if rejection.is_some() {
             return Ok(ActionResult::Skipped);
         }
@@ -554,9 +554,9 @@ impl Execution<'_> {
     /// Decides which undelivered messages stay in flight. The rest are lost.
     fn retain_messages(&mut self) {
         let Self { state, cache, .. } = self;
-        match cache.model.grain {
+        match cache.model.granularity {
             Granularity::SingleEvents => state.envelopes.append(&mut cache.sent),
-            Granularity::Acts if state.used.late < cache.model.bounds.late => {
+            Granularity::Actions if state.used.late < cache.model.bounds.late_messages => {
                 for envelope in cache.sent.drain(..) {
                     if !state.envelopes.iter().any(|other| other.equals(&envelope)) {
                         state.envelopes.push(envelope);
@@ -577,8 +577,8 @@ impl Execution<'_> {
                         && envelope.message.term() >= receiver.current_term
                 });
             }
-            Granularity::Acts if cache.has_initial_messages => {}
-            Granularity::Acts => state.envelopes.clear(),
+            Granularity::Actions if cache.has_initial_messages => {}
+            Granularity::Actions => state.envelopes.clear(),
         }
         // Drop the replies that can no longer have an effect. This is unsound if a crash can lower
         // a server's term, because a stale reply could then become current again.
@@ -741,7 +741,7 @@ fn is_inert(envelope: &DigestedEnvelope, receiver: &Node, model: &Model) -> bool
                     let Progress { next_index, match_index: known, .. } =
                         leader.progress[envelope.from.slot()];
                     // Any reply may unblock a membership change.
-                    let may_unblock = model.bounds.changes > 0;
+                    let may_unblock = model.bounds.membership_changes > 0;
                     // A rejection has an effect only if it is for index nextIndex - 1 and nextIndex
                     // can still decrease. Once either condition is false, it stays false.
                     let is_current_rejection = || match_index + 1 == next_index;

@@ -27,8 +27,8 @@ impl Constraint {
     /// Returns the condition's constraint on the number of messages, if it has one.
     fn on_messages(&Condition { negated, ref fact }: &Condition) -> Option<Self> {
         match *fact {
-            Fact::Notes(_, number) => Some(Self { number, negated }),
-            Fact::Note(..) => Some(Self { number: Number::exactly(0), negated: !negated }),
+            Fact::MessageCount(_, number) => Some(Self { number, negated }),
+            Fact::Message(..) => Some(Self { number: Number::exactly(0), negated: !negated }),
             _ => None,
         }
     }
@@ -61,7 +61,7 @@ pub(crate) fn time_until_satisfied(conditions: &Conditions, now: Micros) -> Opti
 
 /// Returns whether the condition is about messages and this message matches it.
 pub(crate) fn counts_message(condition: &Condition, envelope: &Envelope) -> bool {
-    let (Fact::Note(filter, _) | Fact::Notes(filter, _)) = &condition.fact else {
+    let (Fact::Message(filter, _) | Fact::MessageCount(filter, _)) = &condition.fact else {
         return false;
     };
     filter.matches(envelope) && Field::all_match(fields_in(&condition.fact), &envelope.message)
@@ -82,7 +82,7 @@ pub(crate) fn arrangement(
     let unmet = || conditions.0.iter().filter(|condition| !condition.holds(cluster));
     let pauses_servers = conditions.0.iter().any(|condition| server_to_pause(condition).is_some());
     let can_be_arranged = |condition: &Condition| match condition.fact {
-        Fact::Note(..) | Fact::Notes(..) | Fact::Timer(..) => true,
+        Fact::Message(..) | Fact::MessageCount(..) | Fact::Timer(..) => true,
         // These conditions ignore paused servers, so pausing a server can make them hold.
         Fact::Leader(_) | Fact::Leaders(_) | Fact::Agreed | Fact::Members(_) => pauses_servers,
         _ => server_to_pause(condition).is_some(),

@@ -9,7 +9,7 @@ pub(crate) mod preset;
 
 use std::fmt;
 
-use cluster::{NodeState, Property, Refusal};
+use cluster::{NodeState, Property, Rejection};
 use raft::{
     BreakableRule, BrokenRules, Configuration, Entry, EntryId, Index, MessageKind, RoleKind,
     ServerId, ServerSet, Term, Value,
@@ -41,7 +41,7 @@ impl SearchGoal {
         let goal = Self { stages: parse_stages(conditions.as_deref().unwrap_or(text))? };
         let present = ServerSet::first(servers);
         match goal.servers().iter().find(|&server| !present.contains(server)) {
-            Some(missing) => Err(Refusal::NoSuchServer(missing).into()),
+            Some(missing) => Err(Rejection::NoSuchServer(missing).into()),
             None => Ok(goal),
         }
     }
@@ -86,7 +86,7 @@ impl SearchGoal {
     #[must_use]
     pub fn max_messages(&self) -> Option<usize> {
         let counts_messages =
-            |it: &Condition| matches!(it.fact, Fact::Notes(..)) && needs_messages(it);
+            |it: &Condition| matches!(it.fact, Fact::MessageCount(..)) && needs_messages(it);
         self.conditions().any(counts_messages).then_some(MAX_ARRANGED_MESSAGES)
     }
 
@@ -243,7 +243,7 @@ fn entries_of(fact: &Fact) -> Vec<RequiredEntry> {
             required(wildcard_entries(number.value))
         }
         Fact::Next(_, _, number) => required(wildcard_entries(number.value.saturating_sub(1))),
-        Fact::Note(_, fields) => {
+        Fact::Message(_, fields) => {
             let before = fields.iter().find_map(|field| match field {
                 Field::Prev(prev) => Some(prev.index),
                 Field::Offset(offset) => Some(offset.value),
@@ -309,8 +309,8 @@ fn needs_simulation(fact: &Fact) -> bool {
         fact,
         Fact::Role(_, RoleKind::PreCandidate)
             | Fact::Written(..)
-            | Fact::Notes(..)
-            | Fact::Note(..)
+            | Fact::MessageCount(..)
+            | Fact::Message(..)
             | Fact::Time(_)
             | Fact::Timer(..)
             | Fact::Snapshot(..)
@@ -420,7 +420,7 @@ fn raise_bounds_for_simulation(bounds: Bounds, goal: &SearchGoal) -> Bounds {
             PreVote,
             PreVoteReply,
         ])),
-        unanswered: to_bound(count_messages(&[AppendEntriesReply, InstallSnapshotReply])),
+        lost_replies: to_bound(count_messages(&[AppendEntriesReply, InstallSnapshotReply])),
         reads: to_bound(reads),
         stalls: to_bound(stalled.len()),
         ..bounds
@@ -496,9 +496,9 @@ fn bounds_for(goal: &SearchGoal, servers: usize) -> Bounds {
         terms,
         requests: to_bound(goal.requests_needed().max(1)),
         crashes: to_bound(crashes.max(reelection_crashes).max(crashes_needed(goal))),
-        changes: to_bound(goal.stages.iter().filter_map(changes_for).sum()),
+        membership_changes: to_bound(goal.stages.iter().filter_map(changes_for).sum()),
         lost_elections: to_bound(candidates.min(servers)),
-        unanswered: to_bound(lagging.count().min(2)),
+        lost_replies: to_bound(lagging.count().min(2)),
         ..Bounds::default()
     }
 }

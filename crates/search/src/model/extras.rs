@@ -105,14 +105,14 @@ fn extra_for_field(field: &Field, kind: Option<MessageKind>) -> Option<Extra> {
 /// Returns the message kind that a fact refers to.
 pub(crate) fn kind_in(fact: &Fact) -> Option<MessageKind> {
     match fact {
-        Fact::Note(filter, _) | Fact::Notes(filter, _) => filter.kind,
+        Fact::Message(filter, _) | Fact::MessageCount(filter, _) => filter.kind,
         _ => None,
     }
 }
 
 /// Returns the message fields that a fact requires.
 pub(crate) fn fields_in(fact: &Fact) -> &[Field] {
-    if let Fact::Note(_, fields) = fact { fields } else { &[] }
+    if let Fact::Message(_, fields) = fact { fields } else { &[] }
 }
 
 /// Returns the entries that a fact lists, in a log or in a message.

@@ -60,8 +60,7 @@ pub enum Granularity {
     /// Each step is an action: a short sequence of related events, such as an election with its
     /// votes.
     #[default]
-    #[doc(alias = "Actions")]
-    Acts,
+    Actions,
     /// Each step is a single event, such as a message delivery or a timeout.
     SingleEvents,
 }
@@ -76,35 +75,30 @@ pub struct Bounds {
     pub requests: u8,
     /// The maximum number of crashes. Restarts are not counted.
     pub crashes: u8,
-    /// The maximum number of messages that are delivered late. Applies only to [`Granularity::Acts`],
+    /// The maximum number of messages that are delivered late. Applies only to [`Granularity::Actions`],
     /// because a single-event search can delay any message.
-    #[doc(alias = "late_messages")]
-    pub late: u8,
+    pub late_messages: u8,
     /// The maximum number of times that clients retry an unanswered request (§8).
-    #[doc(alias = "client_retries")]
-    pub repeats: u8,
+    pub client_retries: u8,
     /// The maximum number of membership changes (§6). The new membership can be any nonempty subset
     /// of the servers.
-    #[doc(alias = "membership_changes")]
-    pub changes: u8,
+    pub membership_changes: u8,
     /// The maximum number of heartbeats. Applies only to [`Granularity::SingleEvents`], because an action
     /// sends as many heartbeats as it needs.
     pub heartbeats: u8,
     /// The maximum number of duplicated messages. Applies only to [`Granularity::SingleEvents`].
     pub duplicates: u8,
     /// The maximum number of elections that the candidate does not win. Applies only to
-    /// [`Granularity::Acts`], because any election can fail in a single-event search.
+    /// [`Granularity::Actions`], because any election can fail in a single-event search.
     pub lost_elections: u8,
     /// The maximum number of heartbeats that are delivered but whose reply is lost. Applies only to
-    /// [`Granularity::Acts`], because any reply can be lost in a single-event search.
-    #[doc(alias = "lost_replies")]
-    pub unanswered: u8,
+    /// [`Granularity::Actions`], because any reply can be lost in a single-event search.
+    pub lost_replies: u8,
     /// The maximum number of restarts with an empty disk.
     pub wipes: u8,
     /// The maximum number of times that the search waits for a lease to expire so that a server can
     /// vote again. Applies only with leases.
-    #[doc(alias = "lease_waits")]
-    pub waits: u8,
+    pub lease_waits: u8,
     /// The maximum number of client reads.
     pub reads: u8,
     /// The maximum number of disk stalls. A stalled disk completes no writes until it recovers, and
@@ -120,23 +114,41 @@ impl Bounds {
             terms: self.terms.max(other.terms),
             requests: self.requests.max(other.requests),
             crashes: self.crashes.max(other.crashes),
-            late: self.late.max(other.late),
-            repeats: self.repeats.max(other.repeats),
-            changes: self.changes.max(other.changes),
+            late_messages: self.late_messages.max(other.late_messages),
+            client_retries: self.client_retries.max(other.client_retries),
+            membership_changes: self.membership_changes.max(other.membership_changes),
             heartbeats: self.heartbeats.max(other.heartbeats),
             duplicates: self.duplicates.max(other.duplicates),
             lost_elections: self.lost_elections.max(other.lost_elections),
-            unanswered: self.unanswered.max(other.unanswered),
+            lost_replies: self.lost_replies.max(other.lost_replies),
             wipes: self.wipes.max(other.wipes),
-            waits: self.waits.max(other.waits),
+            lease_waits: self.lease_waits.max(other.lease_waits),
             reads: self.reads.max(other.reads),
             stalls: self.stalls.max(other.stalls),
         }
     }
 
     fn all(self) -> [u8; 14] {
-        let Self { terms, requests, crashes, late, repeats, changes, heartbeats, .. } = self;
-        let Self { duplicates, lost_elections, unanswered, wipes, waits, reads, stalls, .. } = self;
+        let Self {
+            terms,
+            requests,
+            crashes,
+            late_messages: late,
+            client_retries: repeats,
+            membership_changes: changes,
+            heartbeats,
+            ..
+        } = self;
+        let Self {
+            duplicates,
+            lost_elections,
+            lost_replies: unanswered,
+            wipes,
+            lease_waits: waits,
+            reads,
+            stalls,
+            ..
+        } = self;
         [
             terms,
             requests,
@@ -191,8 +203,7 @@ pub struct Model {
     /// The number of servers, from [`MIN_SEARCH_SERVERS`] to [`MAX_SEARCH_SERVERS`].
     pub servers: usize,
     /// The granularity of a search step.
-    #[doc(alias = "granularity")]
-    pub grain: Granularity,
+    pub granularity: Granularity,
     /// The limits on each kind of event.
     pub bounds: Bounds,
     /// The clocks for lease reads, or `None` if a majority confirms every read.
@@ -215,8 +226,7 @@ pub enum ModelError {
     /// The maximum term is 0, so no election can start.
     NoTerms,
     /// The state limit or the memory limit is 0.
-    #[doc(alias = "ZeroLimit")]
-    NoRoom,
+    ZeroLimit,
     /// The resulting cluster settings are invalid.
     Settings(SettingsError),
 }
@@ -229,7 +239,7 @@ impl fmt::Display for ModelError {
             }
             Self::Bound => write!(f, "every bound must be 0 to {MAX_BOUND}"),
             Self::NoTerms => write!(f, "the maximum term must be 1 to {MAX_BOUND}"),
-            Self::NoRoom => write!(f, "the state limit and the memory limit must be at least 1"),
+            Self::ZeroLimit => write!(f, "the state limit and the memory limit must be at least 1"),
             Self::Settings(error) => error.fmt(f),
         }
     }
@@ -248,7 +258,7 @@ impl Model {
         Self {
             broken,
             servers,
-            grain: Granularity::Acts,
+            granularity: Granularity::Actions,
             bounds: bounds.unwrap_or(default),
             leases: None,
             extras: Extras::default(),
@@ -270,7 +280,7 @@ impl Model {
         [small, large].map(|bounds| Self {
             broken: settings.raft.broken,
             servers: cluster.nodes().len(),
-            grain: Granularity::Acts,
+            granularity: Granularity::Actions,
             bounds,
             leases: None,
             extras: Extras::default(),
@@ -283,7 +293,7 @@ impl Model {
     /// so that bound is raised to at least 1.
     #[must_use]
     pub fn in_single_events(mut self) -> Self {
-        self.grain = Granularity::SingleEvents;
+        self.granularity = Granularity::SingleEvents;
         self.bounds.heartbeats = self.bounds.heartbeats.max(1);
         self
     }
@@ -295,7 +305,7 @@ impl Model {
     #[must_use]
     pub fn with_leases(mut self, clocks: LeaseClocks) -> Self {
         self.leases = Some(clocks);
-        self.bounds.waits = self.bounds.terms.saturating_sub(1);
+        self.bounds.lease_waits = self.bounds.terms.saturating_sub(1);
         self
     }
 
@@ -311,7 +321,7 @@ impl Model {
             ),
             (self.bounds.all().iter().all(|&bound| bound <= MAX_BOUND), ModelError::Bound),
             (self.bounds.terms > 0, ModelError::NoTerms),
-            (self.max_states > 0 && self.max_bytes > 0, ModelError::NoRoom),
+            (self.max_states > 0 && self.max_bytes > 0, ModelError::ZeroLimit),
         ];
         checks.into_iter().find(|(holds, _)| !holds).map_or(Ok(()), |(_, error)| Err(error))?;
         self.settings().validate().map_err(ModelError::Settings)
@@ -334,7 +344,9 @@ impl Model {
     /// the shortest in the full model.
     #[must_use]
     pub fn delays_reads(&self) -> bool {
-        self.grain == Granularity::Acts && self.bounds.reads > 0 && self.bounds.late > 0
+        self.granularity == Granularity::Actions
+            && self.bounds.reads > 0
+            && self.bounds.late_messages > 0
     }
 
     /// Returns whether all rules are enabled and the only actions are client requests, crashes,
@@ -344,7 +356,7 @@ impl Model {
         let plain = Bounds { terms, requests, crashes, ..Bounds::default() };
         self.broken.is_empty()
             && self.leases.is_none()
-            && self.grain == Granularity::Acts
+            && self.granularity == Granularity::Actions
             && self.bounds == plain
             && !self.extras.has(Extra::NoOp)
     }
@@ -374,14 +386,14 @@ impl Model {
 
     /// Returns whether clients have sessions.
     pub(crate) fn has_sessions(&self) -> bool {
-        self.bounds.repeats > 0
+        self.bounds.client_retries > 0
     }
 
     /// Returns whether search states must record each follower's known leader. A follower uses its
     /// known leader to redirect clients, ignore removed servers, answer pre-votes and serve reads.
     pub(crate) fn depends_on_known_leaders(&self) -> bool {
         self.has_sessions()
-            || self.bounds.changes > 0
+            || self.bounds.membership_changes > 0
             || self.extras.has(Extra::PreVote)
             || self.extras.has(Extra::FollowerReads)
     }
@@ -440,16 +452,16 @@ fn bounds_for(rule: BreakableRule, servers: usize) -> Bounds {
         BreakableRule::PersistVote | BreakableRule::PersistLog | BreakableRule::RandomTimeouts => {
             Bounds { crashes: overlap, ..bounds }
         }
-        BreakableRule::TruncateOnlyOnConflict => Bounds { late: overlap, ..bounds },
+        BreakableRule::TruncateOnlyOnConflict => Bounds { late_messages: overlap, ..bounds },
         // Figure 8 needs four terms.
         BreakableRule::CurrentTermCommit => Bounds { terms: 4, ..bounds },
-        BreakableRule::JointConsensus => Bounds { changes: 1, requests: 1, ..bounds },
+        BreakableRule::JointConsensus => Bounds { membership_changes: 1, requests: 1, ..bounds },
         // Two concurrent changes are needed. A cluster of odd size needs one more change before
         // them, to remove a member.
         BreakableRule::CommitBeforeChange => {
             let changes = if servers.is_multiple_of(2) { 2 } else { 3 };
-            Bounds { changes, requests: 0, ..bounds }
+            Bounds { membership_changes: changes, requests: 0, ..bounds }
         }
-        BreakableRule::SessionDedup => Bounds { repeats: 1, ..bounds },
+        BreakableRule::SessionDedup => Bounds { client_retries: 1, ..bounds },
     }
 }

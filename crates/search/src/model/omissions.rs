@@ -6,7 +6,7 @@ use std::fmt;
 use script::Sentence;
 use text::{Key, key};
 
-use crate::model::Granularity::Acts;
+use crate::model::Granularity::Actions;
 use crate::model::Model;
 use crate::model::extras::Extra;
 
@@ -27,44 +27,49 @@ type Row = (fn(&Model) -> bool, &'static str, Key, &'static str);
 const OMISSIONS: &[Row] = &[
     (|_| true, "bounds", key!("search-omits-bounds"), "schedules beyond the bounds"),
     (
-        |m| m.grain == Acts,
+        |m| m.granularity == Actions,
         "interleavings",
         key!("search-omits-interleavings"),
         "other interleavings of the events within an action",
     ),
     (
-        |m| m.grain == Acts && m.bounds.late == 0,
+        |m| m.granularity == Actions && m.bounds.late_messages == 0,
         "delayed-messages",
         key!("search-omits-delayed-messages"),
         "delayed messages",
     ),
     (
-        |m| m.grain == Acts && m.bounds.late > 0,
+        |m| m.granularity == Actions && m.bounds.late_messages > 0,
         "some-delayed-messages",
         key!("search-omits-some-delayed-messages"),
         "delayed messages other than ReadIndex, its replies and current-term AppendEntries \
          with entries",
     ),
     (
-        |m| m.grain == Acts && m.bounds.late > 0 && m.has_reads() && m.bounds.reads == 0,
+        |m| {
+            m.granularity == Actions
+                && m.bounds.late_messages > 0
+                && m.has_reads()
+                && m.bounds.reads == 0
+        },
         "delayed-reads",
         key!("search-omits-delayed-reads"),
         "delayed ReadIndex messages",
     ),
     (
-        |m| m.grain == Acts || m.bounds.duplicates == 0,
+        |m| m.granularity == Actions || m.bounds.duplicates == 0,
         "duplicates",
         key!("search-omits-duplicates"),
         "duplicated messages",
     ),
     (
-        |m| m.grain == Acts && m.bounds.lost_elections == 0,
+        |m| m.granularity == Actions && m.bounds.lost_elections == 0,
         "lost-elections",
         key!("search-omits-lost-elections"),
         "lost elections",
     ),
     (
-        |m| m.grain == Acts && m.bounds.unanswered == 0,
+        |m| m.granularity == Actions && m.bounds.lost_replies == 0,
         "lost-replies",
         key!("search-omits-lost-replies"),
         "lost replies",
@@ -86,19 +91,19 @@ const OMISSIONS: &[Row] = &[
     (|m| m.bounds.wipes == 0, "disk-wipes", key!("search-omits-disk-wipes"), "disk loss"),
     (|m| m.bounds.stalls == 0, "disk-stalls", key!("search-omits-disk-stalls"), "slow disks"),
     (
-        |m| m.bounds.repeats == 0,
+        |m| m.bounds.client_retries == 0,
         "client-retries",
         key!("search-omits-client-retries"),
         "client retries",
     ),
     (
-        |m| m.bounds.changes == 0,
+        |m| m.bounds.membership_changes == 0,
         "membership-changes",
         key!("search-omits-membership-changes"),
         "membership changes",
     ),
     (
-        |m| m.bounds.changes > 0 && !m.extras.has(Extra::Learners),
+        |m| m.bounds.membership_changes > 0 && !m.extras.has(Extra::Learners),
         "learners",
         key!("search-omits-learners"),
         "learners",

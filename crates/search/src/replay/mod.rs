@@ -231,7 +231,7 @@ impl Simulation {
                 self.with_message(from, to, message, MessageOp::Duplicate)
             }
             ScheduleEvent::Request(leader, value) => self.request(leader, value),
-            ScheduleEvent::Repeat(leader) => self.repeat(leader),
+            ScheduleEvent::Retry(leader) => self.repeat(leader),
             ScheduleEvent::Crash(server) => {
                 self.stalled = self.stalled.without(server);
                 self.try_command(Command::Crash(server))
@@ -240,7 +240,7 @@ impl Simulation {
             ScheduleEvent::Read(server) if self.leads(server) => {
                 self.try_command(Command::Read(Some(server)))
             }
-            ScheduleEvent::Read(server) => self.try_command(Command::ReadHere(server)),
+            ScheduleEvent::Read(server) => self.try_command(Command::FollowerRead(server)),
             ScheduleEvent::Wipe(server) => self.try_command(Command::Wipe(server)),
             ScheduleEvent::Members(target) => self.try_command(Command::ChangeMembers(target)),
             ScheduleEvent::Wait(span) => self.wait(span),
@@ -283,7 +283,7 @@ impl Simulation {
             && self.cluster.apply(&Command::Drop(id), &mut events).is_ok()
         {}
         let all = Selector::Matching(MessageFilter::default());
-        let command = script::Instruction::Notes(MessageOp::Drop, all);
+        let command = script::Instruction::Messages(MessageOp::Drop, all);
         self.lines.extend((!events.is_empty()).then_some(Line { command, events }));
     }
 
@@ -369,7 +369,7 @@ impl Simulation {
         let kind = Some(message.kind());
         let filter = MessageFilter { from: Some(from), to: Some(to), kind };
         self.try_command_as(
-            script::Instruction::Notes(action, self.selector(id, filter)),
+            script::Instruction::Messages(action, self.selector(id, filter)),
             &action.to(id),
         )
     }
@@ -435,8 +435,8 @@ impl Simulation {
 /// Returns the server that appended an entry in this event, if any.
 fn appending_server(event: &Event) -> Option<ServerId> {
     match &event.kind {
-        EventKind::Server(ServerEvent::Acted(server, acted))
-            if matches!(acted.effect, Effect::Appended { .. }) =>
+        EventKind::Server(ServerEvent::Effect(server, effect))
+            if matches!(effect.effect, Effect::Appended { .. }) =>
         {
             Some(*server)
         }

@@ -17,8 +17,7 @@ const MAX_REPLAYED_EVENTS: usize = 300_000;
 pub struct PlayedSchedule {
     /// The events that were applied. The replay skips impossible events, and stops when it reaches
     /// the goal or violates a safety property.
-    #[doc(alias = "events")]
-    pub happened: Vec<ScheduleEvent>,
+    pub events: Vec<ScheduleEvent>,
     /// The safety violation, if any.
     pub violation: Option<Violation>,
     /// Whether the goal was reached.
@@ -43,7 +42,7 @@ pub(crate) fn play_from(
 ) -> PlayedSchedule {
     let (simulation, applied) = perform(start, goal, schedule);
     PlayedSchedule {
-        happened: applied,
+        events: applied,
         violation: simulation.violation(),
         is_reached: simulation.is_reached(goal),
     }
@@ -95,7 +94,7 @@ pub(crate) fn shrink(
     schedule: Vec<ScheduleEvent>,
 ) -> Option<(Vec<ScheduleEvent>, bool)> {
     let played = play_from(start, goal, &schedule);
-    let mut schedule = played.is_reached.then_some(played.happened)?;
+    let mut schedule = played.is_reached.then_some(played.events)?;
     let mut budget = ReplayBudget { start, goal, events_left: MAX_REPLAYED_EVENTS };
     loop {
         schedule = remove_unnecessary_events(&mut budget, schedule);
@@ -143,7 +142,7 @@ fn remove_duplication(
             [&schedule[..copy], &schedule[copy + 1..end], &schedule[end + 1..]].concat()
         })
         .map_while(|shorter| budget.play(&shorter))
-        .find_map(|played| played.is_reached.then_some(played.happened))
+        .find_map(|played| played.is_reached.then_some(played.events))
 }
 
 /// Splits the schedule into windows of consecutive events, and tries to remove each window in turn.
@@ -165,7 +164,7 @@ fn remove_windows(
         let candidate = [&current[..at], &current[end..]].concat();
         let Some(played) = budget.play(&candidate) else { return shortest };
         if played.is_reached {
-            shortest = Some(played.happened);
+            shortest = Some(played.events);
         } else {
             at = end;
         }

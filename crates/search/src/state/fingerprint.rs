@@ -98,7 +98,7 @@ pub(crate) struct TrackedFields {
     /// The servers' clock drifts. If set, the server's own drift and its lease are included.
     pub(crate) clocks: Option<ClockDrifts>,
     /// The server's initial configuration, which is usually the same for all servers.
-    pub(crate) first_members: bool,
+    pub(crate) initial_members: bool,
 }
 
 /// Returns the digests of a node. The first covers the data that contains no server IDs. The array
@@ -107,8 +107,8 @@ pub(crate) fn of_node(node: &Node, tracked: TrackedFields) -> (u64, ServerDigest
     let mut about = [0; MAX_SERVERS];
     let persistent = node.persistent();
     let mut local = mix(persistent.current_term, u64::from(node.is_up()));
-    if tracked.first_members {
-        for member in node.first_members().iter() {
+    if tracked.initial_members {
+        for member in node.initial_members().iter() {
             add_bit(&mut about, member, 5);
         }
     }
@@ -230,10 +230,10 @@ fn add_role(role: &Role, id: ServerId, tracks_leaders: bool, about: &mut ServerD
                 // A leader tracks no progress for itself.
                 if slot != id.slot() {
                     let position = mix(progress.next_index, progress.match_index);
-                    about[slot] = mix(about[slot], position) ^ u64::from(progress.doubted);
+                    about[slot] = mix(about[slot], position) ^ u64::from(progress.log_lost);
                 }
             }
-            for Inflight { follower, prev, last } in &leader.under_way {
+            for Inflight { follower, prev, last } in &leader.inflights {
                 about[follower.slot()] = mix(about[follower.slot()], mix(*prev, *last));
             }
             if let Some(catch_up) = leader.catch_up {
@@ -285,7 +285,7 @@ pub(crate) fn of_input(input: Input<'_>) -> u64 {
         Input::Request(value) => mix(2, hash_of(&value)),
         Input::Command(session, value) => mix(3, hash_of(&(session, value))),
         Input::Read(id) => mix(4, id),
-        Input::ReadHere(id) => mix(9, id),
+        Input::FollowerRead(id) => mix(9, id),
         Input::ChangeMembers(target) => mix(5, hash_of(&target)),
         Input::ChangeLearner(change, server) => mix(11, hash_of(&(change, server))),
         Input::TakeSnapshot => 6,
@@ -298,7 +298,7 @@ pub(crate) fn of_input(input: Input<'_>) -> u64 {
 /// server IDs. The array covers what the checker has recorded about each server.
 pub(crate) fn of_history(safety: &Safety, model: &Model) -> (u64, ServerDigests) {
     let mut about = [0; MAX_SERVERS];
-    let has_names = model.bounds.changes > 0;
+    let has_names = model.bounds.membership_changes > 0;
     let mut local = 0;
     let add_link = |local: &mut u64, about: &mut ServerDigests, link: &DigestedEntry| {
         if !has_names {

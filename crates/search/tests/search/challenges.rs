@@ -16,7 +16,7 @@ fn pages(slug: &str) -> Vec<Page> {
 /// Returns the commands that a reader can apply to this cluster's servers and messages.
 fn commands(cluster: &Cluster) -> impl Iterator<Item = Command> {
     use Command::{
-        Crash, Deliver, Duplicate, Heartbeat, ReadHere, Request, Restart, Timeout, Wipe,
+        Crash, Deliver, Duplicate, FollowerRead, Heartbeat, Request, Restart, Timeout, Wipe,
     };
     let value = Value::new("x").expect("the value is valid");
     let server_commands = cluster.nodes().iter().flat_map(move |node| {
@@ -26,7 +26,7 @@ fn commands(cluster: &Cluster) -> impl Iterator<Item = Command> {
         } else {
             vec![Timeout(id)]
         };
-        by_role.into_iter().chain([Crash(id), Restart(id), Wipe(id), ReadHere(id)])
+        by_role.into_iter().chain([Crash(id), Restart(id), Wipe(id), FollowerRead(id)])
     });
     let envelopes = cluster.network().envelopes().iter();
     envelopes

@@ -6,7 +6,7 @@ use super::{correct_model, outcome_of};
 
 fn exhaust(model: Model) -> SearchProgress {
     match outcome_of(model) {
-        Outcome::Nothing(progress) => progress,
+        Outcome::Exhausted(progress) => progress,
         other => panic!("{}", other.describe(&model, &SearchGoal::default())),
     }
 }
@@ -15,7 +15,7 @@ fn exhaust(model: Model) -> SearchProgress {
 #[test]
 fn every_order_of_single_events_is_safe() {
     let bounds = Bounds { terms: 2, requests: 1, ..Bounds::default() };
-    let model = Model { bounds, grain: Granularity::SingleEvents, ..correct_model() };
+    let model = Model { bounds, granularity: Granularity::SingleEvents, ..correct_model() };
     let progress = exhaust(model);
     assert!(progress.states > 100_000, "{progress}");
 }
@@ -31,7 +31,7 @@ fn every_order_of_single_events_with_faults_is_safe() {
         duplicates: 1,
         ..Bounds::default()
     };
-    let model = Model { bounds, grain: Granularity::SingleEvents, ..correct_model() };
+    let model = Model { bounds, granularity: Granularity::SingleEvents, ..correct_model() };
     let progress = exhaust(model);
     assert!(progress.states > 10_000, "{progress}");
 }
@@ -47,9 +47,9 @@ fn a_larger_model_in_actions_is_safe() {
 fn membership_changes_retries_and_late_messages_are_safe() {
     let base = Bounds { terms: 2, requests: 1, ..Bounds::default() };
     for bounds in [
-        Bounds { changes: 1, ..base },
-        Bounds { repeats: 2, ..base },
-        Bounds { late: 2, requests: 2, ..base },
+        Bounds { membership_changes: 1, ..base },
+        Bounds { client_retries: 2, ..base },
+        Bounds { late_messages: 2, requests: 2, ..base },
     ] {
         exhaust(Model { bounds, ..correct_model() });
     }

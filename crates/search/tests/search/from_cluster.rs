@@ -111,7 +111,7 @@ fn a_vote_during_a_lease_can_cause_a_stale_read() {
     let script = format!("{LEASED}deviate S2 granted\ndeliver S3->S2\n");
     assert_eq!(violated_after(&script), Property::Linearizability);
     let compliant = outcome(&cluster_after(None, &format!("{LEASED}deliver S3->S2\ndrop all\n")));
-    assert!(matches!(compliant, Outcome::Nothing(it) if it.unplayable == 0), "{compliant:?}");
+    assert!(matches!(compliant, Outcome::Exhausted(it) if it.unplayable == 0), "{compliant:?}");
 }
 
 #[test]
@@ -147,7 +147,7 @@ fn combining_outcomes_keeps_the_search_that_gave_up_earliest() {
         unplayable: 0,
     };
     let gave_up = |depth| Outcome::GaveUp(Limit::States(9), at(depth));
-    for other in [gave_up(7), Outcome::Nothing(at(2)), Outcome::Nothing(at(7))] {
+    for other in [gave_up(7), Outcome::Exhausted(at(2)), Outcome::Exhausted(at(7))] {
         assert_eq!(gave_up(4).combine(other.clone()), gave_up(4));
         assert_eq!(other.combine(gave_up(4)), gave_up(4));
     }

@@ -12,8 +12,8 @@ use super::{correct_model, outcome_of, summary};
 fn assert_action_counts(goals: &[(&str, usize)]) {
     for &(text, actions) in goals {
         let found = found_with_all_rules(text, 3);
-        let counts = (found.acts.len(), found.progress.unplayable);
-        assert_eq!(counts, (actions, 0), "{:?}\n{}", found.acts, found.script);
+        let counts = (found.actions.len(), found.progress.unplayable);
+        assert_eq!(counts, (actions, 0), "{:?}\n{}", found.actions, found.script);
     }
 }
 
@@ -108,7 +108,7 @@ fn a_crash_loses_the_writes_of_a_stalled_disk() {
 fn slow_disks_and_crashes_violate_no_property() {
     let bounds = Bounds { terms: 2, requests: 1, crashes: 1, stalls: 1, ..Bounds::default() };
     let outcome = outcome_of(Model { bounds, ..correct_model() });
-    assert!(matches!(outcome, Outcome::Nothing(it) if it.unplayable == 0), "{outcome:?}");
+    assert!(matches!(outcome, Outcome::Exhausted(it) if it.unplayable == 0), "{outcome:?}");
     let broken = [BreakableRule::PersistLog].into_iter().collect();
     assert!(super::found(Model { bounds, broken, ..correct_model() }).script.contains("\nwrite"));
 }
@@ -120,7 +120,7 @@ fn a_full_simulation_adds_no_states() {
         let goal = SearchGoal::parse(text, 3).expect("the goal parses");
         let mut search =
             Search::until(goal, Model { bounds, ..correct_model() }).expect("the model is valid");
-        assert!(matches!(search.advance(u64::MAX), Some(Outcome::Nothing(_))));
+        assert!(matches!(search.advance(u64::MAX), Some(Outcome::Exhausted(_))));
         search.progress().states
     });
     assert_eq!(without, with);
@@ -130,7 +130,7 @@ fn a_full_simulation_adds_no_states() {
 fn impossible_times_and_messages_are_not_found() {
     for text in ["time 1s then time 0ms", "time >= 90000s", "note S1->S1 AppendEntries"] {
         let (.., outcome) = search_for(text, BrokenRules::default(), 2);
-        assert!(matches!(outcome, Outcome::Nothing(it) if it.unplayable == 0), "{text}");
+        assert!(matches!(outcome, Outcome::Exhausted(it) if it.unplayable == 0), "{text}");
     }
 }
 

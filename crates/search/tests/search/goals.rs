@@ -52,13 +52,13 @@ pub fn found_with_all_rules(text: &str, servers: usize) -> FoundSchedule {
 fn logs_that_diverge_after_a_common_entry_are_found() {
     let found = found_with_all_rules("S1 log a@1 b@3 and S2 log a@1 c@2", 3);
     // Three elections, three requests, and one exchange that replicates the first entry.
-    assert_eq!(found.acts.len(), 7, "{}", found.script);
+    assert_eq!(found.actions.len(), 7, "{}", found.script);
 }
 
 #[test]
 fn a_goal_that_holds_initially_needs_no_action() {
     let found = found_with_all_rules("S1 follower and S2 log empty", 3);
-    assert_eq!((found.acts.len(), found.events.len()), (0, 0));
+    assert_eq!((found.actions.len(), found.events.len()), (0, 0));
     assert!(
         found.script.ends_with("hold\nexpect S1 follower and S2 log empty\n"),
         "{}",
@@ -76,7 +76,7 @@ fn every_preset_is_found_with_three_to_five_servers() {
         (GoalPreset::LostEntry, [8, 9, 9]),
     ] {
         let found =
-            [3, 4, 5].map(|servers| found_with_all_rules(preset.name(), servers).acts.len());
+            [3, 4, 5].map(|servers| found_with_all_rules(preset.name(), servers).actions.len());
         assert_eq!(found, actions, "{}", preset.name());
     }
 }
@@ -84,7 +84,7 @@ fn every_preset_is_found_with_three_to_five_servers() {
 #[test]
 fn a_goal_can_have_several_stages() {
     let found = found_with_all_rules("S1 log a@1 then S1 log b@2", 3);
-    assert_eq!(found.acts.len(), 5, "{}", found.script);
+    assert_eq!(found.actions.len(), 5, "{}", found.script);
     let lines: Vec<&str> = found.script.lines().filter(|line| line.starts_with("expect")).collect();
     assert_eq!(lines, ["expect S1 log a@1", "expect S1 log b@2"]);
 }
@@ -92,13 +92,13 @@ fn a_goal_can_have_several_stages() {
 /// A deposed leader can still believe that it leads, but no term has two leaders.
 #[test]
 fn two_leaders_need_two_terms() {
-    assert_eq!(found_with_all_rules("leaders 2", 3).acts.len(), 2);
+    assert_eq!(found_with_all_rules("leaders 2", 3).actions.len(), 2);
     let in_one_term = "S1 leader and S2 leader and S1 term 1 and S2 term 1";
     let (goal, model, outcome) = search_for(in_one_term, BrokenRules::default(), 3);
-    assert!(matches!(outcome, Outcome::Nothing(_)), "{}", outcome.describe(&model, &goal));
+    assert!(matches!(outcome, Outcome::Exhausted(_)), "{}", outcome.describe(&model, &goal));
     let broken: BrokenRules = [BreakableRule::VoteOnce].into_iter().collect();
     let found = found("violated election-safety", broken, 3);
-    assert_eq!((found.acts.len(), found.violation.is_some()), (2, true));
+    assert_eq!((found.actions.len(), found.violation.is_some()), (2, true));
 }
 
 #[test]
@@ -106,7 +106,11 @@ fn a_lost_reply_keeps_the_leader_from_committing() {
     let replicated_but_uncommitted =
         "S1 log a@1 and S2 log a@1 and S1 commit 0 and S2 commit 0 and leaders 2";
     let found = found_with_all_rules(replicated_but_uncommitted, 3);
-    assert!(found.acts.iter().any(|action| action.ends_with("not answered")), "{:?}", found.acts);
+    assert!(
+        found.actions.iter().any(|action| action.ends_with("not answered")),
+        "{:?}",
+        found.actions
+    );
 }
 
 #[test]
@@ -118,7 +122,7 @@ fn impossible_goals_are_not_found() {
         ("S1 commit 1 and S2 log empty and S3 log empty", 3),
     ] {
         let (goal, model, outcome) = search_for(text, BrokenRules::default(), servers);
-        assert!(matches!(outcome, Outcome::Nothing(_)), "{}", outcome.describe(&model, &goal));
+        assert!(matches!(outcome, Outcome::Exhausted(_)), "{}", outcome.describe(&model, &goal));
         reports += &(summary(&outcome, &model, &goal) + "\n");
     }
     expect![[r#"

@@ -41,7 +41,7 @@ fn equal_clocks_cause_no_stale_read() {
     found(model(0, 30));
     for percent in [0, 30] {
         let outcome = outcome_of(model(percent, percent));
-        assert!(matches!(outcome, Outcome::Nothing(it) if it.unplayable == 0), "{outcome:?}");
+        assert!(matches!(outcome, Outcome::Exhausted(it) if it.unplayable == 0), "{outcome:?}");
     }
 }
 

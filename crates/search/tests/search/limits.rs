@@ -59,7 +59,7 @@ fn an_invalid_model_is_rejected() {
         (Model { servers: 6, ..model }, ModelError::Servers),
         (no_terms, ModelError::NoTerms),
         (high_bound, ModelError::Bound),
-        (Model { max_states: 0, ..model }, ModelError::NoRoom),
+        (Model { max_states: 0, ..model }, ModelError::ZeroLimit),
     ] {
         assert_eq!(Search::new(model).err(), Some(error));
         assert!(!error.to_string().is_empty());
@@ -71,7 +71,7 @@ fn omissions_depend_on_the_model() {
     let omits = |model: Model, name: &str| model.omissions().iter().any(|it| it.name() == name);
     let plain = correct_model();
     let with = |bounds| Model { bounds, ..plain };
-    let reads = with(Bounds { reads: 2, late: 2, ..plain.bounds });
+    let reads = with(Bounds { reads: 2, late_messages: 2, ..plain.bounds });
     for (name, omitting, covering) in [
         ("reads", plain, reads),
         ("delayed-messages", plain, reads),
@@ -89,14 +89,20 @@ fn omissions_depend_on_the_model() {
 /// must then run after them.
 #[test]
 fn a_search_with_delayed_reads_still_covers_the_whole_model() {
-    let bounds =
-        Bounds { terms: 1, requests: 1, crashes: 1, reads: 2, late: 2, ..Bounds::default() };
+    let bounds = Bounds {
+        terms: 1,
+        requests: 1,
+        crashes: 1,
+        reads: 2,
+        late_messages: 2,
+        ..Bounds::default()
+    };
     let model = Model { bounds, ..correct_model() };
     let mut sliced = Search::new(model).expect("the model is valid");
     while sliced.advance(100).is_none() {}
     assert_eq!(sliced.outcome(), Some(&outcome_of(model)));
     let goal = SearchGoal::parse("leaders 2", 3).expect("the goal parses");
     let mut single_pass = Search::until(goal, model).expect("the model is valid");
-    assert!(matches!(single_pass.advance(u64::MAX), Some(Outcome::Nothing(_))));
+    assert!(matches!(single_pass.advance(u64::MAX), Some(Outcome::Exhausted(_))));
     assert_eq!(sliced.progress().states, single_pass.progress().states);
 }

@@ -41,7 +41,7 @@ fn assert_violates(rule: BreakableRule, servers: usize, property: Property, acti
     let model = model_with(rule, servers);
     let found = found(model);
     assert_plays(&found, &model);
-    assert_eq!((property_of(&found), found.acts.len()), (property, actions), "{}", found.script);
+    assert_eq!((property_of(&found), found.actions.len()), (property, actions), "{}", found.script);
     assert_eq!(found.progress.unplayable, 0);
     assert!(found.events.len() < 40, "{}", found.script);
 }
@@ -150,7 +150,7 @@ fn fixed_timeouts_are_safe_and_the_outcome_explains_why() {
     assert!(model.is_about_liveness_only());
     let outcome = outcome_of(model);
     assert!(
-        matches!(outcome, Outcome::Nothing(_)),
+        matches!(outcome, Outcome::Exhausted(_)),
         "{}",
         outcome.describe(&model, &SearchGoal::default())
     );
@@ -193,5 +193,5 @@ fn a_single_event_search_finds_a_double_vote() {
     model.bounds.requests = 0;
     let found = found(model);
     assert_plays(&found, &model);
-    assert_eq!((found.acts.len(), found.events.len()), (6, 6));
+    assert_eq!((found.actions.len(), found.events.len()), (6, 6));
 }

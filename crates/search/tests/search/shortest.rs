@@ -15,7 +15,7 @@ fn every_event_is_needed() {
         let found = found(model);
         let played = play(&model, &SearchGoal::default(), &found.events);
         assert_eq!(played.violation, found.violation);
-        assert_eq!(played.happened, found.events);
+        assert_eq!(played.events, found.events);
         for nth in 0..found.events.len() {
             let mut shorter = found.events.clone();
             shorter.remove(nth);
@@ -36,7 +36,7 @@ fn nothing_is_found_at_a_smaller_depth() {
     let model = model_of(BreakableRule::CurrentTermCommit);
     let found = found(model);
     let mut search = Search::new(model).expect("the model is valid");
-    while search.progress().depth + 1 < found.acts.len() as u32 {
+    while search.progress().depth + 1 < found.actions.len() as u32 {
         assert_eq!(search.advance(1), None);
     }
 }

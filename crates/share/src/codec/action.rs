@@ -6,7 +6,7 @@
 //! identifies the kind of command and the server that it applies to. The command's arguments come
 //! last.
 
-use cluster::history::{MAX_MOMENTS, TimedCommand};
+use cluster::history::{MAX_STEPS, TimedCommand};
 use cluster::{Command, EnvelopeId, MAX_TIME_US, Settings};
 use raft::{BreakableRule, Micros, ServerId};
 use script::MAX_LINE_BYTES;
@@ -37,7 +37,7 @@ macro_rules! command_kinds {
 command_kinds! {
     Line Set Hold Flow Timeout SetTimer Heartbeat RequestLeader Request Deliver Drop Duplicate Crash
     Restart Pause Resume Split Cut Heal SplitVote ReadLeader Read ChangeMembers TakeSnapshot Transfer
-    Break Mend
+    Break Restore
 }
 
 /// An encoder and decoder for a sequence of actions. Each action is stored as a delta from the
@@ -59,14 +59,14 @@ impl ActionCodec {
 
     /// Encodes the next action, or returns `None` if it has no encoding.
     pub(crate) fn write(&mut self, out: &mut ByteWriter, action: &TimedCommand) -> Option<()> {
-        let moments = action
+        let steps = action
             .after
             .checked_sub(self.previous_position)
-            .filter(|_| action.after <= MAX_MOMENTS)?;
+            .filter(|_| action.after <= MAX_STEPS)?;
         let time = action.at.checked_sub(self.previous_at)?;
         // The low bit says whether any time has passed since the previous action. If not, we omit
         // the time. This is the usual case while the clock is paused.
-        out.number(moments << 1 | u64::from(time > 0));
+        out.number(steps << 1 | u64::from(time > 0));
         if time > 0 {
             out.number(time);
         }
@@ -76,9 +76,9 @@ impl ActionCodec {
     }
 
     pub(crate) fn read(&mut self, bytes: &mut ByteReader<'_>) -> Option<TimedCommand> {
-        let moments = bytes.number()?;
-        let time = if moments & 1 == 1 { bytes.number()? } else { 0 };
-        let after = self.previous_position.checked_add(moments >> 1)?;
+        let steps = bytes.number()?;
+        let time = if steps & 1 == 1 { bytes.number()? } else { 0 };
+        let after = self.previous_position.checked_add(steps >> 1)?;
         let at = self.previous_at.checked_add(time).filter(|&at| at <= MAX_TIME_US)?;
         let action = TimedCommand { after, at, command: self.read_command(bytes)? };
         self.advance(&action);
@@ -162,8 +162,8 @@ impl ActionCodec {
                 tag(CommandKind::Break, None);
                 out.byte(rule_code(*rule)?);
             }
-            Command::Mend(rule) => {
-                tag(CommandKind::Mend, None);
+            Command::Restore(rule) => {
+                tag(CommandKind::Restore, None);
                 out.byte(rule_code(*rule)?);
             }
             // These are never recorded as actions.
@@ -219,7 +219,7 @@ impl ActionCodec {
             CommandKind::TakeSnapshot => Command::TakeSnapshot(server),
             CommandKind::Transfer => Command::Transfer(server, read_server(bytes)?),
             CommandKind::Break => Command::Break(*RULES.get(usize::from(bytes.byte()?))?),
-            CommandKind::Mend => Command::Mend(*RULES.get(usize::from(bytes.byte()?))?),
+            CommandKind::Restore => Command::Restore(*RULES.get(usize::from(bytes.byte()?))?),
         })
     }
 }

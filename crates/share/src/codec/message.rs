@@ -162,7 +162,7 @@ pub(crate) fn write_reason(out: &mut ByteWriter, reason: &Reason) {
         Reason::NotCandidate => out.byte(5),
         Reason::NotLeader => out.byte(6),
         Reason::AlreadyMatched(index) => numbers(out, 7, &[index]),
-        Reason::LeadsItself => out.byte(8),
+        Reason::ReceiverIsLeader => out.byte(8),
         Reason::LeaderAlive(server) => {
             out.byte(9);
             write_server(out, server);
@@ -192,7 +192,7 @@ pub(crate) fn read_reason(bytes: &mut ByteReader<'_>) -> Option<Reason> {
         5 => Reason::NotCandidate,
         6 => Reason::NotLeader,
         7 => Reason::AlreadyMatched(bytes.number()?),
-        8 => Reason::LeadsItself,
+        8 => Reason::ReceiverIsLeader,
         9 => Reason::LeaderAlive(read_server(bytes)?),
         10 => Reason::NotAVoter,
         11 => Reason::ChunkMissing { received: bytes.number()? },

@@ -7,7 +7,7 @@
 use std::rc::Rc;
 
 use cluster::MAX_TIME_US;
-use cluster::history::{Bookmark, MAX_BOOKMARKS, MAX_COMMANDS, MAX_MOMENTS, Run};
+use cluster::history::{Bookmark, MAX_BOOKMARKS, MAX_COMMANDS, MAX_STEPS, Run};
 use raft::Micros;
 
 use super::action::ActionCodec;
@@ -39,10 +39,10 @@ pub(crate) fn write_run(
     if start_support == StartSupport::Optional {
         out.optional(run.start.as_deref(), write_start);
     }
-    out.number(run.moments);
-    out.number(run.acts.len() as u64);
+    out.number(run.steps);
+    out.number(run.commands.len() as u64);
     let mut codec = ActionCodec::new(run.settings);
-    for (number, action) in (1_usize..).zip(&run.acts) {
+    for (number, action) in (1_usize..).zip(&run.commands) {
         codec.write(out, action).ok_or(number)?;
     }
     Ok(())
@@ -56,15 +56,15 @@ pub(crate) fn read_run(bytes: &mut ByteReader<'_>, start_support: StartSupport) 
             bytes.optional(|bytes| read_start(bytes, &settings).map(Rc::new))?
         }
     };
-    let moments = bytes.number_up_to(MAX_MOMENTS)?;
+    let steps = bytes.number_up_to(MAX_STEPS)?;
     let count = bytes.count(MAX_COMMANDS)?;
     let mut codec = ActionCodec::new(settings);
     let actions = (0..count).map(|_| codec.read(bytes)).collect::<Option<_>>()?;
-    Some(Run { settings, start, acts: actions, moments })
+    Some(Run { settings, start, commands: actions, steps })
 }
 
 pub(crate) fn write_display_state(out: &mut ByteWriter, shown: &Shown) {
-    write_position(out, shown.place, shown.at);
+    write_position(out, shown.position, shown.at);
     let view = View::ALL.iter().position(|view| *view == shown.view).unwrap_or(0);
     let mode = MODES.iter().position(|mode| *mode == shown.mode).unwrap_or(0);
     out.byte((view * MODES.len() + mode) as u8);
@@ -72,12 +72,12 @@ pub(crate) fn write_display_state(out: &mut ByteWriter, shown: &Shown) {
 
 /// Reads a run's display state: the position, time, clock mode and view in which it was shown.
 /// `moments` is the length of the run.
-pub(crate) fn read_display_state(bytes: &mut ByteReader<'_>, moments: u64) -> Option<Shown> {
-    let (position, at) = read_position(bytes, moments)?;
+pub(crate) fn read_display_state(bytes: &mut ByteReader<'_>, steps: u64) -> Option<Shown> {
+    let (position, at) = read_position(bytes, steps)?;
     let view_and_mode = usize::from(bytes.byte()?);
     let (view, mode) =
         (*View::ALL.get(view_and_mode / MODES.len())?, MODES[view_and_mode % MODES.len()]);
-    Some(Shown { place: position, at, mode, view })
+    Some(Shown { position, at, mode, view })
 }
 
 pub(crate) fn write_position(out: &mut ByteWriter, position: u64, at: Micros) {
@@ -85,24 +85,24 @@ pub(crate) fn write_position(out: &mut ByteWriter, position: u64, at: Micros) {
     out.number(at);
 }
 
-pub(crate) fn read_position(bytes: &mut ByteReader<'_>, moments: u64) -> Option<(u64, Micros)> {
-    Some((bytes.number_up_to(moments)?, bytes.number_up_to(MAX_TIME_US)?))
+pub(crate) fn read_position(bytes: &mut ByteReader<'_>, steps: u64) -> Option<(u64, Micros)> {
+    Some((bytes.number_up_to(steps)?, bytes.number_up_to(MAX_TIME_US)?))
 }
 
 pub(crate) fn write_bookmarks(out: &mut ByteWriter, bookmarks: &[Bookmark]) {
     let bookmarks = &bookmarks[..bookmarks.len().min(MAX_BOOKMARKS)];
     out.number(bookmarks.len() as u64);
     for bookmark in bookmarks {
-        write_position(out, bookmark.place, bookmark.at);
+        write_position(out, bookmark.position, bookmark.at);
         write_name(out, Some(&bookmark.name));
     }
 }
 
-pub(crate) fn read_bookmarks(bytes: &mut ByteReader<'_>, moments: u64) -> Option<Vec<Bookmark>> {
+pub(crate) fn read_bookmarks(bytes: &mut ByteReader<'_>, steps: u64) -> Option<Vec<Bookmark>> {
     let count = bytes.count(MAX_BOOKMARKS)?;
     let bookmark = |_| {
-        let (position, at) = read_position(bytes, moments)?;
-        Some(Bookmark { place: position, at, name: read_name(bytes)??.into() })
+        let (position, at) = read_position(bytes, steps)?;
+        Some(Bookmark { position, at, name: read_name(bytes)??.into() })
     };
     (0..count).map(bookmark).collect::<Option<_>>().map(sort_bookmarks)
 }

@@ -57,10 +57,10 @@ fn command_of(line: &script::Instruction) -> Option<Command> {
         script::Instruction::Apply { commands, .. } => {
             <&[Command; 1]>::try_from(commands.as_slice()).ok().map(|[command]| command.clone())
         }
-        script::Instruction::BootAnyway(server, persistent) => {
+        script::Instruction::BootUnchecked(server, persistent) => {
             Some(Command::Boot(*server, persistent.clone()))
         }
-        script::Instruction::Notes(action, Selector::Number(id)) => Some(action.to(*id)),
+        script::Instruction::Messages(action, Selector::Number(id)) => Some(action.to(*id)),
         _ => None,
     }
 }

@@ -74,7 +74,7 @@ pub(crate) fn settings_after(before: Settings, command: &Command) -> Settings {
             Settings { servers: before.servers, seed: before.seed, ..with_broken(*new, broken) }
         }
         Command::Break(rule) => with_broken(before, broken.with(*rule)),
-        Command::Mend(rule) => with_broken(before, broken.without(*rule)),
+        Command::Restore(rule) => with_broken(before, broken.without(*rule)),
         _ => before,
     }
 }

@@ -36,7 +36,7 @@ const HAS_DEVIATORS: u8 = 2;
 const TAG_PIPELINED: u8 = 7;
 
 /// If a leader's tag is at least this value, the encoding also lists the followers that have lost
-/// acknowledged entries ([`Progress::doubted`]).
+/// acknowledged entries ([`Progress::log_lost`]).
 const TAG_LOG_LOST: u8 = 9;
 
 /// If a leader has this tag, the encoding also includes the start time of the lease.
@@ -61,13 +61,13 @@ pub(crate) fn write_start(out: &mut ByteWriter, state: &StartingState) {
         nodes,
         envelopes,
         next_envelope,
-        sides: groups,
+        partitions: groups,
         cuts,
         requests,
         serials,
         split_vote,
         deviators,
-        account: record,
+        safety: record,
     } = state;
     out.number(*now);
     // Omit an empty set of deviating servers, so that older releases can still read the state.
@@ -126,13 +126,13 @@ pub(crate) fn read_start(bytes: &mut ByteReader<'_>, settings: &Settings) -> Opt
         nodes,
         envelopes,
         next_envelope,
-        sides: groups,
+        partitions: groups,
         cuts,
         requests,
         serials,
         split_vote,
         deviators,
-        account: record,
+        safety: record,
     })
 }
 
@@ -142,9 +142,9 @@ fn read_time(bytes: &mut ByteReader<'_>) -> Option<Micros> {
 
 /// Writes a server's initial membership, persistent state and volatile state.
 fn write_node(out: &mut ByteWriter, base: &mut DeltaBase, node: &StartingNode) {
-    let StartingNode { first_members, persistent, head: status } = node;
+    let StartingNode { initial_members, persistent, process: status } = node;
     let Persistent { current_term, voted_for, log, snapshot } = persistent;
-    out.servers(*first_members);
+    out.servers(*initial_members);
     out.number(*current_term);
     out.optional(voted_for.as_ref(), |out, server| write_server(out, *server));
     out.optional(snapshot.as_ref(), |out, snapshot| {
@@ -167,7 +167,7 @@ fn write_node(out: &mut ByteWriter, base: &mut DeltaBase, node: &StartingNode) {
 }
 
 fn read_node(bytes: &mut ByteReader<'_>, base: &mut DeltaBase) -> Option<StartingNode> {
-    let first_members = bytes.servers()?;
+    let initial_members = bytes.servers()?;
     let current_term = bytes.number_up_to(MAX_TERM)?;
     let voted_for = bytes.optional(read_server)?;
     let snapshot = bytes.optional(|bytes| {
@@ -183,7 +183,7 @@ fn read_node(bytes: &mut ByteReader<'_>, base: &mut DeltaBase) -> Option<Startin
         _ => return None,
     };
     let persistent = Persistent { current_term, voted_for, log, snapshot };
-    Some(StartingNode { first_members, persistent, head: status })
+    Some(StartingNode { initial_members, persistent, process: status })
 }
 
 /// Writes a log, beginning with the index and term that precede its first entry. If the leading
@@ -299,7 +299,7 @@ fn read_countdown(bytes: &mut ByteReader<'_>) -> Option<Countdown> {
 /// Writes a candidate's state. The `forced` field is omitted, because the role's tag already
 /// encodes it.
 fn write_candidate(out: &mut ByteWriter, candidate: &Candidate) {
-    let Candidate { votes, refusals: denials, election_timer, retry_at, forced: _ } = candidate;
+    let Candidate { votes, rejections: denials, election_timer, retry_at, forced: _ } = candidate;
     out.servers(*votes);
     out.servers(*denials);
     write_countdown(out, *election_timer);
@@ -309,7 +309,7 @@ fn write_candidate(out: &mut ByteWriter, candidate: &Candidate) {
 fn read_candidate(bytes: &mut ByteReader<'_>, forced: bool) -> Option<Candidate> {
     Some(Candidate {
         votes: bytes.servers()?,
-        refusals: bytes.servers()?,
+        rejections: bytes.servers()?,
         election_timer: read_countdown(bytes)?,
         retry_at: bytes.optional(read_time)?,
         forced,
@@ -330,7 +330,7 @@ fn write_leader(out: &mut ByteWriter, leader: &Leader) {
     let Leader {
         votes,
         progress,
-        under_way: in_flight,
+        inflights: in_flight,
         heartbeat_at,
         catch_up,
         transfer,
@@ -339,9 +339,9 @@ fn write_leader(out: &mut ByteWriter, leader: &Leader) {
         read_round,
         lease,
     } = leader;
-    let log_lost = progress.iter().zip(1..).filter(|(progress, _)| progress.doubted);
+    let log_lost = progress.iter().zip(1..).filter(|(progress, _)| progress.log_lost);
     let log_lost: ServerSet = log_lost.filter_map(|(_, number)| ServerId::new(number)).collect();
-    let kind = match (*lease == Lease::GivenUp, in_flight.is_empty(), log_lost.is_empty()) {
+    let kind = match (*lease == Lease::Released, in_flight.is_empty(), log_lost.is_empty()) {
         _ if matches!(lease, Lease::Since(_)) => TAG_LEASED,
         (false, true, true) => 3,
         (true, true, true) => 6,
@@ -364,9 +364,9 @@ fn write_leader(out: &mut ByteWriter, leader: &Leader) {
     });
     match quorum_watch {
         None => out.byte(0),
-        Some(QuorumWatch { answered_at, looks_at: next_check_at }) => {
+        Some(QuorumWatch { replied_at, check_at: next_check_at }) => {
             out.byte(2);
-            answered_at.iter().for_each(|at| out.number(*at));
+            replied_at.iter().for_each(|at| out.number(*at));
             out.number(*next_check_at);
         }
     }
@@ -390,7 +390,7 @@ fn write_leader(out: &mut ByteWriter, leader: &Leader) {
 /// Writes a follower's progress. The `doubted` field is omitted, because `write_leader` stores all
 /// the followers that have lost entries as one set.
 fn write_progress(out: &mut ByteWriter, progress: &Progress) {
-    let Progress { next_index, match_index, retry_at, snapshot, doubted: _ } = progress;
+    let Progress { next_index, match_index, retry_at, snapshot, log_lost: _ } = progress;
     out.number(*next_index);
     out.number(*match_index);
     out.optional(retry_at.as_ref(), |out, at| out.number(*at));
@@ -407,7 +407,7 @@ fn read_leader(bytes: &mut ByteReader<'_>, kind: u8) -> Option<Leader> {
             match_index: bytes.number()?,
             retry_at: bytes.optional(read_time)?,
             snapshot: bytes.optional(|bytes| Some((read_id(bytes)?, bytes.number()?)))?,
-            doubted: false,
+            log_lost: false,
         })
     };
     let catch_up = |bytes: &mut ByteReader<'_>| {
@@ -419,22 +419,22 @@ fn read_leader(bytes: &mut ByteReader<'_>, kind: u8) -> Option<Leader> {
     let mut leader = Leader {
         votes: bytes.servers()?,
         progress: (0..MAX_SERVERS).map(|_| progress(bytes)).collect::<Option<_>>()?,
-        under_way: Vec::new(),
+        inflights: Vec::new(),
         heartbeat_at: read_time(bytes)?,
         catch_up: bytes.optional(catch_up)?,
         transfer: bytes.optional(transfer)?,
         quorum_watch: read_quorum_watch(bytes)?,
         reads: Vec::new(),
         read_round: bytes.number_up_to(MAX_START_ID)?,
-        lease: if matches!(kind, 6 | 8 | 10) { Lease::GivenUp } else { Lease::None },
+        lease: if matches!(kind, 6 | 8 | 10) { Lease::Released } else { Lease::None },
     };
     if kind >= TAG_PIPELINED {
         let count = bytes.count(MAX_PIPELINE * MAX_SERVERS)?;
-        leader.under_way =
+        leader.inflights =
             (0..count).map(|_| read_entries_in_flight(bytes)).collect::<Option<_>>()?;
     }
     if kind >= TAG_LOG_LOST {
-        bytes.servers()?.iter().for_each(|it| leader.progress[it.slot()].doubted = true);
+        bytes.servers()?.iter().for_each(|it| leader.progress[it.slot()].log_lost = true);
     }
     if kind == TAG_LEASED {
         leader.lease = Lease::Since(read_time(bytes)?);
@@ -447,19 +447,19 @@ fn read_leader(bytes: &mut ByteReader<'_>, kind: u8) -> Option<Leader> {
 /// Tag 1 is an older encoding that records only which followers had replied since the last check.
 /// Those followers are treated as responsive until the next check.
 fn read_quorum_watch(bytes: &mut ByteReader<'_>) -> Option<Option<QuorumWatch>> {
-    let mut answered_at = [0; MAX_SERVERS];
+    let mut replied_at = [0; MAX_SERVERS];
     let watch = match bytes.byte()? {
         0 => return Some(None),
         1 => {
             let (answered, next_check_at) = (bytes.servers()?, read_time(bytes)?);
-            answered.iter().for_each(|server| answered_at[server.slot()] = next_check_at);
-            QuorumWatch { answered_at, looks_at: next_check_at }
+            answered.iter().for_each(|server| replied_at[server.slot()] = next_check_at);
+            QuorumWatch { replied_at, check_at: next_check_at }
         }
         2 => {
-            for at in &mut answered_at {
+            for at in &mut replied_at {
                 *at = read_time(bytes)?;
             }
-            QuorumWatch { answered_at, looks_at: read_time(bytes)? }
+            QuorumWatch { replied_at, check_at: read_time(bytes)? }
         }
         _ => return None,
     };
@@ -468,7 +468,7 @@ fn read_quorum_watch(bytes: &mut ByteReader<'_>) -> Option<Option<QuorumWatch>> 
 
 /// The possible outcomes of a message in flight, indexed by their codes. The order must never
 /// change.
-const FATES: [Fate; 3] = [Fate::Arrives, Fate::LostByChance, Fate::LostAtWall];
+const FATES: [Fate; 3] = [Fate::Arrives, Fate::LostAtRandom, Fate::LostToPartition];
 
 fn write_envelope(out: &mut ByteWriter, base: &mut DeltaBase, envelope: &Envelope) {
     let Envelope { id, from, to, message, reason, origin, sent_at, arrives_at, fate } = envelope;
@@ -523,7 +523,7 @@ fn read_envelope(bytes: &mut ByteReader<'_>, base: &mut DeltaBase) -> Option<Env
 }
 
 fn write_split_vote(out: &mut ByteWriter, split: &SplitVote) {
-    let SplitVote { term, candidates, first_caller: first_requester } = split;
+    let SplitVote { term, candidates, first_candidate: first_requester } = split;
     out.number(*term);
     out.servers(*candidates);
     first_requester.iter().for_each(|candidate| {
@@ -537,7 +537,7 @@ fn read_split_vote(bytes: &mut ByteReader<'_>) -> Option<SplitVote> {
     for candidate in &mut first_requester {
         *candidate = bytes.optional(read_server)?;
     }
-    Some(SplitVote { term, candidates, first_caller: first_requester })
+    Some(SplitVote { term, candidates, first_candidate: first_requester })
 }
 
 /// Writes what the safety checker remembers: the leader of each term, and the committed and applied

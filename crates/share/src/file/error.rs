@@ -3,7 +3,7 @@
 #[cfg(feature = "english")]
 use std::fmt;
 
-use cluster::Refusal;
+use cluster::Rejection;
 use cluster::history::RunError;
 use script::Sentence;
 use text::key;
@@ -16,11 +16,9 @@ use crate::replay::ReplayError;
 pub struct FileError {
     /// The JSON path of the offending value, such as `acts[3].do`. It is empty if the error
     /// concerns the whole file.
-    #[doc(alias = "path")]
-    pub place: String,
+    pub path: String,
     /// The description of the error.
-    #[doc(alias = "message")]
-    pub sentence: Sentence,
+    pub message: Sentence,
 }
 
 impl FileError {
@@ -29,27 +27,27 @@ impl FileError {
     }
 
     pub(super) fn new(path: impl Into<String>, sentence: Sentence) -> Self {
-        Self { place: path.into(), sentence }
+        Self { path: path.into(), message: sentence }
     }
 
     pub(super) fn from_run_error(error: RunError) -> Self {
         let path = match error {
             RunError::Settings(_) => "settings".to_string(),
             RunError::Start(_) => "start".to_string(),
-            RunError::TooLong | RunError::Moment(..) => "events".to_string(),
-            RunError::TooManyActs => "acts".to_string(),
+            RunError::TooLong | RunError::Step(..) => "events".to_string(),
+            RunError::TooManyCommands => "acts".to_string(),
             RunError::OutOfOrder(number) => format!("acts[{}].after", number - 1),
-            RunError::Act(number, Refusal::TimeGoesOnlyForward | Refusal::TimeTooLong) => {
+            RunError::Command(number, Rejection::TimeInPast | Rejection::TimeTooLong) => {
                 format!("acts[{}].at_us", number - 1)
             }
-            RunError::Act(number, _) => format!("acts[{}].do", number - 1),
+            RunError::Command(number, _) => format!("acts[{}].do", number - 1),
         };
         let sentence = match error {
-            RunError::Act(_, rejection) => rejection.into(),
+            RunError::Command(_, rejection) => rejection.into(),
             RunError::OutOfOrder(_) => Sentence::of(key!("file-out-of-order")),
             error => error.into(),
         };
-        Self { place: path, sentence }
+        Self { path, message: sentence }
     }
 }
 
@@ -67,8 +65,8 @@ impl From<ReplayError> for FileError {
 #[cfg(feature = "english")]
 impl fmt::Display for FileError {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let colon = if self.place.is_empty() { "" } else { ": " };
-        write!(f, "{}{colon}{}", self.place, self.sentence)
+        let colon = if self.path.is_empty() { "" } else { ": " };
+        write!(f, "{}{colon}{}", self.path, self.message)
     }
 }
 

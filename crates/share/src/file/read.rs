@@ -7,7 +7,7 @@
 
 use std::rc::Rc;
 
-use cluster::history::{Bookmark, MAX_BOOKMARKS, MAX_COMMANDS, MAX_MOMENTS, Run, TimedCommand};
+use cluster::history::{Bookmark, MAX_BOOKMARKS, MAX_COMMANDS, MAX_STEPS, Run, TimedCommand};
 use cluster::{MAX_TIME_US, Mode, Settings, StartingState};
 use lesson::MAX_LESSON_BYTES;
 use raft::{BreakableRule, Config, MAX_SERVERS};
@@ -37,7 +37,7 @@ const RULES_1_SETTINGS: [&str; 4] = ["max-entries", "snapshot-chunk", "client-re
 /// for a saved run that has other text before it. `text` holds the file's contents,
 /// with any invalid bytes decoded as the Unicode replacement character.
 #[must_use]
-pub fn reason_to_refuse(text: &str) -> Option<Sentence> {
+pub fn reason_to_reject(text: &str) -> Option<Sentence> {
     if text.trim().is_empty() {
         return Some(Sentence::of(key!("file-empty")));
     }
@@ -192,19 +192,19 @@ impl JsonNode<'_> {
         // Format version 1 has no `start` field, so there we ignore it like any unknown field.
         let start = self.field("start")?.filter(|_| version > LAST_VERSION_WITHOUT_START);
         let start = start.map(|start| start.start(&settings)).transpose()?.map(Rc::new);
-        let moments = self.required("events")?.number(MAX_MOMENTS)?;
+        let steps = self.required("events")?.number(MAX_STEPS)?;
         let actions = self.required("acts")?.actions(settings)?;
         let shown = match self.field("shown")? {
-            Some(shown) => shown.shown(moments)?,
-            None => Shown { place: 0, at: 0, mode: Mode::Flow, view: View::default() },
+            Some(shown) => shown.shown(steps)?,
+            None => Shown { position: 0, at: 0, mode: Mode::Flow, view: View::default() },
         };
         let bookmarks = match self.field("bookmarks")? {
-            Some(bookmarks) => bookmarks.bookmarks(moments)?,
+            Some(bookmarks) => bookmarks.bookmarks(steps)?,
             None => Vec::new(),
         };
         let name = self.field("name")?.map(|name| name.name()).transpose()?;
         let name = name.filter(|name| !name.is_empty()).map(Into::into);
-        Ok(Saved { run: Run { settings, start, acts: actions, moments }, shown, bookmarks, name })
+        Ok(Saved { run: Run { settings, start, commands: actions, steps }, shown, bookmarks, name })
     }
 
     /// Reads the rules version and the outcome checksum. If the version is missing, infers it from
@@ -312,7 +312,7 @@ impl JsonNode<'_> {
     }
 
     fn action(&self, settings: &Settings) -> Result<TimedCommand, FileError> {
-        let after = self.required("after")?.number(MAX_MOMENTS)?;
+        let after = self.required("after")?.number(MAX_STEPS)?;
         let at = self.required("at_us")?.number(MAX_TIME_US)?;
         let command_json = self.required("do")?;
         let lines = match command_json.value {
@@ -328,22 +328,22 @@ impl JsonNode<'_> {
         })
     }
 
-    fn shown(&self, moments: u64) -> Result<Shown, FileError> {
+    fn shown(&self, steps: u64) -> Result<Shown, FileError> {
         let known = View::ALL.map(|view| (view.name(), view));
         Ok(Shown {
-            place: self.required("event")?.number(moments)?,
+            position: self.required("event")?.number(steps)?,
             at: self.required("at_us")?.number(MAX_TIME_US)?,
             mode: self.field("mode")?.map_or(Ok(Mode::Flow), |mode| mode.one_of(&MODES))?,
-            view: self.field("view")?.map_or(Ok(View::Table), |view| view.one_of(&known))?,
+            view: self.field("view")?.map_or(Ok(View::Cluster), |view| view.one_of(&known))?,
         })
     }
 
-    fn bookmarks(&self, moments: u64) -> Result<Vec<Bookmark>, FileError> {
+    fn bookmarks(&self, steps: u64) -> Result<Vec<Bookmark>, FileError> {
         let bookmark = |item: JsonNode<'_>| {
             let (position, at) = (item.required("event")?, item.required("at_us")?);
             let name = item.required("name")?;
             Ok(Bookmark {
-                place: position.number(moments)?,
+                position: position.number(steps)?,
                 at: at.number(MAX_TIME_US)?,
                 name: name.name().map(Into::into)?,
             })
@@ -372,7 +372,7 @@ impl JsonNode<'_> {
 
     fn script(&self) -> Result<AttachedScript, FileError> {
         let steps = self.required("steps")?;
-        let items = steps.items(MAX_MOMENTS as usize)?;
+        let items = steps.items(MAX_STEPS as usize)?;
         if items.is_empty() {
             return Err(steps.invalid(key!("share-no-steps")));
         }
@@ -381,7 +381,7 @@ impl JsonNode<'_> {
     }
 
     fn script_step(&self) -> Result<ScriptStep, FileError> {
-        let to = self.required("to")?.number(MAX_MOMENTS)?;
+        let to = self.required("to")?.number(MAX_STEPS)?;
         Ok(ScriptStep {
             branch: Attachments::SAVED_RUN,
             from: self.required("from")?.number(to)?,

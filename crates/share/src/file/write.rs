@@ -47,7 +47,7 @@ pub fn to_json_with_attachments(
         ),
         format!("\"settings\": {{\n    {}\n  }}", settings_fields(&run.settings).join(",\n    ")),
         format!("\"acts\": {}", list(&action_fields(run)?)),
-        format!("\"events\": {}", run.moments),
+        format!("\"events\": {}", run.steps),
         format!("\"shown\": {}", display_state_fields(shown)),
     ];
     if let Some(start) = &run.start {
@@ -113,7 +113,7 @@ fn name_and_value(setting: Setting) -> (String, String) {
 fn action_fields(run: &Run) -> Result<Vec<String>, FileError> {
     let mut settings = run.settings;
     let mut fields = Vec::new();
-    for (nth, action) in run.acts.iter().enumerate() {
+    for (nth, action) in run.commands.iter().enumerate() {
         let inexpressible =
             || FileError::new(format!("acts[{nth}].do"), Sentence::of(key!("file-no-words")));
         let lines = script_line::to_lines(&action.command, &settings).ok_or_else(inexpressible)?;
@@ -132,7 +132,7 @@ fn action_fields(run: &Run) -> Result<Vec<String>, FileError> {
 }
 
 fn display_state_fields(shown: &Shown) -> String {
-    let Shown { place: position, at, mode, view } = shown;
+    let Shown { position, at, mode, view } = shown;
     let (mode, view) = (mode_name(*mode), view.name());
     format!(
         "{{\"event\": {position}, \"at_us\": {at}, \"mode\": \"{mode}\", \"view\": \"{view}\"}}"
@@ -140,7 +140,7 @@ fn display_state_fields(shown: &Shown) -> String {
 }
 
 fn bookmark_fields(bookmark: &Bookmark) -> String {
-    let Bookmark { place: position, at, name } = bookmark;
+    let Bookmark { position, at, name } = bookmark;
     format!(
         "{{\"event\": {position}, \"at_us\": {at}, \"name\": {}}}",
         quoted(&truncate_name(name))

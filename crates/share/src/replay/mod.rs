@@ -22,7 +22,7 @@ mod trial;
 mod warning;
 
 use cluster::history::{Bookmark, Run, RunError};
-use cluster::{Command, Refusal};
+use cluster::{Command, Rejection};
 use raft::Micros;
 use script::Sentence;
 use text::key;
@@ -57,7 +57,7 @@ impl Opened {
     /// command.
     pub(crate) fn into_complete(self) -> Result<Saved, RunError> {
         match self.warning.as_ref().and_then(|warning| warning.skipped.first()) {
-            Some(skipped) => Err(RunError::Act(skipped.number, skipped.refusal)),
+            Some(skipped) => Err(RunError::Command(skipped.number, skipped.rejection)),
             None => Ok(self.saved),
         }
     }
@@ -77,7 +77,7 @@ pub(crate) fn open(mut saved: Saved, stamp: Stamp, max_work: usize) -> Result<Op
 /// bookmark per position.
 pub(crate) fn merge_bookmarks(bookmarks: &mut Vec<Bookmark>) {
     bookmarks.dedup_by(|later, earlier| {
-        let is_same_position = later.place == earlier.place;
+        let is_same_position = later.position == earlier.position;
         if is_same_position {
             earlier.name = truncate_name(&[&*earlier.name, &*later.name].join(" / ")).into();
         }
@@ -169,7 +169,7 @@ fn checksum(trial: &Trial) -> Option<u32> {
 /// Returns whether a run that failed to replay may have been valid when it was saved. If not, the
 /// failure is due to a mistake in a hand-written file and should be reported.
 fn is_recoverable(error: ReplayError, trial: &Trial, stamp: Stamp) -> bool {
-    let ReplayError::Run(RunError::Act(_, rejection) | RunError::Moment(_, rejection)) = error
+    let ReplayError::Run(RunError::Command(_, rejection) | RunError::Step(_, rejection)) = error
     else {
         return false;
     };
@@ -180,15 +180,15 @@ fn is_recoverable(error: ReplayError, trial: &Trial, stamp: Stamp) -> bool {
     // them. (A server that crashed because of a failed disk write is the one exception.)
     let is_user_error = matches!(
         rejection,
-        Refusal::Settings(_)
-            | Refusal::NoSuchServer(_)
-            | Refusal::IsCrashed(_)
-            | Refusal::IsNotCrashed(_)
-            | Refusal::IsPaused(_)
-            | Refusal::IsNotPaused(_)
-            | Refusal::NothingToHeal
-            | Refusal::IsBroken(_)
-            | Refusal::IsNotBroken(_)
+        Rejection::Settings(_)
+            | Rejection::NoSuchServer(_)
+            | Rejection::IsCrashed(_)
+            | Rejection::IsNotCrashed(_)
+            | Rejection::IsPaused(_)
+            | Rejection::IsNotPaused(_)
+            | Rejection::NothingToHeal
+            | Rejection::IsBroken(_)
+            | Rejection::IsNotBroken(_)
     );
     let depends_on_rules = trial.hit_corrected_rule || (trial.has_deliveries && !is_user_error);
     stamp.rules != Some(RULES_VERSION) && depends_on_rules
@@ -197,7 +197,7 @@ fn is_recoverable(error: ReplayError, trial: &Trial, stamp: Stamp) -> bool {
 fn without_stickiness(run: &Run) -> Run {
     let mut run = run.clone();
     run.settings.raft.leader_stickiness = false;
-    for action in &mut run.acts {
+    for action in &mut run.commands {
         if let Command::Set(settings) = &mut action.command {
             settings.raft.leader_stickiness = false;
         }

@@ -15,7 +15,7 @@
 //! applied to the in-flight message whose id is closest to the one we expect.
 
 use cluster::history::{Run, RunError, TimedCommand};
-use cluster::{Cluster, Command, Mode, Refusal};
+use cluster::{Cluster, Command, Mode, Rejection};
 use raft::Micros;
 use script::work_cost;
 
@@ -37,8 +37,8 @@ pub(super) fn retime(
 ) -> Result<(Run, Vec<SkippedCommand>), ReplayError> {
     let is_boot =
         |action: &&TimedCommand| action.after == 0 && matches!(action.command, Command::Boot(..));
-    let boots = run.acts.iter().take_while(is_boot).count();
-    let mut retimed = Run { acts: run.acts[..boots].to_vec(), ..run.emptied() };
+    let boots = run.commands.iter().take_while(is_boot).count();
+    let mut retimed = Run { commands: run.commands[..boots].to_vec(), ..run.emptied() };
     let cluster = retimed.play(|_, _| {}).map_err(ReplayError::Run)?;
     let mut replayer = Replayer {
         cluster,
@@ -50,12 +50,14 @@ pub(super) fn retime(
     };
     let (mut skipped, mut positions) = (Vec::new(), Vec::new());
     let mut previous_at = 0;
-    for index in boots..=run.acts.len() {
-        let action = run.acts.get(index);
+    for index in boots..=run.commands.len() {
+        let action = run.commands.get(index);
         let (after, at) =
-            action.map_or((run.moments, Micros::MAX), |action| (action.after, action.at));
-        if after < replayer.recorded_position || after > run.moments || at < previous_at {
-            return Err(ReplayError::Run(RunError::OutOfOrder((index + 1).min(run.acts.len()))));
+            action.map_or((run.steps, Micros::MAX), |action| (action.after, action.at));
+        if after < replayer.recorded_position || after > run.steps || at < previous_at {
+            return Err(ReplayError::Run(RunError::OutOfOrder(
+                (index + 1).min(run.commands.len()),
+            )));
         }
         previous_at = at;
         while let Some(next) = waypoints.get(positions.len()).filter(|next| *next.position <= after)
@@ -66,12 +68,12 @@ pub(super) fn retime(
         replayer.advance(after, action.map(|action| action.at))?;
         let Some(TimedCommand { command, .. }) = action else { break };
         match replayer.issue(command, at)? {
-            Ok(action) => retimed.acts.push(action),
+            Ok(action) => retimed.commands.push(action),
             Err(rejection) => {
                 let lines = script_line::to_lines(command, replayer.cluster.settings());
                 let line = lines.and_then(|lines| Some(lines.first()?.to_string()));
                 let line = line.unwrap_or_default();
-                skipped.push(SkippedCommand { number: index + 1, line, refusal: rejection });
+                skipped.push(SkippedCommand { number: index + 1, line, rejection });
             }
         }
     }
@@ -79,11 +81,11 @@ pub(super) fn retime(
     // with such a command. Add one more moment if possible, and otherwise drop the command.
     let is_dangling =
         |action: &TimedCommand, end| action.after == end && is_mode_change(&action.command);
-    if retimed.acts.last().is_some_and(|action| is_dangling(action, replayer.position)) {
+    if retimed.commands.last().is_some_and(|action| is_dangling(action, replayer.position)) {
         replayer.step()?;
     }
-    while retimed.acts.pop_if(|action| is_dangling(action, replayer.position)).is_some() {}
-    retimed.moments = replayer.position;
+    while retimed.commands.pop_if(|action| is_dangling(action, replayer.position)).is_some() {}
+    retimed.steps = replayer.position;
     // The new run may exceed a limit even though the recording stayed within it.
     play(&retimed, max_work)?;
     for (waypoint, position) in waypoints.iter_mut().zip(positions) {
@@ -157,7 +159,7 @@ impl Replayer {
         &mut self,
         command: &Command,
         at: Micros,
-    ) -> Result<Result<TimedCommand, Refusal>, ReplayError> {
+    ) -> Result<Result<TimedCommand, Rejection>, ReplayError> {
         if is_mode_change(command) {
             self.idle_until(at.saturating_add(self.delay));
         } else {
@@ -172,7 +174,7 @@ impl Replayer {
         // There are two cases in which we must not wait. If the clock is paused, waiting would
         // deliver messages that the user was holding back. If the command refers to a message that
         // does not exist, an unrelated message could be given that id while we wait.
-        if self.cluster.mode() == Mode::Hold || matches!(rejection, Refusal::NoSuchEnvelope(_)) {
+        if self.cluster.mode() == Mode::Hold || matches!(rejection, Rejection::NoSuchEnvelope(_)) {
             return Ok(Err(rejection));
         }
         let (before, since) = (self.clone(), self.cluster.now());
@@ -209,7 +211,7 @@ impl Replayer {
         Ok(self.apply(&Command::Step)?.is_ok())
     }
 
-    fn apply(&mut self, command: &Command) -> Result<Result<TimedCommand, Refusal>, ReplayError> {
+    fn apply(&mut self, command: &Command) -> Result<Result<TimedCommand, Rejection>, ReplayError> {
         let action =
             TimedCommand { after: self.position, at: self.cluster.now(), command: command.clone() };
         let mut events = Vec::new();

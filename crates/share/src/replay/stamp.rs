@@ -44,8 +44,8 @@ impl Stamp {
     pub(crate) fn upgraded_for(self, run: &Run) -> Self {
         use Command::{Boot, ChangeLearner, ChangeMembers, Forge};
         let may_remove = run.start.is_some()
-            || run.acts.iter().any(|act| {
-                matches!(act.command, ChangeMembers(_) | ChangeLearner(..) | Boot(..) | Forge(..))
+            || run.commands.iter().any(|timed| {
+                matches!(timed.command, ChangeMembers(_) | ChangeLearner(..) | Boot(..) | Forge(..))
             });
         if self.rules == Some(6) && !may_remove { Self { rules: Some(7), ..self } } else { self }
     }

@@ -46,13 +46,13 @@ impl<'a> Waypoint<'a> {
 
 impl<'a> From<&'a mut Bookmark> for Waypoint<'a> {
     fn from(bookmark: &'a mut Bookmark) -> Self {
-        Self { position: &mut bookmark.place, at: &mut bookmark.at }
+        Self { position: &mut bookmark.position, at: &mut bookmark.at }
     }
 }
 
 impl<'a> From<&'a mut Shown> for Waypoint<'a> {
     fn from(shown: &'a mut Shown) -> Self {
-        Self { position: &mut shown.place, at: &mut shown.at }
+        Self { position: &mut shown.position, at: &mut shown.at }
     }
 }
 

@@ -4,7 +4,7 @@
 #[cfg(feature = "english")]
 use std::fmt;
 
-use cluster::Refusal;
+use cluster::Rejection;
 use script::Sentence;
 use text::{Key, key};
 
@@ -59,8 +59,7 @@ pub struct SkippedCommand {
     /// The command in the script language.
     pub line: String,
     /// The reason why the cluster rejected it.
-    #[doc(alias = "rejection")]
-    pub refusal: Refusal,
+    pub rejection: Rejection,
 }
 
 impl ReplayWarning {

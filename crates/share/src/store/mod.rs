@@ -60,17 +60,17 @@ const MAX_BRANCHES_BYTES: usize = MAX_STORE_BYTES / 4 * 3 - 80_000;
 
 /// The maximum number of moments that [`open`] replays across all branches other than the current
 /// one. The page applies the same limit when it restores those branches.
-const MAX_OTHER_BRANCH_MOMENTS: u64 = 500_000;
+const MAX_OTHER_BRANCH_STEPS: u64 = 500_000;
 
 /// How much work [`open`] may spend on replaying a branch, per moment. Work is measured in events,
 /// and this is several times as much as a typical moment needs.
-const WORK_PER_MOMENT: u64 = 20;
+const WORK_PER_STEP: u64 = 20;
 
 /// How much work [`open`] may spend on the current branch, regardless of the branch's length.
 const MAX_CURRENT_BRANCH_WORK: usize = 20_000_000;
 
 /// A fixed amount of work that [`open`] may spend on each of the other branches, in addition to
-/// [`WORK_PER_MOMENT`] for each moment.
+/// [`WORK_PER_STEP`] for each moment.
 const BASE_WORK: u64 = 20_000;
 
 /// A saved session.
@@ -79,15 +79,13 @@ pub struct Stored {
     /// The branches.
     pub branches: Vec<StoredBranch>,
     /// The current branch.
-    #[doc(alias = "current_branch")]
-    pub here: BranchId,
+    pub current_branch: BranchId,
     /// The position in the current branch that was on screen, and the view that showed it.
     pub shown: Shown,
     /// The servers that the learner was controlling.
     pub seats: StoredSeats,
     /// The learner's progress through the lesson that was open.
-    #[doc(alias = "lesson")]
-    pub reading: Option<StoredLesson>,
+    pub lesson: Option<StoredLesson>,
 }
 
 /// A saved branch.
@@ -133,16 +131,14 @@ impl StoreText {
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum StoreError {
     /// The format version is newer than this release supports.
-    #[doc(alias = "UnsupportedVersion")]
-    FromTheFuture(u64),
+    UnsupportedVersion(u64),
     /// The text is truncated, or its checksum or content is invalid.
     Damaged,
     /// The text would be larger than [`MAX_STORE_BYTES`].
     TooLarge,
     /// An action (a recorded command) cannot be encoded. The fields are the branch and the action's
     /// number in that branch, counting from 1.
-    #[doc(alias = "Unencodable")]
-    Unsayable(BranchId, usize),
+    Unencodable(BranchId, usize),
 }
 
 impl StoreError {
@@ -150,7 +146,7 @@ impl StoreError {
     #[must_use]
     pub fn sentence(self) -> Sentence {
         match self {
-            Self::FromTheFuture(version) => {
+            Self::UnsupportedVersion(version) => {
                 let versions = [("version", version.into()), ("known", VERSION.into())];
                 Sentence::with(key!("store-newer-version"), versions)
             }
@@ -158,7 +154,7 @@ impl StoreError {
             Self::TooLarge => {
                 Sentence::with(key!("store-too-large"), [("most", MAX_STORE_BYTES.into())])
             }
-            Self::Unsayable(branch, action) => {
+            Self::Unencodable(branch, action) => {
                 let parts = [("run", u64::from(branch.0).into()), ("act", action.into())];
                 Sentence::with(key!("store-unencodable"), parts)
             }
@@ -179,7 +175,7 @@ impl std::error::Error for StoreError {}
 impl From<FrameError> for StoreError {
     fn from(error: FrameError) -> Self {
         match error {
-            FrameError::Version(version) => Self::FromTheFuture(version),
+            FrameError::Version(version) => Self::UnsupportedVersion(version),
             FrameError::WrongKind | FrameError::Truncated | FrameError::Corrupt => Self::Damaged,
         }
     }
@@ -202,7 +198,7 @@ impl OpenedStore {
     pub fn notice(&self) -> Option<Sentence> {
         let ((id, first), others) = self.warnings.split_first()?;
         let mut notice = first.sentence();
-        if *id != self.stored.here {
+        if *id != self.stored.current_branch {
             let parts = [("branch", u64::from(id.0).into()), ("warning", notice.into())];
             notice = Sentence::with(key!("replay-in-branch"), parts);
         }
@@ -238,21 +234,21 @@ pub fn open(text: &str) -> Result<OpenedStore, StoreError> {
 /// See [`open`].
 pub fn open_with_attachments(text: &str) -> Result<(OpenedStore, Attachments), StoreError> {
     let (mut stored, stamps, attachments) = Stored::decode(text)?;
-    let (mut warnings, mut moments_left) = (Vec::new(), MAX_OTHER_BRANCH_MOMENTS);
+    let (mut warnings, mut steps_left) = (Vec::new(), MAX_OTHER_BRANCH_STEPS);
     // Newest first, which is the order in which the page restores them.
     for (branch, stamp) in stored.branches.iter_mut().zip(stamps).rev() {
         let StoredBranch { id, fork, run, bookmarks, .. } = branch;
-        let is_current = *id == stored.here;
+        let is_current = *id == stored.current_branch;
         let mut waypoints: Vec<Waypoint<'_>> = bookmarks.iter_mut().map(Waypoint::from).collect();
-        if let Some(Fork { place: position, at, .. }) = fork {
+        if let Some(Fork { position, at, .. }) = fork {
             Waypoint { position, at }.insert_into(&mut waypoints);
         }
         let max_work = if is_current {
             Waypoint::from(&mut stored.shown).insert_into(&mut waypoints);
             MAX_CURRENT_BRANCH_WORK
-        } else if let Some(remaining) = moments_left.checked_sub(run.moments) {
-            moments_left = remaining;
-            (BASE_WORK + WORK_PER_MOMENT * run.moments) as usize
+        } else if let Some(remaining) = steps_left.checked_sub(run.steps) {
+            steps_left = remaining;
+            (BASE_WORK + WORK_PER_STEP * run.steps) as usize
         } else {
             0
         };
@@ -335,7 +331,7 @@ impl Stored {
         out.number(branches.len() as u64);
         branches.iter().for_each(|(_, bytes)| out.bytes(bytes));
         seats.write(&mut out);
-        StoredLesson::write(self.reading.as_ref(), &mut out);
+        StoredLesson::write(self.lesson.as_ref(), &mut out);
         let (mut body, mut version) = (out.into_bytes(), LAST_VERSION_WITHOUT_ATTACHMENTS);
         let mut all_fit = true;
         while !attachments.is_empty() {
@@ -363,26 +359,27 @@ impl Stored {
         retained: &[&StoredBranch],
     ) -> Option<(BranchId, Shown, StoredSeats)> {
         let find_branch = |id: BranchId| retained.iter().find(|branch| branch.id == id);
-        if find_branch(self.here).is_some() {
-            return Some((self.here, self.shown, self.seats.clone()));
+        if find_branch(self.current_branch).is_some() {
+            return Some((self.current_branch, self.shown, self.seats.clone()));
         }
-        let seats = StoredSeats { asked: None, ..self.seats.clone() };
-        let fork = self.branches.iter().find(|branch| branch.id == self.here)?.fork;
+        let seats = StoredSeats { pending: None, ..self.seats.clone() };
+        let fork = self.branches.iter().find(|branch| branch.id == self.current_branch)?.fork;
         if let Some(fork) = fork.filter(|fork| find_branch(fork.branch).is_some()) {
-            let shown = Shown { place: fork.place, at: fork.at, mode: Mode::Flow, ..self.shown };
+            let shown =
+                Shown { position: fork.position, at: fork.at, mode: Mode::Flow, ..self.shown };
             return Some((fork.branch, shown, seats));
         }
         let latest = retained.iter().max_by_key(|branch| branch.id)?;
         // The time at the end of the branch is unknown here. A time of 0 makes the page show the
         // state just after the last moment.
-        let shown = Shown { place: latest.run.moments, at: 0, mode: Mode::Flow, ..self.shown };
+        let shown = Shown { position: latest.run.steps, at: 0, mode: Mode::Flow, ..self.shown };
         Some((latest.id, shown, seats))
     }
 
     /// Returns a branch's priority. When space runs out, the branch with the lowest priority is
     /// dropped first.
     fn priority(&self, branch: &StoredBranch) -> impl Ord + use<> {
-        (branch.id == self.here, branch.name.is_some(), branch.id)
+        (branch.id == self.current_branch, branch.name.is_some(), branch.id)
     }
 
     /// Decodes a session exactly as it was saved, without replaying or checking its runs. Use
@@ -441,8 +438,11 @@ impl Stored {
         let mut ids = branches.iter().map(|branch| branch.id).enumerate();
         let is_first = |(at, id)| branches.iter().position(|branch| branch.id == id) == Some(at);
         let current = branches.iter().find(|branch| branch.id == current_id)?;
-        let is_valid = ids.all(is_first) && shown.place <= current.run.moments;
-        is_valid.then_some((Self { branches, here: current_id, shown, seats, reading }, stamps))
+        let is_valid = ids.all(is_first) && shown.position <= current.run.steps;
+        is_valid.then_some((
+            Self { branches, current_branch: current_id, shown, seats, lesson: reading },
+            stamps,
+        ))
     }
 }
 
@@ -454,9 +454,9 @@ impl StoredBranch {
         out.byte(self.fork.is_some().into());
         if let Some(fork) = self.fork {
             out.number(fork.branch.0.into());
-            codec::write_position(&mut out, fork.place, fork.at);
+            codec::write_position(&mut out, fork.position, fork.at);
         }
-        let unencodable = |action| StoreError::Unsayable(self.id, action);
+        let unencodable = |action| StoreError::Unencodable(self.id, action);
         codec::write_run(&mut out, &self.run, StartSupport::Optional).map_err(unencodable)?;
         codec::write_bookmarks(&mut out, &self.bookmarks);
         Stamp::write(&mut out, end);
@@ -472,10 +472,10 @@ impl StoredBranch {
             _ => return None,
         };
         let run = codec::read_run(bytes, start_support)?;
-        if fork.is_some_and(|fork| fork.place > run.moments) {
+        if fork.is_some_and(|fork| fork.position > run.steps) {
             return None;
         }
-        let bookmarks = codec::read_bookmarks(bytes, run.moments)?;
+        let bookmarks = codec::read_bookmarks(bytes, run.steps)?;
         Some(Self { id, name, fork, run, bookmarks })
     }
 }
@@ -487,5 +487,5 @@ fn read_id(bytes: &mut ByteReader<'_>) -> Option<BranchId> {
 fn read_fork(bytes: &mut ByteReader<'_>) -> Option<Fork> {
     let branch = read_id(bytes)?;
     let (position, at) = codec::read_position(bytes, u64::MAX)?;
-    Some(Fork { branch, place: position, at })
+    Some(Fork { branch, position, at })
 }

@@ -30,8 +30,7 @@ pub struct StoredSeats {
     /// The score of each seat.
     pub score: Score,
     /// The command to execute once the learner has answered the pending question.
-    #[doc(alias = "pending")]
-    pub asked: Option<Command>,
+    pub pending: Option<Command>,
 }
 
 impl StoredSeats {
@@ -40,14 +39,14 @@ impl StoredSeats {
         out.number(self.score.points().len() as u64);
         for (server, points) in self.score.points() {
             write_server(out, *server);
-            out.number(points.right as u64);
+            out.number(points.correct as u64);
             out.number(points.asked as u64);
         }
         out.number(self.score.counted().len() as u64);
         self.score.counted().iter().for_each(|turn| out.number(*turn));
         // If the command cannot be encoded, leave it out. The question will be asked again the next
         // time the simulation reaches that point.
-        let pending = self.asked.as_ref().and_then(encode_command);
+        let pending = self.pending.as_ref().and_then(encode_command);
         out.bytes(&pending.unwrap_or_default());
     }
 
@@ -64,14 +63,14 @@ impl StoredSeats {
         let counted = (0..counted).map(|_| bytes.number()).collect::<Option<_>>()?;
         let pending = bytes.bytes(MAX_PENDING_BYTES)?;
         let pending = if pending.is_empty() { None } else { Some(decode_command(pending)?) };
-        Some(Self { taken, score: Score::from_stored(points, counted), asked: pending })
+        Some(Self { taken, score: Score::from_stored(points, counted), pending })
     }
 }
 
 fn read_points(bytes: &mut ByteReader<'_>) -> Option<(ServerId, Points)> {
     let server = read_server(bytes)?;
     let (correct, asked) = (bytes.count(MAX_POINTS)?, bytes.count(MAX_POINTS)?);
-    (correct <= asked).then_some((server, Points { right: correct, asked }))
+    (correct <= asked).then_some((server, Points { correct, asked }))
 }
 
 fn encode_command(command: &Command) -> Option<Vec<u8>> {

@@ -36,7 +36,8 @@ fn to_storage(attachments: &Attachments) -> (String, bool) {
     let (Saved { run, shown, .. }, id) = (saved(), BranchId(1));
     let history = History::from_stored((id, None), &run, None, Vec::new()).expect("it replays");
     let branches = vec![StoredBranch { id, name: None, fork: None, run, bookmarks: Vec::new() }];
-    let stored = Stored { branches, here: id, shown, seats: StoredSeats::default(), reading: None };
+    let stored =
+        Stored { branches, current_branch: id, shown, seats: StoredSeats::default(), lesson: None };
     let (text, all_fit) = stored.to_text_with_attachments(&history, attachments).expect("it fits");
     if attachments.is_empty() {
         assert_eq!(stored.to_checked_text(&history).as_ref(), Ok(&text));
@@ -97,7 +98,7 @@ fn sizes_are_limited_after_decompression() {
         let fragment = link::to_fragment_with_attachments(&saved(), &attachments).expect("it fits");
         assert_eq!(open(&fragment).is_ok(), fits);
         let json = file::to_json_with_attachments(&saved(), &attachments).expect("it fits");
-        let error = file::open_with_attachments(json.as_bytes()).err().map(|error| error.place);
+        let error = file::open_with_attachments(json.as_bytes()).err().map(|error| error.path);
         assert_eq!(error.as_deref(), (!fits).then_some("attachments.lesson.source"));
     }
 }
@@ -105,7 +106,7 @@ fn sizes_are_limited_after_decompression() {
 #[test]
 fn other_runs_end_before_the_first_that_is_too_long() {
     let run =
-        |moments| Run { settings: Settings::default(), start: None, acts: Vec::new(), moments };
+        |steps| Run { settings: Settings::default(), start: None, commands: Vec::new(), steps };
     let mut attachments = attached(&[], Some("---"));
     attachments
         .lesson

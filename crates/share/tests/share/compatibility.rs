@@ -147,7 +147,7 @@ fn checked_session(release: &str) -> Stored {
     let opened = store::open(text(&storage["raft-workshop-session"])).expect("the session opens");
     assert_eq!(opened.warnings, []);
     let session = opened.stored;
-    let current = session.branches.iter().find(|branch| branch.id == session.here);
+    let current = session.branches.iter().find(|branch| branch.id == session.current_branch);
     let outcome = servers_of(&end_of(&current.expect("the current branch exists").run));
     let expected = parse(&fixture(&format!("{release}/expected.json")));
     assert_eq!(outcome, text(&expected["storage.json"]));
@@ -200,8 +200,8 @@ fn the_storage_of_0_1_7_keeps_its_typed_values() {
 #[test]
 fn the_storage_of_0_1_6_keeps_its_lesson_and_its_answers() {
     let session = checked_session("rules-6-0.1.6");
-    let lesson = session.reading.expect("a lesson is open");
-    let page = lesson.turns.last().map(|checkpoint| checkpoint.page);
+    let lesson = session.lesson.expect("a lesson is open");
+    let page = lesson.checkpoints.last().map(|checkpoint| checkpoint.page);
     assert_eq!((&*lesson.slug, page), ("random-timeouts", Some(2)));
     let answered: Vec<_> = lesson.answers.iter().map(|answer| answer.page).collect();
     assert_eq!(answered, [0, 1, 2]);
@@ -216,11 +216,11 @@ fn the_storage_of_0_1_3_keeps_its_lesson_and_its_earlier_session() {
         opened.stored
     });
     assert_eq!(earlier.branches.len(), 2);
-    let current = session.branches.iter().find(|branch| branch.id == session.here);
+    let current = session.branches.iter().find(|branch| branch.id == session.current_branch);
     let outcome = servers_of(&end_of(&current.expect("the current branch exists").run));
     assert_eq!(outcome, text(&parse(&fixture("rules-6-0.1.3/expected.json"))["storage.json"]));
-    let lesson = session.reading.expect("a lesson is open");
-    let page = lesson.turns.last().map(|checkpoint| checkpoint.page);
+    let lesson = session.lesson.expect("a lesson is open");
+    let page = lesson.checkpoints.last().map(|checkpoint| checkpoint.page);
     assert_eq!((&*lesson.slug, page), ("quorums", Some(2)));
 }
 
@@ -251,7 +251,7 @@ fn rules_3_to_6_storage_keeps_its_outcome() {
         let opened = opened.expect("the session opens");
         let stored = opened.stored;
         assert_eq!((stored.branches.len(), &opened.warnings[..]), (2, &[][..]), "{dir}");
-        let current = stored.branches.iter().find(|branch| branch.id == stored.here);
+        let current = stored.branches.iter().find(|branch| branch.id == stored.current_branch);
         let outcome = servers_of(&end_of(&current.expect("the current branch exists").run));
         let expected = parse(&fixture(&format!("{dir}/expected.json")));
         assert_eq!(outcome, text(&expected["storage.json"]), "{dir}");
@@ -273,7 +273,7 @@ fn rules_2_storage_keeps_its_outcome() {
         assert_eq!(Ok(&opened.stored), Stored::from_text(text(&storage[key])).as_ref());
         opened.stored
     });
-    let current = session.branches.iter().find(|branch| branch.id == session.here);
+    let current = session.branches.iter().find(|branch| branch.id == session.current_branch);
     let outcome = servers_of(&end_of(&current.expect("the current branch exists").run));
     assert_eq!(outcome, text(&parse(&fixture("rules-2/expected.json"))["storage.json"]));
 }
@@ -306,10 +306,10 @@ fn open_reconstructed_run(name: &str) -> Vec<(Run, ReplayWarning)> {
 #[test]
 fn a_rules_1_run_opens_with_the_settings_that_reproduce_it() {
     for (run, warning) in open_reconstructed_run("refused-today") {
-        let counts: Vec<_> = run.acts.iter().map(|action| (action.after, action.at)).collect();
+        let counts: Vec<_> = run.commands.iter().map(|action| (action.after, action.at)).collect();
         assert_eq!(counts, [(12, 286_857), (297, 2_286_857), (306, 2_344_108)]);
         let end = end_of(&run);
-        assert_eq!((run.moments, end.now(), end.leader()), (307, 2_344_108, Some(s(3))));
+        assert_eq!((run.steps, end.now(), end.leader()), (307, 2_344_108, Some(s(3))));
         assert_eq!(end.nodes()[2].persistent().current_term, 10);
         assert!(warning.stickiness_off && !run.settings.raft.leader_stickiness);
         assert_eq!((warning.cause, warning.fidelity), (Cause::EarlierRules, Fidelity::MayDiffer));
@@ -319,7 +319,7 @@ fn a_rules_1_run_opens_with_the_settings_that_reproduce_it() {
 #[test]
 fn a_rules_1_run_that_cannot_be_reproduced_opens_with_a_warning() {
     for (run, warning) in open_reconstructed_run("another-story-today") {
-        assert_eq!((run.acts.len(), run.moments), (5, 184));
+        assert_eq!((run.commands.len(), run.steps), (5, 184));
         assert_eq!((warning.cause, warning.fidelity), (Cause::EarlierRules, Fidelity::Differs));
     }
 }
@@ -335,13 +335,13 @@ fn rules_1_warnings_explain_the_difference() {
 
 #[test]
 fn no_rules_1_run_changes_or_loses_a_command_without_a_warning() {
-    let moments = |run: &Run| run.acts.iter().filter(|action| action.is_moment()).count();
+    let steps = |run: &Run| run.commands.iter().filter(|action| action.is_step()).count();
     for record in rules_1_records() {
         let name = &record["name"];
         let recorded = Stored::from_text(text(&record["storage"])).expect("the session decodes");
         for (run, warning) in open_each_format(&record) {
             let skipped = warning.as_ref().map_or(0, |warning| warning.skipped.len());
-            assert_eq!(moments(&run) + skipped, moments(&recorded.branches[0].run), "{name}");
+            assert_eq!(steps(&run) + skipped, steps(&recorded.branches[0].run), "{name}");
             if warning.is_none() {
                 assert_eq!(persistent_state_of(&run), text(&record["outcome"]), "{name}");
             }

@@ -1,13 +1,13 @@
 //! Checks `docs/run-format.md` against the implementation.
 
-use cluster::history::{MAX_BOOKMARKS, MAX_COMMANDS, MAX_MOMENTS, TimedCommand};
+use cluster::history::{MAX_BOOKMARKS, MAX_COMMANDS, MAX_STEPS, TimedCommand};
 use cluster::{Command, Settings};
 use raft::ServerSet;
 use serde_json::Value;
 use share::file::{
     MAX_FILE_BYTES, from_json, open, open_with_attachments, to_json, to_json_with_attachments,
 };
-use share::link::{MAX_LINK_CHARS, MAX_LINK_MOMENTS};
+use share::link::{MAX_LINK_CHARS, MAX_LINK_STEPS};
 use share::{Attachments, MAX_NAME_BYTES, Saved};
 use test_support::s;
 
@@ -81,8 +81,8 @@ fn the_documented_fields_are_exactly_the_written_ones() {
     saved.run.settings.raft.back_up_by_terms = true;
     saved.run.settings.raft.pipeline = 2;
     saved.run.settings.raft.single_server_changes = true;
-    saved.run.acts.truncate(1);
-    saved.run.acts[0] = TimedCommand { after: 0, at: 0, command: Command::Crash(s(1)) };
+    saved.run.commands.truncate(1);
+    saved.run.commands[0] = TimedCommand { after: 0, at: 0, command: Command::Crash(s(1)) };
     saved.run.settings.clocks = saved.run.settings.clocks.with(s(1), 10);
     let text = to_json_with_attachments(&saved, &attachments()).expect("the run can be saved");
     let file: Value = serde_json::from_str(&text).expect("a file is JSON");
@@ -158,10 +158,10 @@ fn the_limits_are_as_described() {
         (MAX_FILE_BYTES as u64, "bytes"),
         (MAX_NAME_BYTES as u64, "bytes"),
         (MAX_COMMANDS as u64, "commands"),
-        (MAX_MOMENTS, "events"),
+        (MAX_STEPS, "events"),
         (MAX_BOOKMARKS as u64, "bookmarks"),
         (MAX_LINK_CHARS as u64, "characters"),
-        (MAX_LINK_MOMENTS, "events"),
+        (MAX_LINK_STEPS, "events"),
     ];
     for (limit, unit) in limits {
         let phrase = format!("{} {unit}", with_commas(limit));

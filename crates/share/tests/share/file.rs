@@ -1,12 +1,12 @@
 //! Tests of run files, the JSON form of a saved simulation.
 
 use cluster::history::{Run, RunError, TimedCommand};
-use cluster::{Command, Mode, Refusal, Settings};
+use cluster::{Command, Mode, Rejection, Settings};
 use expect_test::expect;
 use proptest::prelude::*;
 use script::{Sentence, parse_line};
 use serde_json::{Value, json};
-use share::file::{FileError, MAX_FILE_BYTES, from_json, reason_to_refuse, to_json};
+use share::file::{FileError, MAX_FILE_BYTES, from_json, reason_to_reject, to_json};
 use share::{MAX_NAME_BYTES, Saved, Shown, View};
 use test_support::s;
 use text::key;
@@ -61,8 +61,8 @@ fn a_minimal_file_opens() {
     let action = |after, at, command| TimedCommand { after, at, command };
     let actions = vec![action(0, 10, Command::Crash(s(1))), action(1, 20, Command::Restart(s(1)))];
     let settings = Settings { servers: 1, ..Settings::default() };
-    let shown = Shown { place: 0, at: 0, mode: Mode::Flow, view: View::Table };
-    let run = Run { settings, start: None, acts: actions, moments: 2 };
+    let shown = Shown { position: 0, at: 0, mode: Mode::Flow, view: View::Cluster };
+    let run = Run { settings, start: None, commands: actions, steps: 2 };
     let expected = Saved { run, shown, bookmarks: Vec::new(), name: None };
     assert_eq!(opened(&minimal_file()), Ok(expected));
 }
@@ -150,7 +150,7 @@ fn an_invalid_setting_or_command_is_reported_with_its_path() {
     let no_servers = Settings { servers: 0, ..Settings::default() }.validate();
     let no_servers = no_servers.expect_err("a cluster needs a server");
     let (no_command, only_set) = (key!("error-no-command"), key!("error-only-set"));
-    let backward = || Sentence::from(Refusal::TimeGoesOnlyForward);
+    let backward = || Sentence::from(Rejection::TimeInPast);
     let cases = [
         ("/settings/servers", json!(0), "settings", no_servers.into()),
         (
@@ -168,7 +168,7 @@ fn an_invalid_setting_or_command_is_reported_with_its_path() {
         ("/settings/# heartbeat", json!("50ms"), "settings.# heartbeat", parse_error("set")),
         ("/acts/1/at_us", json!(5), "acts[1].at_us", backward()),
         ("/acts/0/at_us", json!(900_000_000), "acts[0].at_us", backward()),
-        ("/acts/0/do", json!("restart S1"), "acts[0].do", Refusal::IsNotCrashed(s(1)).into()),
+        ("/acts/0/do", json!("restart S1"), "acts[0].do", Rejection::IsNotCrashed(s(1)).into()),
         ("/acts/0/do", json!("crash S1 S2"), "acts[0].do", not_one_command("crash S1 S2")),
         ("/acts/0/do", json!("step 1"), "acts[0].do", not_one_command("step 1")),
         ("/acts/0/do", json!("# nothing"), "acts[0].do", Sentence::of(no_command)),
@@ -177,7 +177,7 @@ fn an_invalid_setting_or_command_is_reported_with_its_path() {
         ("/acts/0/do", json!(["set loss 1%", "heal"]), "acts[0].do", Sentence::of(only_set)),
     ];
     for (pointer, value, path, sentence) in cases {
-        assert_eq!(error_with(pointer, value), FileError { place: path.into(), sentence });
+        assert_eq!(error_with(pointer, value), FileError { path: path.into(), message: sentence });
     }
 }
 
@@ -185,20 +185,20 @@ fn an_invalid_setting_or_command_is_reported_with_its_path() {
 fn an_event_that_cannot_happen_is_reported_with_its_number() {
     let mut file = minimal_file();
     file["acts"] = json!([{"after": 0, "at_us": 10, "do": "crash S1"}]);
-    let sentence = RunError::Moment(2, Refusal::NothingCanHappen).into();
-    assert_eq!(opened(&file), Err(FileError { place: "events".into(), sentence }));
+    let sentence = RunError::Step(2, Rejection::NothingCanHappen).into();
+    assert_eq!(opened(&file), Err(FileError { path: "events".into(), message: sentence }));
 }
 
 #[test]
 fn invalid_json_and_oversized_files_are_rejected() {
     for text in ["", "{", "{\"format\": }", "\u{feff}[", &"[".repeat(100_000)] {
         let error = from_json(text.as_bytes()).expect_err("the text is not JSON");
-        assert_eq!(key_of(&error.sentence), key!("file-not-json"));
+        assert_eq!(key_of(&error.message), key!("file-not-json"));
     }
     assert!(from_json(b"\xff{}").is_err());
     let error = from_json(&vec![b' '; MAX_FILE_BYTES + 1]).expect_err("the file is too large");
     let too_large = Sentence::with(key!("file-too-large"), [("most", MAX_FILE_BYTES.into())]);
-    assert_eq!(error.sentence, too_large);
+    assert_eq!(error.message, too_large);
 }
 
 #[test]
@@ -224,20 +224,20 @@ fn a_long_name_is_truncated() {
 fn a_saved_run_behind_other_text_is_recognized() {
     let run = r#"{"format": "raft-workshop-run"}"#;
     for text in [format!("```json\n{run}\n```"), format!("# From Ann\n\n// see this\n{run}")] {
-        assert_eq!(reason_to_refuse(&text), Some(Sentence::of(key!("file-wrapped-run"))));
+        assert_eq!(reason_to_reject(&text), Some(Sentence::of(key!("file-wrapped-run"))));
     }
-    assert_eq!(reason_to_refuse(run), None);
-    assert_eq!(reason_to_refuse("# not a raft-workshop-run\ncluster 3"), None);
+    assert_eq!(reason_to_reject(run), None);
+    assert_eq!(reason_to_reject("# not a raft-workshop-run\ncluster 3"), None);
 }
 
 #[test]
 fn binary_and_empty_files_are_rejected() {
     let png = String::from_utf8_lossy(b"\x89PNG\r\n\x1a\n\0\0\0\rIHDR").into_owned();
-    assert_eq!(reason_to_refuse(&png), Some(Sentence::of(key!("file-no-text"))));
+    assert_eq!(reason_to_reject(&png), Some(Sentence::of(key!("file-no-text"))));
     for text in ["", " \r\n\t"] {
-        assert_eq!(reason_to_refuse(text), Some(Sentence::of(key!("file-empty"))));
+        assert_eq!(reason_to_reject(text), Some(Sentence::of(key!("file-empty"))));
     }
     for text in ["cluster 3\n", "{", "---\ntitle: A\n", "# 日本語\n"] {
-        assert_eq!(reason_to_refuse(text), None, "{text}");
+        assert_eq!(reason_to_reject(text), None, "{text}");
     }
 }

@@ -18,12 +18,12 @@ proptest! {
         let mut read_back = read_header(&header).expect("the output parses");
         let mut writer = CommandLines::after(run.settings, &[]);
         let mut reader = CommandLines::after(read_back.settings, &[]);
-        for action in &run.acts {
+        for action in &run.commands {
             let line = writer.write(action).expect("the action has a script line");
             prop_assert!(!line.contains('\n'), "{}", line);
-            read_back.acts.push(reader.read(&line).expect("the output parses"));
+            read_back.commands.push(reader.read(&line).expect("the output parses"));
         }
-        prop_assert_eq!(Run { moments: run.moments, ..read_back }, run);
+        prop_assert_eq!(Run { steps: run.steps, ..read_back }, run);
     }
 
     #[test]

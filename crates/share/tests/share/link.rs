@@ -1,7 +1,7 @@
 //! Tests of share links, which encode a recorded simulation (a *run*) in a URL fragment.
 
 use cluster::history::{Bookmark, Run, RunError, TimedCommand};
-use cluster::{ClockDrifts, Command, EnvelopeId, Mode, Refusal, Settings};
+use cluster::{ClockDrifts, Command, EnvelopeId, Mode, Rejection, Settings};
 use expect_test::expect;
 use proptest::prelude::*;
 use proptest::sample::Index;
@@ -10,7 +10,7 @@ use raft::{
 };
 use script::Sentence;
 use share::lines::write_header;
-use share::link::{LinkError, MAX_LINK_CHARS, MAX_LINK_MOMENTS, from_fragment, open, to_fragment};
+use share::link::{LinkError, MAX_LINK_CHARS, MAX_LINK_STEPS, from_fragment, open, to_fragment};
 use share::{Opened, Saved, Shown, View};
 use test_support::{at, granted, persistent_state, s, servers, value};
 use text::key;
@@ -20,13 +20,13 @@ use super::{cases, key_of};
 
 /// Wraps a run with no name, no bookmarks and the default display state.
 fn bare(run: Run) -> Saved {
-    let shown = Shown { place: 0, at: 0, mode: Mode::Flow, view: View::Table };
+    let shown = Shown { position: 0, at: 0, mode: Mode::Flow, view: View::Cluster };
     Saved { run, shown, bookmarks: Vec::new(), name: None }
 }
 
 fn one_action(command: Command) -> Saved {
     let actions = vec![TimedCommand { after: 0, at: 0, command }];
-    bare(Run { settings: Settings::default(), start: None, acts: actions, moments: 1 })
+    bare(Run { settings: Settings::default(), start: None, commands: actions, steps: 1 })
 }
 
 proptest! {
@@ -50,7 +50,7 @@ proptest! {
         let fragment = to_fragment(&saved).expect("a short run has a link");
         let prefix_len = "#r3.".len();
         let truncated = &fragment[..prefix_len + at.index(fragment.len() - prefix_len)];
-        prop_assert_eq!(from_fragment(truncated), Err(LinkError::Cut), "{}", truncated);
+        prop_assert_eq!(from_fragment(truncated), Err(LinkError::Truncated), "{}", truncated);
     }
 
     #[test]
@@ -75,7 +75,7 @@ type Link = (&'static str, fn() -> Saved);
 /// Links written in version 1. They must always open, so never change them.
 const VERSION_1_LINKS: [Link; 3] = [
     ("#r1.CwUBAAAAAAAAAAAAL-lP6Q", || {
-        bare(Run { settings: Settings::default(), start: None, acts: Vec::new(), moments: 0 })
+        bare(Run { settings: Settings::default(), start: None, commands: Vec::new(), steps: 0 })
     }),
     (
         "#r1.owID0qfNCQsAoI0GwZoMAcC4AgKowAIDiCfwLgUBBgMHAQkBCgHIAQsCDAGAtRgCGRwAACdib290IFMxIHRlcm0gMiB2b3RlZCBTMyBsb2cgMS4xQDEgMi4yQDIBAeoBAwHhCgMB6goDAQkDBwAKAAwAAwESAQG_AwFKBWVhcmx5AwEvgI7OHAMBJAMBUQIDAVEEAwE2AwE_A3g9MQMBtAMBYwIDAVoDAwEbAQEALGZvcmdlIFMyLT5TMyBSZXF1ZXN0Vm90ZVJlcGx5IHRlcm0gOSBncmFudGVkAwHGDwMBgQMBigMBbQMBdgMBkAIJAgMBnAEDAaIDAdgCGWQCAgICBm1lbmRlZAkJDTxiPnN0YW5kczwvYj4LbGVkIGJ5IGhhbmTNaa2H",
@@ -90,21 +90,21 @@ const VERSION_1_LINKS: [Link; 3] = [
             Command::Read(Some(s(1))),
         ];
         let run = in_sequence(settings, &actions);
-        let shown = Shown { place: 3, at: 3, mode: Mode::Hold, view: View::Logs };
+        let shown = Shown { position: 3, at: 3, mode: Mode::Hold, view: View::Logs };
         Saved { shown, ..bare(run) }
     }),
 ];
 
 /// Returns a run that issues the commands one microsecond apart.
 fn in_sequence(settings: Settings, commands: &[Command]) -> Run {
-    let mut moments = 0;
+    let mut steps = 0;
     let action = |(at, command): (Micros, &Command)| {
-        let action = TimedCommand { after: moments, at, command: command.clone() };
-        moments += u64::from(action.is_moment());
+        let action = TimedCommand { after: steps, at, command: command.clone() };
+        steps += u64::from(action.is_step());
         action
     };
     let actions = (0..).zip(commands).map(action).collect();
-    Run { settings, start: None, acts: actions, moments }
+    Run { settings, start: None, commands: actions, steps }
 }
 
 /// Returns a run with every setting of version 1 and nearly every kind of command.
@@ -144,9 +144,9 @@ fn every_command() -> Saved {
     let changed = Config { no_op: false, snapshot_at: None, ..restored };
     let actions = [
         Command::Boot(s(1), persistent_state(2, Some(3), &[1, 2])),
-        Command::Mend(BreakableRule::VoteOnce),
+        Command::Restore(BreakableRule::VoteOnce),
         Command::Break(BreakableRule::SessionDedup),
-        Command::Mend(BreakableRule::SessionDedup),
+        Command::Restore(BreakableRule::SessionDedup),
         Command::Set(Settings { raft: changed, client_retry_us: None, ..settings }),
         Command::Hold,
         Command::Read(Some(s(3))),
@@ -173,9 +173,8 @@ fn every_command() -> Saved {
         Command::Transfer(s(1), s(2)),
     ];
     let run = in_sequence(settings, &actions);
-    let shown = Shown { place: run.moments, at: 100, mode: Mode::Flow, view: View::Diagram };
-    let bookmark =
-        |position, name: &str| Bookmark { place: position, at: position, name: name.into() };
+    let shown = Shown { position: run.steps, at: 100, mode: Mode::Flow, view: View::Diagram };
+    let bookmark = |position, name: &str| Bookmark { position, at: position, name: name.into() };
     let bookmarks = vec![bookmark(2, "mended"), bookmark(9, "<b>stands</b>")];
     Saved { run, shown, bookmarks, name: Some("led by hand".into()) }
 }
@@ -217,7 +216,7 @@ fn single_server_membership_changes_round_trip() {
     let broken = BrokenRules::default().with(BreakableRule::CommitBeforeChange);
     let raft = Config { single_server_changes: true, broken, ..Config::default() };
     let settings = Settings { raft, ..Settings::default() };
-    let actions = [Command::Mend(BreakableRule::CommitBeforeChange)];
+    let actions = [Command::Restore(BreakableRule::CommitBeforeChange)];
     let saved = bare(in_sequence(settings, &actions));
     let link = to_fragment(&saved).expect("a short run has a link");
     assert_eq!(from_fragment(&link), Ok(saved));
@@ -260,8 +259,8 @@ fn other_fragments_are_not_links() {
 
 #[test]
 fn a_newer_link_version_is_reported() {
-    assert_eq!(from_fragment("#r5.anything"), Err(LinkError::FromTheFuture(5)));
-    assert_eq!(key_of(&LinkError::FromTheFuture(4).sentence()), key!("link-newer-version"));
+    assert_eq!(from_fragment("#r5.anything"), Err(LinkError::UnsupportedVersion(5)));
+    assert_eq!(key_of(&LinkError::UnsupportedVersion(4).sentence()), key!("link-newer-version"));
 }
 
 #[test]
@@ -283,10 +282,10 @@ fn a_run_that_is_too_long_has_no_link() {
     let run = Run {
         settings: Settings::default(),
         start: None,
-        acts: Vec::new(),
-        moments: MAX_LINK_MOMENTS + 1,
+        commands: Vec::new(),
+        steps: MAX_LINK_STEPS + 1,
     };
-    assert_eq!(to_fragment(&bare(run)), Err(LinkError::TooManyMoments));
+    assert_eq!(to_fragment(&bare(run)), Err(LinkError::TooManySteps));
 }
 
 #[test]
@@ -304,13 +303,13 @@ fn a_run_that_is_too_expensive_has_no_link() {
         recorder.apply(&Command::Request(Some(s(1)), value("x")));
     }
     let run = recorder.run();
-    let run = Run { moments: run.moments + 20_000, ..run };
+    let run = Run { steps: run.steps + 20_000, ..run };
     assert_eq!(to_fragment(&bare(run)), Err(LinkError::TooMuchWork));
 }
 
 #[test]
 fn a_rejected_command_is_reported_with_its_number() {
-    let rejected = RunError::Act(1, Refusal::IsNotCrashed(s(2)));
+    let rejected = RunError::Command(1, Rejection::IsNotCrashed(s(2)));
     let error = to_fragment(&one_action(Command::Restart(s(2)))).expect_err("S2 is up");
     assert_eq!(error, LinkError::Run(rejected));
     let arguments = [("why", Sentence::from(rejected).into())];
@@ -327,7 +326,7 @@ fn an_unencodable_command_is_reported_with_its_number() {
     let persistent =
         Persistent { snapshot: Some(snapshot.into()), ..persistent_state(1, None, &[]) };
     let saved = one_action(Command::Boot(s(1), persistent));
-    assert_eq!(to_fragment(&saved), Err(LinkError::Unsayable(1)));
+    assert_eq!(to_fragment(&saved), Err(LinkError::Unencodable(1)));
 }
 
 #[test]

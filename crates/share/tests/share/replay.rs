@@ -2,7 +2,7 @@
 //! replay differs, and the best-effort replay when an exact one is impossible.
 
 use cluster::history::{BranchId, History, Run};
-use cluster::{Command, Refusal};
+use cluster::{Command, Rejection};
 use expect_test::expect;
 use proptest::prelude::*;
 use script::Runner;
@@ -133,7 +133,7 @@ fn session(runs: &[Run]) -> (Stored, History) {
     });
     let (current, shown) = (history.branch().id(), shown_at_the_end(&history.branch().run()));
     let (branches, seats) = (branches.collect(), StoredSeats::default());
-    (Stored { branches, here: current, shown, seats, reading: None }, history.clone())
+    (Stored { branches, current_branch: current, shown, seats, lesson: None }, history.clone())
 }
 
 #[test]
@@ -181,14 +181,14 @@ fn commands_that_miss_their_event_counts_are_replayed_by_time() {
     let opened = open(&json);
     assert_eq!(cause_and_fidelity(&opened), Some((Cause::EarlierRules, Fidelity::Retimed)));
     let Saved { run, shown, bookmarks, .. } = &opened.saved;
-    assert_eq!((run.acts[0].at, &run.acts[0].command), (900_000, &Command::Crash(s(2))));
-    assert_eq!((bookmarks[0].place, bookmarks[0].at), (run.acts[0].after + 1, 900_000));
-    assert_eq!((shown.place, shown.at), (run.moments, 2_000_000));
+    assert_eq!((run.commands[0].at, &run.commands[0].command), (900_000, &Command::Crash(s(2))));
+    assert_eq!((bookmarks[0].position, bookmarks[0].at), (run.commands[0].after + 1, 900_000));
+    assert_eq!((shown.position, shown.at), (run.steps, 2_000_000));
     expect!["this run was recorded under earlier rules and cannot be replayed exactly; all commands were kept, but their timing, the messages they select and the outcome may differ"].assert_eq(&opened.notice().expect("there is a warning").to_string());
 
     json["rules_version"] = RULES_VERSION.into();
     let error = file::open(json.to_string().as_bytes()).expect_err("the rules have not changed");
-    assert_eq!(error.place, "acts[0].at_us");
+    assert_eq!(error.path, "acts[0].at_us");
 }
 
 #[test]
@@ -206,9 +206,9 @@ fn a_request_waits_for_a_leader_and_delays_the_later_commands() {
     ]);
     let Opened { saved, warning } = open(&with_leader(actions, 50));
     assert_eq!(warning.map(|warning| warning.skipped), Some(Vec::new()));
-    let [.., request, restart] = &saved.run.acts[..] else { panic!("commands are missing") };
+    let [.., request, restart] = &saved.run.commands[..] else { panic!("commands are missing") };
     assert!(request.at > 1_000_000, "an election takes longer than 100 ms");
-    assert_eq!((saved.run.acts.len(), restart.at - request.at), (9, 100_000));
+    assert_eq!((saved.run.commands.len(), restart.at - request.at), (9, 100_000));
 }
 
 #[test]
@@ -222,12 +222,12 @@ fn a_command_that_stays_invalid_is_skipped_and_reported() {
     let warning = opened.warning.expect("there is a warning");
     let [skipped] = &warning.skipped[..] else { panic!("{warning:?}") };
     assert_eq!((skipped.number, &*skipped.line), (1, "timeout S9"));
-    assert_eq!(skipped.refusal, Refusal::NoSuchServer(s(9)));
-    assert_eq!(opened.saved.run.acts.len(), 1);
+    assert_eq!(skipped.rejection, Rejection::NoSuchServer(s(9)));
+    assert_eq!(opened.saved.run.commands.len(), 1);
     expect!["this run was recorded under earlier rules and cannot be replayed exactly; 1 of its commands had to be skipped: `timeout S9`"].assert_eq(&warning.to_string());
 
     let error = file::from_json(json.to_string().as_bytes());
-    assert_eq!(error.expect_err("from_json rejects skipped commands").place, "acts[0].do");
+    assert_eq!(error.expect_err("from_json rejects skipped commands").path, "acts[0].do");
 }
 
 #[test]
@@ -240,7 +240,7 @@ fn commands_for_a_missing_message_select_the_nearest_one_in_flight() {
     ]);
     let Opened { saved, warning } = open(&with_leader(actions, 23));
     assert_eq!(warning.map(|warning| warning.skipped), Some(Vec::new()));
-    let commands: Vec<_> = saved.run.acts.into_iter().map(|action| action.command).collect();
+    let commands: Vec<_> = saved.run.commands.into_iter().map(|action| action.command).collect();
     let [.., Command::Drop(dropped), Command::Deliver(delivered)] = commands[..] else {
         panic!("{commands:?}")
     };
@@ -257,17 +257,17 @@ fn an_error_unrelated_to_rule_changes_is_reported() {
     ]);
     for (actions, path) in [(json!([restart]), "acts[0].do"), (unordered, "acts[1].after")] {
         let error = file::open(with_leader(actions, 30).to_string().as_bytes());
-        assert_eq!(error.expect_err("the file is invalid").place, path);
+        assert_eq!(error.expect_err("the file is invalid").path, path);
     }
 }
 
 #[test]
 fn replaying_by_time_is_bounded() {
     // The run has few events, but its only command is issued after a day of virtual time.
-    let run = Run { acts: Vec::new(), moments: 30, ..presentation().run };
+    let run = Run { commands: Vec::new(), steps: 30, ..presentation().run };
     let mut saved = Saved { shown: shown_at_the_end(&run), run, bookmarks: Vec::new(), name: None };
     let at = cluster::MAX_TIME_US;
-    saved.run.acts.push(cluster::history::TimedCommand {
+    saved.run.commands.push(cluster::history::TimedCommand {
         after: 29,
         at,
         command: Command::Crash(s(1)),
@@ -294,16 +294,16 @@ proptest! {
         json["settings"]["seed"] = seed.to_string().into();
         let Opened { saved: opened, warning } = open(&json);
         prop_assert_eq!(opened.run.play(|_, _| ()).err(), None);
-        prop_assert!(opened.shown.place <= opened.run.moments);
-        prop_assert!(opened.bookmarks.is_sorted_by(|a, b| a.place < b.place));
+        prop_assert!(opened.shown.position <= opened.run.steps);
+        prop_assert!(opened.bookmarks.is_sorted_by(|a, b| a.position < b.position));
 
         let skipped = warning.map_or(Vec::new(), |warning| warning.skipped);
         let is_kept = |number| skipped.iter().all(|skipped| skipped.number != number);
-        let expected = (1..).zip(&saved.run.acts).filter(|(number, _)| is_kept(*number));
+        let expected = (1..).zip(&saved.run.commands).filter(|(number, _)| is_kept(*number));
         let kind = |command| std::mem::discriminant(command);
-        let expected = expected.filter(|(_, action)| action.is_moment());
+        let expected = expected.filter(|(_, action)| action.is_step());
         let expected = expected.map(|(_, action)| kind(&action.command));
-        let actual = opened.run.acts.iter().filter(|action| action.is_moment());
+        let actual = opened.run.commands.iter().filter(|action| action.is_step());
         prop_assert!(actual.map(|action| kind(&action.command)).eq(expected));
     }
 }

@@ -167,7 +167,7 @@ fn extra_step() -> impl Strategy<Value = RunStep> {
         3 => (server(), server(), FIELDS.scriptable_message())
             .prop_map(|(from, to, message)| RunStep::Command(Command::Forge(from, to, message))),
         1 => rule().prop_map(|rule| RunStep::Command(Command::Break(rule))),
-        1 => rule().prop_map(|rule| RunStep::Command(Command::Mend(rule))),
+        1 => rule().prop_map(|rule| RunStep::Command(Command::Restore(rule))),
         1 => (0..30_u8, any::<bool>(), option::of(50_000..500_000_u64))
             .prop_map(|(loss, no_op, retry)| RunStep::Set(loss, no_op, retry)),
     ]
@@ -205,18 +205,21 @@ pub fn saved(lengths: std::ops::Range<usize>) -> impl Strategy<Value = Saved> {
     let shown = (any::<proptest::sample::Index>(), 0..9_000_000_u64, any::<bool>());
     (runs(lengths), shown, select(View::ALL.to_vec()), bookmarks, name()).prop_map(
         |(run, (position, at, hold), view, bookmarks, name)| {
-            let position_in =
-                |index: proptest::sample::Index| index.index(run.moments as usize + 1);
+            let position_in = |index: proptest::sample::Index| index.index(run.steps as usize + 1);
             let mode = if hold { Mode::Hold } else { Mode::Flow };
             let mut bookmarks: Vec<Bookmark> = bookmarks
                 .into_iter()
                 .filter_map(|(position, at, name)| {
-                    Some(Bookmark { place: position_in(position) as u64, at, name: name?.into() })
+                    Some(Bookmark {
+                        position: position_in(position) as u64,
+                        at,
+                        name: name?.into(),
+                    })
                 })
                 .collect();
-            bookmarks.sort_by_key(|bookmark| bookmark.place);
-            bookmarks.dedup_by_key(|bookmark| bookmark.place);
-            let shown = Shown { place: position_in(position) as u64, at, mode, view };
+            bookmarks.sort_by_key(|bookmark| bookmark.position);
+            bookmarks.dedup_by_key(|bookmark| bookmark.position);
+            let shown = Shown { position: position_in(position) as u64, at, mode, view };
             Saved { run, shown, bookmarks, name: name.map(Into::into) }
         },
     )
@@ -225,7 +228,7 @@ pub fn saved(lengths: std::ops::Range<usize>) -> impl Strategy<Value = Saved> {
 /// Returns the display state at the end of a run.
 pub fn shown_at_the_end(run: &Run) -> Shown {
     let end = run.play(|_, _| {}).expect("a recorded run replays");
-    Shown { place: run.moments, at: end.now(), mode: end.mode(), view: View::Diagram }
+    Shown { position: run.steps, at: end.now(), mode: end.mode(), view: View::Diagram }
 }
 
 /// A small deterministic random number generator.
@@ -246,7 +249,7 @@ pub fn presentation_run(actions: usize, seed: u64) -> Run {
     let mut recorder =
         Recorder::new(Settings { seed: random.roll(1_000_000), ..Settings::default() });
     let mut letters = ('a'..='z').cycle();
-    while recorder.run().acts.len() < actions {
+    while recorder.run().commands.len() < actions {
         recorder.run_for(20_000 + random.roll(400_000));
         if random.roll(8) == 0 {
             deliver_messages_manually(&mut recorder, &mut random);
@@ -280,8 +283,8 @@ pub fn presentation_run(actions: usize, seed: u64) -> Run {
         recorder.apply(&command);
     }
     let mut run = recorder.run();
-    run.acts.truncate(actions);
-    run.moments = run.acts.last().map_or(0, |action| action.after + 1);
+    run.commands.truncate(actions);
+    run.steps = run.commands.last().map_or(0, |action| action.after + 1);
     run
 }
 

@@ -1,7 +1,7 @@
 //! Tests of exporting a recorded simulation (a *run*) as a script.
 
 use cluster::history::{Run, TimedCommand};
-use cluster::{Cluster, Command, Event, EventKind, OperatorEvent, Refusal, Settings};
+use cluster::{Cluster, Command, Event, EventKind, OperatorEvent, Rejection, Settings};
 use proptest::prelude::*;
 use raft::{BreakableRule, BrokenRules, Config};
 use script::{MAX_STEPS_PER_LINE, Runner, parse, transcript};
@@ -70,7 +70,7 @@ fn changes_before_the_first_event_stay_out_of_the_preamble() {
 fn initially_disabled_rules_are_in_the_preamble() {
     let broken = BrokenRules::default().with(BreakableRule::VoteOnce);
     let settings = Settings { raft: Config { broken, ..Config::default() }, ..Settings::default() };
-    let run = Run { settings, start: None, acts: Vec::new(), moments: 2 };
+    let run = Run { settings, start: None, commands: Vec::new(), steps: 2 };
     let script = "cluster 5\nseed 1\nbreak vote-once\nstep 2\n".to_string();
     assert_eq!(to_script(&run), Ok(script));
 }
@@ -78,7 +78,7 @@ fn initially_disabled_rules_are_in_the_preamble() {
 #[test]
 fn long_steps_and_waits_are_split_into_several_lines() {
     let mut run =
-        Run { settings: Settings::default(), start: None, acts: Vec::new(), moments: 250_000 };
+        Run { settings: Settings::default(), start: None, commands: Vec::new(), steps: 250_000 };
     let script = to_script(&run).expect("the steps fit in a script");
     let steps = "\nstep 100000\nstep 100000\nstep 50000\n";
     assert_eq!(MAX_STEPS_PER_LINE, 100_000);
@@ -99,9 +99,9 @@ fn long_steps_and_waits_are_split_into_several_lines() {
 #[test]
 fn a_run_over_the_script_limits_is_rejected() {
     let run =
-        Run { settings: Settings::default(), start: None, acts: Vec::new(), moments: 1_000_000 };
+        Run { settings: Settings::default(), start: None, commands: Vec::new(), steps: 1_000_000 };
     let error = to_script(&run).expect_err("the run has too many events");
-    assert_eq!(key_of(&error.sentence), key!("error-too-much-work"));
+    assert_eq!(key_of(&error.message), key!("error-too-much-work"));
 
     let settings = Settings { servers: 1, ..Settings::default() };
     let toggle = |nth: u64| match nth % 2 {
@@ -109,15 +109,16 @@ fn a_run_over_the_script_limits_is_rejected() {
         _ => Command::Restart(s(1)),
     };
     let action = |nth| TimedCommand { after: nth, at: nth, command: toggle(nth) };
-    let run = Run { settings, start: None, acts: (0..6_000).map(action).collect(), moments: 6_000 };
+    let run =
+        Run { settings, start: None, commands: (0..6_000).map(action).collect(), steps: 6_000 };
     let error = to_script(&run).expect_err("the script has too many lines");
-    assert_eq!(key_of(&error.sentence), key!("error-too-many-lines"));
+    assert_eq!(key_of(&error.message), key!("error-too-many-lines"));
 }
 
 #[test]
 fn a_rejected_command_is_reported_with_its_line() {
     let actions = vec![TimedCommand { after: 0, at: 0, command: Command::Restart(s(2)) }];
-    let run = Run { settings: Settings::default(), start: None, acts: actions, moments: 1 };
+    let run = Run { settings: Settings::default(), start: None, commands: actions, steps: 1 };
     let error = to_script(&run).expect_err("S2 is up");
-    assert_eq!((error.line, error.sentence), (3, Refusal::IsNotCrashed(s(2)).into()));
+    assert_eq!((error.line, error.message), (3, Rejection::IsNotCrashed(s(2)).into()));
 }

@@ -16,7 +16,7 @@ use super::runs::{Recorder, continued_runs, events_of, presentation_run, shown_a
 use super::{cases, key_of};
 
 fn saved(run: Run) -> Saved {
-    let shown = Shown { place: 0, at: 0, mode: Mode::Flow, view: View::Table };
+    let shown = Shown { position: 0, at: 0, mode: Mode::Flow, view: View::Cluster };
     Saved { run, shown, bookmarks: Vec::new(), name: None }
 }
 
@@ -25,7 +25,7 @@ fn stored(run: Run) -> Stored {
     let id = BranchId(1);
     let only = StoredBranch { id, name, fork: None, run, bookmarks };
     let seats = StoredSeats::default();
-    Stored { branches: vec![only], here: id, shown, seats, reading: None }
+    Stored { branches: vec![only], current_branch: id, shown, seats, lesson: None }
 }
 
 /// Returns a short run that starts from the final state of a presentation.
@@ -69,7 +69,7 @@ fn a_lease_keeps_its_remaining_time() {
         runner.run_line(&line.expect("the line parses"), &mut Vec::new()).expect("the line runs");
     }
     let (settings, start) = runner.cluster().starting_state().expect("no property is violated");
-    let run = Run { settings, start: Some(start.into()), acts: Vec::new(), moments: 0 };
+    let run = Run { settings, start: Some(start.into()), commands: Vec::new(), steps: 0 };
     let linked = from_fragment(&to_fragment(&saved(run)).expect("a short run has a link"))
         .expect("the link opens");
     let cluster = linked.run.play(|_, _| {}).expect("the starting state is valid");
@@ -80,7 +80,7 @@ fn a_lease_keeps_its_remaining_time() {
 #[test]
 fn a_starting_state_cannot_be_exported_as_a_script() {
     let error = to_script(&continued()).expect_err("scripts have no starting state");
-    assert_eq!(key_of(&error.sentence), key!("error-goes-on"));
+    assert_eq!(key_of(&error.message), key!("error-goes-on"));
 }
 
 #[test]
@@ -91,10 +91,10 @@ fn an_invalid_starting_state_in_a_file_is_reported() {
     assert!(text.contains("\"version\": 2"), "{text}");
     let error_of = |text: &str| from_json(text.as_bytes()).expect_err("the state is invalid");
     let truncated = error_of(&text.replace(start, &(start[..start.len() / 2].to_string() + "\",")));
-    assert_eq!((&*truncated.place, key_of(&truncated.sentence)), ("start", key!("file-start")));
+    assert_eq!((&*truncated.path, key_of(&truncated.message)), ("start", key!("file-start")));
     let number = error_of(&text.replace(start, "\"start\": 7,"));
-    assert_eq!((&*number.place, key_of(&number.sentence)), ("start", key!("file-text")));
-    assert_eq!(error_of(&text.replace("\"servers\": 5", "\"servers\": 4")).place, "start");
+    assert_eq!((&*number.path, key_of(&number.message)), ("start", key!("file-text")));
+    assert_eq!(error_of(&text.replace("\"servers\": 5", "\"servers\": 4")).path, "start");
 }
 
 #[test]

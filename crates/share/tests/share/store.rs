@@ -22,7 +22,7 @@ use super::{cases, key_of};
 
 fn branch(id: u32, fork: Option<u64>, saved: Saved) -> StoredBranch {
     let Saved { run, bookmarks, name, .. } = saved;
-    let fork = fork.map(|position| Fork { branch: BranchId(1), place: position, at: 7 });
+    let fork = fork.map(|position| Fork { branch: BranchId(1), position, at: 7 });
     StoredBranch { id: BranchId(id), name, fork, run, bookmarks }
 }
 
@@ -40,9 +40,13 @@ fn seats() -> impl Strategy<Value = StoredSeats> {
         |(taken, points, counted, asked)| {
             let taken = taken.into_iter().map(s).collect();
             let points = points.into_iter().map(|(server, (correct, wrong))| {
-                (server, Points { right: correct, asked: correct + wrong })
+                (server, Points { correct, asked: correct + wrong })
             });
-            StoredSeats { taken, score: Score::from_stored(points.collect(), counted), asked }
+            StoredSeats {
+                taken,
+                score: Score::from_stored(points.collect(), counted),
+                pending: asked,
+            }
         },
     )
 }
@@ -54,7 +58,7 @@ fn reading() -> impl Strategy<Value = Option<StoredLesson>> {
         page,
         line,
         branch: BranchId(branch),
-        place: position,
+        position,
         at,
         mode,
     });
@@ -62,15 +66,15 @@ fn reading() -> impl Strategy<Value = Option<StoredLesson>> {
     let answer = answer.prop_map(|(page, is_repeated, graded, is_shown)| PageAnswer {
         page,
         is_repeated,
-        judged: graded,
+        graded,
         marked: None,
         is_shown,
     });
     let read = ("[a-z-]{0,20}", any::<bool>(), vec(turn, 0..30), vec(answer, 0..10));
     option::of(read.prop_map(|(slug, is_closed, turns, answers)| StoredLesson {
         slug: slug.into(),
-        shut: is_closed,
-        turns,
+        is_closed,
+        checkpoints: turns,
         answers: Answers::from_stored(answers),
     }))
 }
@@ -81,11 +85,17 @@ fn stored() -> impl Strategy<Value = Stored> {
         let current = current.index(all.len());
         let shown = all[current].0.shown;
         let numbered = (1..).zip(all).map(|(id, (saved, fork))| {
-            let fork = fork.map(|fork| fork.index(saved.run.moments as usize + 1) as u64);
+            let fork = fork.map(|fork| fork.index(saved.run.steps as usize + 1) as u64);
             branch(3 * id, fork, saved)
         });
         let current = BranchId(3 * (current as u32 + 1));
-        Stored { branches: numbered.collect(), here: current, shown, seats, reading }
+        Stored {
+            branches: numbered.collect(),
+            current_branch: current,
+            shown,
+            seats,
+            lesson: reading,
+        }
     })
 }
 
@@ -131,19 +141,19 @@ fn large_run(messages: u64) -> Run {
     Run {
         settings: Settings::default(),
         start: None,
-        acts: (0..messages).map(forge).collect(),
-        moments: messages,
+        commands: (0..messages).map(forge).collect(),
+        steps: messages,
     }
 }
 
 fn session_with(branches: Vec<StoredBranch>, current: u32) -> Stored {
-    let shown = Shown { place: 0, at: 0, mode: Mode::Flow, view: View::Table };
+    let shown = Shown { position: 0, at: 0, mode: Mode::Flow, view: View::Cluster };
     Stored {
         branches,
-        here: BranchId(current),
+        current_branch: BranchId(current),
         shown,
         seats: StoredSeats::default(),
-        reading: None,
+        lesson: None,
     }
 }
 
@@ -176,7 +186,7 @@ fn the_oldest_unnamed_branches_are_left_out_first() {
 
 #[test]
 fn small_branches_are_saved_when_the_current_one_is_too_large() {
-    let fork = |branch, position| Some(Fork { branch: BranchId(branch), place: position, at: 0 });
+    let fork = |branch, position| Some(Fork { branch: BranchId(branch), position, at: 0 });
     let mut long = new_branch(3, None, large_run(900));
     long.fork = fork(1, 1);
     let branches =
@@ -184,7 +194,11 @@ fn small_branches_are_saved_when_the_current_one_is_too_large() {
     let encoded = session_with(branches.clone(), 3).to_text().expect("the other branches fit");
     assert_eq!(encoded.left_out, [BranchId(3)]);
     let decoded = Stored::from_text(&encoded.text).expect("the stored text decodes");
-    assert_eq!((decoded.here, decoded.shown.place), (BranchId(1), 1), "the fork point");
+    assert_eq!(
+        (decoded.current_branch, decoded.shown.position),
+        (BranchId(1), 1),
+        "the fork point"
+    );
     assert_eq!(decoded.branches, branches[..2]);
     let warning = encoded.warning(BranchId(3)).expect("there is a warning");
     assert_eq!(key_of(&warning), key!("store-shown-left-out"));
@@ -194,20 +208,20 @@ fn small_branches_are_saved_when_the_current_one_is_too_large() {
     let encoded = session_with(branches.clone(), 3).to_text().expect("the other branches fit");
     let decoded = Stored::from_text(&encoded.text).expect("the stored text decodes");
     assert_eq!(
-        (decoded.here, decoded.shown.place),
+        (decoded.current_branch, decoded.shown.position),
         (BranchId(2), 1),
         "the end of the newest branch"
     );
 
     let encoded = session_with(branches.clone(), 2).to_text().expect("the small branches fit");
     assert_eq!(encoded.left_out, [BranchId(3)]);
-    assert_eq!(Stored::from_text(&encoded.text).map(|it| it.here), Ok(BranchId(2)));
+    assert_eq!(Stored::from_text(&encoded.text).map(|it| it.current_branch), Ok(BranchId(2)));
     assert_eq!(session_with(vec![branches[2].clone()], 3).to_text(), Err(StoreError::TooLarge));
 }
 
 #[test]
 fn newer_foreign_and_oversized_texts_are_rejected() {
-    assert_eq!(Stored::from_text("s7.AAAA"), Err(StoreError::FromTheFuture(7)));
+    assert_eq!(Stored::from_text("s7.AAAA"), Err(StoreError::UnsupportedVersion(7)));
     assert_eq!(Stored::from_text("r1.AAAA"), Err(StoreError::Damaged));
     assert_eq!(Stored::from_text(""), Err(StoreError::Damaged));
     let long = "s1.".to_string() + &"A".repeat(MAX_STORE_BYTES);
@@ -223,7 +237,7 @@ fn version_1_opens_without_seats_or_a_lesson() {
     let settings = stored.branches[0].run.settings;
     assert_eq!((stored.branches.len(), settings.servers, settings.seed), (1, 3, 42));
     assert_eq!((stored.shown.at, stored.shown.mode), (7, Mode::Hold));
-    assert_eq!((stored.seats, stored.reading), (StoredSeats::default(), None));
+    assert_eq!((stored.seats, stored.lesson), (StoredSeats::default(), None));
 }
 
 /// A session at the second step of the lesson `two-notes`, in storage version 3.
@@ -231,19 +245,19 @@ const VERSION_3: &str = "s3.hwECAQABAgsBAAADKgAAAAAAAFgCAAADAQAAAAEEAAAWYm9vdCBT
 
 #[test]
 fn version_3_opens_without_answers() {
-    let reading = Stored::from_text(VERSION_3).expect("old versions stay readable").reading;
+    let reading = Stored::from_text(VERSION_3).expect("old versions stay readable").lesson;
     let reading = reading.expect("a lesson was open");
-    assert_eq!((&*reading.slug, reading.turns.len()), ("two-notes", 2));
+    assert_eq!((&*reading.slug, reading.checkpoints.len()), ("two-notes", 2));
     assert_eq!(reading.answers, Answers::default());
 }
 
 #[test]
 fn the_largest_score_takes_little_space() {
-    let points = (1..=9).map(|seat| (s(seat), Points { right: 4_000, asked: 9_000 })).collect();
+    let points = (1..=9).map(|seat| (s(seat), Points { correct: 4_000, asked: 9_000 })).collect();
     let score = Score::from_stored(points, vec![u64::MAX; MAX_SCORED_TURNS]);
     let branches = vec![new_branch(1, None, large_run(1))];
     let without_seats = session_with(branches, 1);
-    let seats = StoredSeats { taken: servers(&[1, 9]), score, asked: Some(Command::Step) };
+    let seats = StoredSeats { taken: servers(&[1, 9]), score, pending: Some(Command::Step) };
     let with_seats = Stored { seats, ..without_seats.clone() };
     let len = |stored: &Stored| stored.to_text().expect("the session can be stored").text.len();
     assert!(len(&with_seats) < len(&without_seats) + 20_000, "{}", len(&with_seats));

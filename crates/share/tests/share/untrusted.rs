@@ -152,7 +152,7 @@ proptest! {
 
     #[test]
     fn corrupted_starting_states_are_handled(run in continued_runs(0..60), mutations in mutations()) {
-        let shown = Shown { place: 0, at: 0, mode: Mode::Flow, view: View::Table };
+        let shown = Shown { position: 0, at: 0, mode: Mode::Flow, view: View::Cluster };
         let saved = Saved { run, shown, bookmarks: Vec::new(), name: None };
         let Ok(link) = to_fragment(&saved) else {
             // Many messages in flight can exceed the size limit of a link.
@@ -162,7 +162,7 @@ proptest! {
         check(from_fragment(&framed("r3.", &bytes)))?;
         // Any accepted starting state must be safe to simulate further.
         if let Ok(opened) = from_fragment(&framed("r3.", &bytes)) {
-            let more = Run { moments: opened.run.moments + 300, ..opened.run };
+            let more = Run { steps: opened.run.steps + 300, ..opened.run };
             let _ = more.play(|_, _| {});
         }
     }

@@ -30,8 +30,7 @@ pub enum TextError {
         /// The 1-based line number of the first error.
         line: usize,
         /// The parser's error message, in English.
-        #[doc(alias = "message")]
-        mistake: String,
+        message: String,
     },
     /// A text uses an unsupported Fluent feature, such as a function.
     Unsupported {
@@ -41,11 +40,9 @@ pub enum TextError {
         part: &'static str,
     },
     /// This key is defined twice.
-    #[doc(alias = "Duplicate")]
-    Twice(String),
+    Duplicate(String),
     /// This key is unused: it is not in the English catalog, so no code can refer to it.
-    #[doc(alias = "Unused")]
-    Idle(String),
+    Unused(String),
     /// A text references a text that does not exist.
     NoSuchText {
         /// The key of the referencing text.
@@ -62,25 +59,24 @@ pub enum TextError {
     },
     /// Following the references from the text with this key leads into a cycle. A chain of
     /// references that is too long is reported in the same way.
-    #[doc(alias = "Cycle")]
-    Circle(String),
+    Cycle(String),
 }
 
 impl fmt::Display for TextError {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
             Self::UnknownLanguage(lang) => write!(f, "unsupported language {lang:?}"),
-            Self::Syntax { line, mistake: message } => write!(f, "line {line}: {message}"),
+            Self::Syntax { line, message } => write!(f, "line {line}: {message}"),
             Self::Unsupported { key, part } => write!(f, "{key}: {part} are not supported"),
-            Self::Twice(key) => write!(f, "{key} is defined twice"),
-            Self::Idle(key) => write!(f, "{key} is not in the English catalog"),
+            Self::Duplicate(key) => write!(f, "{key} is defined twice"),
+            Self::Unused(key) => write!(f, "{key} is not in the English catalog"),
             Self::NoSuchText { key, named } => {
                 write!(f, "{key} references the unknown text {named}")
             }
             Self::NoSuchArg { key, named } => {
                 write!(f, "{key} uses ${named}, but the English text does not")
             }
-            Self::Circle(key) => write!(f, "{key} references itself"),
+            Self::Cycle(key) => write!(f, "{key} references itself"),
         }
     }
 }
@@ -175,9 +171,9 @@ fn read(source: &str) -> Result<Vec<Option<Pattern>>, TextError> {
     let mut patterns = vec![None; COUNT];
     for entry in file.body {
         if let Some((name, pattern)) = read_entry(entry)? {
-            let key = Key::find(name).ok_or_else(|| TextError::Idle(name.to_owned()))?;
+            let key = Key::find(name).ok_or_else(|| TextError::Unused(name.to_owned()))?;
             if patterns[key.index()].replace(pattern).is_some() {
-                return Err(TextError::Twice(name.to_owned()));
+                return Err(TextError::Duplicate(name.to_owned()));
             }
         }
     }
@@ -189,7 +185,7 @@ fn syntax_error(source: &str, errors: &[ParserError]) -> TextError {
     let offset = first.map_or(0, |error| error.pos.start);
     TextError::Syntax {
         line: source.bytes().take(offset).filter(|&byte| byte == b'\n').count() + 1,
-        mistake: first.map(ToString::to_string).unwrap_or_default(),
+        message: first.map(ToString::to_string).unwrap_or_default(),
     }
 }
 
@@ -316,5 +312,5 @@ fn check_cycles(patterns: &[Pattern]) -> Result<(), TextError> {
         }
     }
     let cycle = Key::all().find(|&key| depth(patterns, key, 0) == MAX_DEPTH);
-    cycle.map_or(Ok(()), |key| Err(TextError::Circle(key.name().to_owned())))
+    cycle.map_or(Ok(()), |key| Err(TextError::Cycle(key.name().to_owned())))
 }

@@ -18,7 +18,7 @@ fn bundle(lang: &str, source: &str) -> FluentBundle<FluentResource> {
 fn to_fluent_args<'a>(args: &[(&'a str, Arg)]) -> FluentArgs<'a> {
     let value = |arg: &Arg| match arg {
         Arg::Number(number) => FluentValue::from(*number),
-        Arg::Words(words) => FluentValue::from(words.clone()),
+        Arg::Text(words) => FluentValue::from(words.clone()),
     };
     args.iter().map(|(name, arg)| (*name, value(arg))).collect()
 }

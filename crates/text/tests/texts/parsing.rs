@@ -30,13 +30,13 @@ fn catalog_errors_name_the_key_or_line() {
     let play = || "button-play".to_owned();
     assert_eq!(error("xx", "button-play = b"), TextError::UnknownLanguage("xx".into()));
     assert_eq!(error("", "button-play = b"), TextError::UnknownLanguage(String::new()));
-    assert_eq!(error("ru", "button-play = a\nbutton-play = b\n"), TextError::Twice(play()));
-    assert_eq!(error("ru", "button-plya = b\n"), TextError::Idle("button-plya".into()));
+    assert_eq!(error("ru", "button-play = a\nbutton-play = b\n"), TextError::Duplicate(play()));
+    assert_eq!(error("ru", "button-plya = b\n"), TextError::Unused("button-plya".into()));
     let named = "no-such-text".to_owned();
     let expected = TextError::NoSuchText { key: play(), named };
     assert_eq!(error("ru", "button-play = { no-such-text }"), expected);
     match error("ru", "button-play = b\nbutton-pause = d\ne g h\n") {
-        TextError::Syntax { line, mistake: message } => {
+        TextError::Syntax { line, message } => {
             assert_eq!((line, message.is_empty()), (3, false))
         }
         other => panic!("{other}"),
@@ -86,7 +86,7 @@ fn reference_cycles_are_rejected() {
     ];
     for source in sources {
         match Texts::from_ftl("zh", source).err() {
-            Some(TextError::Circle(key)) => assert!(key.starts_with("button-"), "{key}"),
+            Some(TextError::Cycle(key)) => assert!(key.starts_with("button-"), "{key}"),
             other => panic!("{source}: {other:?}"),
         }
     }

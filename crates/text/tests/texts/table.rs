@@ -118,7 +118,7 @@ fn truncated_tables_and_trailing_data_are_rejected() {
         error(&table[..offset]);
     }
     for trailing in ["\u{0}", "x", "x\u{0}"] {
-        assert_eq!(error(table.clone() + trailing), TableError::Broken(Key::all().count()));
+        assert_eq!(error(table.clone() + trailing), TableError::Malformed(Key::all().count()));
     }
 }
 
@@ -130,8 +130,8 @@ fn out_of_range_indexes_are_rejected() {
     let (_, others) = patterns.split_once('\u{0}').expect("more texts");
     let with = |pattern: &str| Texts::from_table(format!("{first}\na b\n{pattern}\u{0}")).err();
     // The table has only one text, so a valid pattern fails at index 1 and an invalid one at 0.
-    let valid = Some(TableError::Broken(1));
-    let invalid = Some(TableError::Broken(0));
+    let valid = Some(TableError::Malformed(1));
+    let invalid = Some(TableError::Malformed(0));
     assert!(!others.is_empty());
     assert_eq!(with("\u{1} and \u{1}!"), valid);
     assert_eq!(with("\u{1}\""), invalid);
@@ -177,7 +177,7 @@ proptest! {
             let terminators = "\u{0}".repeat(terminators);
             Texts::from_table(format!("{first}\na b\n{patterns}{terminators}"))
         };
-        let Err(TableError::Broken(parsed)) = with(0) else { panic!("some texts are missing") };
+        let Err(TableError::Malformed(parsed)) = with(0) else { panic!("some texts are missing") };
         // Add a terminator for every missing text, plus some for selectors that are still open.
         let missing = Key::all().count() - parsed;
         (missing..missing + 40).flat_map(with).for_each(|texts| format_all(&texts));

@@ -43,7 +43,7 @@ fn may_skip_any_entry(step: &ObservedStep) -> bool {
 /// snapshot replaced, and that a snapshot never moves it backward.
 pub(super) fn restores_snapshot(step: &ObservedStep) -> Option<TraceReason> {
     if let Some(Applied::Snapshot(index)) = step.cluster.line.applied {
-        let reached = step.reached_before(0).filter(|_| !step.cluster.may_refuse_snapshots)?;
+        let reached = step.reached_before(0).filter(|_| !step.cluster.may_reject_snapshots)?;
         let reason = TraceReason::new(key!("trace-restores-older")).with("entry", index);
         return (index < reached).then(|| reason.with("other", reached));
     }

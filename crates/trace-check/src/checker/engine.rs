@@ -79,13 +79,11 @@ pub struct TraceSummary {
     /// The number of lines that report an event.
     pub lines: usize,
     /// The number of violations.
-    #[doc(alias = "violations")]
-    pub breaches: usize,
+    pub violations: usize,
     /// Whether the trace is a vector clock log. Such a log has no Raft state to check.
     pub has_clocks: bool,
     /// The largest number of possible states that the checker had to track for one server.
-    #[doc(alias = "max_states")]
-    pub most_states: usize,
+    pub max_states: usize,
     /// The number of the first line that left a server with more than [`MAX_STATES`] possible
     /// states.
     pub out_of_bound: Option<usize>,
@@ -100,10 +98,10 @@ impl TraceSummary {
     /// belongs to.
     pub(super) fn add_line(&mut self, run: Self, violations: usize, line_number: usize) {
         self.lines += 1;
-        self.breaches += violations;
+        self.violations += violations;
         self.has_clocks |= run.has_clocks;
-        self.most_states = self.most_states.max(run.most_states);
-        if self.most_states > MAX_STATES {
+        self.max_states = self.max_states.max(run.max_states);
+        if self.max_states > MAX_STATES {
             self.out_of_bound.get_or_insert(line_number);
         }
     }
@@ -246,7 +244,7 @@ impl TraceChecker {
     fn locate_violations(&mut self, observation: &Observation) -> Vec<(Position, TraceViolation)> {
         let Observation { server, event, state } = observation;
         self.cluster.register(server, event, state);
-        if matches!(event, ObservedEvent::Noted { .. }) {
+        if matches!(event, ObservedEvent::FreeText { .. }) {
             self.summary.has_clocks = true;
             return Vec::new();
         }
@@ -254,7 +252,7 @@ impl TraceChecker {
         let (name, mut known) = known.unwrap_or_else(|| (server.clone(), Box::default()));
         let mut violations = self.step(observation, &mut known);
         let states = known.possible.count();
-        self.summary.most_states = self.summary.most_states.max(states);
+        self.summary.max_states = self.summary.max_states.max(states);
         if states > MAX_STATES || !violations.is_empty() {
             known.possible.reset_to(&observation.state);
         }

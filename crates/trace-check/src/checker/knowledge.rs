@@ -121,7 +121,7 @@ pub(crate) struct ClusterKnowledge {
     pub(crate) reports_chunks: bool,
     /// Whether a server has received a snapshot that it needs without installing it at once. Such
     /// an implementation asks the state machine first, so a `restore` may never take effect.
-    pub(crate) may_refuse_snapshots: bool,
+    pub(crate) may_reject_snapshots: bool,
     /// Whether the trace was merged from several files by timestamp. Clock skew may then put the
     /// lines of different servers out of order.
     pub(crate) is_merged: bool,
@@ -199,7 +199,7 @@ impl KnownRequests {
                 self.indexes.entry(request.clone()).or_insert(*index);
                 self.commands.entry(*index).or_insert_with(|| request.clone());
             }
-            ObservedEvent::Asked(request) => {
+            ObservedEvent::ReadReceived(request) => {
                 self.reads.entry(request.clone()).or_insert(self.max_answered_index);
             }
             ObservedEvent::Answered(_, index) => {
@@ -289,7 +289,7 @@ impl ObservedStep<'_> {
     /// Returns the index that the state machine has reached, just before it applies entry `next`.
     pub(crate) fn reached_before(&self, next: u64) -> Option<u64> {
         self.before.applied_entries.reached(next, &|index| {
-            !self.cluster.may_refuse_snapshots
+            !self.cluster.may_reject_snapshots
                 || self.before.lists_entries && self.log().is_some_and(|log| log.first > index)
         })
     }
@@ -596,7 +596,7 @@ impl KnownServer {
     pub(crate) fn final_state(&self, cluster: &ClusterKnowledge) -> FinalState {
         let ObservedState { term, role, commit, applied, ref log, .. } = self.last_known;
         let is_installed = |index| {
-            !cluster.may_refuse_snapshots || log.as_ref().is_some_and(|log| log.first > index)
+            !cluster.may_reject_snapshots || log.as_ref().is_some_and(|log| log.first > index)
         };
         let applied = applied.max(self.applied_entries.reached(0, &is_installed));
         let last_index = log.as_ref().map(|log| log.last_index());
@@ -755,7 +755,7 @@ impl ClusterKnowledge {
             message.term >= after.term && (request.done != Some(false) || !self.reports_chunks);
         let is_needed = request.last_index > after.commit;
         let start = after.log.as_ref().filter(|_| self.line.lists_entries).map(|log| log.first);
-        self.may_refuse_snapshots |= is_ready && is_needed && start <= request.last_index;
+        self.may_reject_snapshots |= is_ready && is_needed && start <= request.last_index;
     }
 
     /// Returns the term of an entry that this server has committed, if any log has shown it.

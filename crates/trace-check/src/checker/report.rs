@@ -27,8 +27,7 @@ pub struct TraceWarning {
     pub location: Option<TraceLocation>,
     /// The position of that line among the trace's events, if the line reports an event. For a
     /// test failure, it is the position of the test's last event before that line.
-    #[doc(alias = "position")]
-    pub place: Option<usize>,
+    pub position: Option<usize>,
     /// The run's index in [`TraceReport::runs`], if the warning is about one run.
     pub run: Option<usize>,
     /// The number of lines with the same problem.
@@ -39,7 +38,7 @@ pub struct TraceWarning {
 
 impl TraceWarning {
     pub(crate) fn new(kind: &str, location: Option<TraceLocation>, reason: TraceReason) -> Self {
-        Self { kind: kind.to_owned(), location, place: None, run: None, count: 1, reason }
+        Self { kind: kind.to_owned(), location, position: None, run: None, count: 1, reason }
     }
 
     /// Returns whether the warning quotes a failure that a test reported.

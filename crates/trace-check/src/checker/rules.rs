@@ -33,8 +33,7 @@ pub struct RaftRule {
     /// The ID of the lesson that teaches the rule.
     pub lesson: &'static str,
     /// The key, in the text catalog, of the sentence that states the rule.
-    #[doc(alias = "description_key")]
-    pub says: Key,
+    pub description_key: Key,
     needs: Needs,
     /// Checks a step and returns the reason if it violates the rule.
     pub(super) check: fn(&ObservedStep) -> Option<TraceReason>,
@@ -75,7 +74,7 @@ const fn rule(
     needs: Needs,
     check: fn(&ObservedStep) -> Option<TraceReason>,
 ) -> RaftRule {
-    RaftRule { name, section, lesson, says: statement, needs, check }
+    RaftRule { name, section, lesson, description_key: statement, needs, check }
 }
 
 /// The catch-all rule for a step that uses an extension whose option is off. It is reported only if

@@ -34,13 +34,11 @@ const EXCUSED_LOSS: &str = "restart-loses-entries";
 #[derive(Clone, Debug)]
 pub struct TraceFinding {
     /// The violation.
-    #[doc(alias = "violation")]
-    pub breach: TraceViolation,
+    pub violation: TraceViolation,
     /// The index of the file that contains the offending line.
     pub file: usize,
     /// The position of the offending line among the trace's events.
-    #[doc(alias = "position")]
-    pub place: usize,
+    pub position: usize,
     /// The run's index in [`TraceReport::runs`].
     pub run: usize,
 }
@@ -134,13 +132,13 @@ impl Session {
         }
         if let Some(reason) = checker.excused_loss.take().filter(|_| !self.expects_etcd) {
             let warning = TraceWarning::new(EXCUSED_LOSS, Some(location), reason);
-            let (place, run) = (Some(self.summary.lines - 1), Some(self.run));
-            self.warn(EXCUSED_LOSS, String::new(), TraceWarning { place, run, ..warning });
+            let (position, run) = (Some(self.summary.lines - 1), Some(self.run));
+            self.warn(EXCUSED_LOSS, String::new(), TraceWarning { position, run, ..warning });
         }
         let finding = |(at, violation): (Position, TraceViolation)| TraceFinding {
-            breach: violation,
+            violation,
             file: at.location.file,
-            place: at.event_index,
+            position: at.event_index,
             run: self.run,
         };
         Ok(found.into_iter().map(finding).collect())
@@ -193,7 +191,7 @@ impl Session {
                 self.warn(
                     kind,
                     subject,
-                    TraceWarning { place: Some(at.event_index), run: Some(run), ..warning },
+                    TraceWarning { position: Some(at.event_index), run: Some(run), ..warning },
                 );
             }
         }
@@ -248,7 +246,7 @@ impl Session {
         };
         let warning = TraceWarning::new(kind, Some(location).filter(|it| it.line > 0), reason);
         let position = (!content.observations.is_empty()).then_some(self.summary.lines);
-        self.warn(kind, subject, TraceWarning { place: position, ..warning });
+        self.warn(kind, subject, TraceWarning { position, ..warning });
     }
 
     /// Records a test's result. A failure becomes a warning that points to the test's last event.
@@ -259,10 +257,13 @@ impl Session {
         }
         let TestResult::Failed(output) = result else { return };
         let reason = TraceReason::new(key!("trace-test-failed")).with("output", output.as_str());
-        let place =
-            self.latest.as_ref().filter(|(_, latest)| latest == test).map(|(place, _)| *place);
+        let position = self
+            .latest
+            .as_ref()
+            .filter(|(_, latest)| latest == test)
+            .map(|(position, _)| *position);
         let warning = TraceWarning::new(TEST_FAILURE, Some(location), reason);
-        let warning = TraceWarning { place, run: place.map(|_| self.run), ..warning };
+        let warning = TraceWarning { position, run: position.map(|_| self.run), ..warning };
         self.warn(TEST_FAILURE, format!("{location:?}"), warning);
     }
 

@@ -124,7 +124,7 @@ impl ClockedEvents {
         let (ClockedEvent { origin, host, text, .. }, senders) = self.ordered.pop_front()?;
         let senders =
             senders.into_iter().map(|(host, position)| (self.hosts[host].clone(), position));
-        let event = ObservedEvent::Noted { words: text, senders: senders.collect() };
+        let event = ObservedEvent::FreeText { text, senders: senders.collect() };
         let (server, state) = (self.hosts[host].clone(), ObservedState::default());
         Some((origin, vec![Observation { server, event, state }].into()))
     }

@@ -116,8 +116,8 @@ impl TraceFormat for NativeFormat {
                         content.metadata.consumed = Some(start + len);
                         // After an interrupted write, a line can hold half a step followed by a
                         // complete one. Warn about the damaged half.
-                        let torn = problem.filter(|_| !is_nested && is_step(&line[..start]));
-                        content.metadata.notices.extend(torn.map(Notice::Unreadable));
+                        let truncated = problem.filter(|_| !is_nested && is_step(&line[..start]));
+                        content.metadata.notices.extend(truncated.map(Notice::Unreadable));
                         return Ok(content);
                     }
                     parsed_until = parsed_until.max(start + len);
@@ -488,7 +488,7 @@ impl Step<'_> {
             "send" => ObservedEvent::Sent(self.message()?),
             "receive" => ObservedEvent::Received(self.message()?),
             "apply" => ObservedEvent::Applied(request()?, index()?),
-            "read" => ObservedEvent::Asked(self.require("request", request())?),
+            "read" => ObservedEvent::ReadReceived(self.require("request", request())?),
             "answer" => ObservedEvent::Answered(self.require("request", request())?, index()?),
             "candidate" => ObservedEvent::TimedOut,
             "crash" => ObservedEvent::Crashed,

@@ -15,7 +15,7 @@ use crate::model::observation::{
 };
 use crate::model::reason::TraceReason;
 
-/// The `raft.tla` action that a trace line reports. The `tla-export` crate documents how these names map
+/// The `raft.tla` action that a trace line reports. `docs/tla-export.md` documents how these names map
 /// to the specification's actions.
 #[derive(Clone, Copy, PartialEq, Eq, Deserialize)]
 pub(super) enum TlaAction {

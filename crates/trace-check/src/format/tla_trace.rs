@@ -1,5 +1,5 @@
 //! Parses the output of `raft-workshop trace`, in which each line is an action of the TLA+
-//! specification `raft.tla`. The `tla-export` crate documents the format.
+//! specification `raft.tla`. `docs/tla-export.md` documents the format.
 
 use serde::Deserialize;
 use text::key;

@@ -47,17 +47,14 @@ pub enum ObservedEvent {
     /// The server applied the command with this request ID at this log index.
     Applied(String, u64),
     /// The server received a client's read request with this ID.
-    #[doc(alias = "ReadReceived")]
-    Asked(String),
+    ReadReceived(String),
     /// The server replied to the client request with this ID. The reply reflects its state machine
     /// as of this log index.
     Answered(String, u64),
     /// A free-text event in a vector clock log, which need not come from Raft.
-    #[doc(alias = "FreeText")]
-    Noted {
+    FreeText {
         /// The event's text in the log.
-        #[doc(alias = "text")]
-        words: String,
+        text: String,
         /// This event's direct causal predecessors on other hosts. Each pair holds the
         /// predecessor's host name and its position in the trace.
         senders: Vec<(String, usize)>,

@@ -21,7 +21,7 @@ struct NamedArg(Cow<'static, str>, #[serde(with = "PackedArg")] Arg);
 #[serde(remote = "Arg")]
 enum PackedArg {
     Number(u64),
-    Words(String),
+    Text(String),
 }
 
 /// A fatal error in a trace or a pattern file.
@@ -53,7 +53,7 @@ impl TraceReason {
     /// not the one that wrote the trace line.
     pub(crate) fn server(&self) -> Option<&str> {
         self.args.iter().find_map(|NamedArg(name, value)| match value {
-            Arg::Words(server) if name == "server" => Some(server.as_str()),
+            Arg::Text(server) if name == "server" => Some(server.as_str()),
             _ => None,
         })
     }

@@ -7,7 +7,7 @@ use std::{iter, mem};
 
 use serde::{Deserialize, Serialize};
 
-use super::moment::{ObservedMoment, ObservedServers};
+use super::step::{ObservedServers, ObservedStep};
 use crate::format::ParsedLine;
 
 /// The maximum number of lines in a block. To show one line, we may have to decode its whole block.
@@ -45,7 +45,7 @@ impl LineBlock {
     }
 
     /// Decodes the lines at these positions.
-    pub(crate) fn moments(&self, positions: &Range<usize>) -> Vec<ObservedMoment> {
+    pub(crate) fn steps(&self, positions: &Range<usize>) -> Vec<ObservedStep> {
         let (mut servers, mut rest): (ObservedServers, &[u8]) =
             postcard::take_from_bytes(&self.packed).unwrap_or_default();
         let lines = iter::from_fn(|| {
@@ -53,14 +53,14 @@ impl LineBlock {
             rest = after;
             Some(line)
         });
-        let mut moments = Vec::new();
+        let mut steps = Vec::new();
         for (position, line) in (self.first..positions.end).zip(lines) {
             if position < positions.start {
                 line.1.observations.iter().for_each(|observation| servers.learn(observation));
             } else {
-                moments.push(ObservedMoment::after(position, self.run, line, &mut servers));
+                steps.push(ObservedStep::after(position, self.run, line, &mut servers));
             }
         }
-        moments
+        steps
     }
 }

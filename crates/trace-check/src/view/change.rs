@@ -17,8 +17,7 @@ pub struct StateChange {
     /// same candidate as before.
     pub vote: bool,
     /// The indexes of the truncated entries.
-    #[doc(alias = "truncated")]
-    pub torn: Option<RangeInclusive<u64>>,
+    pub truncated: Option<RangeInclusive<u64>>,
     /// The indexes of the appended entries.
     pub written: Option<RangeInclusive<u64>>,
     /// Whether the commit index changed.
@@ -39,7 +38,7 @@ impl StateChange {
             term,
             role: differs(&before.role, &after.role),
             vote: differs(&before.voted_for, &after.voted_for) || votes_again,
-            torn: truncated,
+            truncated,
             written: appended,
             commit: differs(&before.commit, &after.commit),
         }

@@ -33,8 +33,7 @@ pub struct TraceDifference {
     pub there: Option<usize>,
     /// The position that the viewer shows in this trace. It is that of the differing line, or of
     /// the server's last line if `here` is `None`.
-    #[doc(alias = "position")]
-    pub place: usize,
+    pub position: usize,
 }
 
 /// A line's position and a hash of its content.
@@ -53,7 +52,7 @@ impl TraceDigests {
             ObservedEvent::Sent(it) | ObservedEvent::Received(it) | ObservedEvent::Lost(it) => {
                 it.id = None
             }
-            ObservedEvent::Noted { senders, .. } => senders.iter_mut().for_each(|it| it.1 = 0),
+            ObservedEvent::FreeText { senders, .. } => senders.iter_mut().for_each(|it| it.1 = 0),
             _ => {}
         }
         let position = position as u32;
@@ -87,7 +86,7 @@ impl TraceDigests {
         let for_server = |name: &String| differences(name, self.of(name), other.of(name));
         let mut all: Vec<TraceDifference> =
             self.0.keys().chain(only_in_other).flat_map(for_server).collect();
-        all.sort_by_key(|difference| (difference.place, difference.here.is_none()));
+        all.sort_by_key(|difference| (difference.position, difference.here.is_none()));
         all
     }
 }
@@ -112,7 +111,7 @@ fn differences(
             server: server.to_owned(),
             here: first_position(ours),
             there: first_position(theirs),
-            place: first_position(ours).unwrap_or(last),
+            position: first_position(ours).unwrap_or(last),
         });
         let Some((our_skip, their_skip)) = find_resync(ours, theirs) else {
             break;

@@ -8,14 +8,14 @@ use text::{Arg, Key, Texts, key};
 
 use super::change::StateChange;
 use super::compare::TraceDifference;
-use super::moment::ObservedMoment;
 use super::run::ObservedRun;
+use super::step::ObservedStep;
 use crate::checker::report::TraceRun;
 use crate::model::observation::{
     FinalState, ObservedEvent, ObservedMessage, ObservedRole, ObservedRpc, ObservedState,
 };
 
-impl ObservedMoment {
+impl ObservedStep {
     /// Describes the event in a sentence.
     #[must_use]
     pub fn sentence(&self, texts: &Texts) -> String {
@@ -47,11 +47,11 @@ impl ObservedMoment {
             ObservedEvent::Applied(id, index) => {
                 format_request(key!("trace-event-applied"), id, *index)
             }
-            ObservedEvent::Asked(id) => format_request(key!("trace-event-asked"), id, 0),
+            ObservedEvent::ReadReceived(id) => format_request(key!("trace-event-asked"), id, 0),
             ObservedEvent::Answered(id, index) => {
                 format_request(key!("trace-event-answered"), id, *index)
             }
-            ObservedEvent::Noted { words: text, .. } => format!("{}: {text}", self.server),
+            ObservedEvent::FreeText { text, .. } => format!("{}: {text}", self.server),
             ObservedEvent::Other => {
                 let change = self.change();
                 let after = self.state(&self.server);
@@ -81,17 +81,17 @@ impl ObservedMoment {
         let is_leader = after.role == Some(ObservedRole::Leader);
         Some(match &self.event {
             ObservedEvent::TimedOut => key!("trace-why-election"),
-            ObservedEvent::Received(it) if self.consent == Some(false) => {
+            ObservedEvent::Received(it) if self.granted == Some(false) => {
                 rejection_reason(it, after)?
             }
             _ if self.became_leader() => key!("trace-rule-majority-elects"),
             ObservedEvent::Received(_)
-                if change.vote && self.consent == Some(true) && self.is_vote_request() =>
+                if change.vote && self.granted == Some(true) && self.is_vote_request() =>
             {
                 key!("trace-why-votes")
             }
             ObservedEvent::Received(_) if change.term => key!("trace-rule-newer-term-is-taken"),
-            ObservedEvent::Received(_) if change.torn.is_some() => {
+            ObservedEvent::Received(_) if change.truncated.is_some() => {
                 key!("trace-rule-append-entries")
             }
             _ if change.commit && is_leader => key!("trace-rule-majority-commits"),
@@ -126,7 +126,7 @@ impl ObservedMoment {
             texts.with(key, &args)
         };
         // A granted vote is already shown as the message's outcome.
-        let votes = change.vote && self.consent != Some(true);
+        let votes = change.vote && self.granted != Some(true);
         let next: Vec<_> =
             after.next_index.iter().map(|(to, next)| format!("nextIndex[{to}] = {next}")).collect();
         let timer = |timeout: &str| texts.with(key!("trace-timer"), &[("timeout", timeout.into())]);
@@ -134,7 +134,7 @@ impl ObservedMoment {
             change.term.then(|| from_to(key!("trace-term"), before.term, after.term)),
             after.role.filter(|_| change.role).map(|role| texts.get(role_key(role))),
             votes.then(|| describe_vote(after, texts)),
-            change.torn.as_ref().map(|truncated| entries(key!("trace-truncated"), truncated)),
+            change.truncated.as_ref().map(|truncated| entries(key!("trace-truncated"), truncated)),
             change.written.as_ref().map(|appended| entries(key!("trace-appended"), appended)),
             change.commit.then(|| from_to(key!("trace-commit"), before.commit, after.commit)),
             (!next.is_empty()).then(|| next.join(", ")),
@@ -154,8 +154,9 @@ impl ObservedMoment {
         let number = |key: Key, name: &'static str, value: Option<u64>| {
             texts.with(key, &[(name, number_arg(value, texts))])
         };
-        let detail = |moment: &Self| moment.message().map(|message| message.detail(texts));
-        let first = [&change.torn, &change.written].into_iter().flatten().map(|it| *it.start());
+        let detail = |step: &Self| step.message().map(|message| message.detail(texts));
+        let first =
+            [&change.truncated, &change.written].into_iter().flatten().map(|it| *it.start());
         let parts = [
             detail(self).filter(|ours| detail(other).as_ref() != Some(ours)),
             change.term.then(|| number(key!("diagram-term"), "term", ours.term)),
@@ -178,11 +179,10 @@ impl ObservedRun {
         other: &Self,
         difference: &TraceDifference,
         texts: &Texts,
-    ) -> [(Option<ObservedMoment>, String); 2] {
+    ) -> [(Option<ObservedStep>, String); 2] {
         let positions = [(self, difference.here), (other, difference.there)];
-        let moments =
-            positions.map(|(run, position)| position.and_then(|position| run.at(position)));
-        let describe = |ours: &Option<ObservedMoment>, other: &Option<ObservedMoment>| {
+        let steps = positions.map(|(run, position)| position.and_then(|position| run.at(position)));
+        let describe = |ours: &Option<ObservedStep>, other: &Option<ObservedStep>| {
             let Some(ours) = ours else {
                 let server = ("server", difference.server.as_str().into());
                 return texts.with(key!("trace-silent"), &[server]);
@@ -196,11 +196,10 @@ impl ObservedRun {
                 _ => sentence,
             }
         };
-        let [our_moment, their_moment] = &moments;
-        let (ours, theirs) =
-            (describe(our_moment, their_moment), describe(their_moment, our_moment));
-        let [our_moment, their_moment] = moments;
-        [(our_moment, ours), (their_moment, theirs)]
+        let [our_step, their_step] = &steps;
+        let (ours, theirs) = (describe(our_step, their_step), describe(their_step, our_step));
+        let [our_step, their_step] = steps;
+        [(our_step, ours), (their_step, theirs)]
     }
 }
 

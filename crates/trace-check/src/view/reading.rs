@@ -10,8 +10,8 @@ use text::key;
 
 use super::block::LineBlock;
 use super::compare::TraceDigests;
-use super::moment::ObservedServers;
 use super::pairing::MessagesInFlight;
+use super::step::ObservedServers;
 use crate::checker::engine::{TraceSummary, TraceViolation};
 use crate::checker::report::TraceReport;
 use crate::checker::session::{Session, TraceFinding};
@@ -49,8 +49,7 @@ pub struct TraceProgress {
     /// Whether reading has finished.
     pub is_over: bool,
     /// The error that stopped the reader, if any. The lines before it remain valid.
-    #[doc(alias = "error")]
-    pub mistake: Option<TraceError>,
+    pub error: Option<TraceError>,
 }
 
 /// The part of a trace read since the previous piece.
@@ -124,7 +123,7 @@ impl<'a> TraceReading<'a> {
         for count in 1.. {
             let read = self.read_line(&mut piece);
             self.progress.is_over = read != Ok(true);
-            (piece.failed_file, self.progress.mistake) = read.err().unzip();
+            (piece.failed_file, self.progress.error) = read.err().unzip();
             if self.progress.is_over || count % POLL_INTERVAL == 0 && is_due() {
                 break;
             }
@@ -151,9 +150,9 @@ impl<'a> TraceReading<'a> {
             let reason = TraceReason::new(key!("trace-full")).with("max", MAX_STORED_BYTES >> 20);
             return Err((line.0.file, reason.at(line.0.number)));
         }
-        let TraceSummary { lines: position, breaches: violations, .. } = self.session.summary;
+        let TraceSummary { lines: position, violations, .. } = self.session.summary;
         let found = self.session.check_line(&line).map_err(|error| (line.0.file, error))?;
-        for TraceFinding { place: position, breach: violation, .. } in found {
+        for TraceFinding { position, violation, .. } in found {
             if self.violated_rules.insert(violation.rule.name) || violations < MAX_STORED_VIOLATIONS
             {
                 piece.violations.push((position, violation));

@@ -8,8 +8,8 @@ use std::ops::Range;
 
 use super::block::LineBlock;
 use super::compare::{TraceDifference, TraceDigests};
-use super::moment::ObservedMoment;
 use super::reading::{TraceChunk, TraceProgress, TraceReading};
+use super::step::ObservedStep;
 use crate::checker::engine::TraceViolation;
 use crate::checker::report::TraceReport;
 use crate::checker::rules::{ANY_ACTION, ANY_OPTION, RULES, RaftRule};
@@ -91,7 +91,7 @@ impl ObservedRun {
     /// Returns the line number of the event at this position.
     #[must_use]
     pub fn number(&self, position: usize) -> Option<usize> {
-        self.at(position).map(|moment| moment.number)
+        self.at(position).map(|step| step.number)
     }
 
     /// Returns the number of lines that report an event.
@@ -146,21 +146,21 @@ impl ObservedRun {
 
     /// Returns the moment at this position.
     #[must_use]
-    pub fn at(&self, position: usize) -> Option<ObservedMoment> {
+    pub fn at(&self, position: usize) -> Option<ObservedStep> {
         self.between(position..position.saturating_add(1)).pop()
     }
 
     /// Returns the moments at these positions. Positions past the end are ignored.
     #[must_use]
-    pub fn between(&self, positions: Range<usize>) -> Vec<ObservedMoment> {
+    pub fn between(&self, positions: Range<usize>) -> Vec<ObservedStep> {
         let after = self.blocks.partition_point(|block| block.first <= positions.start);
         let blocks = self.blocks[after.saturating_sub(1)..].iter();
         let blocks = blocks.take_while(|block| block.first < positions.end);
-        let mut moments: Vec<_> = blocks.flat_map(|block| block.moments(&positions)).collect();
-        for moment in &mut moments {
-            let end = self.other_ends.get(moment.place).map(|end| *end as usize);
-            moment.other_end = end.filter(|end| *end != moment.place);
+        let mut steps: Vec<_> = blocks.flat_map(|block| block.steps(&positions)).collect();
+        for step in &mut steps {
+            let end = self.other_ends.get(step.position).map(|end| *end as usize);
+            step.other_end = end.filter(|end| *end != step.position);
         }
-        moments
+        steps
     }
 }

@@ -4,7 +4,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::fmt::Write;
 
-use super::moment::ObservedMoment;
+use super::step::ObservedStep;
 use crate::model::observation::ObservedState;
 
 /// The largest cluster that the simulator supports.
@@ -13,7 +13,7 @@ const MAX_SERVERS: usize = 9;
 /// The maximum number of entries per log in a generated script.
 const MAX_ENTRIES: u64 = 500;
 
-impl ObservedMoment {
+impl ObservedStep {
     /// Returns a script that boots each server with its reported persistent state. The first server
     /// in `names` becomes S1, the second S2, and so on. State that the trace does not report is
     /// left empty. A trace does not record client commands, so each entry gets a letter as its

@@ -14,7 +14,7 @@ pub fn check(reader: TraceReader, files: &[(&str, &[u8])]) -> (TraceOutcome, Str
     let (mut out, texts) = (String::new(), Texts::english());
     let sources = files.iter().map(|(name, bytes)| TraceFile::new(*name, *bytes)).collect();
     let outcome = check_files(reader, sources, |it, run| {
-        let (file, violation) = (files[it.file].0, &it.breach);
+        let (file, violation) = (files[it.file].0, &it.violation);
         let run = run.name(&texts).map(|name| format!(" [{name}]")).unwrap_or_default();
         let _ = writeln!(
             out,
@@ -142,7 +142,7 @@ fn an_outcome_can_be_returned_from_another_thread() {
 #[test]
 fn a_vote_that_may_be_unrecorded_is_not_shown_as_denied() {
     let run = ObservedRun::of(&trace_check::decode_text(&case("39-vote-not-recorded.jsonl")));
-    assert_eq!(run.at(run.violations()[0].0).map(|it| it.consent), Some(None));
+    assert_eq!(run.at(run.violations()[0].0).map(|it| it.granted), Some(None));
 }
 
 #[test]

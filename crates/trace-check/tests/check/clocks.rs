@@ -2,7 +2,7 @@
 
 use expect_test::expect;
 use proptest::prelude::*;
-use trace_check::{ObservedEvent, ObservedMoment, ObservedRun, PatternSet, TraceReader};
+use trace_check::{ObservedEvent, ObservedRun, ObservedStep, PatternSet, TraceReader};
 
 use super::formats::error_message;
 
@@ -25,14 +25,12 @@ fn log(layout: &str) -> String {
 
 /// Returns each event's host, text and the positions of its remote predecessors.
 fn events(run: &ObservedRun) -> Vec<String> {
-    assert_eq!(run.progress().mistake, None);
-    let event = |moment: ObservedMoment| {
-        let ObservedEvent::Noted { words: text, senders } = moment.event else {
-            panic!("{moment:?}")
-        };
+    assert_eq!(run.progress().error, None);
+    let event = |step: ObservedStep| {
+        let ObservedEvent::FreeText { text, senders } = step.event else { panic!("{step:?}") };
         let positions: Vec<usize> = senders.iter().map(|(_, position)| *position).collect();
-        assert!(positions.iter().all(|position| *position < moment.place));
-        format!("{} {text} {positions:?}", moment.server)
+        assert!(positions.iter().all(|position| *position < step.position));
+        format!("{} {text} {positions:?}", step.server)
     };
     run.between(0..run.len()).into_iter().map(event).collect()
 }

@@ -44,7 +44,6 @@ fn a_difference_is_described() {
     let (one, other) = (run(&["1 1", "1 2"]), run(&["1 1", "1 3"]));
     let difference = &one.differences_from(&other)[0];
     let sides = one.describe_difference(&other, difference, &Texts::english());
-    let sides =
-        sides.map(|(moment, description)| (moment.map(|moment| moment.number), description));
+    let sides = sides.map(|(step, description)| (step.map(|step| step.number), description));
     expect![[r#"[(Some(2), "Server 1 commits up to entry 2"), (Some(2), "Server 1 commits up to entry 3")]"#]].assert_eq(&format!("{sides:?}"));
 }

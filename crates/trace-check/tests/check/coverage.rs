@@ -28,7 +28,7 @@ fn check(lines: &[impl ToString]) -> (BTreeSet<(&'static str, usize)>, TraceRepo
     let mut violations = BTreeSet::new();
     let files = vec![TraceFile::new("run", text.as_bytes())];
     let outcome = check_files(TraceReader::default(), files, |finding, _| {
-        violations.insert((finding.breach.rule.name, finding.breach.line));
+        violations.insert((finding.violation.rule.name, finding.violation.line));
     });
     (violations, outcome.report)
 }

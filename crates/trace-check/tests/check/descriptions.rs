@@ -19,8 +19,8 @@ const TRACE: &str = r#"{"server":"S2","event":"state","term":3,"votedFor":"S3","
 fn description_at(position: usize) -> (String, Option<bool>, String) {
     let run = ObservedRun::of(TRACE);
     let texts = Texts::english();
-    let moment = run.at(position).expect("the line exists");
-    (moment.sentence(&texts), moment.consent, moment.changes(&texts).join(", "))
+    let step = run.at(position).expect("the line exists");
+    (step.sentence(&texts), step.granted, step.changes(&texts).join(", "))
 }
 
 #[test]
@@ -42,8 +42,8 @@ fn a_line_describes_its_event_outcome_and_changes() {
 #[test]
 fn a_line_names_the_rule_that_explains_it() {
     let run = ObservedRun::of(TRACE);
-    let why = |position| Some(run.at(position)?.rule_key()?.name());
+    let reason = |position| Some(run.at(position)?.rule_key()?.name());
     let rules = ["trace-why-votes", "trace-rule-append-entries", "trace-why-old"];
-    assert_eq!([1, 2, 3].map(why), rules.map(Some));
-    assert_eq!(why(7), None);
+    assert_eq!([1, 2, 3].map(reason), rules.map(Some));
+    assert_eq!(reason(7), None);
 }

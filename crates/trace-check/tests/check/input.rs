@@ -90,19 +90,19 @@ fn arrays_and_pretty_printed_json_are_read() {
 
 #[test]
 fn any_common_spelling_gives_the_same_observation() {
-    let moment = |line: &str| {
+    let step = |line: &str| {
         let run = ObservedRun::of(line);
         assert_eq!(run.report().warnings, []);
         run.at(0).map(|it| (it.state("1").cloned(), it.event)).expect("the line is a step")
     };
-    let expected = moment(
+    let expected = step(
         r#"{"server":1,"event":"receive","from":2,"term":3,"role":"follower","votedFor":null,"log":[3],"commit":1,"applied":0,"message":{"type":"AppendEntries","term":3,"prevLogIndex":0,"prevLogTerm":0,"entries":[],"leaderCommit":1}}"#,
     );
     for line in [
         r#"{"Server":"1","Event":"Received","CurrentTerm":"3","State":"StateFollower","VotedFor":-1,"Log":[{"Term":0},{"Term":3}],"CommitIndex":1.0,"LastApplied":0,"Message":{"Type":"AppendEntriesArgs","LeaderId":2,"Term":3,"PrevLogIndex":0,"PrevLogTerm":-1,"Entries":null,"LeaderCommit":1}}"#,
         r#"{"node_id":1,"event":"receive","from":"2","current_term":3,"role":"FOLLOWER","voted_for":"","log":["3"],"commit_index":"1","last_applied":0,"message":{"type":"append_entries","term":"3","prev_log_index":0,"prev_log_term":0,"entries":[],"leader_commit":1}}"#,
     ] {
-        assert_eq!(moment(line), expected, "{line}");
+        assert_eq!(step(line), expected, "{line}");
     }
 }
 
@@ -211,8 +211,8 @@ fn groups_are_checked_and_shown_separately() {
     expect![[r#"
         f:3 election-safety: server 3 becomes leader of term 3, but 1 already leads that term [group 7]
     "#]].assert_eq(&findings(&trace));
-    let moment = ObservedRun::of(&trace).at(2).expect("there are three events");
-    assert_eq!((moment.run, moment.names()), (0, vec!["1".to_owned(), "3".to_owned()]));
+    let step = ObservedRun::of(&trace).at(2).expect("there are three events");
+    assert_eq!((step.run, step.names()), (0, vec!["1".to_owned(), "3".to_owned()]));
 }
 
 #[test]
@@ -273,7 +273,7 @@ fn a_null_server_does_not_add_the_name_of_a_file_with_several_servers() {
 {"server":1,"event":"leader","term":1}"#;
     for file in ["run", "run1", "run7"] {
         let (outcome, findings) = check(TraceReader::default(), &[(file, trace.as_bytes())]);
-        assert_eq!(outcome.summary.breaches, 0, "{findings}");
+        assert_eq!(outcome.summary.violations, 0, "{findings}");
         assert!(findings.starts_with(&format!("{file}:1 unreadable-line")), "{findings}");
     }
 }
@@ -362,7 +362,7 @@ fn tallies() -> impl Iterator<Item = (usize, usize)> {
 fn assert_majority(files: &[(&str, &str)], is_majority: bool) -> String {
     let bytes: Vec<_> = files.iter().map(|(name, text)| (*name, text.as_bytes())).collect();
     let (outcome, findings) = check(TraceReader::default(), &bytes);
-    assert_eq!(outcome.summary.breaches, usize::from(!is_majority), "{files:?}\n{findings}");
+    assert_eq!(outcome.summary.violations, usize::from(!is_majority), "{files:?}\n{findings}");
     assert_eq!(findings.contains("without a majority"), !is_majority, "{files:?}\n{findings}");
     findings
 }

@@ -180,7 +180,7 @@ fn step(cluster: &Cluster, server: ServerId, events: &[Event]) -> Option<Vec<Lin
                 "receive"
             }
             EventKind::Operator(OperatorEvent::Restarted(it)) if *it == server => "restart",
-            EventKind::Server(ServerEvent::Acted(it, step)) if *it == server => {
+            EventKind::Server(ServerEvent::Effect(it, step)) if *it == server => {
                 match &step.effect {
                     Effect::BecameCandidate { .. } => "candidate",
                     Effect::Appended { .. } => "append",

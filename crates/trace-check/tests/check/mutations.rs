@@ -552,7 +552,7 @@ fn violations(files: &[String]) -> Vec<TraceViolation> {
     let files = files.iter().map(|text| TraceFile::new("", text.as_bytes())).collect();
     let mut found = Vec::new();
     let outcome =
-        check_files(TraceReader::default(), files, |finding, _| found.push(finding.breach));
+        check_files(TraceReader::default(), files, |finding, _| found.push(finding.violation));
     assert_eq!(outcome.error, None);
     found
 }

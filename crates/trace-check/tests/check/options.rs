@@ -57,7 +57,7 @@ const USES: [(&str, &str, &str); 17] = [
 fn violation_messages(trace: &str, options: Option<TraceOptions>) -> Vec<String> {
     let run =
         ObservedRun::read_with(TraceReader::default().with_options(options), trace.as_bytes());
-    assert_eq!(run.progress().mistake, None);
+    assert_eq!(run.progress().error, None);
     assert!(options.is_none_or(|options| options == run.progress().summary.options));
     let texts = Texts::english();
     run.violations().iter().map(|(_, it)| format!("{}: {}", it.line, it.sentence(&texts))).collect()

@@ -19,7 +19,7 @@ pub fn pattern_error(text: &str) -> String {
 fn read(description: &str, log: &str) -> ObservedRun {
     let reader = TraceReader::with_patterns(parse_patterns(description));
     let run = ObservedRun::read_with(reader, log.as_bytes());
-    assert_eq!(run.progress().mistake, None);
+    assert_eq!(run.progress().error, None);
     run
 }
 

@@ -124,8 +124,8 @@ proptest! {
             return Ok(());
         };
         let reason = loss.sentence(&Texts::english());
-        let places: Vec<_> = found.iter().map(|warning| (warning.place, warning.count)).collect();
-        prop_assert_eq!(places, [(Some(end - 1), 1)], "{}", reason);
+        let positions: Vec<_> = found.iter().map(|warning| (warning.position, warning.count)).collect();
+        prop_assert_eq!(positions, [(Some(end - 1), 1)], "{}", reason);
         // The report of a lost snapshot gives its last entry instead of the first.
         if let Some(entry) = loss.entry().filter(|_| !reason.contains("snapshot")) {
             let start = format!("server {} loses entry {entry},", loss.server);
@@ -181,7 +181,7 @@ fn the_warning_is_given_once_for_all_servers_and_tests() {
     let run = ObservedRun::of(&trace);
     assert!(run.violations().is_empty());
     let found: Vec<_> =
-        warnings(&run).iter().map(|warning| (warning.place, warning.count)).collect();
+        warnings(&run).iter().map(|warning| (warning.position, warning.count)).collect();
     assert_eq!(found, [(Some(1), 3)]);
 }
 

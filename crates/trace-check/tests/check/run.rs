@@ -27,12 +27,12 @@ fn every_line_is_accessible_by_position() {
         run.violations().first().map(|(position, violation)| (*position, violation.rule.name));
     assert_eq!(first, Some((1_999, "commit-never-falls")));
     for position in [1_999, 0, 63, 64, 1_234] {
-        let moment = run.at(position).expect("the line exists");
+        let step = run.at(position).expect("the line exists");
         let term = position as u64 + 1;
-        let state = moment.state(&moment.server).expect("the server is known");
-        assert_eq!((moment.number, state.term), (2 * position + 1, Some(term)));
+        let state = step.state(&step.server).expect("the server is known");
+        assert_eq!((step.number, state.term), (2 * position + 1, Some(term)));
         assert_eq!(state.role, Some(ObservedRole::Leader));
-        let known = run.names().iter().filter_map(|name| moment.state(name));
+        let known = run.names().iter().filter_map(|name| step.state(name));
         assert_eq!(known.count(), (position + 1).min(3));
     }
     assert!(run.at(2_000).is_none());
@@ -42,7 +42,7 @@ fn every_line_is_accessible_by_position() {
 fn an_error_stops_reading_and_keeps_the_earlier_lines() {
     let step = "{\"server\":1,\"event\":\"state\"}\n";
     let run = ObservedRun::of(&[step, &"x".repeat(MAX_LINE_BYTES + 1), step].concat());
-    assert_eq!((run.len(), run.progress().mistake.as_ref().map(|it| it.line)), (1, Some(2)));
+    assert_eq!((run.len(), run.progress().error.as_ref().map(|it| it.line)), (1, Some(2)));
 }
 
 #[test]
@@ -60,16 +60,16 @@ fn every_exercise_has_a_violation_and_exactly_one_correct_choice() {
 }
 
 #[test]
-fn a_moment_converts_to_a_script() {
+fn a_step_converts_to_a_script() {
     let trace = r#"{"server":"a","event":"state","term":3,"votedFor":"b","log":[1,3]}
         {"server":"b","event":"state","logFrom":2,"log":[2]}
         {"server":"c","event":"restart"}"#;
     let run = ObservedRun::of(trace);
-    let moment = run.at(2).expect("the trace has three events");
+    let step = run.at(2).expect("the trace has three events");
     let names = ["a", "b", "c"].map(str::to_owned);
     let script = "cluster 3\nhold\nboot! S1 term 3 voted S2 log a@1 c@3\nboot! S2 term 2 log a@1 b@2\nboot! S3 term 0\n";
-    assert_eq!(moment.to_script(&names).as_deref(), Some(script));
-    assert_eq!(moment.to_script(&[]), None);
+    assert_eq!(step.to_script(&names).as_deref(), Some(script));
+    assert_eq!(step.to_script(&[]), None);
 }
 
 /// Builds a trace and returns the position of each line's matching send or receive. In `lines`, `+`
@@ -88,7 +88,7 @@ fn other_ends(lines: &[&str]) -> Vec<Option<usize>> {
         format!(r#"{{{who},"message":{{"type":"AppendEntries","term":1{id}}}}}"#)
     };
     let run = ObservedRun::of(&lines.iter().map(line).collect::<Vec<_>>().join("\n"));
-    run.between(0..run.len()).into_iter().map(|moment| moment.other_end).collect()
+    run.between(0..run.len()).into_iter().map(|step| step.other_end).collect()
 }
 
 #[test]
@@ -131,7 +131,7 @@ fn long_lines_take_little_memory() {
 fn all_violations_are_counted_and_the_first_of_each_rule_is_kept() {
     let early = "{\"server\":1,\"event\":\"apply\",\"commit\":1,\"applied\":2}\n".repeat(1_500);
     let run = ObservedRun::of(&(early + r#"{"server":1,"event":"state","commit":0}"#));
-    assert_eq!((run.progress().summary.breaches, run.violations().len()), (1_501, 1_001));
+    assert_eq!((run.progress().summary.violations, run.violations().len()), (1_501, 1_001));
 }
 
 #[test]
@@ -141,8 +141,7 @@ fn a_crashed_server_is_down_until_its_next_line_and_timestamps_are_kept() {
            {"server":1,"event":"drop","from":2,"message":{"type":"RequestVote"},"time":7.5}
            {"server":1,"event":"restart"}"#,
     );
-    let moments = run.between(0..3);
-    let actual: Vec<_> =
-        moments.iter().map(|it| (it.is_crashed("1"), it.time.as_deref())).collect();
+    let steps = run.between(0..3);
+    let actual: Vec<_> = steps.iter().map(|it| (it.is_crashed("1"), it.time.as_deref())).collect();
     assert_eq!(actual, [(true, Some("12:00:01")), (true, Some("7.5")), (false, None)]);
 }

@@ -67,14 +67,14 @@ fn observations(cluster: &Cluster, events: &[Event]) -> Vec<Observation> {
         EventKind::Operator(OperatorEvent::Restarted(server)) => {
             Some((*server, ObservedEvent::Restarted))
         }
-        EventKind::Server(ServerEvent::Acted(server, step)) => match &step.effect {
+        EventKind::Server(ServerEvent::Effect(server, step)) => match &step.effect {
             Effect::Applied { id, payload: Payload::Command(session, _) } => {
                 Some((*server, ObservedEvent::Applied(session.to_string(), id.index)))
             }
             _ => None,
         },
-        EventKind::Client(ClientEvent::Read(read, server, ReadEvent::Asked)) => {
-            Some((*server, ObservedEvent::Asked(read.to_string())))
+        EventKind::Client(ClientEvent::Read(read, server, ReadEvent::Requested)) => {
+            Some((*server, ObservedEvent::ReadReceived(read.to_string())))
         }
         EventKind::Client(ClientEvent::Read(
             read,

@@ -55,7 +55,7 @@ fn a_snapshot_line_may_come_before_or_after_the_receive_line() {
 }
 
 #[test]
-fn a_state_machine_may_refuse_a_snapshot_that_the_log_has_not_installed() {
+fn a_state_machine_may_reject_a_snapshot_that_the_log_has_not_installed() {
     let applies_after = |line| {
         findings(&[start(&[2, 2, 2]), receive(2, line), machine("restore", 2), machine("apply", 1)])
     };

@@ -11,7 +11,7 @@ const FOLLOWER: &str = r#""event":"follower","term":1,"votedFor":null,"log":[],"
 fn run(is_complete: bool, lines: &[&str]) -> ObservedRun {
     let line = |line| format!("{{\"server\":1,\"complete\":{is_complete},{line}}}\n");
     let run = ObservedRun::of(&lines.iter().map(line).collect::<String>());
-    assert_eq!(run.progress().mistake, None);
+    assert_eq!(run.progress().error, None);
     run
 }
 
@@ -97,9 +97,9 @@ fn exceeding_the_state_limit_is_a_caveat_and_not_a_violation() {
     let lines: Vec<&str> =
         [FOLLOWER].into_iter().chain(entries.iter().map(String::as_str)).collect();
     let within = run(true, &lines[..MAX_STATES]).progress().summary;
-    assert_eq!((within.most_states, within.caveat(&Texts::english())), (MAX_STATES, None));
+    assert_eq!((within.max_states, within.caveat(&Texts::english())), (MAX_STATES, None));
     let beyond = run(true, &lines).progress().summary;
     let caveat = beyond.caveat(&Texts::english()).expect("there is a caveat");
-    assert_eq!((beyond.breaches, beyond.out_of_bound), (0, Some(65)));
+    assert_eq!((beyond.violations, beyond.out_of_bound), (0, Some(65)));
     expect!["More than 64 states of one server match the trace, first at line 65. The check continued from that line alone and may have missed a violation. Log the state more often."].assert_eq(&caveat);
 }

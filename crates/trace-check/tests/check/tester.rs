@@ -46,7 +46,7 @@ fn a_tester_that_dies_has_failed_at_its_last_event() {
         let (report, failure) = (run.report(), &run.report().warnings[0]);
         assert!(report.runs.iter().map(|run| run.has_failed()).eq([true, false]), "{output}");
         assert_eq!(
-            (report.failed_tests(), failure.is_test_failure(), failure.place),
+            (report.failed_tests(), failure.is_test_failure(), failure.position),
             (1, true, Some(11))
         );
         assert!(findings(&trace).contains(output.lines().next().unwrap_or_default()));

@@ -32,10 +32,10 @@ fn sentences(run: &ObservedRun) -> Vec<String> {
     let mut sentences = Vec::new();
     sentences.extend(run.violations().iter().map(|(_, violation)| violation.sentence(&texts)));
     sentences.extend(run.report().warnings.iter().map(|warning| warning.sentence(&texts)));
-    for moment in run.between(0..run.len()) {
-        sentences.push(moment.sentence(&texts));
-        sentences.extend(moment.changes(&texts));
-        sentences.extend(moment.message().map(|message| message.detail(&texts)));
+    for step in run.between(0..run.len()) {
+        sentences.push(step.sentence(&texts));
+        sentences.extend(step.changes(&texts));
+        sentences.extend(step.message().map(|message| message.detail(&texts)));
     }
     sentences
 }

@@ -94,7 +94,7 @@ impl Change {
                 StoreOp::Room { text, .. } if text.len() > max_bytes => continue,
                 StoreOp::Room { text, .. } => (Kind::Snapshot, text.as_str()),
                 StoreOp::Entry { text, .. } => (Kind::Entries, text.as_str()),
-                StoreOp::Gone { .. } => (Kind::End, ""),
+                StoreOp::Delete { .. } => (Kind::End, ""),
             };
             let last = changes.last_mut().filter(|last| last.kind == kind && kind == Kind::Entries);
             match last.filter(|last| last.body.len() + body.len() < max_bytes) {

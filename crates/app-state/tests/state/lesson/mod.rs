@@ -401,7 +401,7 @@ fn a_lesson_pauses_at_a_prompt_and_continues_after_the_answer() {
     ] {
         let mut answered = at_seat.clone();
         for (nth, question) in prompt.turn.questions().iter().enumerate() {
-            let wrong = question.choices.last().cloned().or(question.present.clone());
+            let wrong = question.choices.last().cloned().or(question.previous.clone());
             if let Some(wrong) = wrong {
                 answered = answered.after(SeatAction::Choose(nth, wrong));
             }
@@ -462,17 +462,17 @@ fn with_long_lines(seats: &str) -> AppState {
 
 /// Returns all events up to the current position.
 fn events(state: &AppState) -> Vec<Event> {
-    let moments = state.history().branch().moments(0..state.position());
-    moments.iter().flat_map(|moment| moment.events.to_vec()).collect()
+    let steps = state.history().branch().steps(0..state.position());
+    steps.iter().flat_map(|step| step.events.to_vec()).collect()
 }
 
 /// Answers the prompt correctly or incorrectly, and continues.
 fn answer(mut state: AppState, is_correct: bool) -> AppState {
     let prompt = state.playback().prompt().expect("a prompt is open").clone();
     for (nth, question) in prompt.turn.questions().iter().enumerate() {
-        let other = question.choices.iter().find(|choice| **choice != question.right);
+        let other = question.choices.iter().find(|choice| **choice != question.correct);
         let wrong = other.cloned().unwrap_or(Answer::Number(1_000));
-        let answer = if is_correct { question.right.clone() } else { wrong };
+        let answer = if is_correct { question.correct.clone() } else { wrong };
         state = state.after(SeatAction::Choose(nth, answer));
     }
     state = state.after(SeatAction::Answer);

@@ -17,7 +17,7 @@ use raft::{
 use crate::command::Deviation;
 use crate::event::{Event, EventKind, OperatorEvent};
 use crate::network::{Envelope, Origin};
-use crate::rejection::Refusal;
+use crate::rejection::Rejection;
 use crate::simulator::Cluster;
 
 impl Cluster {
@@ -39,7 +39,7 @@ impl Cluster {
         id: ServerId,
         deviation: Deviation,
         events: &mut Vec<Event>,
-    ) -> Result<(), Refusal> {
+    ) -> Result<(), Rejection> {
         self.ensure_not_stopped()?;
         self.running_server(id)?;
         self.deviations.next.retain(|(server, _)| *server != id);

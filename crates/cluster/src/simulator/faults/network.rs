@@ -4,7 +4,7 @@ use raft::{MAX_SERVERS, Message, ServerId, ServerSet};
 
 use crate::event::{Event, EventKind, Loss, NetworkEvent, OperatorEvent};
 use crate::network::{EnvelopeId, MAX_ENVELOPES, Origin};
-use crate::rejection::Refusal;
+use crate::rejection::Rejection;
 use crate::simulator::validate::check_forgery;
 use crate::simulator::{Cluster, Next};
 
@@ -13,15 +13,15 @@ impl Cluster {
         &mut self,
         id: EnvelopeId,
         events: &mut Vec<Event>,
-    ) -> Result<(), Refusal> {
+    ) -> Result<(), Rejection> {
         self.ensure_not_stopped()?;
-        let envelope = self.network.envelope(id).ok_or(Refusal::NoSuchEnvelope(id))?;
+        let envelope = self.network.envelope(id).ok_or(Rejection::NoSuchEnvelope(id))?;
         if self.is_blocked(envelope) {
             let paused = self.nodes[envelope.to.slot()].is_paused();
             let rejection = if paused {
-                Refusal::ReceiverPaused(id, envelope.to)
+                Rejection::ReceiverPaused(id, envelope.to)
             } else {
-                Refusal::HeldBack(id)
+                Rejection::HeldBack(id)
             };
             return Err(rejection);
         }
@@ -36,8 +36,8 @@ impl Cluster {
         &mut self,
         id: EnvelopeId,
         events: &mut Vec<Event>,
-    ) -> Result<(), Refusal> {
-        let envelope = self.network.take(id).ok_or(Refusal::NoSuchEnvelope(id))?;
+    ) -> Result<(), Rejection> {
+        let envelope = self.network.take(id).ok_or(Rejection::NoSuchEnvelope(id))?;
         self.log_step(events, EventKind::Network(NetworkEvent::Lost(envelope, Loss::Dropped)));
         Ok(())
     }
@@ -46,10 +46,10 @@ impl Cluster {
         &mut self,
         id: EnvelopeId,
         events: &mut Vec<Event>,
-    ) -> Result<(), Refusal> {
-        self.network.envelope(id).ok_or(Refusal::NoSuchEnvelope(id))?;
+    ) -> Result<(), Rejection> {
+        self.network.envelope(id).ok_or(Rejection::NoSuchEnvelope(id))?;
         if self.network.envelopes().len() >= MAX_ENVELOPES {
-            return Err(Refusal::TooManyEnvelopes);
+            return Err(Rejection::TooManyEnvelopes);
         }
         self.steps += 1;
         self.duplicate_envelope(id, events);
@@ -62,12 +62,12 @@ impl Cluster {
         to: ServerId,
         message: &Message,
         events: &mut Vec<Event>,
-    ) -> Result<(), Refusal> {
+    ) -> Result<(), Rejection> {
         self.existing_node(from)?;
         self.existing_node(to)?;
         check_forgery(message, self.servers())?;
         if self.network.envelopes().len() >= MAX_ENVELOPES {
-            return Err(Refusal::TooManyEnvelopes);
+            return Err(Rejection::TooManyEnvelopes);
         }
         self.steps += 1;
         self.send((from, to), (message.clone(), None), Origin::Forged, events);
@@ -78,7 +78,7 @@ impl Cluster {
         &mut self,
         sides: &[ServerSet],
         events: &mut Vec<Event>,
-    ) -> Result<(), Refusal> {
+    ) -> Result<(), Rejection> {
         let sides = normalize_partition(sides, self.servers())?;
         self.network.split(self.now, sides.clone());
         self.log_step(events, EventKind::Operator(OperatorEvent::Split(sides)));
@@ -90,20 +90,20 @@ impl Cluster {
         from: ServerId,
         to: ServerId,
         events: &mut Vec<Event>,
-    ) -> Result<(), Refusal> {
+    ) -> Result<(), Rejection> {
         self.existing_node(from)?;
         self.existing_node(to)?;
         if from == to || self.network.is_link_cut(from, to) {
-            return Err(Refusal::AlreadyCut);
+            return Err(Rejection::AlreadyCut);
         }
         self.network.cut(self.now, from, to);
         self.log_step(events, EventKind::Operator(OperatorEvent::Cut(from, to)));
         Ok(())
     }
 
-    pub(crate) fn heal(&mut self, events: &mut Vec<Event>) -> Result<(), Refusal> {
+    pub(crate) fn heal(&mut self, events: &mut Vec<Event>) -> Result<(), Rejection> {
         if self.network.is_whole() {
-            return Err(Refusal::NothingToHeal);
+            return Err(Rejection::NothingToHeal);
         }
         self.network.heal(self.now);
         self.log_step(events, EventKind::Operator(OperatorEvent::Healed));
@@ -115,11 +115,11 @@ impl Cluster {
         from: ServerId,
         to: ServerId,
         events: &mut Vec<Event>,
-    ) -> Result<(), Refusal> {
+    ) -> Result<(), Rejection> {
         self.existing_node(from)?;
         self.existing_node(to)?;
         if !self.network.is_link_cut(from, to) {
-            return Err(Refusal::IsNotCut);
+            return Err(Rejection::IsNotCut);
         }
         self.network.heal_link(self.now, from, to);
         self.log_step(events, EventKind::Operator(OperatorEvent::LinkHealed(from, to)));
@@ -128,19 +128,22 @@ impl Cluster {
 }
 
 /// Validates the groups of a partition, and puts any unlisted servers in an extra group.
-fn normalize_partition(sides: &[ServerSet], servers: ServerSet) -> Result<Vec<ServerSet>, Refusal> {
+fn normalize_partition(
+    sides: &[ServerSet],
+    servers: ServerSet,
+) -> Result<Vec<ServerSet>, Rejection> {
     let mut unlisted = servers;
     for server in sides.iter().flat_map(|side| side.iter()) {
         if !servers.contains(server) {
-            return Err(Refusal::NoSuchServer(server));
+            return Err(Rejection::NoSuchServer(server));
         }
         if !unlisted.contains(server) {
-            return Err(Refusal::OnTwoSides(server));
+            return Err(Rejection::OnTwoSides(server));
         }
         unlisted.remove(server);
     }
     let sides: Vec<ServerSet> =
         sides.iter().copied().chain([unlisted]).filter(|side| !side.is_empty()).collect();
     debug_assert!(sides.len() <= MAX_SERVERS);
-    if sides.len() < 2 { Err(Refusal::OneSideOnly) } else { Ok(sides) }
+    if sides.len() < 2 { Err(Rejection::OneSideOnly) } else { Ok(sides) }
 }

@@ -4,13 +4,13 @@ use raft::ServerId;
 
 use crate::event::{Event, EventKind, OperatorEvent};
 use crate::node::Node;
-use crate::rejection::Refusal;
+use crate::rejection::Rejection;
 use crate::simulator::Cluster;
 
 impl Cluster {
-    pub(crate) fn crash(&mut self, id: ServerId, events: &mut Vec<Event>) -> Result<(), Refusal> {
+    pub(crate) fn crash(&mut self, id: ServerId, events: &mut Vec<Event>) -> Result<(), Rejection> {
         if self.existing_node(id)?.is_crashed() {
-            return Err(Refusal::IsCrashed(id));
+            return Err(Rejection::IsCrashed(id));
         }
         self.steps += 1;
         self.crash_node(id, events);
@@ -29,9 +29,13 @@ impl Cluster {
         }
     }
 
-    pub(crate) fn restart(&mut self, id: ServerId, events: &mut Vec<Event>) -> Result<(), Refusal> {
+    pub(crate) fn restart(
+        &mut self,
+        id: ServerId,
+        events: &mut Vec<Event>,
+    ) -> Result<(), Rejection> {
         if !self.existing_node(id)?.is_crashed() {
-            return Err(Refusal::IsNotCrashed(id));
+            return Err(Rejection::IsNotCrashed(id));
         }
         self.steps += 1;
         self.restart_node(id, events);
@@ -46,10 +50,10 @@ impl Cluster {
         self.log(events, EventKind::Operator(OperatorEvent::Restarted(id)));
     }
 
-    pub(crate) fn pause(&mut self, id: ServerId, events: &mut Vec<Event>) -> Result<(), Refusal> {
+    pub(crate) fn pause(&mut self, id: ServerId, events: &mut Vec<Event>) -> Result<(), Rejection> {
         match self.existing_node(id)? {
-            Node::Crashed { .. } => return Err(Refusal::IsCrashed(id)),
-            Node::Paused(_) => return Err(Refusal::IsPaused(id)),
+            Node::Crashed { .. } => return Err(Rejection::IsCrashed(id)),
+            Node::Paused(_) => return Err(Rejection::IsPaused(id)),
             Node::Up(_) => {}
         }
         self.update_node(id, Node::paused);
@@ -57,9 +61,13 @@ impl Cluster {
         Ok(())
     }
 
-    pub(crate) fn resume(&mut self, id: ServerId, events: &mut Vec<Event>) -> Result<(), Refusal> {
+    pub(crate) fn resume(
+        &mut self,
+        id: ServerId,
+        events: &mut Vec<Event>,
+    ) -> Result<(), Rejection> {
         if !self.existing_node(id)?.is_paused() {
-            return Err(Refusal::IsNotPaused(id));
+            return Err(Rejection::IsNotPaused(id));
         }
         self.update_node(id, Node::resumed);
         self.log_step(events, EventKind::Operator(OperatorEvent::Resumed(id)));

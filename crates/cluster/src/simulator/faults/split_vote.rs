@@ -10,7 +10,7 @@ use raft::{MAX_SERVERS, Message, RequestVote, Server, ServerId, ServerSet, Term,
 
 use crate::network::{Envelope, Network};
 use crate::node::Node;
-use crate::rejection::Refusal;
+use crate::rejection::Rejection;
 
 /// The maximum number of timeouts that we force on one candidate. Each timeout increments its term,
 /// so a candidate that is behind needs several to reach the term of the split vote.
@@ -25,8 +25,7 @@ pub struct SplitVote {
     pub candidates: ServerSet,
     /// For each voter, the candidate whose request it receives first. `None` means that the voter
     /// receives no request until the term is over.
-    #[doc(alias = "first_candidate")]
-    pub first_caller: [Option<ServerId>; MAX_SERVERS],
+    pub first_candidate: [Option<ServerId>; MAX_SERVERS],
 }
 
 impl SplitVote {
@@ -39,26 +38,26 @@ impl SplitVote {
         network: &Network,
         members: ServerSet,
         pre_vote: bool,
-    ) -> Result<Self, Refusal> {
+    ) -> Result<Self, Rejection> {
         if members.len() == 1 {
-            return Err(Refusal::SplitVoteAlone);
+            return Err(Rejection::SplitVoteAlone);
         }
         // In a joint configuration, `members` is C-old. A candidate that lacks a majority of C-old
         // cannot win, so C-new can be ignored.
         let majority = members.majority();
         let voters = largest_connected_group(nodes, network, members);
         if voters.len() < majority {
-            return Err(Refusal::SplitVoteNoMajority);
+            return Err(Rejection::SplitVoteNoMajority);
         }
         // Servers that are in contact with a leader deny pre-votes, so no election would start.
         if pre_vote && voters.iter().any(|voter| nodes[voter.slot()].is_leader()) {
-            return Err(Refusal::SplitVotePreVote);
+            return Err(Rejection::SplitVotePreVote);
         }
         let term_of = |server: ServerId| nodes[server.slot()].persistent().current_term;
         let highest_term = voters.iter().map(term_of).max().unwrap_or(0);
         let candidates = choose_candidates(nodes, voters, highest_term, majority)?;
         let mut split =
-            Self { term: highest_term + 1, candidates, first_caller: Default::default() };
+            Self { term: highest_term + 1, candidates, first_candidate: Default::default() };
         split.assign_voters(nodes, voters, majority - 1);
         Ok(split)
     }
@@ -89,7 +88,7 @@ impl SplitVote {
             });
             if let Some(candidate) = best {
                 vote_counts[candidate.slot()] += 1;
-                self.first_caller[voter.slot()] = Some(candidate);
+                self.first_candidate[voter.slot()] = Some(candidate);
             }
         }
     }
@@ -106,7 +105,7 @@ impl SplitVote {
             || (voter.current_term == self.term && voter.voted_for.is_none());
         term == self.term
             && may_vote
-            && self.first_caller[envelope.to.slot()] != Some(envelope.from)
+            && self.first_candidate[envelope.to.slot()] != Some(envelope.from)
     }
 }
 
@@ -134,7 +133,7 @@ fn choose_candidates(
     voters: ServerSet,
     highest_term: Term,
     majority: usize,
-) -> Result<ServerSet, Refusal> {
+) -> Result<ServerSet, Rejection> {
     let needed = (2..=voters.len()).find(|count| voters.len().div_ceil(*count) < majority);
     let mut eligible: Vec<&Node> = voters
         .iter()
@@ -147,7 +146,7 @@ fn choose_candidates(
         (std::cmp::Reverse((node.persistent().current_term, last.term, last.index)), node.id())
     });
     if eligible.is_empty() {
-        return Err(Refusal::SplitVoteNoCandidate);
+        return Err(Rejection::SplitVoteNoCandidate);
     }
     // `needed` is at least 2, because a single candidate would win. Servers in older terms are
     // chosen last, because they need several timeouts to reach the term of the split vote.

@@ -11,13 +11,13 @@ use raft::{BrokenRules, Configuration, Effect, Index, ServerId, ServerSet, StepE
 
 use crate::event::{Event, EventKind, OperatorEvent};
 use crate::node::Node;
-use crate::rejection::Refusal;
+use crate::rejection::Rejection;
 use crate::simulator::Cluster;
 
 impl Cluster {
     /// Erases a server's disk. A running or paused server is restarted, and a crashed one stays
     /// down.
-    pub(crate) fn wipe(&mut self, id: ServerId, events: &mut Vec<Event>) -> Result<(), Refusal> {
+    pub(crate) fn wipe(&mut self, id: ServerId, events: &mut Vec<Event>) -> Result<(), Rejection> {
         let was_crashed = self.existing_node(id)?.is_crashed();
         self.steps += 1;
         if !was_crashed {
@@ -52,7 +52,7 @@ impl Cluster {
     fn erase_node(&mut self, id: ServerId) {
         let before = &self.nodes[id.slot()];
         let after = before.wiped_among(self.nodes.iter());
-        self.corrections.record_if(after.first_members() != before.first_members());
+        self.corrections.record_if(after.initial_members() != before.initial_members());
         self.nodes[id.slot()] = after;
     }
 }
@@ -63,10 +63,10 @@ impl Node {
     #[must_use]
     pub fn wiped_among<'a>(&self, nodes: impl Iterator<Item = &'a Node>) -> Self {
         let mut wiped = self.clone().wiped();
-        if let Self::Crashed { id, first_members, .. } = &mut wiped
-            && is_removed(*id, *first_members, nodes)
+        if let Self::Crashed { id, initial_members, .. } = &mut wiped
+            && is_removed(*id, *initial_members, nodes)
         {
-            *first_members = ServerSet::default();
+            *initial_members = ServerSet::default();
         }
         wiped
     }
@@ -76,7 +76,7 @@ impl Node {
 /// leader ranks by its own term, so it outranks older logs, and a deposed one is outranked.
 fn is_removed<'a>(
     id: ServerId,
-    first_members: ServerSet,
+    initial_members: ServerSet,
     nodes: impl Iterator<Item = &'a Node>,
 ) -> bool {
     let others: Vec<&Node> = nodes.filter(|node| node.id() != id).collect();
@@ -90,10 +90,10 @@ fn is_removed<'a>(
     let Some(((_, _, false, _), newest)) = views.max_by_key(|(rank, _)| *rank) else {
         return false;
     };
-    let (_, index) = newest.persistent().configuration_at(first_members, Index::MAX);
+    let (_, index) = newest.persistent().configuration_at(initial_members, Index::MAX);
     let (previous, _) =
-        newest.persistent().configuration_at(first_members, index.saturating_sub(1));
-    previous != Configuration::simple(first_members) || is_committed(newest, index, &others)
+        newest.persistent().configuration_at(initial_members, index.saturating_sub(1));
+    previous != Configuration::simple(initial_members) || is_committed(newest, index, &others)
 }
 
 /// Returns whether the configuration entry at `index` in the log of `holder` is committed.

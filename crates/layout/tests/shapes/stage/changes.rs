@@ -3,7 +3,7 @@
 use std::rc::Rc;
 
 use cluster::Command;
-use cluster::history::Moment;
+use cluster::history::RecordedStep;
 use layout::{
     ClientRpc, Membership, Quorum, QuorumKind, ServerView, latest_client_activity, quorums,
 };
@@ -140,7 +140,8 @@ fn the_latest_reply_stays_after_it_stops_being_new() {
     sim.elect_manually(1);
     let before = Rc::new(sim.cluster.clone());
     sim.apply(Command::Request(None, value("a")));
-    let past = [Rc::new(Moment { place: 0, before, events: sim.events.clone().into() })].into();
+    let past =
+        [Rc::new(RecordedStep { position: 0, before, events: sim.events.clone().into() })].into();
     let latest = |cluster| latest_client_activity(&past, cluster).map(|it| (it.message, it.is_new));
     let (now, reply) = (sim.cluster.clone(), ClientRpc::Committed("a".to_owned()));
     assert_eq!(latest(&now), Some((reply.clone(), true)));

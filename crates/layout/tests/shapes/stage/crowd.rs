@@ -120,8 +120,9 @@ fn a_split_vote_has_cards_for_the_deciding_votes_and_shows_who_cast_them() {
     for (seed, space) in seeds(1..=24).zip(views) {
         let (mut sim, mut stage) = (split_vote(seed), Stage::new(space, true));
         let plan = sim.cluster.split_vote().expect("the vote is being split").clone();
-        let is_planned =
-            |voter: raft::ServerId, candidate| plan.first_caller[voter.slot()] == Some(candidate);
+        let is_planned = |voter: raft::ServerId, candidate| {
+            plan.first_candidate[voter.slot()] == Some(candidate)
+        };
         while diagnosis::SplitVote::of(&sim.cluster).is_none() {
             stage.show(&sim.cluster);
             for flight in stage.flights() {

@@ -85,12 +85,12 @@ fn a_step_moves_a_randomly_lost_message_to_the_mark_of_its_loss() {
     for_random_steps(true, |_, stage, cluster| {
         for (flight, _) in stage.drawn(stage.now) {
             let path = match flight.envelope.fate {
-                Fate::LostByChance => {
-                    stage.layout.lost_path(&flight.envelope, cluster, Loss::ByChance, 0.0)
+                Fate::LostAtRandom => {
+                    stage.layout.lost_path(&flight.envelope, cluster, Loss::Random, 0.0)
                 }
-                Fate::Arrives | Fate::LostAtWall => flight.lane,
+                Fate::Arrives | Fate::LostToPartition => flight.lane,
             };
-            let is_lost = flight.envelope.fate == Fate::LostByChance;
+            let is_lost = flight.envelope.fate == Fate::LostAtRandom;
             let last = flight.pose(stage.now, Some(Delivery { progress: 1.0, is_lost }));
             assert!(
                 last.is_some_and(|pose| distance(pose.area.center, path.end) < 1e-6),

@@ -261,8 +261,9 @@ fn a_message_that_a_partition_spares_is_drawn_beyond_it() {
         sim.run(halfway.expect("messages are in flight") + 1 - sim.cluster.now());
         sim.partition(&[1]);
         stage.show(&sim.cluster);
-        let wall = stage.layout.partition_lines()[0][0].x;
-        let is_beyond = |at: Point| (at.x < wall) != (stage.layout.cards[0].center.x < wall);
+        let partition_x = stage.layout.partition_lines()[0][0].x;
+        let is_beyond =
+            |at: Point| (at.x < partition_x) != (stage.layout.cards[0].center.x < partition_x);
         let arrives: Vec<bool> = stage.flights().iter().map(|it| !it.is_blocked()).collect();
         assert!(arrives.contains(&true) && arrives.contains(&false));
         assert_eq!(stage.centers().into_iter().map(is_beyond).collect::<Vec<_>>(), arrives);

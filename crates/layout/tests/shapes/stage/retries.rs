@@ -3,7 +3,7 @@
 use std::collections::{BTreeSet, VecDeque};
 use std::rc::Rc;
 
-use cluster::history::Moment;
+use cluster::history::RecordedStep;
 use cluster::{ClientEvent, Cluster, Command, Event, EventKind, ReadEvent, ServerEvent, Settings};
 use expect_test::expect;
 use explain::{Request, RequestLog, RequestState};
@@ -21,7 +21,7 @@ use text::Texts;
 /// What the page shows about the requests of a run, and what has happened to the writes.
 struct Observer {
     cluster: Rc<Cluster>,
-    past: VecDeque<Rc<Moment>>,
+    past: VecDeque<Rc<RecordedStep>>,
     log: RequestLog,
     appended: BTreeSet<(String, ServerId, Index)>,
     applied: BTreeSet<String>,
@@ -47,7 +47,7 @@ impl Observer {
         if events.is_empty() {
             return;
         }
-        let moment = Rc::new(Moment { place: 0, before, events: events.into() });
+        let moment = Rc::new(RecordedStep { position: 0, before, events: events.into() });
         let earlier: Vec<Request> = self.log.requests().cloned().collect();
         self.log.record(&moment, after);
         let unanswered = self.log.requests().filter(|row| row.state == RequestState::Unanswered);
@@ -59,7 +59,9 @@ impl Observer {
             self.past = [moment].into();
         }
         for event in events {
-            let EventKind::Server(ServerEvent::Acted(server, step)) = &event.kind else { continue };
+            let EventKind::Server(ServerEvent::Effect(server, step)) = &event.kind else {
+                continue;
+            };
             match &step.effect {
                 Effect::Appended { id, payload } => {
                     let copy = payload.value().map(|value| (value.to_string(), *server, id.index));
@@ -144,7 +146,7 @@ fn schedules() -> impl Strategy<Value = Schedule> {
         3 => (5_000..150_000_u64).prop_map(|retry_us| RandomAction::ClientRetry(Some(retry_us))),
         3 => Just(RandomAction::ClientRetry(None)),
         2 => number().prop_map(RandomAction::RequestTo),
-        1 => number().prop_map(RandomAction::ReadHere),
+        1 => number().prop_map(RandomAction::FollowerRead),
         1 => number().prop_map(RandomAction::Timeout),
         1 => prop::array::uniform9(0..2_u8).prop_map(RandomAction::Split),
         1 => Just(RandomAction::Heal),

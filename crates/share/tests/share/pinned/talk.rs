@@ -190,7 +190,7 @@ impl Talk {
             8 => Command::Heartbeat(leader),
             9 => Command::Request(Some(server), value("x")),
             10 => Command::Read(None),
-            11 => Command::ReadHere(server),
+            11 => Command::FollowerRead(server),
             12 => Command::TakeSnapshot(server),
             13 => Command::Transfer(leader, server),
             14 => Command::Wipe(server),

@@ -62,13 +62,13 @@ impl History {
     pub fn record(&mut self, events: &[Event]) {
         for event in events {
             match &event.kind {
-                EventKind::Client(ClientEvent::Asked(_, value)) => {
+                EventKind::Client(ClientEvent::Requested(_, value)) => {
                     self.record_invocation(value.to_string(), Operation::Append(value.to_string()));
                 }
                 EventKind::Client(ClientEvent::Answered(_, value)) => {
                     self.record_response(&value.to_string(), Response::Done)
                 }
-                EventKind::Client(ClientEvent::Read(id, _, ReadEvent::Asked)) => {
+                EventKind::Client(ClientEvent::Read(id, _, ReadEvent::Requested)) => {
                     self.record_invocation(format!("read {id}"), Operation::Read)
                 }
                 EventKind::Client(ClientEvent::Read(

@@ -17,7 +17,7 @@ enum Action {
     WriteTo(usize),
     Read,
     ReadTo(usize),
-    ReadHere(usize),
+    FollowerRead(usize),
     Run(Micros),
     Crash(usize),
     CrashLeader,
@@ -47,7 +47,7 @@ pub fn plans() -> impl Strategy<Value = Plan> {
         2 => (0..9_usize).prop_map(Action::WriteTo),
         4 => Just(Action::Read),
         2 => (0..9_usize).prop_map(Action::ReadTo),
-        3 => (0..9_usize).prop_map(Action::ReadHere),
+        3 => (0..9_usize).prop_map(Action::FollowerRead),
         14 => (5_000..120_000_u64).prop_map(Action::Run),
         4 => (300_000..600_000_u64).prop_map(Action::Run),
         1 => (0..9_usize).prop_map(Action::Crash),
@@ -138,8 +138,8 @@ impl Run {
             Action::WriteTo(number) => self.write(self.server(number)),
             Action::Read => self.read(None),
             Action::ReadTo(number) => self.read(self.server(number)),
-            Action::ReadHere(number) => {
-                self.count_request().and(self.server(number)).map(Command::ReadHere)
+            Action::FollowerRead(number) => {
+                self.count_request().and(self.server(number)).map(Command::FollowerRead)
             }
             Action::Run(time) => Some(Command::Run(self.cluster.now() + time)),
             Action::Crash(number) => self.server(number).map(Command::Crash),

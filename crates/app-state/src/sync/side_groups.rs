@@ -12,14 +12,14 @@ use crate::state::AppState;
 /// participant's server are left for that participant to deliver. Outside a lesson, messages from
 /// servers that no one plays are delivered automatically if `may_deliver` is set.
 #[must_use]
-pub fn next_side_table_action(
-    table: &AppState,
+pub fn next_side_group_action(
+    group: &AppState,
     stage: &AppState,
     may_deliver: bool,
 ) -> Option<Action> {
-    let is_busy = table.playback.is_busy();
-    let (ours, theirs) = match (table.lessons.open_reading(), stage.lessons.open_reading()) {
-        (None, None) => return deliver_from_empty_seat(table).filter(|_| may_deliver && !is_busy),
+    let is_busy = group.playback.is_busy();
+    let (ours, theirs) = match (group.lessons.open_reading(), stage.lessons.open_reading()) {
+        (None, None) => return deliver_from_empty_seat(group).filter(|_| may_deliver && !is_busy),
         (Some(_), None) => return Some(LessonAction::Leave.into()),
         (ours, Some(theirs)) => (ours, theirs),
     };
@@ -31,31 +31,32 @@ pub fn next_side_table_action(
     let is_behind = ours.steps().0 < theirs.steps().0;
     // If a participant made a server send a wrong reply, stop advancing until the presenter moves
     // to another lesson page, so that the group can watch the consequences.
-    let has_deviated = table.timeline.latest_deviation().is_some() && table.has_diverged();
+    let has_deviated = group.timeline.latest_deviation().is_some() && group.has_diverged();
     let should_advance =
-        is_behind && !has_deviated && !is_busy && !is_participants_turn(table, ours);
+        is_behind && !has_deviated && !is_busy && !is_participants_turn(group, ours);
     should_advance.then(|| LessonAction::Forward.into())
 }
 
-fn deliver_from_empty_seat(table: &AppState) -> Option<Action> {
-    if !table.timeline.is_holding() {
+fn deliver_from_empty_seat(group: &AppState) -> Option<Action> {
+    if !group.timeline.is_holding() {
         return None;
     }
-    let messages = table.cluster().network().envelopes().iter();
+    let messages = group.cluster().network().envelopes().iter();
     let mut from_empty_seats =
-        messages.filter(|message| !table.seats.taken().contains(message.from));
-    let next = from_empty_seats.find(|message| !table.cluster().is_blocked(message))?;
+        messages.filter(|message| !group.seats.taken().contains(message.from));
+    let next = from_empty_seats.find(|message| !group.cluster().is_blocked(message))?;
     Some(ClusterAction::Deliver(next.id).into())
 }
 
 /// Returns whether the next line of the lesson's script delivers a message from a participant's
 /// server.
-fn is_participants_turn(table: &AppState, reading: &Reading) -> bool {
-    let Some(Instruction::Notes(MessageOp::Deliver, selector)) = reading.next_instruction() else {
+fn is_participants_turn(group: &AppState, reading: &Reading) -> bool {
+    let Some(Instruction::Messages(MessageOp::Deliver, selector)) = reading.next_instruction()
+    else {
         return false;
     };
     let (Selector::Matching(filter) | Selector::Newest(filter)) = selector else {
         return false;
     };
-    filter.from.is_some_and(|from| table.seats.taken().contains(from))
+    filter.from.is_some_and(|from| group.seats.taken().contains(from))
 }

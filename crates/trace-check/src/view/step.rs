@@ -28,7 +28,7 @@ impl ObservedServers {
     /// Updates a server's state from an observation.
     pub(crate) fn learn(&mut self, observation: &Observation) {
         let Observation { server, event, .. } = observation;
-        if matches!(event, ObservedEvent::Lost(_) | ObservedEvent::Noted { .. }) {
+        if matches!(event, ObservedEvent::Lost(_) | ObservedEvent::FreeText { .. }) {
             return;
         }
         let known = Rc::make_mut(self.0.entry(server.as_str().into()).or_default());
@@ -42,11 +42,10 @@ impl ObservedServers {
 
 /// A trace line and the cluster state after it.
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub struct ObservedMoment {
+pub struct ObservedStep {
     /// The line's position in the trace, starting at 0. Only lines that report an event are
     /// counted.
-    #[doc(alias = "position")]
-    pub place: usize,
+    pub position: usize,
     /// The line number in the file, starting at 1.
     pub number: usize,
     /// The line's byte range in the file.
@@ -71,14 +70,13 @@ pub struct ObservedMoment {
     pub was_crashed: bool,
     servers: ObservedServers,
     /// Whether the server granted the vote or accepted the entries, if the line shows it.
-    #[doc(alias = "granted")]
-    pub consent: Option<bool>,
+    pub granted: Option<bool>,
     /// The position of the line at the other end of the message. If this line sends the message,
     /// that is the line where it is received or lost. Otherwise it is the line that sent it.
     pub other_end: Option<usize>,
 }
 
-impl ObservedMoment {
+impl ObservedStep {
     /// Applies a line to `servers` and returns the resulting moment.
     pub(crate) fn after(
         position: usize,
@@ -98,7 +96,7 @@ impl ObservedMoment {
             _ => None,
         };
         Self {
-            place: position,
+            position,
             number: origin.number,
             bytes: origin.bytes,
             file: origin.file,
@@ -110,7 +108,7 @@ impl ObservedMoment {
             before: before.state,
             was_crashed: before.is_crashed,
             servers: servers.clone(),
-            consent: accepted,
+            granted: accepted,
             other_end: None,
         }
     }
