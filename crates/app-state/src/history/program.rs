@@ -114,7 +114,7 @@ impl Program {
     #[must_use]
     pub fn source_line(source: &str, number: usize) -> Option<&str> {
         let line = source.lines().nth(number.checked_sub(1)?)?;
-        Some(line.trim_start_matches('\u{feff}').trim())
+        Some(line.trim())
     }
 
     /// Returns the next line, or `None` at the end.
