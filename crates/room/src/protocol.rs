@@ -14,12 +14,11 @@ use crate::model::token::RoomToken;
 pub const PROTOCOL: u32 = 1;
 
 /// The query parameter that a page adds to the WebSocket URL to ask for heartbeats. Heartbeats are
-/// opt-in because older pages fail on unknown messages. The page opts in through the URL rather
-/// than with a message, because older hosts also fail on unknown messages.
+/// opt-in because older pages fail on unknown messages.
 pub const HEARTBEAT_QUERY: &str = "heartbeat=1";
 
 /// The query parameter that a page adds to the WebSocket URL to get snapshots that include the
-/// room's [`Journal`]. It is opt-in for the same reasons as [`HEARTBEAT_QUERY`].
+/// room's [`Journal`]. It is opt-in for the same reason as [`HEARTBEAT_QUERY`].
 pub const JOURNAL_QUERY: &str = "journal=1";
 
 /// A snapshot for a page that has asked for the journal. The host sends it instead of

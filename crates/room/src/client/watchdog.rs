@@ -11,7 +11,7 @@ use crate::protocol::{FromHost, HEARTBEAT, HEARTBEAT_INTERVAL_MS, HostError, ToH
 /// same number of ticks to send its welcome message.
 const CONNECT_TICKS: u32 = 8;
 
-/// The number of ticks allowed between messages from a host that sends heartbeats.
+/// The number of ticks allowed between messages from the host.
 const SILENCE_TICKS: u32 = 7;
 
 /// The number of ticks allowed for the reply to an action.
@@ -49,9 +49,8 @@ struct Connection {
     phase: Phase,
     /// Whether the page is joining a room, as opposed to opening one.
     is_joining: bool,
-    /// The time at which the last message arrived. It stays `None` until the first heartbeat,
-    /// because older hosts send no heartbeats and their silence does not indicate a failure.
-    last_received_ms: Option<u64>,
+    /// The time at which the last message arrived.
+    last_received_ms: u64,
     silent_ticks: u32,
     /// The number of ticks spent waiting for the welcome message, or for the reply to the action in
     /// flight.
@@ -97,9 +96,7 @@ impl Watchdog {
         let connection = &mut self.connection;
         let is_heartbeat = text == HEARTBEAT;
         connection.silent_ticks = 0;
-        if is_heartbeat || connection.last_received_ms.is_some() {
-            connection.last_received_ms = Some(now_ms);
-        }
+        connection.last_received_ms = now_ms;
         if connection.phase == Phase::Welcomed {
             connection.phase = Phase::Established;
             self.slow_downloads = 0;
@@ -127,8 +124,7 @@ impl Watchdog {
         if connection.phase == Phase::Connecting {
             return connection.waiting_ticks > CONNECT_TICKS;
         }
-        let is_silent = connection.last_received_ms.is_some()
-            && connection.silent_ticks > SILENCE_TICKS << self.slow_downloads;
+        let is_silent = connection.silent_ticks > SILENCE_TICKS << self.slow_downloads;
         let is_unanswered = connection.has_action_in_flight
             && connection.waiting_ticks > REPLY_TICKS << self.slow_downloads;
         let has_expired = is_silent || is_unanswered;
@@ -142,9 +138,8 @@ impl Watchdog {
     /// deadline. Phones drop the connections of background tabs, often without closing the socket.
     #[must_use]
     pub fn is_stale(&self, now_ms: u64) -> bool {
-        let is_recent = |last_ms: u64| now_ms.abs_diff(last_ms) < 2 * HEARTBEAT_INTERVAL_MS;
-        self.connection.phase != Phase::Connecting
-            && !self.connection.last_received_ms.is_some_and(is_recent)
+        let silence_ms = now_ms.abs_diff(self.connection.last_received_ms);
+        self.connection.phase != Phase::Connecting && silence_ms >= 2 * HEARTBEAT_INTERVAL_MS
     }
 
     /// Records a failed connection and returns the delay in milliseconds before the next attempt.

@@ -16,7 +16,7 @@ fn welcome(watchdog: &mut Watchdog) {
     assert!(receive(watchdog, &welcome));
 }
 
-/// Reconnects to a host that sends heartbeats, up to and including the welcome.
+/// Reconnects, up to and including the welcome.
 fn connect(watchdog: &mut Watchdog) {
     watchdog.connecting();
     assert!(!watchdog.received(0, HEARTBEAT), "the client must not see heartbeats");
@@ -68,15 +68,6 @@ fn an_action_times_out_unless_it_is_answered() {
     assert_eq!(expiry_with_heartbeats(&mut watchdog.clone()), Some(11));
     assert!(receive(&mut watchdog, &FromHost::Accepted { id: 1, number: 1 }));
     assert_eq!(expiry_with_heartbeats(&mut watchdog), None);
-}
-
-#[test]
-fn a_host_without_heartbeats_may_be_silent_but_must_answer_actions() {
-    let mut watchdog = Watchdog::default();
-    welcome(&mut watchdog);
-    assert_eq!(expiry_in_silence(&mut watchdog), None);
-    watchdog.sent(&ACTION);
-    assert_eq!(expiry_in_silence(&mut watchdog), Some(11));
 }
 
 #[test]
