@@ -16,7 +16,5 @@ pub trait PageQueues {
     fn close(&mut self, page: PageId);
     /// Returns whether a page has asked for the room's journal by including
     /// [`JOURNAL_QUERY`](crate::JOURNAL_QUERY) in its WebSocket URL.
-    fn wants_journal(&self, _page: PageId) -> bool {
-        false
-    }
+    fn wants_journal(&self, page: PageId) -> bool;
 }

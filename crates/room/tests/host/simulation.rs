@@ -38,6 +38,10 @@ impl PageQueues for Queues {
             *closed = true;
         }
     }
+
+    fn wants_journal(&self, _: PageId) -> bool {
+        false
+    }
 }
 
 /// A room on disk: its full state, and the later entries by number.
