@@ -87,8 +87,8 @@ pub enum Fault {
 }
 
 impl From<Move> for RoomAction {
-    fn from(it: Move) -> Self {
+    fn from(game_move: Move) -> Self {
         // Serialization fails only for maps with non-string keys, and a move has none.
-        Self::post(serde_json::to_string(&it).unwrap_or_default())
+        Self::Post(serde_json::to_string(&game_move).unwrap_or_default())
     }
 }

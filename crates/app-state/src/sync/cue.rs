@@ -47,7 +47,7 @@ struct CuePost {
 impl From<Cue> for RoomAction {
     fn from(cue: Cue) -> Self {
         // Serialization fails only for maps with non-string keys, and a cue has none.
-        Self::post(serde_json::to_string(&CuePost { cue }).unwrap_or_default())
+        Self::Post(serde_json::to_string(&CuePost { cue }).unwrap_or_default())
     }
 }
 

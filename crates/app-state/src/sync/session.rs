@@ -224,7 +224,7 @@ impl Session {
     }
 
     fn reject(&mut self, action: RoomAction, reason: RoomRejection, now_ms: u64) {
-        if matches!(action, RoomAction::Answer { .. }) && action.as_post().is_none() {
+        if matches!(action, RoomAction::Answer { .. }) {
             self.following.discard_answer();
         }
         match action {

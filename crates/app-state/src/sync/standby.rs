@@ -54,6 +54,6 @@ impl AppState {
         self.room.stop_following();
         self.undo = UndoStack::default();
         self.ui.continue_letters(self.timeline.history().branch());
-        queued.into_iter().fold(self, Self::after)
+        queued.iter().fold(self, |state, action| (action.apply)(state))
     }
 }

@@ -18,7 +18,7 @@ fn fingerprint(game: Game, rules: &str) -> u64 {
         let players: Vec<u32> = (1..=count).collect();
         let fields = format!(r#""game":{game},"seed":{seed},"players":{players:?}"#);
         let start = format!(r#"{{"start":{{{fields},"uncorrected":{uncorrected}{rules}}}}}"#);
-        class.post(None, RoomAction::post(start));
+        class.post(None, RoomAction::Post(start));
         for _ in 0..60 {
             disturb(&mut class);
             class.step(20);

@@ -46,7 +46,11 @@ impl KeptVotes {
 
     /// Records the next entry of the log. `room` and `journal` are the state before that entry.
     pub fn record(&mut self, room: &Room, journal: &Journal, entry: &RoomEntry) {
-        match entry.action.as_post().filter(|_| room.is_presenter(entry.by)).and_then(Cue::parse) {
+        let cue = match &entry.action {
+            RoomAction::Post(text) if room.is_presenter(entry.by) => Cue::parse(text),
+            _ => None,
+        };
+        match cue {
             Some(Cue::KeepVotes) => self.is_enabled = true,
             Some(Cue::Lesson { offset: 0 }) => {
                 self.unscored.retain(|(question, _)| !is_custom(question));

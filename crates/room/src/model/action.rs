@@ -7,7 +7,7 @@
 
 use std::collections::BTreeSet;
 
-use serde::{Deserialize, Serialize};
+use serde::{Deserialize, Deserializer, Serialize, Serializer};
 
 use super::run_text::RunEdit;
 use super::token::RoomToken;
@@ -46,7 +46,8 @@ pub struct RoomEntry {
 
 /// An action in a room.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
-#[serde(rename_all = "kebab-case", deny_unknown_fields)]
+// With `remote`, the derives generate inherent functions, which the trait impls below wrap.
+#[serde(remote = "Self", rename_all = "kebab-case", deny_unknown_fields)]
 pub enum RoomAction {
     /// A participant joined. Only the host can create this action.
     #[serde(rename = "come")]
@@ -126,29 +127,42 @@ pub enum RoomAction {
     DismissPoll,
     /// Ends the room.
     End,
+
+    /// Appends a text to the room's [`Journal`](crate::Journal). Any member may post.
+    ///
+    /// A post is serialized as an [`Answer`](Self::Answer) at a position that no run reaches, so a
+    /// client that knows nothing about journals can parse the entry and ignore it.
+    #[serde(skip)]
+    Post(String),
 }
 
-/// The `place` that marks a [`RoomAction::Answer`] as a post. No real run reaches this position.
+/// The position that marks a serialized [`RoomAction::Answer`] as a [`RoomAction::Post`].
 const POST_POSITION: u64 = u32::MAX as u64;
 
+impl Serialize for RoomAction {
+    fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
+        let action = match self {
+            Self::Post(text) => &Self::Answer { position: POST_POSITION, answers: text.clone() },
+            action => action,
+        };
+        Self::serialize(action, serializer)
+    }
+}
+
+impl<'de> Deserialize<'de> for RoomAction {
+    fn deserialize<D: Deserializer<'de>>(deserializer: D) -> Result<Self, D::Error> {
+        Ok(match Self::deserialize(deserializer)? {
+            Self::Answer { position: POST_POSITION, answers } => Self::Post(answers),
+            action => action,
+        })
+    }
+}
+
 impl RoomAction {
-    /// Returns the action that appends `text` to the room's [`Journal`](crate::Journal) as a
-    /// *post*.
-    ///
-    /// A post is encoded as an answer at a position that no run reaches, so clients that know
-    /// nothing about journals can parse the entry and ignore it.
+    /// Returns a [`RoomAction::Post`].
     #[must_use]
     pub fn post(text: String) -> Self {
-        Self::Answer { position: POST_POSITION, answers: text }
-    }
-
-    /// Returns the text if this action is a [post](Self::post).
-    #[must_use]
-    pub fn as_post(&self) -> Option<&str> {
-        match self {
-            Self::Answer { position: POST_POSITION, answers } => Some(answers),
-            _ => None,
-        }
+        Self::Post(text)
     }
 
     /// Returns whether only the conductor may perform this action.

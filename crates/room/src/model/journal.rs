@@ -65,9 +65,9 @@ impl Journal {
 
     /// Records the next entry of the log. `room` is the state before that entry.
     pub fn record(&mut self, room: &Room, entry: &RoomEntry) {
-        if let Some(text) = entry.action.as_post() {
+        if let RoomAction::Post(text) = &entry.action {
             let by = entry.by.filter(|_| !room.is_presenter(entry.by));
-            let post = Post { by, text: text.to_owned() };
+            let post = Post { by, text: text.clone() };
             self.bytes += post.bytes();
             Arc::make_mut(&mut self.posts).push(post);
         } else if let Some(scored) = scored_by(room, &entry.action) {
@@ -88,7 +88,7 @@ impl Journal {
         is_presenter: bool,
         action: &RoomAction,
     ) -> Result<(), RoomRejection> {
-        let Some(text) = action.as_post() else {
+        let RoomAction::Post(text) = action else {
             return Ok(());
         };
         if !is_presenter {

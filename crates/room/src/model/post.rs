@@ -22,8 +22,7 @@ const RESUME: &str = r#""resume""#;
 /// The beginning of a post that is not part of any game.
 const CUE: &str = r#"{"cue":"#;
 
-/// A string that a member appended to the journal with [`RoomAction::post`](crate::RoomAction::post).
-/// Only pages interpret its content.
+/// A string that a member appended to the journal. Only pages interpret its content.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
 pub struct Post {
     /// The participant who posted it, or `None` if it came from a presenter page.

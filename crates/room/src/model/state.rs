@@ -195,9 +195,6 @@ impl Room {
         if !is_presenter && !is_reserved && self.action_count >= MAX_ACTIONS_PER_ROOM {
             return Err(RoomRejection::Full);
         }
-        if let Some(text) = action.as_post() {
-            return self.check_post(by, text);
-        }
         match by {
             Some(id) if !is_presenter => self.check_participant(id, action),
             _ if action.requires_conductor() && by != self.conductor => {
@@ -205,17 +202,6 @@ impl Room {
             }
             _ => self.check_presenter(action),
         }
-    }
-
-    fn check_post(&self, by: Option<ParticipantId>, text: &str) -> Result<(), RoomRejection> {
-        let limit = match by.filter(|_| !self.is_presenter(by)) {
-            None => MAX_PRESENTER_POST_BYTES,
-            Some(id) if self.participant(id)?.action_count >= MAX_ACTIONS_PER_PARTICIPANT => {
-                return Err(RoomRejection::QuotaExceeded);
-            }
-            Some(_) => MAX_POST_BYTES,
-        };
-        if text.len() <= limit { Ok(()) } else { Err(RoomRejection::TooLong) }
     }
 
     fn check_presenter(&self, action: &RoomAction) -> Result<(), RoomRejection> {
@@ -245,7 +231,11 @@ impl Room {
                 }
                 _ => Err(RoomRejection::NoSuchChoice),
             },
-            RoomAction::Conduct
+            RoomAction::Post(text) if text.len() > MAX_PRESENTER_POST_BYTES => {
+                Err(RoomRejection::TooLong)
+            }
+            RoomAction::Post(_)
+            | RoomAction::Conduct
             | RoomAction::Invite(_)
             | RoomAction::Stage(_)
             | RoomAction::Lock(_)
@@ -311,7 +301,8 @@ impl Room {
             RoomAction::Rename { .. } if self.locked => Err(RoomRejection::Locked),
             RoomAction::Rename { name } => check_name(name),
             RoomAction::Sit(seat) if !self.can_take(id, *seat) => Err(RoomRejection::SeatTaken),
-            RoomAction::Sit(_) | RoomAction::ReportDivergence => Ok(()),
+            RoomAction::Post(text) if text.len() > MAX_POST_BYTES => Err(RoomRejection::TooLong),
+            RoomAction::Sit(_) | RoomAction::ReportDivergence | RoomAction::Post(_) => Ok(()),
             RoomAction::Answer { answers, .. } if answers.len() > MAX_ANSWER_BYTES => {
                 Err(RoomRejection::TooLong)
             }
@@ -403,7 +394,6 @@ impl Room {
                 self.presenters.insert(id);
             }
             RoomAction::Leave => self.remove_member(id),
-            _ if action.as_post().is_some() => {}
             RoomAction::Answer { .. } | RoomAction::Deliver { .. } => {
                 let seat = self.participants.get(&id).and_then(|participant| participant.seat);
                 if let Some(seat) = seat

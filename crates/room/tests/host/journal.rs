@@ -98,7 +98,7 @@ impl Network {
     }
 
     fn post(&mut self, page: u8, text: &str) -> Option<RoomRejection> {
-        self.submit(page, RoomAction::post(text.to_owned()))
+        self.submit(page, RoomAction::Post(text.to_owned()))
     }
 
     /// Replaces the host with one that has only a snapshot, and reloads the presenter's page.

@@ -80,7 +80,7 @@ fn asking_again_returns_the_votes_only_after_the_presenter_opts_in() {
     present(&mut sim, 2, &[ask(2), ask(1)]);
     assert!(sim.room().votes.is_empty());
     sim.send(&anna, ToHost::Do { id: 2, action: vote });
-    let keep_votes = RoomAction::post(r#"{"cue":"keep-votes"}"#.to_owned());
+    let keep_votes = RoomAction::Post(r#"{"cue":"keep-votes"}"#.to_owned());
     present(&mut sim, 4, &[keep_votes, ask(2), ask(1)]);
     assert_eq!(sim.room().votes.len(), 1);
 }
