@@ -11,9 +11,9 @@ use super::lab::{Lab, Series};
 use super::{session, svg};
 use crate::ui::button::Button;
 use crate::ui::clipboard::{copy, select_all, use_copy_status};
-use crate::ui::download;
 use crate::ui::link_address::{self, use_link_address};
 use crate::ui::shared::use_shared;
+use crate::ui::{csv, download};
 
 /// The query parameter that opens the experiment.
 pub(super) const URL_PARAMETER: &str = "experiment";
@@ -42,7 +42,7 @@ pub(super) fn Exports(props: &ExportsProps) -> Html {
         move |_: MouseEvent| {
             let text = match extension {
                 "svg" => svg::file(&texts, &series),
-                _ => localize(csv(&series), download::csv_separator(&texts)),
+                _ => csv::from_numbers(plain_csv(&series), csv::separator(&texts)),
             };
             let saved = download::save_text(&text, kind, &format!("raft-experiment.{extension}"));
             status.set(saved.err().map(|_| key!("experiment-not-saved")));
@@ -63,34 +63,11 @@ pub(super) fn Exports(props: &ExportsProps) -> Html {
     }
 }
 
-fn csv(series: &[Rc<Series>]) -> String {
-    series.iter().fold(CSV_HEADER.to_owned(), |csv, it| csv + &it.results.csv_rows(&it.setup))
-}
-
-/// Converts the experiment's CSV for a locale. A locale that does not separate cells with commas
-/// uses them in decimals, and its spreadsheets would read `1.5` as a date. The cells contain no
-/// other punctuation.
-fn localize(csv: String, separator: char) -> String {
-    if separator == ',' {
-        return csv;
+/// Returns the CSV that `raft-workshop experiment --format csv` prints.
+fn plain_csv(series: &[Rc<Series>]) -> String {
+    let mut csv = CSV_HEADER.to_owned();
+    for series in series {
+        csv += &series.results.csv_rows(&series.setup);
     }
-    let convert = |it| match it {
-        ',' => separator,
-        '.' => ',',
-        _ => it,
-    };
-    csv.chars().map(convert).collect()
-}
-
-#[cfg(test)]
-mod tests {
-    use super::localize;
-
-    #[test]
-    fn semicolons_come_with_decimal_commas() {
-        let csv = "trial,downtime_ms,finished\n1,152.25,true\n2,,false\n";
-        assert_eq!(localize(csv.into(), ','), csv);
-        let expected = "trial;downtime_ms;finished\n1;152,25;true\n2;;false\n";
-        assert_eq!(localize(csv.into(), ';'), expected);
-    }
+    csv
 }

@@ -1,7 +1,6 @@
 //! The room's results as a CSV file, with one row per person and question.
 
 use role_play::RolePlay;
-use role_play::results::csv;
 use room::{Client, ParticipantId};
 use text::key;
 
@@ -9,7 +8,7 @@ use super::game_labels::{choice_text, question_and_rule, title};
 use super::labels::name_by_id;
 use super::poll_labels::PollLabels;
 use crate::lesson::Library;
-use crate::ui::download::csv_separator;
+use crate::ui::csv;
 use crate::ui::shared::Shared;
 
 /// Returns the results as CSV. Participants who have left the room are omitted.
@@ -44,7 +43,7 @@ pub(super) fn results_csv(
         };
         for (player, chosen, is_correct) in &scored.answers {
             let (activity, question) = (labels.activity.clone(), labels.question.clone());
-            let [given, correct] = [chosen, &scored.correct].map(|it| labels.answer(it));
+            let [given, correct] = [chosen, &scored.correct].map(|choices| labels.answer(choices));
             let cells = [activity, String::new(), String::new(), question, given, correct];
             answers.push((*player, cells, *is_correct));
         }
@@ -56,7 +55,7 @@ pub(super) fn results_csv(
         person.into_iter().chain(cells).chain([u8::from(is_correct).to_string()]).collect()
     };
     let rows: Vec<_> = [header(shared)].into_iter().chain(answers.into_iter().map(row)).collect();
-    csv(&rows, csv_separator(texts))
+    csv::from_text(&rows, csv::separator(texts))
 }
 
 fn header(shared: &Shared) -> Vec<String> {

@@ -1,18 +1,11 @@
 //! Saves files through the browser's download feature.
 
 use js_sys::Array;
-use text::{Locale, Texts};
 use wasm_bindgen::{JsCast, JsValue};
 use web_sys::{Blob, BlobPropertyBag, HtmlAnchorElement, Url};
 
 /// How long a download's data stays in memory, in milliseconds.
 const RETAIN_MS: u32 = 60_000;
-
-/// Returns the separator for the cells of a CSV file. Excel expects semicolons in locales that use
-/// a decimal comma.
-pub fn csv_separator(texts: &Texts) -> char {
-    if Locale::of(texts).code() == "ru" { ';' } else { ',' }
-}
 
 /// Downloads a text file with the MIME type `kind`.
 ///

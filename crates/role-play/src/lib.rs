@@ -12,8 +12,7 @@
 //! has at most one [`Task`] at a time, and the simulator performs the tasks of servers that have no
 //! player.
 //!
-//! [`results`] combines the participants' answers from games and polls into a ranking and a CSV
-//! file.
+//! [`results`] combines the participants' answers from games and polls into a ranking.
 
 mod game;
 mod group;

@@ -1,4 +1,4 @@
-//! A room's results: the ranking, the most frequently missed questions, and the CSV export.
+//! A room's results: the ranking and the most frequently missed questions.
 
 use std::cmp::{Ordering, Reverse};
 use std::collections::{BTreeMap, BTreeSet};
@@ -136,21 +136,4 @@ pub fn most_missed(answers: impl Iterator<Item = (Subject, Tally)>) -> Vec<(Subj
     totals.retain(|(_, tally)| tally.wrong() > 0);
     totals.sort_by_key(|(_, tally)| (Reverse(tally.wrong()), tally.correct));
     totals
-}
-
-/// Formats rows as a CSV file for spreadsheets.
-///
-/// The file starts with a byte order mark, so that Excel reads it as UTF-8. If a spreadsheet would
-/// evaluate a cell as a formula, the cell is prefixed with an apostrophe.
-pub fn csv<Row: AsRef<[String]>>(rows: &[Row], separator: char) -> String {
-    let quoted = |cell: &String| {
-        let is_formula =
-            cell.trim_start().starts_with(['=', '+', '-', '@', '＝', '＋', '－', '＠']);
-        format!("\"{}{}\"", if is_formula { "'" } else { "" }, cell.replace('"', "\"\""))
-    };
-    let line = |row: &Row| {
-        let cells: Vec<String> = row.as_ref().iter().map(quoted).collect();
-        cells.join(separator.encode_utf8(&mut [0; 4])) + "\r\n"
-    };
-    ["\u{FEFF}".to_owned()].into_iter().chain(rows.iter().map(line)).collect()
 }

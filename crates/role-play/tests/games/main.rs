@@ -183,7 +183,7 @@ fn invalid_and_repeated_moves_change_nothing() {
     for forbidden in [Move::Stop, Move::Pause(true), Move::Away(task.player)] {
         class.post(player, forbidden);
     }
-    class.post(player, RoomAction::post("{".to_owned()));
+    class.post(player, RoomAction::Post("{".to_owned()));
     class.post(None, Move::Fault { group: 7, fault: Fault::Crash(1) });
     class.post(None, Move::Fault { group: 0, fault: Fault::Crash(9) });
     class.post(
@@ -258,10 +258,4 @@ fn a_few_lucky_answers_do_not_win_the_ranking() {
     );
     assert_eq!(rank(&[(1, 1), (2, 3), (1, 3)]), [(2, None), (3, None), (1, Some(2))]);
     assert_eq!(rank(&[(0, 1), (1, 1)]), [(2, None), (1, None)]);
-}
-
-#[test]
-fn the_csv_escapes_formulas_and_quotes() {
-    let rows = [["=1+1", " @x", "Аня, \"李\""].map(str::to_owned)];
-    assert_eq!(results::csv(&rows, ','), "\u{FEFF}\"'=1+1\",\"' @x\",\"Аня, \"\"李\"\"\"\r\n");
 }
