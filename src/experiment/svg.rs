@@ -7,7 +7,7 @@
 use std::rc::Rc;
 
 use experiment::{Parameter, Published};
-use layout::diagram::{Color, LIGHT};
+use layout::diagram::{Color, LIGHT, escape};
 use text::{Texts, key};
 
 use super::lab::Series;
@@ -62,8 +62,9 @@ pub(super) fn file(texts: &Texts, series: &[Rc<Series>]) -> String {
     if series.iter().any(|it| Published::of(&it.setup).is_some()) {
         body += &line(plot.left(), &texts.get(key!("experiment-legend-paper")), 24.0).0;
     }
-    let (width, height, title) =
-        (px(plot.width), px(y), escape(&texts.get(key!("experiment-title"))));
+    let (width, height) = (px(plot.width), px(y));
+    let mut title = String::new();
+    escape(&mut title, &texts.get(key!("experiment-title")));
     format!(
         r##"<svg xmlns="http://www.w3.org/2000/svg" width="{width}" height="{height}" viewBox="0 0 {width} {height}" font-family="sans-serif" font-size="18"><title>{title}</title><rect width="100%" height="100%" fill="#fff"/>{body}</svg>"##
     )
@@ -149,16 +150,9 @@ fn badge(plot: &Plot, series: &Series, (x, y): (f64, f64)) -> String {
 }
 
 fn text((x, y): (f64, f64), attributes: &str, label: &str) -> String {
-    format!(
-        r#"<text x="{}" y="{}" fill="{TEXT_COLOR}" {attributes}>{}</text>"#,
-        px(x),
-        px(y),
-        escape(label)
-    )
-}
-
-fn escape(label: &str) -> String {
-    label.replace('&', "&amp;").replace('<', "&lt;").replace('>', "&gt;")
+    let mut svg = format!(r#"<text x="{}" y="{}" fill="{TEXT_COLOR}" {attributes}>"#, px(x), px(y));
+    escape(&mut svg, label);
+    svg + "</text>"
 }
 
 /// Rounds a length to whole pixels.

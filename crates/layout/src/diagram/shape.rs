@@ -269,7 +269,7 @@ pub(crate) fn px(length: f64) -> f64 {
 
 /// Appends `text` to `svg` with XML escaping. Drops control characters and any other characters
 /// that XML does not allow.
-pub(crate) fn escape(svg: &mut String, text: &str) {
+pub fn escape(svg: &mut String, text: &str) {
     for character in text.chars() {
         match character {
             '&' => svg.push_str("&amp;"),
