@@ -1,5 +1,6 @@
 //! Opens a URL in the user's browser.
 
+use std::path::Path;
 use std::process::{Command, Stdio};
 use std::{env, io, thread};
 
@@ -10,17 +11,23 @@ use std::{env, io, thread};
 /// Fails if there is no display or the command cannot be started.
 pub fn open_in_browser(url: &str) -> io::Result<()> {
     let variable = |name| env::var(name).ok().filter(|value| !value.trim().is_empty());
-    let command_line = match (variable("BROWSER"), env::consts::OS) {
-        (Some(browser), _) => browser,
-        (None, "macos") => "open".to_owned(),
-        (None, "windows") => "rundll32 url.dll,FileProtocolHandler".to_owned(),
-        _ if variable("DISPLAY").or(variable("WAYLAND_DISPLAY")).is_some() => "xdg-open".to_owned(),
-        _ => return Err(io::Error::other("there is no display")),
-    };
-    // `BROWSER` is either a path, which may contain spaces, or a command with arguments.
-    let is_path = std::path::Path::new(&command_line).is_file();
+    if let Some(command_line) = variable("BROWSER") {
+        return spawn(&command_line, url);
+    }
+    // Without a display, `xdg-open` would start a text browser.
+    let has_display = cfg!(any(windows, target_os = "macos"))
+        || variable("DISPLAY").or(variable("WAYLAND_DISPLAY")).is_some();
+    if !has_display {
+        return Err(io::Error::other("there is no display"));
+    }
+    open::that_detached(url)
+}
+
+/// Starts either a path, which may contain spaces, or a command with arguments.
+fn spawn(command_line: &str, url: &str) -> io::Result<()> {
+    let is_path = Path::new(command_line).is_file();
     let words: Vec<&str> =
-        if is_path { vec![&command_line] } else { command_line.split_whitespace().collect() };
+        if is_path { vec![command_line] } else { command_line.split_whitespace().collect() };
     let mut command = Command::new(words[0]);
     command.args(&words[1..]).arg(url);
     let mut child =
