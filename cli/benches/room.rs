@@ -145,7 +145,7 @@ impl Measurement {
 
 /// Returns the text that identifies an action to the followers.
 fn marker(action: usize) -> String {
-    format!("act {act:>200}")
+    format!("act {action:>200}")
 }
 
 async fn measure(
