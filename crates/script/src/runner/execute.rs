@@ -658,3 +658,28 @@ fn event_cost(event: &Event) -> usize {
         _ => 1,
     }
 }
+
+impl Statement {
+    /// Checks that Raft can reach the state given by the `boot` lines so far. See
+    /// [`Runner::check_reachable`].
+    ///
+    /// # Errors
+    /// Fails if that state is unreachable. The error names the Raft invariant that it violates.
+    pub fn check_reachable(&self, runner: &Runner) -> Result<(), Error> {
+        let result = self.check_runnable().and_then(|()| runner.check_reachable());
+        result.map_err(|message| Error { line: self.number, message })
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_statement_for_display_fails_instead_of_passing() {
+        let run = |line: Statement| Runner::default().run_line(&line, &mut Vec::new());
+        assert_eq!(run(Statement::new(3, Instruction::Step(1))), Ok(()));
+        let error = Error { line: 3, message: Sentence::of(key!("error-display-only")) };
+        assert_eq!(run(Statement::for_display(3, Instruction::Step(1))), Err(error));
+    }
+}

@@ -7,7 +7,6 @@ use text::{Arg, key};
 
 use crate::language::instruction::Instruction;
 use crate::language::spelling::Spelling;
-use crate::runner::execute::Runner;
 use crate::sentence::{Sentence, SentencePart};
 
 /// A parsed script.
@@ -18,7 +17,6 @@ pub struct Script {
 }
 
 /// An instruction with its line number.
-// Cycle of 2 files: a runner executes statements, and a statement can check a runner.
 #[derive(Clone, Eq, Debug)]
 pub struct Statement {
     /// The line number, starting at 1.
@@ -68,16 +66,6 @@ impl Statement {
     pub(crate) fn check_runnable(&self) -> Result<(), Sentence> {
         if self.is_runnable { Ok(()) } else { Err(Sentence::of(key!("error-display-only"))) }
     }
-
-    /// Checks that Raft can reach the state given by the `boot` lines so far. See
-    /// [`Runner::check_reachable`].
-    ///
-    /// # Errors
-    /// Fails if that state is unreachable. The error names the Raft invariant that it violates.
-    pub fn check_reachable(&self, runner: &Runner) -> Result<(), Error> {
-        let result = self.check_runnable().and_then(|()| runner.check_reachable());
-        result.map_err(|sentence| Error { line: self.number, message: sentence })
-    }
 }
 
 /// An error in a script. It displays as `line: message`.
@@ -98,16 +86,3 @@ impl fmt::Display for Error {
 
 #[cfg(feature = "english")]
 impl std::error::Error for Error {}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn a_statement_for_display_fails_instead_of_passing() {
-        let run = |line: Statement| Runner::default().run_line(&line, &mut Vec::new());
-        assert_eq!(run(Statement::new(3, Instruction::Step(1))), Ok(()));
-        let error = Error { line: 3, message: Sentence::of(key!("error-display-only")) };
-        assert_eq!(run(Statement::for_display(3, Instruction::Step(1))), Err(error));
-    }
-}
