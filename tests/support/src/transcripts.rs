@@ -1,6 +1,6 @@
 //! Checks that the simulator is deterministic across platforms. Each scenario below runs a fixed
-//! sequence of commands, and we hash the resulting events. The hash must match the recorded digest
-//! in both native and WebAssembly builds.
+//! sequence of commands, and we hash the resulting transcript. The hash must match the recorded
+//! digest in both native and WebAssembly builds.
 
 use cluster::{Cluster, Command, Event, Settings};
 use raft::{Config, ServerSet};
@@ -10,7 +10,8 @@ use super::{append_entries, at, persistent_state, request, s, servers};
 /// A scenario's name, the function that runs it, and the expected digest of its events.
 type Scenario = (&'static str, fn() -> Vec<Event>, u64);
 
-/// The scenarios. A digest changes only if the algorithm, the simulator or an event type changes.
+/// The scenarios. A digest changes only if the algorithm, the simulator or the wording of a
+/// transcript changes.
 const SCENARIOS: [Scenario; 11] = [
     ("five servers under load", five_under_load, 0x4629_ed1a_364d_1a77),
     ("nine servers on a bad network", nine_on_a_bad_network, 0xec86_2294_0774_dd8b),
@@ -40,15 +41,9 @@ pub fn check() {
     assert_eq!(found, expected);
 }
 
-/// Returns the FNV-1a hash of the events' `Debug` output. The fields `hint` and `learners` are
-/// always empty in these scenarios. We remove them from the output before hashing it, because the
-/// recorded digests do not cover them.
+/// Returns the FNV-1a hash of the events' transcript.
 fn digest(events: &[Event]) -> u64 {
-    let text = |event: &Event| {
-        format!("{event:?}\n").replace(", hint: None", "").replace(", learners: {}", "")
-    };
-    let bytes = events.iter().flat_map(|event| text(event).into_bytes());
-    bytes.fold(0xcbf2_9ce4_8422_2325, |digest, byte| {
+    script::transcript::text(events).bytes().fold(0xcbf2_9ce4_8422_2325, |digest, byte| {
         (digest ^ u64::from(byte)).wrapping_mul(0x0000_0100_0000_01b3)
     })
 }
