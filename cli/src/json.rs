@@ -43,7 +43,7 @@ fn network(event: &NetworkEvent) -> (&'static str, Value) {
             ("lost", json!({ "note": message(envelope), "loss": loss_name(*loss) }))
         }
         NetworkEvent::Sent(envelope) => ("sent", sent(envelope)),
-        NetworkEvent::Overflow(server) => ("table-full", server_fields(*server)),
+        NetworkEvent::Overflow(server, _) => ("table-full", server_fields(*server)),
         NetworkEvent::Duplicated(envelope, copy) => {
             ("duplicated", json!({ "note": envelope.0, "copy": copy.0 }))
         }
@@ -234,7 +234,7 @@ fn effect(effect: &Effect) -> (&'static str, Value) {
         Effect::CatchUpStarted { learners } => {
             ("catch-up-started", json!({ "newcomers": ids(*learners) }))
         }
-        Effect::CatchUpEnded { learners } => {
+        Effect::CatchUpEnded { learners, .. } => {
             ("catch-up-ended", json!({ "newcomers": ids(*learners) }))
         }
         Effect::SnapshotTaken { last } => ("snapshot-taken", json!({ "last": entry_id(*last) })),

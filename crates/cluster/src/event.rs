@@ -78,12 +78,21 @@ pub enum NetworkEvent {
     Lost(Rc<Envelope>, Loss),
     /// A message was sent.
     Sent(Rc<Envelope>),
-    /// A message from this server was discarded because [`MAX_ENVELOPES`](crate::MAX_ENVELOPES)
-    /// messages were already in flight, or because 100 were already waiting for its paused receiver
-    /// or for the sender's disk.
-    Overflow(ServerId),
+    /// A message from this server was discarded because a queue was full.
+    Overflow(ServerId, Queue),
     /// A message was duplicated. The fields are the IDs of the original and the copy.
     Duplicated(EnvelopeId, EnvelopeId),
+}
+
+/// A bounded queue of messages.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum Queue {
+    /// All messages in flight, at most [`MAX_ENVELOPES`](crate::MAX_ENVELOPES).
+    Network,
+    /// The messages that wait for a paused receiver, at most 100.
+    Receiver,
+    /// The messages that wait for the sender's disk, at most 100.
+    Disk,
 }
 
 /// An exchange between a client and a server (§8).

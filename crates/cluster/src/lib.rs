@@ -90,7 +90,7 @@ pub use command::{
 };
 pub use disk::PendingWrite;
 pub use event::{
-    ClientEvent, DiskEvent, Event, EventKind, Loss, NetworkEvent, OperatorEvent, ReadEvent,
+    ClientEvent, DiskEvent, Event, EventKind, Loss, NetworkEvent, OperatorEvent, Queue, ReadEvent,
     ServerEvent,
 };
 pub use network::{Envelope, EnvelopeId, Fate, MAX_ENVELOPES, Network, Origin};

@@ -182,16 +182,6 @@ impl Node {
         }
     }
 
-    /// Crashes the server and erases its persistent state.
-    pub fn wiped(self) -> Self {
-        match self.crashed() {
-            Self::Crashed { id, initial_members, random, .. } => {
-                Self::Crashed { id, initial_members, persistent: Persistent::default(), random }
-            }
-            other => other,
-        }
-    }
-
     /// Restarts a crashed server. Has no effect on a running or paused one.
     pub fn restarted(self, config: Config, now: Micros) -> Self {
         match self {

@@ -6,7 +6,7 @@ use cluster::{
     Cluster, Envelope, Event, EventKind, Fate, Loss, Mode, NetworkEvent, Node, Origin, ServerEvent,
 };
 use raft::{
-    AppendEntries, BreakableRule, Effect, Message, RoleKind, Server, ServerId, ServerSet, Term,
+    AppendEntries, BreakableRule, CatchUp, Effect, Message, RoleKind, Server, ServerId, Term,
 };
 
 use crate::election::is_decided;
@@ -170,11 +170,10 @@ fn awaits_vote(cluster: &Cluster, server: &Server, voter: ServerId) -> bool {
 fn awaits_match(server: &Server, follower: ServerId, index: u64) -> bool {
     let leader = server.role().as_leader();
     // A round of catching up needs a new acknowledgment, even of entries that are known to match.
-    let ends_round = |(last_index, awaited, _): (u64, ServerSet, _)| {
-        awaited.contains(follower) && index >= last_index
-    };
+    let ends_round =
+        |CatchUp { round, .. }| round.waiting_for.contains(follower) && index >= round.last_index;
     leader.is_some_and(|leader| leader.progress[follower.slot()].match_index < index)
-        || server.catch_up_round().is_some_and(ends_round)
+        || server.catch_up().is_some_and(ends_round)
 }
 
 fn awaits_read(server: &Server, follower: ServerId, round: u64) -> bool {

@@ -83,7 +83,7 @@ fn unreachable_target(cluster: &Cluster, leader: &Server) -> Option<Stall> {
     if let Some(transfer) = role.transfer.filter(|it| !hears(it.target)) {
         return Some(Stall::Transfer(transfer.target));
     }
-    let awaited = leader.catch_up_round().map(|(_, servers, _)| servers).unwrap_or_default();
+    let awaited = role.catch_up.map(|catch_up| catch_up.round.waiting_for).unwrap_or_default();
     let is_empty =
         |id: &ServerId| cluster.node(*id).is_some_and(|it| it.persistent().log.last_index() == 0);
     let learners = leader.configuration().learners().difference(leader.configuration().voters());
@@ -96,7 +96,7 @@ fn unreachable_target(cluster: &Cluster, leader: &Server) -> Option<Stall> {
 #[must_use]
 pub fn expects_entry(cluster: &Cluster, leader: &Server) -> bool {
     let retries = cluster.settings().client_retry_us.is_some();
-    leader.catch_up_round().is_some()
+    leader.catch_up().is_some()
         || (retries && cluster.clients().pending().any(|(_, value)| value.is_some()))
 }
 
@@ -157,7 +157,7 @@ fn leftover(cluster: &Cluster, leader: &Server) -> Option<Stall> {
 fn abandoned(cluster: &Cluster, leader: &Server) -> Option<Stall> {
     // This stall can last for the rest of the run, so it must not hide what is going on now.
     let is_busy = cluster.leaders().count() > 1
-        || leader.catch_up_round().is_some()
+        || leader.catch_up().is_some()
         || leader.persistent().log.last_index() > leader.volatile().commit_index;
     let safety = cluster.safety().filter(|_| !is_busy)?;
     let has_never_joined = |node: &&Node| {

@@ -198,7 +198,7 @@ impl Simulation {
                         elections.observe(*server, &step.effect);
                         found_leader |= matches!(step.effect, Effect::FoundLeader { .. });
                     }
-                    EventKind::Network(NetworkEvent::Overflow(_)) => {
+                    EventKind::Network(NetworkEvent::Overflow(..)) => {
                         return Err(Error::NetworkFull);
                     }
                     _ => {}

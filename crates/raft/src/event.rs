@@ -144,11 +144,12 @@ pub enum Effect {
         /// The new servers.
         learners: ServerSet,
     },
-    /// The leader abandoned a membership change during catch-up, because the change was canceled,
-    /// the new servers did not catch up, or the leader stepped down.
+    /// The leader abandoned a membership change during catch-up.
     CatchUpEnded {
         /// The new servers.
         learners: ServerSet,
+        /// Why the leader abandoned the change.
+        cause: CatchUpEnd,
     },
     /// The server replaced a prefix of its log with a snapshot (§7).
     SnapshotTaken {
@@ -281,6 +282,17 @@ pub enum Effect {
         /// every event.
         reason: Option<Box<Reason>>,
     },
+}
+
+/// Why a leader abandoned a membership change during catch-up.
+#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
+pub enum CatchUpEnd {
+    /// An operator canceled the change.
+    Canceled,
+    /// A new server stopped replying or did not catch up.
+    Stalled,
+    /// The leader stepped down.
+    SteppedDown,
 }
 
 /// A rule of the Raft paper.

@@ -191,7 +191,6 @@
 mod breakable;
 mod config;
 mod event;
-mod leadership;
 mod log;
 mod message;
 mod quorum;
@@ -210,7 +209,7 @@ mod snapshot;
 pub use breakable::{BreakableRule, BrokenRules};
 pub use config::{Config, ConfigError, MAX_PIPELINE, MAX_TIMER_US, MIN_PERIOD_US};
 pub use election::{TransferRejection, is_up_to_date};
-pub use event::{Effect, Reason, Rule, StepEvent};
+pub use event::{CatchUpEnd, Effect, Reason, Rule, StepEvent};
 pub use log::{BackUpHint, Entries, Entry, Log, Payload, rejections_until_logs_meet};
 pub use membership::ChangeRejection;
 pub use message::{
@@ -221,9 +220,9 @@ pub use quorum::{Configuration, LearnerChange, Tallies, Tally};
 pub use rand_pcg::Pcg32;
 pub use server::{Input, InvariantViolation, Server, Timer};
 pub use state::{
-    Candidate, CatchUp, Countdown, DurablePoint, FollowerRead, Inflight, Leader, Lease,
-    PartialSnapshot, PendingRead, Persistent, Progress, QuorumWatch, Role, RoleKind, Snapshot,
-    Transfer, Volatile,
+    Candidate, CatchUp, CatchUpRound, Countdown, DurablePoint, FollowerRead, Inflight, Leader,
+    Lease, PartialSnapshot, PendingRead, Persistent, PinnedSnapshots, Progress, QuorumWatch, Role,
+    RoleKind, Snapshot, Transfer, Volatile,
 };
 pub use state_machine::{ClientId, ClientSession, StateMachine};
 pub use types::{

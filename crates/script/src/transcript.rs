@@ -61,7 +61,7 @@ fn network(event: &NetworkEvent) -> String {
             format!("lost {}: {}", envelope_text(envelope), loss_text(*loss))
         }
         NetworkEvent::Sent(envelope) => sent(envelope),
-        NetworkEvent::Overflow(server) => {
+        NetworkEvent::Overflow(server, _) => {
             format!("the table is full: a note of {server} is lost")
         }
         NetworkEvent::Duplicated(envelope, copy) => {
@@ -295,7 +295,7 @@ fn effect(effect: &Effect) -> String {
         }
         Effect::MembersChanged { from, to } => format!("goes by the members {to}, before {from}"),
         Effect::CatchUpStarted { learners } => format!("lets {learners} catch up"),
-        Effect::CatchUpEnded { learners } => format!("does not wait for {learners} any longer"),
+        Effect::CatchUpEnded { learners, .. } => format!("does not wait for {learners} any longer"),
         Effect::SnapshotTaken { last } => format!("takes a snapshot up to {last}"),
         Effect::ChunkStored { last, received } => {
             format!("has {received} values of the snapshot up to {last}")

@@ -126,9 +126,11 @@ fn describe_node(node: &Node, model: &Model, to: &Renaming) -> String {
     let volatile = server.volatile();
     text += &format!(" {} {:?}", volatile.commit_index, volatile.state_machine);
     if model.bounds.membership_changes > 0 || model.leases.is_some() {
-        let peers = server.peers().iter().filter(|_| server.is_leader());
-        let replies: BTreeMap<_, _> =
-            peers.map(|id| (to[id.slot()], server.replied_at(id))).collect();
+        let mut replies = BTreeMap::new();
+        if let Some(leader) = server.role().as_leader() {
+            let peers = server.peers().iter();
+            replies.extend(peers.map(|id| (to[id.slot()], leader.replied_at[id.slot()])));
+        }
         text += &format!(" {:?} {replies:?}", volatile.leader_contact_at);
     }
     text + &match &volatile.role {

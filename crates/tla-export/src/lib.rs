@@ -208,7 +208,7 @@ impl Tracer {
             }
             EventKind::Operator(OperatorEvent::Set(settings)) => check_settings(settings)?,
             EventKind::Server(ServerEvent::TimedOut(..))
-            | EventKind::Network(NetworkEvent::Overflow(_))
+            | EventKind::Network(NetworkEvent::Overflow(..))
             | EventKind::Operator(
                 OperatorEvent::Crashed(_)
                 | OperatorEvent::Paused(_)

@@ -7,8 +7,8 @@
 //! only observes the run and never affects it.
 
 use raft::{
-    Config, Effect, Input, Leader, MAX_SERVERS, Message, MessageKind, Micros, Progress, Reason,
-    Role, Rule, Server, ServerId, ServerSet, StepEvent, Term, Timer,
+    CatchUpEnd, Config, Effect, Input, Leader, MAX_SERVERS, Message, MessageKind, Micros, Progress,
+    Reason, Role, Rule, Server, ServerId, ServerSet, StepEvent, Term, Timer,
 };
 
 /// A record of whether any correction since version 2 has affected a run.
@@ -110,7 +110,7 @@ impl Corrections {
             Role::Leader(leader) => {
                 server.is_sending_superseded_snapshot()
                     || would_have_begun_change(server, leader)
-                    || events.iter().any(|event| leads_differently(now, server, input, event))
+                    || events.iter().any(|event| leads_differently(now, server, event))
             }
             Role::Candidate(_) => has_outlasted_timeout(now, server, input, events),
             _ => events.first().is_some_and(|first| {
@@ -167,11 +167,11 @@ fn would_have_begun_change(server: &Server, leader: &Leader) -> bool {
 
 /// Returns whether a leader's event shows that it kept its heartbeat timer running, abandoned a
 /// change on its own, or added a voter that had not reached its `commitIndex`.
-fn leads_differently(now: Micros, server: &Server, input: Input<'_>, event: &StepEvent) -> bool {
+fn leads_differently(now: Micros, server: &Server, event: &StepEvent) -> bool {
     let Some(leader) = server.role().as_leader() else { return false };
     match event.effect {
         Effect::Appended { .. } => leader.heartbeat_at != now + server.config().heartbeat_us,
-        Effect::CatchUpEnded { .. } => !matches!(input, Input::ChangeMembers(_)),
+        Effect::CatchUpEnded { cause, .. } => cause != CatchUpEnd::Canceled,
         Effect::MembersChanged { from, to } => {
             let lags = |id: ServerId| {
                 leader.progress[id.slot()].match_index < server.volatile().commit_index

@@ -171,7 +171,7 @@ pub fn servers_involved(event: &Event) -> ServerSet {
             | ServerEvent::Effect(server, _)
             | ServerEvent::Disk(server, _),
         )
-        | EventKind::Network(NetworkEvent::Overflow(server))
+        | EventKind::Network(NetworkEvent::Overflow(server, _))
         | EventKind::Operator(
             OperatorEvent::Crashed(server)
             | OperatorEvent::Restarted(server)

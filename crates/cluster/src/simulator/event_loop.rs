@@ -12,7 +12,7 @@ use super::{Cluster, Next};
 use crate::check::Safety;
 use crate::client::CheckContext;
 use crate::command::{MAX_EVENTS_PER_RUN, MAX_TIME_US};
-use crate::event::{Event, EventKind, Loss, NetworkEvent, ServerEvent};
+use crate::event::{Event, EventKind, Loss, NetworkEvent, Queue, ServerEvent};
 use crate::network::{Envelope, EnvelopeId, Fate, MAX_BACKLOG, MAX_ENVELOPES, Origin};
 use crate::rejection::Rejection;
 
@@ -199,8 +199,8 @@ impl Cluster {
         events: &mut Vec<Event>,
     ) {
         let is_duplicated = self.network.with_probability(self.settings.duplication_percent);
-        if !self.has_room_for(to, origin) {
-            return self.discard_message(from, events);
+        if let Some(queue) = self.full_queue(to, origin) {
+            return self.discard_message(from, queue, events);
         }
         let envelope =
             self.network.enqueue(self.now, &self.settings, (from, to), content, origin).clone();
@@ -217,8 +217,8 @@ impl Cluster {
         };
         let Envelope { from, to, message, reason, .. } = Rc::unwrap_or_clone(original);
         let origin = Origin::CopyOf(id);
-        if !self.has_room_for(to, origin) {
-            return self.discard_message(from, events);
+        if let Some(queue) = self.full_queue(to, origin) {
+            return self.discard_message(from, queue, events);
         }
         let copy =
             self.network.enqueue(self.now, &self.settings, (from, to), (message, reason), origin);
@@ -226,24 +226,33 @@ impl Cluster {
         self.log(events, kind);
     }
 
-    /// Returns whether the network accepts another message for this receiver. Duplicated and
-    /// forged messages may exceed a paused receiver's backlog, because an operator can ask for them.
+    /// Returns the queue that has no room for another message to this receiver, if any. Duplicated
+    /// and forged messages may exceed a paused receiver's backlog, because an operator can ask for
+    /// them.
     #[inline]
-    fn has_room_for(&self, receiver: ServerId, origin: Origin) -> bool {
+    fn full_queue(&self, receiver: ServerId, origin: Origin) -> Option<Queue> {
         let in_flight = self.network.envelopes().len();
-        let has_backlog = || {
-            matches!(origin, Origin::Sent(_))
-                && self.nodes[receiver.slot()].is_paused()
-                && self.network.count_to(receiver) >= MAX_BACKLOG
-        };
-        in_flight < MAX_BACKLOG || (in_flight < MAX_ENVELOPES && !has_backlog())
+        if in_flight >= MAX_ENVELOPES {
+            return Some(Queue::Network);
+        }
+        let has_backlog = in_flight >= MAX_BACKLOG
+            && matches!(origin, Origin::Sent(_))
+            && self.nodes[receiver.slot()].is_paused()
+            && self.network.count_to(receiver) >= MAX_BACKLOG;
+        has_backlog.then_some(Queue::Receiver)
     }
 
-    /// Reports that there was no room for a server's message.
+    /// Reports that `queue` had no room for a server's message.
     #[cold]
-    pub(crate) fn discard_message(&mut self, from: ServerId, events: &mut Vec<Event>) {
+    pub(crate) fn discard_message(
+        &mut self,
+        from: ServerId,
+        queue: Queue,
+        events: &mut Vec<Event>,
+    ) {
+        // Earlier versions of the rules discarded a message only if the network was full.
         self.corrections.record_if(self.network.envelopes().len() < MAX_ENVELOPES);
-        self.log(events, EventKind::Network(NetworkEvent::Overflow(from)));
+        self.log(events, EventKind::Network(NetworkEvent::Overflow(from, queue)));
     }
 
     pub(crate) fn log(&self, events: &mut Vec<Event>, kind: EventKind) {

@@ -23,8 +23,8 @@ use std::fmt;
 use std::rc::Rc;
 
 use raft::{
-    Index, InvariantViolation, Lease, MAX_SERVERS, MAX_TIMER_US, Message, Micros, Persistent, Role,
-    Server, ServerId, ServerSet, Volatile,
+    CatchUpRound, Index, InvariantViolation, Lease, MAX_SERVERS, MAX_TIMER_US, Message, Micros,
+    Persistent, PinnedSnapshots, Role, Server, ServerId, ServerSet, Volatile,
 };
 use rand_pcg::rand_core::Rng;
 
@@ -287,23 +287,31 @@ impl Cluster {
 impl StartingNode {
     fn of(node: &Node, now: Micros) -> Self {
         let has_lease = node.server().is_some_and(|server| server.lease_ends_at(now).is_some());
-        let mut process_state = match node {
+        let mut process = match node {
             Node::Up(server) => ProcessState::Up(server.volatile().clone()),
             Node::Paused(server) => ProcessState::Paused(server.volatile().clone()),
             Node::Crashed { .. } => ProcessState::Crashed,
         };
-        // Pending reads are dropped, because their clients give up.
-        if let Some(volatile) = process_state.volatile_mut() {
+        // Pending reads are dropped, because their clients give up. A leader also drops the state
+        // that the stored format omits, so that a starting state equals its decoded copy.
+        if let Some(volatile) = process.volatile_mut() {
             volatile.reads = Vec::new();
             if let Role::Leader(leader) = &mut volatile.role {
                 leader.reads = Vec::new();
+                leader.replied_at = [0; MAX_SERVERS];
+                leader.pinned = PinnedSnapshots::default();
+                leader.removals = Vec::new();
+                leader.last_outdated_round = 0;
+                if let Some(catch_up) = &mut leader.catch_up {
+                    catch_up.round = CatchUpRound::default();
+                }
                 if leader.lease != Lease::Released && !has_lease {
                     leader.lease = Lease::None;
                 }
             }
         }
         let persistent = node.persistent().clone();
-        Self { initial_members: node.initial_members(), persistent, process: process_state }
+        Self { initial_members: node.initial_members(), persistent, process }
     }
 
     fn restore(&self, id: ServerId, settings: &Settings) -> Result<Node, StartError> {

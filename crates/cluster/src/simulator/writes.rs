@@ -12,7 +12,7 @@ use crate::command::Command;
 use crate::disk::{
     Disk, Disks, PendingMessage, PendingWrite, common_index, covers_message, durable_position,
 };
-use crate::event::{DiskEvent, Event, EventKind, OperatorEvent, ServerEvent};
+use crate::event::{DiskEvent, Event, EventKind, OperatorEvent, Queue, ServerEvent};
 use crate::network::{MAX_BACKLOG, Origin};
 use crate::node::Node;
 use crate::rejection::Rejection;
@@ -120,7 +120,7 @@ impl Cluster {
         }
     }
 
-    /// Tells a server that its current term and log are durable. If its disk acknowledges writes
+    /// Informs a server that its current term and log are durable. If its disk acknowledges writes
     /// instantly, the server treats all future state as durable too. Call this only when no write
     /// is pending.
     fn sync_durable_state(&mut self, id: ServerId) {
@@ -183,7 +183,7 @@ impl Cluster {
             return;
         }
         if disk.queued.len() >= MAX_BACKLOG {
-            return self.discard_message(from, events);
+            return self.discard_message(from, Queue::Disk, events);
         }
         disk.queued.push(PendingMessage { to, content, rule, is_being_written });
     }

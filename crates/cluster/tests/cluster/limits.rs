@@ -4,7 +4,7 @@ use std::sync::Arc;
 
 use cluster::{
     Command, EventKind, MAX_CLIENTS, MAX_ENVELOPES, MAX_INDEX, MAX_LOG_ENTRIES, MAX_TERM,
-    MAX_TIME_US, NetworkEvent, Rejection, Settings,
+    MAX_TIME_US, NetworkEvent, Queue, Rejection, Settings,
 };
 use raft::{AppendEntriesReply, Config, InstallSnapshot, Message, Value, ValueError};
 use test_support::harness::TestCluster;
@@ -28,7 +28,9 @@ fn messages_in_flight_are_limited() {
     assert_eq!(
         events
             .iter()
-            .filter(|kind| **kind == EventKind::Network(NetworkEvent::Overflow(s(2))))
+            .filter(
+                |kind| **kind == EventKind::Network(NetworkEvent::Overflow(s(2), Queue::Network))
+            )
             .count(),
         2
     );

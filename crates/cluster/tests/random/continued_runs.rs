@@ -215,7 +215,7 @@ proptest! {
         // It also restarts a round of catching up, and gives a leader without a quorum another
         // election timeout.
         let forgets = |server: &raft::Server| {
-            server.catch_up_round().is_some() || server.has_lost_quorum(cluster.now())
+            server.catch_up().is_some() || server.has_lost_quorum(cluster.now())
         };
         let mut servers = cluster.nodes().iter().filter_map(cluster::Node::server);
         if servers.any(|server| has_transfer(server) || forgets(server)) {

@@ -83,7 +83,7 @@ fn try_message(before: &Server, envelope: &Rc<Envelope>, now: Micros, coverage: 
             "{envelope:?} changed {before:?}"
         );
     } else if is_reply_to_leader {
-        let state = |it: &Server| (it.persistent().clone(), it.volatile().clone());
+        let state = |server: &Server| (server.persistent().clone(), without_reply_times(server));
         assert_eq!(state(&once), state(&twice), "{envelope:?} changed {before:?}");
     } else {
         assert_eq!(once, twice, "{envelope:?} changed {before:?}");
@@ -99,9 +99,20 @@ fn try_message(before: &Server, envelope: &Rc<Envelope>, now: Micros, coverage: 
     assert_eq!(replies, second, "{envelope:?} got different replies from {before:?}");
 }
 
-/// Returns the server's volatile state without its contact times.
-fn without_contact_times(server: &Server) -> Volatile {
+/// Returns the server's volatile state without a leader's reply times, and without its pinned
+/// snapshots, which expire as time passes.
+fn without_reply_times(server: &Server) -> Volatile {
     let mut volatile = server.volatile().clone();
+    if let Role::Leader(leader) = &mut volatile.role {
+        leader.replied_at.fill(0);
+        leader.pinned = raft::PinnedSnapshots::default();
+    }
+    volatile
+}
+
+/// Returns the server's volatile state without any of its contact times.
+fn without_contact_times(server: &Server) -> Volatile {
+    let mut volatile = without_reply_times(server);
     volatile.leader_contact_at = None;
     match &mut volatile.role {
         Role::Follower { election_timer, .. } => {

@@ -104,7 +104,7 @@ fn unfinished(cluster: &Cluster) -> Option<&'static str> {
         Some("a request")
     } else if connected.any(|it| it.persistent().log.last_index() > commit_index) {
         Some("an entry")
-    } else if leader.configuration().is_joint() || leader.catch_up_round().is_some() {
+    } else if leader.configuration().is_joint() || leader.catch_up().is_some() {
         Some("a membership change")
     } else {
         // A second leader is the more important news.

@@ -6,8 +6,9 @@ use cluster::{
     PendingWrite, ReadEvent, ServerEvent,
 };
 use raft::{
-    self, ClientSession, Configuration, Effect, EntryId, Index, InstallSnapshot, LearnerChange,
-    Message, Micros, Payload, Reason, Rule, ServerId, ServerSet, Tallies, Term, Timer, Value,
+    self, CatchUpEnd, ClientSession, Configuration, Effect, EntryId, Index, InstallSnapshot,
+    LearnerChange, Message, Micros, Payload, Reason, Rule, ServerId, ServerSet, Tallies, Term,
+    Timer, Value,
 };
 
 /// A group of consecutive events within a step.
@@ -99,7 +100,7 @@ pub(crate) struct Effects<'a> {
     /// The new servers that started catching up with the leader's log. They must catch up before
     /// they become voters.
     pub(crate) catch_up: Option<ServerSet>,
-    pub(crate) catch_up_ended: Option<ServerSet>,
+    pub(crate) catch_up_ended: Option<(ServerSet, CatchUpEnd)>,
     pub(crate) snapshot: Option<EntryId>,
     /// The snapshot chunk that the server stored, if any. The fields are the snapshot's last entry
     /// and the number of values received so far.
@@ -241,7 +242,7 @@ impl<'a> Effects<'a> {
                 self.record_effect(server, event);
             }
             EventKind::Network(NetworkEvent::Sent(envelope)) => self.sent.push(envelope),
-            EventKind::Network(NetworkEvent::Overflow(_)) => self.unsent += 1,
+            EventKind::Network(NetworkEvent::Overflow(..)) => self.unsent += 1,
             EventKind::Network(NetworkEvent::Duplicated(envelope, _)) => {
                 self.duplicated.push(*envelope)
             }
@@ -322,7 +323,9 @@ impl<'a> Effects<'a> {
                 self.record_commit_before_change();
                 self.catch_up = Some(learners);
             }
-            Effect::CatchUpEnded { learners } => self.catch_up_ended = Some(learners),
+            Effect::CatchUpEnded { learners, cause } => {
+                self.catch_up_ended = Some((learners, cause))
+            }
             Effect::SnapshotTaken { last } => self.snapshot = Some(last),
             Effect::ChunkStored { last, received } => self.chunk = Some((last, received)),
             Effect::SnapshotInstalled { last, kept_log } => {

@@ -46,7 +46,7 @@ fn network(narrator: &Narrator<'_>, event: &NetworkEvent) -> Option<Explanation>
             Explanation::new(texts.with(key!("event-forged"), &message_args(envelope))).notable(),
         ),
         NetworkEvent::Duplicated(envelope, _) => duplicated(narrator, *envelope),
-        NetworkEvent::Delivered(_) | NetworkEvent::Overflow(_) => None,
+        NetworkEvent::Delivered(_) | NetworkEvent::Overflow(..) => None,
     }
 }
 

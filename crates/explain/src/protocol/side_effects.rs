@@ -3,7 +3,9 @@
 //! reaction is everything that one server did in response to one input.
 
 use cluster::Envelope;
-use raft::{Configuration, EntryId, LearnerChange, RoleKind, Rule, ServerId, ServerSet, Term};
+use raft::{
+    CatchUpEnd, Configuration, EntryId, LearnerChange, RoleKind, Rule, ServerId, ServerSet, Term,
+};
 use text::{Arg, Key, key};
 
 use crate::context::narrator::Narrator;
@@ -82,22 +84,22 @@ fn left_cluster(narrator: &Narrator<'_>, reaction: &Reaction<'_>) -> Explanation
 /// Explains that a leader abandoned a membership change, because it stepped down or the new servers
 /// were too slow. While they catch up, the change exists only in the leader's volatile state.
 fn change_abandoned(narrator: &Narrator<'_>, reaction: &Reaction<'_>) -> Vec<Explanation> {
-    let Some(new_servers) = reaction.effects.catch_up_ended else { return Vec::new() };
+    let Some((new_servers, end)) = reaction.effects.catch_up_ended else { return Vec::new() };
     let texts = narrator.texts;
     let args =
         [("server", reaction.server.into()), ("newcomers", servers(texts, new_servers).into())];
     let lost = || texts.with(key!("event-catch-up-lost"), &args);
-    let sentences = match reaction.cause {
+    let sentences = match (end, &reaction.cause) {
         // The explanation of the request already says that it cancels the change.
-        Cause::Members(_) => Vec::new(),
-        _ if reaction.effects.stepped_down.is_none() => {
-            vec![texts.with(key!("event-catch-up-stalled"), &args)]
-        }
-        Cause::Envelope(envelope) if new_servers.contains(envelope.from) => {
+        (CatchUpEnd::Canceled, _) => Vec::new(),
+        (CatchUpEnd::Stalled, _) => vec![texts.with(key!("event-catch-up-stalled"), &args)],
+        (CatchUpEnd::SteppedDown, Cause::Envelope(envelope))
+            if new_servers.contains(envelope.from) =>
+        {
             let newcomer = [("newcomer", envelope.from.into())];
             vec![lost(), texts.with(key!("event-newcomer-deposes"), &newcomer)]
         }
-        _ => vec![lost()],
+        (CatchUpEnd::SteppedDown, _) => vec![lost()],
     };
     sentences.into_iter().map(|text| Explanation::for_rule(Rule::CatchUp, text).notable()).collect()
 }
@@ -256,7 +258,10 @@ fn catch_up(narrator: &Narrator<'_>, reaction: &Reaction<'_>) -> Vec<Explanation
     let mut lines = Vec::new();
     let learners = [
         (reaction.effects.catch_up, key!("event-catch-up")),
-        (reaction.effects.catch_up_ended, key!("event-catch-up-ended")),
+        (
+            reaction.effects.catch_up_ended.map(|(learners, _)| learners),
+            key!("event-catch-up-ended"),
+        ),
     ];
     for (catching_up, key) in learners {
         // If the configuration has already changed, the new servers had nothing to catch up on, so

@@ -95,7 +95,7 @@ fn is_part_of_reaction(kind: &EventKind) -> bool {
             | EventKind::Client(ClientEvent::Requested(..))
             | EventKind::Server(ServerEvent::Effect(..))
             | EventKind::Network(NetworkEvent::Sent(_))
-            | EventKind::Network(NetworkEvent::Overflow(_))
+            | EventKind::Network(NetworkEvent::Overflow(..))
             | EventKind::Client(ClientEvent::Redirected(..))
             | EventKind::Client(ClientEvent::NoLeaderKnown(..))
             | EventKind::Client(ClientEvent::Answered(..))

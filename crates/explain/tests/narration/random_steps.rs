@@ -112,7 +112,7 @@ fn check_inspection(step: &RecordedStep, inspection: &Inspection, coverage: &mut
         EventKind::Operator(_)
             | EventKind::Server(ServerEvent::Disk(..))
             | EventKind::Network(
-                NetworkEvent::Sent(_) | NetworkEvent::Duplicated(..) | NetworkEvent::Overflow(_)
+                NetworkEvent::Sent(_) | NetworkEvent::Duplicated(..) | NetworkEvent::Overflow(..)
             )
     );
     if !is_command {

@@ -2,7 +2,8 @@
 
 use cluster::{
     ClientAnswer, Command, Envelope, EnvelopeId, EventKind, Fate, Loss, NetworkEvent,
-    OperatorEvent, Origin, Property, Rejection, ServerEvent, Settings, SettingsError, Violation,
+    OperatorEvent, Origin, Property, Queue, Rejection, ServerEvent, Settings, SettingsError,
+    Violation,
 };
 use expect_test::expect;
 use explain::task;
@@ -454,7 +455,7 @@ fn a_violation_stops_the_run() {
 #[test]
 fn a_full_network_is_reported() {
     let timed_out = EventKind::Server(ServerEvent::TimedOut(s(1), raft::Timer::Heartbeat));
-    let full = || EventKind::Network(NetworkEvent::Overflow(s(1)));
+    let full = || EventKind::Network(NetworkEvent::Overflow(s(1), Queue::Network));
     let text = explained(vec![timed_out.clone(), full()]);
     expect!["S1 cannot send a message: too many are in flight."].assert_eq(&text);
     let text = explained(vec![timed_out, full(), full()]);

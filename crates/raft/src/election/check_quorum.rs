@@ -10,8 +10,8 @@ impl Server {
     /// Returns the state that a new leader uses to check its quorum. Initially, every server is
     /// treated as if it had just replied.
     pub(crate) fn start_quorum_watch(&self, now: Micros) -> QuorumWatch {
-        let next_check_at = now + self.config.election_timeout_max_us;
-        QuorumWatch { replied_at: [now; MAX_SERVERS], check_at: next_check_at }
+        let check_at = now + self.config.election_timeout_max_us;
+        QuorumWatch { replied_at: [now; MAX_SERVERS], check_at }
     }
 
     /// Steps down if a majority has not replied within an election timeout, so that clients move on
@@ -38,27 +38,25 @@ impl Server {
 
     /// Records that a follower replied in the leader's current term.
     pub(crate) fn record_contact(&mut self, step: &Step<'_>, follower: ServerId) {
-        self.leadership.replied_at[follower.slot()] = step.now;
-        if let Some(leader) = self.volatile.role.as_leader_mut()
-            && let Some(watch) = &mut leader.quorum_watch
-        {
+        let Some(leader) = self.volatile.role.as_leader_mut() else {
+            return;
+        };
+        leader.replied_at[follower.slot()] = step.now;
+        if let Some(watch) = &mut leader.quorum_watch {
             watch.replied_at[follower.slot()] = step.now;
         }
-    }
-
-    /// Returns when a server last replied to this leader, or the time of its election if that is
-    /// later. The model checker needs it to tell states apart.
-    #[must_use]
-    pub fn replied_at(&self, server: ServerId) -> Micros {
-        self.leadership.replied_at[server.slot()]
     }
 
     /// Returns whether this is a leader that no majority has answered for an election timeout.
     #[must_use]
     pub fn has_lost_quorum(&self, now: Micros) -> bool {
-        let replied_at = |server| if server == self.id { now } else { self.replied_at(server) };
+        let Some(leader) = self.volatile.role.as_leader() else {
+            return false;
+        };
+        let replied_at =
+            |id: ServerId| if id == self.id { now } else { leader.replied_at[id.slot()] };
         let majority_replied_at =
-            || self.configuration.reached_by_quorum(replied_at, BrokenRules::default());
-        self.is_leader() && now >= majority_replied_at() + self.config.election_timeout_max_us
+            self.configuration.reached_by_quorum(replied_at, BrokenRules::default());
+        now >= majority_replied_at + self.config.election_timeout_max_us
     }
 }

@@ -9,11 +9,10 @@ pub use transfer::TransferRejection;
 
 use crate::breakable::BreakableRule;
 use crate::event::{Effect, Reason, Rule};
-use crate::leadership::Leadership;
 use crate::log::Payload;
 use crate::message::{MessageKind, RequestVote, RequestVoteReply};
 use crate::server::{Server, Step};
-use crate::state::{Candidate, Leader, Lease, Persistent, Progress, Role};
+use crate::state::{Candidate, Leader, Persistent, Progress, Role};
 use crate::types::{EntryId, MAX_SERVERS, ServerId, ServerSet};
 
 impl Server {
@@ -236,16 +235,11 @@ impl Server {
         self.volatile.role = Role::Leader(Leader {
             votes,
             progress: std::iter::repeat_n(progress, MAX_SERVERS).collect(),
-            inflights: Vec::new(),
             heartbeat_at: step.now,
-            catch_up: None,
-            transfer: None,
+            replied_at: [step.now; MAX_SERVERS],
             quorum_watch: self.config.check_quorum.then(|| self.start_quorum_watch(step.now)),
-            reads: Vec::new(),
-            read_round: 0,
-            lease: Lease::None,
+            ..Leader::default()
         });
-        self.leadership = Leadership::new(step.now);
         step.emit(Rule::CountVotes, Effect::BecameLeader { term, votes });
         // The leader must commit an entry from its own term before it can finish an earlier
         // leader's membership change (§5.4.2) or start a single-server change. In both cases we

@@ -19,11 +19,11 @@ mod removal;
 use std::fmt;
 
 use crate::breakable::BreakableRule;
-use crate::event::{Effect, Rule};
+use crate::event::{CatchUpEnd, Effect, Rule};
 use crate::log::Payload;
 use crate::quorum::Configuration;
 use crate::server::{Server, Step};
-use crate::state::{CatchUp, Persistent};
+use crate::state::Persistent;
 use crate::types::{Index, ServerId, ServerSet, Term};
 
 /// The reason a membership change cannot start.
@@ -148,14 +148,14 @@ impl Server {
             return;
         }
         if self.catch_up().is_some() {
-            return self.abort_catch_up(step);
+            return self.abort_catch_up(step, CatchUpEnd::Canceled);
         }
         let learners = target.difference(self.configuration.voters());
         self.reset_joining_servers(learners);
         if learners.is_empty() {
             self.begin_change(step, target);
         } else {
-            self.start_catch_up(step, CatchUp { target, learners });
+            self.start_catch_up(step, target, learners);
         }
     }
 
@@ -164,8 +164,8 @@ impl Server {
     /// since then, so we cannot trust any leftover state.
     pub(crate) fn reset_joining_servers(&mut self, servers: ServerSet) {
         for server in servers.difference(self.receivers()).without(self.id).iter() {
-            self.leadership.pinned.release(server);
             if let Some(leader) = self.volatile.role.as_leader_mut() {
+                leader.pinned.release(server);
                 leader.reset_follower(server);
             }
         }

@@ -29,13 +29,17 @@ impl Server {
             index = previous_index;
         }
         // A leader from a starting state has no record of the entries in its snapshot.
-        let recorded = self.leadership.removals.get(server.slot()).copied().flatten();
+        let leader = self.volatile.role.as_leader();
+        let recorded = leader.and_then(|leader| *leader.removals.get(server.slot())?);
         recorded.or(self.initial_members().contains(server).then_some(log.start()))
     }
 
     /// Records where each server was removed, before a leader compacts those entries.
     pub(crate) fn record_removals(&mut self) {
         let servers = ServerSet::first(MAX_SERVERS).iter().filter(|_| self.is_leader());
-        self.leadership.removals = servers.map(|server| self.removal_of(server)).collect();
+        let removals = servers.map(|server| self.removal_of(server)).collect();
+        if let Some(leader) = self.volatile.role.as_leader_mut() {
+            leader.removals = removals;
+        }
     }
 }

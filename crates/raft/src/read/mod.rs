@@ -198,7 +198,7 @@ impl Server {
         // A confirmed round also extends the lease for future reads.
         let confirmed = ready
             .iter()
-            .filter(|read| read.round > self.leadership.last_outdated_round && is_confirmed(read));
+            .filter(|read| read.round > leader.last_outdated_round && is_confirmed(read));
         if let Some(started_at) = confirmed.map(|read| read.started_at).max() {
             self.extend_lease(started_at);
         }

@@ -3,7 +3,7 @@
 mod pipeline;
 
 use crate::breakable::BreakableRule;
-use crate::event::{Effect, Reason, Rule};
+use crate::event::{CatchUpEnd, Effect, Reason, Rule};
 use crate::log::{BackUpHint, Entries, Entry, Payload};
 use crate::message::{AppendEntries, AppendEntriesReply, MessageKind};
 use crate::server::{Server, Step};
@@ -75,7 +75,7 @@ impl Server {
             return;
         }
         if self.is_catch_up_stalled(step.now) {
-            self.abort_catch_up(step);
+            self.abort_catch_up(step, CatchUpEnd::Stalled);
         }
         for follower in self.receivers().iter() {
             self.send_append_entries(step, Rule::Heartbeat, follower);
@@ -119,8 +119,8 @@ impl Server {
     fn stop_retrying(&mut self, server: ServerId) {
         if let Some(leader) = self.volatile.role.as_leader_mut() {
             leader.progress[server.slot()].retry_at = None;
+            leader.pinned.release(server);
         }
-        self.leadership.pinned.release(server);
     }
 
     /// Sends `AppendEntries` to every follower. This replaces the next heartbeat only if it leaves
@@ -403,7 +403,7 @@ impl Server {
             return false;
         }
         let log = &self.persistent.log;
-        self.leadership.pinned.record_progress(step.now, log, follower, match_index);
+        leader.pinned.record_progress(step.now, log, follower, match_index);
         step.emit(Rule::CountReplica, Effect::Progressed { follower, next_index, match_index });
         if match_index > self.volatile.commit_index {
             self.advance_commit_index(step);

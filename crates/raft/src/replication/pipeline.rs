@@ -87,7 +87,7 @@ impl Server {
         }
         let next_index = leader.progress[follower.slot()].next_index;
         // A snapshot is never pipelined.
-        self.leadership.pinned.log_from(&self.persistent.log, follower, next_index)?;
+        leader.pinned.log_from(&self.persistent.log, follower, next_index)?;
         let window = if is_resend { 1 } else { self.config.pipeline };
         let free = window.saturating_sub(leader.in_flight_to(follower));
         let sent = (0..free).take_while(|_| self.send_next(step, rule, follower)).count();
@@ -107,7 +107,7 @@ impl Server {
         let limit = self.batch_limit(follower, next_index);
         let Some(leader) = self.volatile.role.as_leader_mut() else { return false };
         let progress = &mut leader.progress[follower.slot()];
-        let batch = self.leadership.pinned.batch(&self.persistent.log, follower, next_index, limit);
+        let batch = leader.pinned.batch(&self.persistent.log, follower, next_index, limit);
         let Some((prev, entries)) = batch.filter(|(_, entries)| !entries.is_empty()) else {
             return false;
         };
@@ -128,11 +128,7 @@ impl Server {
         };
         let (leader_log, matched) =
             (&self.persistent.log, leader.progress[follower.slot()].match_index);
-        let log = self
-            .leadership
-            .pinned
-            .log_from(leader_log, follower, matched + 1)
-            .unwrap_or(leader_log);
+        let log = leader.pinned.log_from(leader_log, follower, matched + 1).unwrap_or(leader_log);
         let matched = matched.max(log.start().index);
         let (term, commit) = (self.persistent.current_term, self.volatile.commit_index);
         let (prev, entries) = (log.before(matched + 1), Default::default());

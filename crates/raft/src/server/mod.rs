@@ -11,8 +11,7 @@ use rand_pcg::rand_core::Rng;
 
 use crate::breakable::BreakableRule;
 use crate::config::Config;
-use crate::event::{Effect, Reason, Rule, StepEvent};
-use crate::leadership::Leadership;
+use crate::event::{CatchUpEnd, Effect, Reason, Rule, StepEvent};
 use crate::log::{Entry, Payload};
 use crate::message::{Message, MessageKind};
 use crate::quorum::{Configuration, LearnerChange};
@@ -41,7 +40,6 @@ pub struct Server {
     pub(crate) persistent: Persistent,
     pub(crate) volatile: Volatile,
     pub(crate) written: DurablePoint,
-    pub(crate) leadership: Leadership,
     /// The cached result of `find_next_timer`. The next timer is looked up far more often than it
     /// changes.
     pub(crate) next_timer: Option<(Micros, Timer)>,
@@ -161,7 +159,6 @@ impl Server {
                 },
             },
             written: DurablePoint::EVERYTHING,
-            leadership: Leadership::default(),
             next_timer: None,
         };
         server.find_configuration();
@@ -177,7 +174,9 @@ impl Server {
     /// See [the caller's duties](crate#the-callers-duties).
     pub fn step(&mut self, now: Micros, input: Input<'_>, events: &mut Vec<StepEvent>) {
         let step = &mut Step { now, events };
-        self.leadership.expire_pins(now, self.config.election_timeout_max_us);
+        if let Some(leader) = self.volatile.role.as_leader_mut() {
+            leader.expire_pins(now, self.config.election_timeout_max_us);
+        }
         match input {
             Input::Receive { from, message } => self.receive(step, from, message),
             Input::Timer(Timer::Election) => self.handle_election_timeout(step, false),
@@ -259,7 +258,7 @@ impl Server {
         self.next_timer = self.find_next_timer();
     }
 
-    /// Tells a leader that a follower has lost entries that it had acknowledged. Normally, the
+    /// Informs a leader that a follower has lost entries that it had acknowledged. Normally, the
     /// leader assumes that a rejection at the follower's `matchIndex` is a delayed reply and
     /// ignores it. After this call, it acts on such a rejection. Has no effect unless this server
     /// is a leader.
@@ -321,8 +320,7 @@ impl Server {
         let election_timer = running.unwrap_or_else(|| self.random_election_timer(step.now));
         if stepped_down {
             step.emit(rule, Effect::SteppedDown { term: self.persistent.current_term });
-            self.abort_catch_up(step);
-            self.leadership = Leadership::default();
+            self.abort_catch_up(step, CatchUpEnd::SteppedDown);
         }
         self.volatile.role = Role::Follower { leader, election_timer };
         if running.is_none() {
@@ -530,10 +528,10 @@ impl Server {
         {
             candidate.forced = false;
         }
-        if let Some(leader) = self.volatile.role.as_leader()
+        if let Some(leader) = self.volatile.role.as_leader_mut()
             && config.lease_duration() != self.config.lease_duration()
         {
-            self.leadership.last_outdated_round = leader.read_round;
+            leader.last_outdated_round = leader.read_round;
         }
         self.config = config;
         if config.pipeline == 1 {

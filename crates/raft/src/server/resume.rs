@@ -3,20 +3,19 @@
 use rand_pcg::Pcg32;
 
 use crate::config::Config;
-use crate::leadership::Leadership;
 use crate::quorum::Configuration;
 use crate::server::Server;
 use crate::server::invariants::InvariantViolation;
-use crate::state::{DurablePoint, Persistent, Volatile};
+use crate::state::{CatchUpRound, DurablePoint, Persistent, Volatile};
 use crate::types::{ServerId, ServerSet};
 
 impl Server {
     /// Reconstructs a running server from its persistent and volatile state. `servers` is the set
     /// of all existing servers, and `random` generates future election timeouts.
     ///
-    /// That state omits some of a leader's bookkeeping. A leader starts a new round for any servers
-    /// that are catching up. Without check quorum, it also assumes that every server replied to its
-    /// last heartbeat.
+    /// A starting state stores neither a leader's catch-up round nor its reply times. A leader
+    /// therefore starts a new round for any servers that are catching up. Without check quorum, it
+    /// also assumes that every server replied to its last heartbeat.
     ///
     /// # Errors
     /// Fails if the state violates an invariant or refers to a server outside `servers`.
@@ -38,16 +37,16 @@ impl Server {
             persistent,
             volatile,
             written: DurablePoint::EVERYTHING,
-            leadership: Leadership::default(),
             next_timer: None,
         };
         server.find_configuration();
-        if let Some(leader) = server.volatile.role.as_leader() {
+        if let Some(leader) = server.volatile.role.as_leader_mut() {
             let sent_at = leader.heartbeat_at.saturating_sub(config.heartbeat_us);
-            let learners = leader.catch_up.map_or_else(ServerSet::default, |it| it.learners);
-            server.leadership.replied_at =
-                leader.quorum_watch.map_or([sent_at; _], |it| it.replied_at);
-            server.leadership.round = server.first_round(sent_at, learners);
+            leader.replied_at = leader.quorum_watch.map_or([sent_at; _], |watch| watch.replied_at);
+            if let Some(catch_up) = &mut leader.catch_up {
+                let last_index = server.persistent.log.last_index();
+                catch_up.round = CatchUpRound::first(sent_at, last_index, catch_up.learners);
+            }
         }
         server.next_timer = server.find_next_timer();
         server.check_invariants()?;

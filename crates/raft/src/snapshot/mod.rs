@@ -16,7 +16,9 @@ impl Server {
     pub(crate) fn take_snapshot_if_due(&mut self, step: &mut Step<'_>) {
         let applied = self.volatile.last_applied - self.persistent.log.start().index;
         if self.config.snapshot_at.is_some_and(|length| applied >= length as Index) {
-            self.leadership.pinned.record_load(step.now, self.config.election_timeout_max_us);
+            if let Some(leader) = self.volatile.role.as_leader_mut() {
+                leader.pinned.record_load(step.now, self.config.election_timeout_max_us);
+            }
             self.take_snapshot(step);
         }
     }
@@ -24,7 +26,9 @@ impl Server {
     /// Takes a snapshot at an operator's request. Unlike automatic snapshots, it cannot overtake a
     /// follower again and again, so it retains entries only for a transfer in progress.
     pub(crate) fn handle_take_snapshot(&mut self, step: &mut Step<'_>) {
-        self.leadership.pinned.release_if(|_, is_transfer_over| is_transfer_over);
+        if let Some(leader) = self.volatile.role.as_leader_mut() {
+            leader.pinned.release_if(|_, is_transfer_over| is_transfer_over);
+        }
         self.take_snapshot(step);
     }
 
@@ -37,7 +41,9 @@ impl Server {
         let (configuration, _) = self.configuration_at(last.index);
         let state = self.volatile.state_machine.clone();
         self.persistent.snapshot = Some(Arc::new(Snapshot { last, configuration, state }));
-        self.leadership.pinned.retain_compacted(&self.persistent.log, last.index);
+        if let Some(leader) = self.volatile.role.as_leader_mut() {
+            leader.pinned.retain_compacted(&self.persistent.log, last.index);
+        }
         self.persistent.log.compact(last);
         step.emit(Rule::TakeSnapshot, Effect::SnapshotTaken { last });
     }

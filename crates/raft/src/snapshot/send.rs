@@ -23,24 +23,25 @@ impl Server {
     /// follower up to date.
     #[must_use]
     pub fn is_sending_superseded_snapshot(&self) -> bool {
-        self.leadership.pinned.has_compacted_entries()
+        self.volatile.role.as_leader().is_some_and(|leader| leader.pinned.has_compacted_entries())
     }
 
     fn snapshot_for(&self, follower: ServerId) -> Option<Arc<Snapshot>> {
-        self.leadership.pinned.snapshot(follower).or(self.persistent.snapshot.as_ref()).cloned()
+        let leader = self.volatile.role.as_leader()?;
+        leader.pinned.snapshot(follower).or(self.persistent.snapshot.as_ref()).cloned()
     }
 
     /// Pins the newest snapshot for a follower that needs it, even if it has every entry before
     /// `known_next_index`.
     fn pin_snapshot(&mut self, now: Micros, follower: ServerId, known_next_index: Index) {
-        let Some(leader) = self.volatile.role.as_leader() else {
+        let Some(leader) = self.volatile.role.as_leader_mut() else {
             return;
         };
         let next_index = leader.progress[follower.slot()].next_index.max(known_next_index);
-        if self.leadership.pinned.log_from(&self.persistent.log, follower, next_index).is_none()
+        if leader.pinned.log_from(&self.persistent.log, follower, next_index).is_none()
             && let Some(snapshot) = self.persistent.snapshot.clone()
         {
-            self.leadership.pinned.pin(now, follower, snapshot);
+            leader.pinned.pin(now, follower, snapshot);
         }
     }
 
@@ -53,8 +54,9 @@ impl Server {
         follower: ServerId,
         next_index: Index,
     ) {
+        let Some(leader) = self.volatile.role.as_leader() else { return };
         let limit = self.batch_limit(follower, next_index);
-        match self.leadership.pinned.batch(&self.persistent.log, follower, next_index, limit) {
+        match leader.pinned.batch(&self.persistent.log, follower, next_index, limit) {
             Some((prev, entries)) => self.send_entries(step, rule, follower, prev, entries),
             None => self.send_snapshot_chunk(step, rule, follower),
         }
@@ -110,9 +112,12 @@ impl Server {
             return self.record_success(step, follower, last.index);
         }
         let progressed = self.record_chunk(follower, last, received);
-        if progressed && received == 0 {
+        if progressed
+            && received == 0
+            && let Some(leader) = self.volatile.role.as_leader_mut()
+        {
             // The follower has lost its chunks, so restart the transfer with the newest snapshot.
-            self.leadership.pinned.release(follower);
+            leader.pinned.release(follower);
         }
         self.pin_snapshot(step.now, follower, 0);
         if progressed {

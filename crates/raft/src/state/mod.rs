@@ -1,68 +1,18 @@
 //! A server's persistent, volatile and role-specific state (Figure 2).
 
-use std::sync::Arc;
+mod leader;
+mod persistent;
+mod pinned;
 
-use arrayvec::ArrayVec;
+pub(crate) use leader::PATIENCE;
+pub use leader::{
+    CatchUp, CatchUpRound, Inflight, Leader, Lease, PendingRead, Progress, QuorumWatch, Transfer,
+};
+pub use persistent::{DurablePoint, Persistent, Snapshot};
+pub use pinned::PinnedSnapshots;
 
-use crate::breakable::{BreakableRule, BrokenRules};
-use crate::log::Log;
-use crate::quorum::Configuration;
 use crate::state_machine::StateMachine;
-use crate::types::{EntryId, Index, MAX_SERVERS, Micros, ServerId, ServerSet, Term, Value};
-
-/// The state that survives a crash. It must be persisted before the server responds to an RPC.
-#[derive(Clone, PartialEq, Eq, Hash, Debug, Default)]
-pub struct Persistent {
-    /// The latest term that the server has seen. It never decreases.
-    pub current_term: Term,
-    /// The candidate that received the server's vote in the current term.
-    pub voted_for: Option<ServerId>,
-    /// The entries after the snapshot.
-    pub log: Log,
-    /// The snapshot that covers the compacted entries (§7).
-    pub snapshot: Option<Arc<Snapshot>>,
-}
-
-impl Persistent {
-    /// Returns the state that survives a crash: all of it, unless a persistence rule is disabled.
-    #[must_use]
-    pub fn after_crash(mut self, broken: BrokenRules) -> Self {
-        if broken.contains(BreakableRule::PersistVote) {
-            (self.current_term, self.voted_for) = (0, None);
-        }
-        if broken.contains(BreakableRule::PersistLog) {
-            self.log = Log::after(self.log.start(), []);
-        }
-        self
-    }
-}
-
-/// The term and log index up to which a server's state is durable. A server does not count its own
-/// vote or entries toward a quorum until they are durable.
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub struct DurablePoint {
-    /// The latest term for which `currentTerm` and `votedFor` are durable.
-    pub term: Term,
-    /// The last durable log index. Only a leader uses it. When a server is elected, its entire log
-    /// is already durable.
-    pub index: Index,
-}
-
-impl DurablePoint {
-    /// Marks all state as durable, for callers that persist synchronously. This is the default.
-    pub const EVERYTHING: Self = Self { term: Term::MAX, index: Index::MAX };
-}
-
-/// A snapshot of the state machine, which replaces a prefix of the log (§7).
-#[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
-pub struct Snapshot {
-    /// The last entry that the snapshot covers.
-    pub last: EntryId,
-    /// The configuration as of that entry.
-    pub configuration: Configuration,
-    /// The state machine after applying that entry.
-    pub state: StateMachine,
-}
+use crate::types::{EntryId, Index, Micros, ServerId, ServerSet, Value};
 
 /// The state that is lost in a crash.
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -120,7 +70,7 @@ pub struct PartialSnapshot {
 pub struct Candidate {
     /// The servers that voted for the candidate, including the candidate itself.
     pub votes: ServerSet,
-    /// The servers that refused to vote for the candidate.
+    /// The servers that denied the candidate their vote.
     pub rejections: ServerSet,
     /// The timer that starts a new election when it expires.
     pub election_timer: Countdown,
@@ -129,76 +79,6 @@ pub struct Candidate {
     pub retry_at: Option<Micros>,
     /// Whether a leadership transfer or an operator triggered the election (§6).
     pub forced: bool,
-}
-
-/// The state of a leader.
-#[derive(Clone, PartialEq, Eq, Debug)]
-pub struct Leader {
-    /// The servers that voted for the leader.
-    pub votes: ServerSet,
-    /// Each server's replication progress, indexed by [`ServerId::slot`]. The leader's own slot is
-    /// unused.
-    pub progress: ArrayVec<Progress, MAX_SERVERS>,
-    /// The pipelined requests in flight (dissertation §10.2.2). Empty without pipelining.
-    pub inflights: Vec<Inflight>,
-    /// The time of the next heartbeat.
-    pub heartbeat_at: Micros,
-    /// The membership change that is waiting for new servers to catch up (§6).
-    pub catch_up: Option<CatchUp>,
-    /// The leadership transfer in progress (dissertation §3.10).
-    pub transfer: Option<Transfer>,
-    /// The state of the check-quorum feature, or `None` if that feature is off.
-    pub quorum_watch: Option<QuorumWatch>,
-    /// The unanswered reads, in order of arrival (§8).
-    pub reads: Vec<PendingRead>,
-    /// The number of the latest round of `ReadIndex` messages.
-    pub read_round: u64,
-    /// The read lease, used only if [`Config::lease`](crate::Config::lease) is set.
-    pub lease: Lease,
-}
-
-/// A leader's right to answer reads without contacting a quorum (dissertation §6.4.1).
-#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Default)]
-pub enum Lease {
-    /// The leader has no lease.
-    #[default]
-    None,
-    /// A majority confirmed a `ReadIndex` round that started at this time. No server in that
-    /// majority will vote for another candidate until the minimum election timeout has passed.
-    Since(Micros),
-    /// The leader has given up its lease for the rest of its term, because it has sent `TimeoutNow`
-    /// and cannot know when the recipient will start an election.
-    Released,
-}
-
-/// A membership change that is waiting for the new servers to catch up before it makes them voters
-/// (§6).
-#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
-pub struct CatchUp {
-    /// The voters after the change.
-    pub target: ServerSet,
-    /// The servers in `target` that are not voters yet.
-    pub learners: ServerSet,
-}
-
-/// A leadership transfer in progress.
-#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
-pub struct Transfer {
-    /// The intended new leader.
-    pub target: ServerId,
-    /// The time at which the leader aborts the transfer if it has not finished.
-    pub ends_at: Micros,
-}
-
-/// The state that a leader uses to check that a majority is still replying (check quorum).
-#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
-pub struct QuorumWatch {
-    /// The time of each server's last reply, indexed by [`ServerId::slot`]. For a server that has
-    /// not replied yet, this is the time at which tracking started.
-    pub replied_at: [Micros; MAX_SERVERS],
-    /// The time of the next check. At that time, the leader steps down unless a majority has
-    /// replied within the maximum election timeout.
-    pub check_at: Micros,
 }
 
 /// A read that a follower is serving (dissertation §6.4).
@@ -213,55 +93,6 @@ pub struct FollowerRead {
     pub requested_at: Micros,
 }
 
-/// A read that is waiting for the leader to confirm its leadership (§8).
-#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
-pub struct PendingRead {
-    /// The ID assigned by the caller.
-    pub id: u64,
-    /// The follower that is serving the read, or `None` if the leader is serving it.
-    pub follower: Option<ServerId>,
-    /// The read index. The log must be applied up to this index before the read is answered. `None`
-    /// until the leader has committed an entry from its own term.
-    pub index: Option<Index>,
-    /// The earliest `ReadIndex` round that can confirm this read, or 0 if none has started.
-    pub round: u64,
-    /// The time at which `round` started.
-    pub started_at: Micros,
-    /// The servers that have confirmed that this server is still the leader, including the leader
-    /// itself.
-    pub confirmed_by: ServerSet,
-}
-
-/// A pipelined `AppendEntries` request that has not been acknowledged.
-#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
-pub struct Inflight {
-    /// The receiver.
-    pub follower: ServerId,
-    /// The request's `prevLogIndex`.
-    pub prev: Index,
-    /// The index of the request's last entry.
-    pub last: Index,
-}
-
-/// A leader's view of one follower's log.
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub struct Progress {
-    /// The index of the next entry to send, between `match_index + 1` and the leader's last index
-    /// plus one.
-    pub next_index: Index,
-    /// The highest index known to be replicated on the follower. It decreases only if the follower
-    /// loses its log or rejoins the cluster.
-    pub match_index: Index,
-    /// The time at which unacknowledged entries will be resent.
-    pub retry_at: Option<Micros>,
-    /// The snapshot transfer in progress (§7): the snapshot's last entry, and how many of its
-    /// values the follower has acknowledged.
-    pub snapshot: Option<(EntryId, u64)>,
-    /// Whether the follower is known to have lost entries that it had acknowledged. If so, a
-    /// rejection at `match_index` may be genuine rather than a delayed reply.
-    pub log_lost: bool,
-}
-
 /// A running timer.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct Countdown {
@@ -269,15 +100,6 @@ pub struct Countdown {
     pub started_at: Micros,
     /// The expiry time.
     pub ends_at: Micros,
-}
-
-impl QuorumWatch {
-    /// Returns the servers that have replied after `time`.
-    #[must_use]
-    pub fn replied_after(&self, time: Micros) -> ServerSet {
-        let answered = |server: &ServerId| self.replied_at[server.slot()] > time;
-        ServerSet::first(MAX_SERVERS).iter().filter(answered).collect()
-    }
 }
 
 impl Candidate {

@@ -221,9 +221,8 @@ fn a_new_server_catches_up_from_the_first_entry() {
 fn a_change_can_be_canceled_during_catch_up() {
     let mut leader = leader_changing_to(&[1, 2, 3, 4]);
     assert_eq!(leader.change(&[1, 2, 3]), []);
-    assert!(
-        leader.step_events.iter().any(|event| matches!(event.effect, Effect::CatchUpEnded { .. }))
-    );
+    let ended = Effect::CatchUpEnded { learners: servers(&[4]), cause: raft::CatchUpEnd::Canceled };
+    assert!(leader.step_events.iter().any(|event| event.effect == ended));
     leader.ack_all(4);
     assert_eq!(leader.server.configuration(), simple(&[1, 2, 3]));
     assert_eq!(leader.server.receivers(), servers(&[2, 3]));

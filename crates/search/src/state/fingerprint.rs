@@ -38,7 +38,7 @@ use std::hash::{BuildHasher, Hash};
 use cluster::{ClockDrifts, DigestedEntry, Node, Safety};
 use foldhash::quality::FixedState;
 use raft::{
-    AppendEntries, Configuration, Entry, Inflight, Input, MAX_SERVERS, Message, Payload,
+    AppendEntries, CatchUp, Configuration, Entry, Inflight, Input, MAX_SERVERS, Message, Payload,
     Persistent, Role, Server, ServerId, Term,
 };
 
@@ -151,14 +151,15 @@ pub(crate) fn of_node(node: &Node, tracked: TrackedFields) -> (u64, ServerDigest
 /// `tracks_times` is set, and which new servers have yet to finish their catch-up round. Returns a
 /// number for that round.
 fn add_leader_contacts(server: &Server, tracks_times: bool, about: &mut ServerDigests) -> u64 {
-    if tracks_times && server.is_leader() {
+    let Some(leader) = server.role().as_leader() else { return 0 };
+    if tracks_times {
         for id in server.peers().iter() {
-            about[id.slot()] = mix(about[id.slot()], server.replied_at(id));
+            about[id.slot()] = mix(about[id.slot()], leader.replied_at[id.slot()]);
         }
     }
-    server.catch_up_round().map_or(0, |(last_index, waiting_for, started_at)| {
-        waiting_for.iter().for_each(|id| add_bit(about, id, 8));
-        mix(last_index, started_at)
+    leader.catch_up.map_or(0, |CatchUp { round, .. }| {
+        round.waiting_for.iter().for_each(|id| add_bit(about, id, 8));
+        mix(round.last_index, round.started_at)
     })
 }
 

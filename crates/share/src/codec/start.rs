@@ -15,9 +15,9 @@ use cluster::{
     SplitVote, StartingNode, StartingState,
 };
 use raft::{
-    Candidate, CatchUp, Countdown, Entry, EntryId, Index, Inflight, Leader, Lease, Log,
-    MAX_PIPELINE, MAX_SERVERS, Micros, PartialSnapshot, Persistent, Progress, QuorumWatch, Role,
-    Rule, ServerId, ServerSet, Snapshot, StateMachine, Term, Transfer, Volatile,
+    Candidate, CatchUp, CatchUpRound, Countdown, Entry, EntryId, Index, Inflight, Leader, Lease,
+    Log, MAX_PIPELINE, MAX_SERVERS, Micros, PartialSnapshot, Persistent, Progress, QuorumWatch,
+    Role, Rule, ServerId, ServerSet, Snapshot, StateMachine, Term, Transfer, Volatile,
 };
 
 use super::bytes::{ByteReader, ByteWriter};
@@ -325,19 +325,24 @@ fn read_entries_in_flight(bytes: &mut ByteReader<'_>) -> Option<Inflight> {
 /// any leader that has none of the newer parts. Tags 6, 8 and 10 are the same as 3, 7 and 9, except
 /// that the leader has given up its lease.
 ///
-/// Pending reads are omitted, because a starting state has no clients waiting for them.
+/// Pending reads are omitted, because a starting state has no clients waiting for them. So are the
+/// other fields that `Cluster::starting_state` clears.
 fn write_leader(out: &mut ByteWriter, leader: &Leader) {
     let Leader {
         votes,
         progress,
         inflights: in_flight,
         heartbeat_at,
+        replied_at: _,
+        pinned: _,
+        removals: _,
         catch_up,
         transfer,
         quorum_watch,
         reads: _,
         read_round,
         lease,
+        last_outdated_round: _,
     } = leader;
     let log_lost = progress.iter().zip(1..).filter(|(progress, _)| progress.log_lost);
     let log_lost: ServerSet = log_lost.filter_map(|(_, number)| ServerId::new(number)).collect();
@@ -354,7 +359,7 @@ fn write_leader(out: &mut ByteWriter, leader: &Leader) {
     out.servers(*votes);
     progress.iter().for_each(|progress| write_progress(out, progress));
     out.number(*heartbeat_at);
-    out.optional(catch_up.as_ref(), |out, CatchUp { target, learners }| {
+    out.optional(catch_up.as_ref(), |out, CatchUp { target, learners, round: _ }| {
         out.servers(*target);
         out.servers(*learners);
     });
@@ -411,7 +416,11 @@ fn read_leader(bytes: &mut ByteReader<'_>, kind: u8) -> Option<Leader> {
         })
     };
     let catch_up = |bytes: &mut ByteReader<'_>| {
-        Some(CatchUp { target: bytes.servers()?, learners: bytes.servers()? })
+        Some(CatchUp {
+            target: bytes.servers()?,
+            learners: bytes.servers()?,
+            round: CatchUpRound::default(),
+        })
     };
     let transfer = |bytes: &mut ByteReader<'_>| {
         Some(Transfer { target: read_server(bytes)?, ends_at: read_time(bytes)? })
@@ -419,14 +428,13 @@ fn read_leader(bytes: &mut ByteReader<'_>, kind: u8) -> Option<Leader> {
     let mut leader = Leader {
         votes: bytes.servers()?,
         progress: (0..MAX_SERVERS).map(|_| progress(bytes)).collect::<Option<_>>()?,
-        inflights: Vec::new(),
         heartbeat_at: read_time(bytes)?,
         catch_up: bytes.optional(catch_up)?,
         transfer: bytes.optional(transfer)?,
         quorum_watch: read_quorum_watch(bytes)?,
-        reads: Vec::new(),
         read_round: bytes.number_up_to(MAX_START_ID)?,
         lease: if matches!(kind, 6 | 8 | 10) { Lease::Released } else { Lease::None },
+        ..Leader::default()
     };
     if kind >= TAG_PIPELINED {
         let count = bytes.count(MAX_PIPELINE * MAX_SERVERS)?;

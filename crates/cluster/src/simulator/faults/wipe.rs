@@ -7,7 +7,7 @@
 //! The initial configuration is not a log entry, so replication cannot restore it. A server therefore
 //! keeps it for as long as the cluster could return to it.
 
-use raft::{BrokenRules, Configuration, Effect, Index, ServerId, ServerSet, StepEvent};
+use raft::{BrokenRules, Configuration, Effect, Index, Persistent, ServerId, ServerSet, StepEvent};
 
 use crate::event::{Event, EventKind, OperatorEvent};
 use crate::node::Node;
@@ -58,15 +58,15 @@ impl Cluster {
 }
 
 impl Node {
-    /// Returns this node as a wipe leaves it in the cluster of `nodes`. The model checker shares
-    /// this rule with the simulator.
+    /// Returns this node after a crash that erases its disk, in the cluster of `nodes`.
     #[must_use]
     pub fn wiped_among<'a>(&self, nodes: impl Iterator<Item = &'a Node>) -> Self {
-        let mut wiped = self.clone().wiped();
-        if let Self::Crashed { id, initial_members, .. } = &mut wiped
-            && is_removed(*id, *initial_members, nodes)
-        {
-            *initial_members = ServerSet::default();
+        let mut wiped = self.clone().crashed();
+        if let Self::Crashed { id, initial_members, persistent, .. } = &mut wiped {
+            *persistent = Persistent::default();
+            if is_removed(*id, *initial_members, nodes) {
+                *initial_members = ServerSet::default();
+            }
         }
         wiped
     }

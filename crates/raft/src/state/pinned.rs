@@ -2,8 +2,8 @@
 
 use std::sync::Arc;
 
+use super::persistent::Snapshot;
 use crate::log::{Entries, Log};
-use crate::state::Snapshot;
 use crate::types::{EntryId, Index, Micros, ServerId};
 
 /// The compacted data that a leader retains for one follower.
@@ -23,7 +23,7 @@ struct Pin {
 
 /// A leader's pinned snapshots and entries, at most one set per follower.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
-pub(crate) struct PinnedSnapshots(Vec<Pin>);
+pub struct PinnedSnapshots(Vec<Pin>);
 
 impl PinnedSnapshots {
     fn get(&self, follower: ServerId) -> Option<&Pin> {
