@@ -4,7 +4,6 @@
 //! *story* is a lesson that advances by itself, and the *plan* is the list of lessons for a
 //! workshop.
 
-// Cycle of 2 files: an `Action` can contain an `AppState`, and an `AppState` can queue `Action`s.
 use std::collections::VecDeque;
 use std::rc::Rc;
 
@@ -12,7 +11,6 @@ use cluster::history::{History, RecordedStep};
 use cluster::{Cluster, Settings, SettingsError};
 use raft::ServerId;
 
-use crate::action::Action;
 use crate::history::{DeviatingReply, Timeline};
 use crate::lesson::{Forward, Lessons, Reading};
 use crate::playback::{Playback, Speed};
@@ -33,7 +31,7 @@ pub struct AppState {
     pub(crate) spotlight: Spotlight,
     pub(crate) seats: Seats,
     pub(crate) lessons: Lessons,
-    pub(crate) room: RoomRole<Action>,
+    pub(crate) room: RoomRole<Self>,
     pub(crate) ui: Ui,
     pub(crate) undo: UndoStack<Self>,
     pub(crate) own_run: Option<Rc<OwnRun>>,
@@ -113,7 +111,7 @@ impl AppState {
 
     /// Returns this browser tab's role in a room.
     #[must_use]
-    pub fn room(&self) -> &RoomRole<Action> {
+    pub fn room(&self) -> &RoomRole<Self> {
         &self.room
     }
 

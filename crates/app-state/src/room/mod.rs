@@ -7,6 +7,7 @@
 //! [`sync`](crate::sync).
 
 mod keys;
+mod queued_action;
 
 use std::rc::Rc;
 
@@ -14,22 +15,23 @@ use raft::Micros;
 
 pub(crate) use self::keys::{AfterLesson, LeftPage, game_of};
 pub use self::keys::{RoomKeys, RoomStep};
+pub(crate) use self::queued_action::QueuedAction;
 
 /// The maximum number of queued actions. Without a limit, a presenter who keeps clicking while
 /// disconnected would flood the room after reconnecting.
 const MAX_QUEUED: usize = 50;
 
-/// This tab's role in a room: whether it follows the presenter, and whether it is on standby. `A`
-/// is the type of the actions queued on standby.
+/// This tab's role in a room: whether it follows the presenter, and whether it is on standby. `S`
+/// is the type of the whole state.
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub struct RoomRole<A> {
+pub struct RoomRole<S> {
     /// The virtual time and the position that the presenter has reached.
     presenter: Option<(Micros, u64)>,
     /// Whether a lesson has produced the run up to that position.
     is_presenter_in_lesson: bool,
     /// The part of that run for which the presenter's lesson shows no caption.
     pub(crate) uncaptioned: Uncaptioned,
-    standby: Option<Rc<Standby<A>>>,
+    standby: Option<Rc<Standby<S>>>,
     pub(crate) keys: RoomKeys,
 }
 
@@ -45,23 +47,23 @@ pub(crate) enum Uncaptioned {
 
 /// The state that a presenter's tab keeps while another tab conducts the room.
 #[derive(Clone, Debug)]
-struct Standby<A> {
+struct Standby<S> {
     /// The actions that will run, in order, once this tab takes over.
-    queue: Vec<A>,
+    queue: Vec<QueuedAction<S>>,
     /// Whether the conducting tab's run has diverged from its lesson.
     has_left_lesson: bool,
 }
 
 /// Comparing the lengths is enough, because a queue only grows until it is emptied.
-impl<A> PartialEq for Standby<A> {
+impl<S> PartialEq for Standby<S> {
     fn eq(&self, other: &Self) -> bool {
         (self.queue.len(), self.has_left_lesson) == (other.queue.len(), other.has_left_lesson)
     }
 }
 
-impl<A> Eq for Standby<A> {}
+impl<S> Eq for Standby<S> {}
 
-impl<A> Default for RoomRole<A> {
+impl<S> Default for RoomRole<S> {
     fn default() -> Self {
         Self {
             presenter: None,
@@ -73,7 +75,7 @@ impl<A> Default for RoomRole<A> {
     }
 }
 
-impl<A: Clone> RoomRole<A> {
+impl<S: Clone> RoomRole<S> {
     /// Returns the virtual time that the presenter has reached, or `None` if this tab is not
     /// following a presenter.
     #[must_use]
@@ -99,7 +101,7 @@ impl<A: Clone> RoomRole<A> {
         self.last_queued().is_some()
     }
 
-    pub(crate) fn last_queued(&self) -> Option<&A> {
+    pub(crate) fn last_queued(&self) -> Option<&QueuedAction<S>> {
         self.standby.as_ref()?.queue.last()
     }
 
@@ -134,12 +136,14 @@ impl<A: Clone> RoomRole<A> {
     }
 
     /// Takes this tab off standby and returns the queued actions.
-    pub(crate) fn leave_standby(&mut self) -> Vec<A> {
+    pub(crate) fn leave_standby(&mut self) -> Vec<QueuedAction<S>> {
         self.standby.take().map(|standby| standby.queue.clone()).unwrap_or_default()
     }
 
-    pub(crate) fn enqueue(&mut self, action: A) {
-        if let Some(standby) = self.standby_mut().filter(|it| it.queue.len() < MAX_QUEUED) {
+    pub(crate) fn enqueue(&mut self, action: QueuedAction<S>) {
+        if let Some(standby) = self.standby_mut()
+            && standby.queue.len() < MAX_QUEUED
+        {
             standby.queue.push(action);
         }
     }
@@ -156,7 +160,7 @@ impl<A: Clone> RoomRole<A> {
         }
     }
 
-    fn standby_mut(&mut self) -> Option<&mut Standby<A>> {
+    fn standby_mut(&mut self) -> Option<&mut Standby<S>> {
         self.standby.as_mut().map(Rc::make_mut)
     }
 }

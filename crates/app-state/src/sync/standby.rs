@@ -1,6 +1,5 @@
-//! State transitions for joining a room (a shared workshop session) and for taking over as its
-//! conductor. The *conductor* is the browser tab that drives the simulation. The presenter's other
-//! tabs are on *standby* and queue their actions.
+//! State transitions for joining a room and for taking over as its conductor. A tab on standby
+//! queues its actions.
 
 use crate::room::RoomKeys;
 use crate::state::AppState;

@@ -1,6 +1,7 @@
 //! The entry point for all changes: [`AppState::after`].
 
 use std::borrow::Cow;
+use std::rc::Rc;
 
 use cluster::Rejection;
 use raft::Micros;
@@ -15,6 +16,7 @@ use crate::action::{
     Action, ClockAction, ClusterAction, Interference, LessonAction, RunAction, SeatAction,
 };
 use crate::notice::Notice;
+use crate::room::QueuedAction;
 use crate::state::AppState;
 use crate::undo::Snapshot;
 
@@ -84,10 +86,12 @@ impl AppState {
 fn queue(state: &mut AppState, action: Action) {
     // A presenter who sees no response to the forward key will press it again, so queue it only
     // once.
-    let is_forward = |it: &Action| matches!(it, Action::Lesson(LessonAction::Forward));
-    if !(is_forward(&action) && state.room.last_queued().is_some_and(is_forward)) {
-        state.room.enqueue(action);
+    let is_forward = matches!(action, Action::Lesson(LessonAction::Forward));
+    if is_forward && state.room.last_queued().is_some_and(|last| last.is_forward) {
+        return;
     }
+    let apply = Rc::new(move |state: AppState| state.after(action.clone()));
+    state.room.enqueue(QueuedAction { is_forward, apply });
 }
 
 /// Runs an action's handler, updates the notice, pushes the undo entry and discards any state that
