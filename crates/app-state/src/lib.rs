@@ -6,7 +6,7 @@
 //!
 //! | module | type | owns |
 //! | --- | --- | --- |
-//! | `history` | [`Timeline`] | the branches, and the cluster at the moment on screen |
+//! | `history` | [`Timeline`] | the branches, and the cluster at the position on screen |
 //! | `playback` | [`Playback`] | whether the clock runs, its speed, and what it is waiting for |
 //! | `spotlight` | `Spotlight` | the event that the narration, the inspector and the highlight describe |
 //! | `seat` | [`Seats`] | the servers whose roles the user plays, the last verdict and the score |
@@ -25,7 +25,9 @@ mod frame_clock;
 mod history;
 pub mod keys;
 mod lesson;
+mod narration;
 mod notice;
+mod pacing;
 mod playback;
 mod promise;
 mod reading_timer;
@@ -48,7 +50,6 @@ pub use self::action::{
     Action, BranchAction, ClockAction, ClusterAction, LessonAction, LinkDirections, RunAction,
     SeatAction, TravelAction, UiAction,
 };
-pub use self::attachments::SourceOf;
 pub use self::frame_clock::{Frame, FrameClock};
 pub use self::history::{
     DeviatingReply, Goal, MAX_NAME_CHARS, MAX_RESTORED_STEPS, Preset, Program, RECENT_STEPS,

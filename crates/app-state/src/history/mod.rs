@@ -2,6 +2,7 @@
 //! screen.
 
 mod aftermath;
+mod overwrite;
 mod partition;
 mod played;
 mod program;
@@ -13,7 +14,7 @@ mod timeline;
 mod walkthrough;
 mod what_if;
 
-pub use self::aftermath::overwriting_commands;
+pub use self::overwrite::overwriting_commands;
 pub use self::partition::{Preset, elects_unopposed};
 pub(crate) use self::played::PlayedScript;
 pub use self::program::Program;

@@ -1,0 +1,56 @@
+//! Queries about how fast the virtual clock runs. Pacing never changes a run.
+
+use crate::lesson::story_pace;
+use crate::playback::Pace;
+use crate::reading_timer::ReadingTimer;
+use crate::state::AppState;
+
+impl AppState {
+    /// Returns the speed at which the clock runs until the next event.
+    #[must_use]
+    pub fn pace(&self) -> Pace {
+        if !self.playback.is_auto() {
+            return Pace { slowdown: self.playback.slowdown(), is_fast_forward: false };
+        }
+        if self.lessons.is_telling_story() {
+            return story_pace(self.cluster());
+        }
+        Pace::auto(self.cluster(), self.spotlight.may_fast_forward())
+    }
+
+    /// Returns the virtual time that passes in a frame that starts at the virtual time `now` and
+    /// takes `elapsed_ms` of real time.
+    ///
+    /// If the Auto speed would have to wait for a caption to be read (see
+    /// [`Self::readable_until`]), it spreads the wait over the time before, so that messages fly
+    /// more slowly instead of stopping at their receivers.
+    pub fn frame_span_us(&self, timer: &mut ReadingTimer, now: f64, elapsed_ms: f64) -> f64 {
+        let pace = self.pace();
+        let full_speed = 1_000.0 / f64::from(pace.slowdown);
+        let span = self.readable_speed(timer, now, full_speed) * elapsed_ms;
+        if !pace.is_fast_forward {
+            return span;
+        }
+        // Do not fast-forward past the next event, which may be worth watching.
+        let Some(next_event_at) = self.timeline.due() else { return span };
+        let until_next_event = (next_event_at as f64 - now).max(1.0);
+        span.min(until_next_event)
+    }
+
+    /// Returns `speed`, or a lower one if the Auto speed must leave time to read the caption. Both
+    /// are in virtual microseconds per real millisecond.
+    fn readable_speed(&self, timer: &mut ReadingTimer, now: f64, speed: f64) -> f64 {
+        if !self.playback.is_auto() {
+            return speed;
+        }
+        let find_deadline = |horizon| Some(self.readable_until(horizon)).filter(|at| *at < horizon);
+        let limit = timer.speed_limit(self, now, speed, find_deadline);
+        limit.map_or(speed, |limit| limit.min(speed))
+    }
+
+    /// Adds the real time of one frame to `timer`. Returns whether the caller should now dispatch
+    /// [`ClockAction::FinishReading`](crate::ClockAction::FinishReading).
+    pub fn finishes_reading(&self, timer: &mut ReadingTimer, elapsed_ms: f64) -> bool {
+        timer.add(self, elapsed_ms)
+    }
+}
