@@ -1,4 +1,4 @@
-//! Queries about what a lesson has arranged: the moments that the narration leaves out, and the
+//! Queries about what a lesson has arranged: the steps that the narration leaves out, and the
 //! settings that end with the lesson.
 
 use std::rc::Rc;
@@ -71,7 +71,7 @@ impl AppState {
         steps.rfind(|position| !staging.contains(position)).filter(|_| is_picked)
     }
 
-    /// Returns the position of the page's latest moment that is worth a caption, if that caption is
+    /// Returns the position of the page's latest step that is worth a caption, if that caption is
     /// still true. `staging` has the positions to ignore.
     fn latest_result(&self, staging: &[u64]) -> Option<u64> {
         let is_waiting =
@@ -110,7 +110,7 @@ impl AppState {
     }
 }
 
-/// Returns whether a moment is routine, or only follows up on an election or a commit.
+/// Returns whether a step is routine, or only follows up on an election or a commit.
 fn adds_nothing(step: &Rc<RecordedStep>, after: &Rc<Cluster>) -> bool {
     if starts_idle_round(step) {
         // Its caption says what is stuck.

@@ -87,7 +87,7 @@ pub enum Notice {
 }
 
 impl Notice {
-    /// Returns whether the notice refuses the text of the request field.
+    /// Returns whether the notice rejects the text of the request field.
     #[must_use]
     pub fn is_about_value(&self) -> bool {
         matches!(self, Self::Value(_) | Self::LongValue(_))

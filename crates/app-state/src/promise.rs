@@ -25,7 +25,7 @@ impl ClusterAction {
         self.commands(cluster).map(drop)
     }
 
-    /// Returns the commands that carry out a one-click action, starting with the one that names it.
+    /// Returns the commands that execute a one-click action, starting with the one that names it.
     /// The list is empty for toggles, forms, scripts and batches, and a write has a placeholder value.
     pub(crate) fn commands(&self, cluster: &Cluster) -> Result<Vec<Command>, Notice> {
         self.plan(cluster).map_err(|notice| {

@@ -29,7 +29,7 @@ pub(crate) struct Spotlight {
     /// A report on later steps of the same kind, such as a second server's timeout. It waits until the
     /// report has been read, so that the words do not change while they are being read.
     extended: Option<Rc<Report>>,
-    /// The summary that takes the place of a report. It is followed only at the Auto speed.
+    /// The summary that is shown instead of a report. It is followed only at the Auto speed.
     summary: Option<Outlook>,
     /// Whether the caption has been shown for its reading time.
     is_read: bool,
@@ -38,7 +38,7 @@ pub(crate) struct Spotlight {
     /// The latest step or batch, unless the running clock led to it. The narration describes an
     /// earlier step instead if this one is routine.
     step: Option<Rc<Report>>,
-    /// The refusals that the running clock has stopped for since the last command.
+    /// The rejections that the running clock has stopped for since the last command.
     explained: Explained,
     /// The latest step that has been considered.
     seen: Option<Rc<cluster::history::RecordedStep>>,
@@ -68,7 +68,7 @@ impl Spotlight {
     }
 
     /// Returns whether the clock may fast-forward. Unless the caption reports a turning point or a
-    /// refusal, the wait for what follows is its reading time.
+    /// rejection, the wait for what follows is its reading time.
     pub(crate) fn may_fast_forward(&self) -> bool {
         match &self.report {
             _ if self.is_read => true,
@@ -114,15 +114,15 @@ impl Spotlight {
                 self.show(batch, false);
             }
             Some(first) if is_running => {
-                for (nth, moment) in past.iter().enumerate().skip(first) {
+                for (nth, step) in past.iter().enumerate().skip(first) {
                     let after = past.get(nth + 1).map_or(timeline.cluster(), |next| &next.before);
                     // An uneventful step changes nothing that a sentence mentions, but losing a vote
                     // can decide an election.
                     let has_candidate = || after.nodes().iter().any(|node| node.is_candidate());
-                    let may_matter = !is_uneventful(&moment.events) || has_candidate();
-                    if may_matter && !is_routine_step(moment, after) {
-                        let is_command = timeline.history().branch().is_command(moment.position);
-                        self.offer(Report::new(moment, after), is_command);
+                    let may_matter = !is_uneventful(&step.events) || has_candidate();
+                    if may_matter && !is_routine_step(step, after) {
+                        let is_command = timeline.history().branch().is_command(step.position);
+                        self.offer(Report::new(step, after), is_command);
                     }
                 }
             }
@@ -163,7 +163,7 @@ impl Spotlight {
     /// Returns whether a step gets a caption. The first rule that applies decides. `is_vacant` is set if
     /// the step has made the previous caption untrue.
     fn admits(&self, new: &Report, is_command: bool, is_vacant: bool) -> bool {
-        // Heartbeats and repeated refusals are no news.
+        // Heartbeats and repeated rejections are no news.
         if !new.is_notable() || self.explained.covers(new) {
             return false;
         }

@@ -49,7 +49,7 @@ fn from_leader(cluster: &Cluster) -> impl Iterator<Item = ServerId> {
 }
 
 /// Returns every group of the leader and some voters, starting with its neighbors on screen. If there
-/// is no leader, S1 takes its place.
+/// is no leader, S1 is used instead.
 fn groups_with_leader(cluster: &Cluster) -> Vec<ServerSet> {
     let voters = cluster.members();
     let mut groups: Vec<ServerSet> = vec![from_leader(cluster).take(1).collect()];

@@ -19,7 +19,7 @@ pub(super) struct PlayedLine {
     pub(super) from: u64,
     /// The position where it ended.
     pub(super) to: u64,
-    /// The time at which it ended, which may be later than its last moment.
+    /// The time at which it ended, which may be later than its last step.
     pub(super) at: Micros,
     /// The mode in which it left the cluster.
     pub(super) mode: Mode,
@@ -87,7 +87,7 @@ impl Programs {
         lines.iter().find(|line| line.from == position && line.to > position).map(|line| line.to)
     }
 
-    /// Returns whether a line produced the moment that follows `position`.
+    /// Returns whether a line produced the step that follows `position`.
     pub(super) fn covers(&self, branch: BranchId, position: u64) -> bool {
         self.lines(branch).iter().any(|line| line.from <= position && position < line.to)
     }
@@ -110,7 +110,7 @@ impl Programs {
 
     /// Records that the run moved from branch `from` to branch `to` at `position`, or that the fork
     /// point of `from` moved there. `to` inherits the lines that had run by then. If it is a parent
-    /// that ran the same script, it keeps its own lines, which match its recorded future.
+    /// that ran the same script, it keeps its own lines, which match its later recorded steps.
     pub(super) fn fork(&mut self, from: BranchId, to: BranchId, position: u64) {
         let program = |branch| self.at(branch, position).map(|line| &line.program);
         let is_same = from != to && program(from) == program(to);

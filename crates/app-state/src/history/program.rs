@@ -31,7 +31,7 @@ impl Program {
     /// The start of the comment above the step in which a walkthrough's disabled rule would have acted.
     pub const RULE_WOULD_ACT: &str = "# The missing rule would have acted here.";
 
-    /// The comment above a walkthrough's second part if the restored rule refuses that step, so that
+    /// The comment above a walkthrough's second part if the restored rule rejects that step, so that
     /// the paragraph ends before it.
     pub const RULE_REJECTS: &str =
         "# The same schedule with the rule, which refuses the next step.";
@@ -78,7 +78,7 @@ impl Program {
         rest.chunk_by(|line, next| line.number + 1 == next.number).next().unwrap_or_default()
     }
 
-    /// Returns the line of a walkthrough's first part that the restored rule refuses at this point.
+    /// Returns the line of a walkthrough's first part that the restored rule rejects at this point.
     pub(super) fn rejected_line(&self) -> Option<&Instruction> {
         let mut paragraphs =
             self.lines[..self.lines_run].chunk_by(|line, next| line.number + 1 == next.number);

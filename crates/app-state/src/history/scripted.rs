@@ -19,7 +19,7 @@ use super::timeline::Timeline;
 pub(crate) struct SavedPosition(Rc<Cluster>, u64, Rc<VecDeque<Rc<RecordedStep>>>);
 
 impl Timeline {
-    /// Returns the script lines that continue from the last moment of the current branch. The text
+    /// Returns the script lines that continue from the last step of the current branch. The text
     /// is empty if no script is loaded or if it has ended.
     #[must_use]
     pub fn remaining_script(&self) -> String {
@@ -67,7 +67,7 @@ impl Timeline {
     }
 
     /// Gives the cluster the clock and the mode that it had after the script line that ends at the
-    /// current position. The history records neither until the next moment.
+    /// current position. The history records neither until the next step.
     pub(crate) fn show_line_end(&mut self) {
         let Some(&PlayedLine { at, mode, .. }) = self.line_ending_here() else { return };
         if self.cluster.now() > at {
@@ -88,7 +88,7 @@ impl Timeline {
     }
 
     /// Works like [`recorded_next`](Self::recorded_next), but ignores the clock and the mode on
-    /// screen, which a script changes between moments.
+    /// screen, which a script changes between steps.
     pub(crate) fn scripted_next(&self) -> Option<(Cluster, Command)> {
         let branch = self.history.branch();
         let from_last_step = || branch.follow(self.position, &branch.seek(self.position));

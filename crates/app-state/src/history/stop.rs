@@ -41,7 +41,7 @@ impl Timeline {
     /// Returns what the narration says after `step`, the latest step or batch.
     pub(crate) fn narrated(&self, step: &Rc<Report>, is_in_lesson: bool) -> Rc<Report> {
         if starts_idle_round(&step.step) {
-            // Each round of heartbeats is a chance to say what is stuck.
+            // Each round of heartbeats is an opportunity to say what is stuck.
             let summarize = if is_in_lesson { Summary::in_lesson } else { Summary::of };
             let outlook = summarize(&self.cluster).outlook;
             let consequence = (!outlook.is_healthy()).then_some(outlook);
@@ -61,32 +61,32 @@ impl Timeline {
         let is_reply =
             message_of(&step.step).is_some_and(|message| message.message.kind().is_reply());
         if is_in_lesson && is_reply {
-            return self.report_before(step, |moment, after| self.is_news(moment, after));
+            return self.report_before(step, |earlier, after| self.is_news(earlier, after));
         }
         let is_picked =
             step.steps.len() == 1 && self.history.branch().is_command(step.step.position);
         if is_picked && !is_reply {
             return None;
         }
-        let has_sentence = |moment: &RecordedStep, after: &Cluster| {
-            self.is_news(moment, after) || self.is_subject(moment, is_in_lesson)
+        let has_sentence = |earlier: &RecordedStep, after: &Cluster| {
+            self.is_news(earlier, after) || self.is_subject(earlier, is_in_lesson)
         };
         self.report_before(step, has_sentence).filter(Report::is_conclusion)
     }
 
-    /// Reports on the latest moment that `matches`, unless that moment is part of `step`.
+    /// Reports on the latest recorded step that `matches`, unless it is part of `step`.
     fn report_before(
         &self,
         step: &Report,
         matches: impl Fn(&RecordedStep, &Cluster) -> bool,
     ) -> Option<Report> {
         let mut after = &self.cluster;
-        for moment in self.past.iter().rev() {
-            if matches(moment, after) {
-                return (moment.position < step.steps[0].position)
-                    .then(|| Report::new(moment, after));
+        for recorded in self.past.iter().rev() {
+            if matches(recorded, after) {
+                return (recorded.position < step.steps[0].position)
+                    .then(|| Report::new(recorded, after));
             }
-            after = &moment.before;
+            after = &recorded.before;
         }
         None
     }

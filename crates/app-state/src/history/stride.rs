@@ -1,7 +1,7 @@
 //! How far Back and Step move through the recorded history.
 //!
 //! A *stride* is one script line, one *batch* (the commands of a single click, such as Deliver all),
-//! or else one moment. Both buttons move by strides and neither changes the history, so each
+//! or else one recorded step. Both buttons move by strides and neither changes the history, so each
 //! reverses the other. From inside a batch, they go to its ends.
 
 use std::ops::Range;
@@ -28,7 +28,7 @@ impl Timeline {
         Some(self.batch_at(last).map_or(last, |batch| batch.start))
     }
 
-    /// Returns the number of moments until the next recorded command, and that command together
+    /// Returns the number of steps until the next recorded command, and that command together
     /// with the rest of its batch.
     pub(crate) fn next_commands(&self) -> Option<(u64, Vec<Command>)> {
         let first = self.commands_in(self.position..u64::MAX).next()?.after;
@@ -71,7 +71,7 @@ impl Timeline {
         })
     }
 
-    /// Returns whether the moment at `position` is a command that delivers a message outside a batch.
+    /// Returns whether the step at `position` is a command that delivers a message outside a batch.
     pub(super) fn is_single_delivery(&self, position: u64) -> bool {
         self.deliveries_in(position..position + 1).next().is_some()
             && self.batch_at(position).is_none()
@@ -140,7 +140,7 @@ impl Timeline {
         }
     }
 
-    /// Returns the positions of the batch that includes the moment at `position`. A batch belongs to
+    /// Returns the positions of the batch that includes the step at `position`. A batch belongs to
     /// every branch that has all of its commands.
     fn batch_at(&self, position: u64) -> Option<Range<u64>> {
         self.batches.iter().find_map(|batch| {

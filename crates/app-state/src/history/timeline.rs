@@ -1,9 +1,9 @@
 //! [`Timeline`]: the recorded history of the simulation, and the point in that history that is
 //! currently on screen.
 //!
-//! The history is a tree of *branches*. Each branch is a sequence of *moments*, and a moment is one
-//! simulation step together with its events. A *position* identifies a point in a branch by
-//! counting the moments before it. *Scrubbing* means dragging the cursor along the timeline. The
+//! The history is a tree of *branches*. Each branch is a sequence of simulation steps, which are
+//! recorded together with their events. A *position* identifies a point in a branch by
+//! counting the steps before it. *Scrubbing* means dragging the cursor along the timeline. The
 //! cluster's *mode* determines whether messages are delivered automatically or held until the user
 //! delivers them.
 
@@ -23,29 +23,29 @@ use super::program::Program;
 use super::time::{at_time, in_mode, skip_to_first_event, time_of};
 use crate::notice::{Notice, RunLimit};
 
-/// The number of recent moments that are cached together with their events.
+/// The number of recent steps that are cached together with their events.
 pub const RECENT_STEPS: usize = 300;
 
 /// The maximum length of the name of a branch or bookmark, in characters.
 pub const MAX_NAME_CHARS: usize = 40;
 
-/// The maximum number of stored moments that are replayed at startup, before the page appears.
-/// Replaying that many moments takes a second or two. The current branch is always replayed. Any
+/// The maximum number of stored steps that are replayed at startup, before the page appears.
+/// Replaying that many steps takes a second or two. The current branch is always replayed. Any
 /// other branch that exceeds this budget is replayed when the user selects it.
 pub const MAX_RESTORED_STEPS: u64 = 500_000;
 
-/// The number of moments that may be replayed for the other branches even if the current branch has
+/// The number of steps that may be replayed for the other branches even if the current branch has
 /// used up [`MAX_RESTORED_STEPS`]. This keeps one long run from crowding out short branches.
 const MIN_OTHER_STEPS: u64 = 200_000;
 
-/// The fastest scrubbing speed at which messages are still readable, in moments per seek. Any
+/// The fastest scrubbing speed at which messages are still readable, in steps per seek. Any
 /// faster, and no message stays on screen for two frames in a row.
 const MAX_READABLE_SEEK: u64 = 8;
 
-/// The number of moments that each seek adds to the cache during slow scrubbing.
+/// The number of steps that each seek adds to the cache during slow scrubbing.
 const STEPS_PER_SEEK: usize = 24;
 
-/// A kind of moment to jump to.
+/// A kind of step to jump to.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Goal {
     /// Any event that involves this server.
@@ -88,8 +88,8 @@ impl PartialEq for DeviatingReply {
 
 /// All branches of the history, and the position on screen within the current branch.
 ///
-/// `cluster` is the state after `position` moments, except that its clock may have advanced and its
-/// mode may differ. `past` holds the moments just before `position`. Between actions, both may
+/// `cluster` is the state after `position` steps, except that its clock may have advanced and its
+/// mode may differ. `past` holds the steps just before `position`. Between actions, both may
 /// also include the aftermath of a violation, which is not part of the history.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Timeline {
@@ -103,7 +103,7 @@ pub struct Timeline {
     /// Where Back left a change of mode behind. The history records one only with the next step.
     pub(super) unrecorded_mode: Option<Cursor>,
     is_scrubbing: bool,
-    /// The distance of the last seek, in moments. While the user is scrubbing, the value is
+    /// The distance of the last seek, in steps. While the user is scrubbing, the value is
     /// smoothed: it drops by at most half from one seek to the next.
     seek_distance: u64,
 }
@@ -122,19 +122,19 @@ impl Timeline {
         &self.history
     }
 
-    /// Returns the current position: the number of moments that led to the cluster on screen.
+    /// Returns the current position: the number of steps that led to the cluster on screen.
     #[must_use]
     pub fn position(&self) -> u64 {
         self.position
     }
 
-    /// Returns up to [`RECENT_STEPS`] moments before the current position, oldest first.
+    /// Returns up to [`RECENT_STEPS`] steps before the current position, oldest first.
     #[must_use]
     pub fn past(&self) -> &Rc<VecDeque<Rc<RecordedStep>>> {
         &self.past
     }
 
-    /// Returns the moment just before the current position.
+    /// Returns the step just before the current position.
     #[must_use]
     pub fn latest(&self) -> Option<&Rc<RecordedStep>> {
         self.past.back()
@@ -180,7 +180,7 @@ impl Timeline {
         self.line_idles_until().or_else(next_line)
     }
 
-    /// Returns the end time of a script line whose last moment is on screen, if the clock has not
+    /// Returns the end time of a script line whose last step is on screen, if the clock has not
     /// reached it yet and nothing else happens first.
     pub(crate) fn line_idles_until(&self) -> Option<Micros> {
         let line = self.programs.at(self.branch_id(), self.position)?;
@@ -218,7 +218,7 @@ impl Timeline {
         }
     }
 
-    /// Returns the position of the next or previous moment that matches `goal`.
+    /// Returns the position of the next or previous step that matches `goal`.
     #[must_use]
     pub fn goal(&self, goal: Goal, forward: bool) -> Option<u64> {
         goal_from(self.history.branch(), self.position, goal, forward)
@@ -230,7 +230,7 @@ impl Timeline {
         self.cluster.violation().map(|violation| Rejection::Stopped(violation.property()))
     }
 
-    /// Returns the most recent reply that deviated from Raft. Only the cached moments are searched.
+    /// Returns the most recent reply that deviated from Raft. Only the cached steps are searched.
     /// Returns `None` after a safety violation, because the violation already shows what the
     /// deviation led to.
     #[must_use]
@@ -262,7 +262,7 @@ impl Timeline {
         Rc::ptr_eq(&self.cluster, cluster)
     }
 
-    /// Returns the current cursor. If the current branch is a fork with no moments of its own, the
+    /// Returns the current cursor. If the current branch is a fork with no steps of its own, the
     /// cursor refers to the parent branch.
     pub(crate) fn cursor(&self) -> Cursor {
         let branch = self.history.branch();
@@ -281,12 +281,12 @@ impl Timeline {
         self.history.branch().follow(self.position, &self.cluster)
     }
 
-    /// Returns whether a script line produced the next recorded moment.
+    /// Returns whether a script line produced the next recorded step.
     pub(crate) fn is_within_line(&self) -> bool {
         self.is_scripted(self.position)
     }
 
-    /// Returns whether a script line produced the moment at `position`.
+    /// Returns whether a script line produced the step at `position`.
     pub(crate) fn is_scripted(&self, position: u64) -> bool {
         self.programs.covers(self.branch_id(), position)
     }
@@ -313,7 +313,7 @@ impl Timeline {
         self.history.check_capacity(self.position, &cluster, &Command::Step).map_err(limit_notice)
     }
 
-    /// Returns a copy for the narration that lacks the cached moments at these positions. If they
+    /// Returns a copy for the narration that lacks the cached steps at these positions. If they
     /// are the latest ones, the copy is at the position before them.
     pub(crate) fn without_steps(&self, positions: &[u64]) -> Self {
         let mut copy = self.clone();
@@ -385,7 +385,7 @@ impl Timeline {
         result
     }
 
-    /// Forks at the current position, so that the recorded future is no longer replayed.
+    /// Forks at the current position, so that the later recorded steps are no longer replayed.
     pub(crate) fn fork(&mut self) {
         self.change_history(|history, position| history.fork(position));
     }
@@ -414,7 +414,7 @@ impl Timeline {
         self.cluster = cluster;
     }
 
-    /// Goes back one moment, to the clock and the mode in which it happened. Returns `false` at the
+    /// Goes back one step, to the clock and the mode in which it happened. Returns `false` at the
     /// start of the run.
     pub(crate) fn step_back(&mut self) -> bool {
         if self.past.is_empty() {
@@ -431,12 +431,12 @@ impl Timeline {
         true
     }
 
-    /// Drops the cached moments, so that the next seek replays all of them.
+    /// Drops the cached steps, so that the next seek replays all of them.
     pub(crate) fn clear_cache(&mut self) {
         self.past = Rc::default();
     }
 
-    /// Moves to `position`, clamped to the end of the branch. Cached moments are reused, because
+    /// Moves to `position`, clamped to the end of the branch. Cached steps are reused, because
     /// scrubbing seeks many times a second. Reusing them also lets the page keep anything that it
     /// has computed from them.
     pub(crate) fn seek(&mut self, position: u64) {
@@ -457,7 +457,7 @@ impl Timeline {
         self.cluster = cluster;
     }
 
-    /// Returns the number of moments that a seek caches. Each cached moment costs a copy of the
+    /// Returns the number of steps that a seek caches. Each cached step costs a copy of the
     /// cluster, so fast scrubbing caches only one. The cache refills gradually as the user slows
     /// down.
     fn cache_size(&self) -> usize {
@@ -587,7 +587,7 @@ impl Timeline {
     }
 
     /// Makes the current branch match `run`, which a room's presenter published. Returns the number
-    /// of moments that stayed the same. If `keep_old` is set, the replaced run remains as a
+    /// of steps that stayed the same. If `keep_old` is set, the replaced run remains as a
     /// separate branch, so that a lesson can return to it.
     pub(crate) fn mirror(&mut self, run: &Run, keep_old: bool) -> Result<u64, RunError> {
         let (branch, len) = (self.branch_id(), self.history.branch().len());
@@ -651,7 +651,7 @@ impl Timeline {
         self.programs.swap(branch, script)
     }
 
-    /// Frees the cached moments and the history's cluster snapshots (keyframes), so that the
+    /// Frees the cached steps and the history's cluster snapshots (keyframes), so that the
     /// timeline is small enough for the undo stack.
     pub(crate) fn suspend(&mut self) {
         self.clear_cache();
@@ -684,8 +684,8 @@ fn limit_notice(error: RunError) -> Notice {
     }
 }
 
-/// Returns the position of the first moment after `position` that matches `goal`, or of the last
-/// such moment before it if `forward` is false.
+/// Returns the position of the first step after `position` that matches `goal`, or of the last
+/// such step before it if `forward` is false.
 #[must_use]
 pub fn goal_from(branch: &Branch, position: u64, goal: Goal, forward: bool) -> Option<u64> {
     let found = match goal {

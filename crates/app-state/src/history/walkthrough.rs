@@ -19,7 +19,7 @@ impl Timeline {
             .filter(|program| program.is_walkthrough())
     }
 
-    /// Returns whether the screen shows a step of a walkthrough, or a moment between two steps. It
+    /// Returns whether the screen shows a step of a walkthrough, or a position between two steps. It
     /// does not once the user has gone on past the end.
     #[must_use]
     pub fn follows_walkthrough(&self) -> bool {
@@ -33,7 +33,7 @@ impl Timeline {
     }
 
     /// Returns whether a walkthrough alone decides what happens in the run. One with a single part
-    /// leads to a state that the user has asked for, and hands the cluster over at its end.
+    /// leads to a state that the user has asked for, and gives the user control at its end.
     #[must_use]
     pub fn is_read_only(&self) -> bool {
         let keeps_control =
@@ -47,8 +47,8 @@ impl Timeline {
         self.is_read_only() && self.program().is_some_and(|program| program.next_line().is_none())
     }
 
-    /// Returns the command that the restored rule refuses in the step on screen, and the reason. A
-    /// refused command causes no event, so there is no report on it.
+    /// Returns the command that the restored rule rejects in the step on screen, and the reason. A
+    /// rejected command causes no event, so there is no report on it.
     #[must_use]
     pub fn rejected_command(&self) -> Option<(Command, Rejection)> {
         let is_at_step = self.follows_walkthrough() && self.is_between_lines();

@@ -1,4 +1,4 @@
-//! Finds the Raft rules that determined the outcome of one recorded step (a moment). The "What if?"
+//! Finds the Raft rules that determined the outcome of one recorded step. The "What if?"
 //! buttons offer to repeat the step with one of these rules toggled.
 
 use cluster::history::{Branch, RecordedStep};
@@ -11,7 +11,7 @@ pub(crate) fn toggle_command(rule: BreakableRule, cluster: &Cluster) -> Command 
     if is_disabled { Command::Restore(rule) } else { Command::Break(rule) }
 }
 
-/// Returns every rule that, if toggled, would have changed the outcome of a moment.
+/// Returns every rule that, if toggled, would have changed the outcome of a step.
 #[must_use]
 pub fn decisive_rules(branch: &Branch, step: &RecordedStep) -> Vec<BreakableRule> {
     let Some((before_step, command)) = branch.follow(step.position, &step.before) else {
@@ -46,10 +46,10 @@ fn outcome(before: &Cluster, command: &Command) -> Option<(Vec<Effect>, Vec<impl
 
 /// Returns the decision that an event records, without incidental details.
 fn effect(event: &Event) -> Option<Effect> {
-    let EventKind::Server(ServerEvent::Effect(_, acted)) = &event.kind else {
+    let EventKind::Server(ServerEvent::Effect(_, recorded)) = &event.kind else {
         return None;
     };
-    match acted.effect {
+    match recorded.effect {
         // These effects do not count as decisions: they start a timer, send a message, record the
         // first contact with a leader, or report a deferred commit.
         Effect::TimerStarted { .. }

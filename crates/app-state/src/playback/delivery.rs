@@ -37,7 +37,7 @@ impl StepDelivery {
         Self::among(&events)
     }
 
-    /// Returns the deliveries of a timeline's next `count` moments, whether or not they are recorded.
+    /// Returns the deliveries of a timeline's next `count` steps, whether or not they are recorded.
     pub(crate) fn upcoming(timeline: &Timeline, count: u64) -> Vec<Self> {
         let (mut cluster, mut events) = (Cluster::clone(timeline.cluster()), Vec::new());
         for position in timeline.position()..timeline.position() + count {

@@ -108,7 +108,7 @@ pub(super) fn advance(state: &mut AppState) -> Outcome {
     execute(state, &command)
 }
 
-/// Replays the next recorded moment. In a batch, or at the start of a script line, replays the rest too.
+/// Replays the next recorded step. In a batch, or at the start of a script line, replays the rest too.
 pub(super) fn replay_step(state: &mut AppState) -> Outcome {
     let end = state.timeline.stride_end();
     while state.position() < end {
@@ -158,14 +158,14 @@ pub(super) fn start_animation(
     state.playback.start_animation(step, until, message, deliveries);
 }
 
-/// Pauses and goes to `position`. Clears the cached moments first, because they may belong to
+/// Pauses and goes to `position`. Clears the cached steps first, because they may belong to
 /// another branch.
 pub(crate) fn seek(state: &mut AppState, position: u64) {
     state.timeline.clear_cache();
     seek_in_branch(state, position);
 }
 
-/// Pauses and goes to `position` in the same branch, reusing the cached moments.
+/// Pauses and goes to `position` in the same branch, reusing the cached steps.
 pub(super) fn seek_in_branch(state: &mut AppState, position: u64) {
     state.playback.pause();
     cancel_animation(state);

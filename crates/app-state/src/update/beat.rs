@@ -9,7 +9,7 @@ use crate::history::time_of;
 use crate::playback::{PendingStep, message_of};
 use crate::state::AppState;
 
-/// Starts a beat if the next recorded moment needs one, and returns whether it did. A tab that
+/// Starts a beat if the next recorded step needs one, and returns whether it did. A tab that
 /// follows a room's presenter takes its pace from there instead.
 pub(super) fn start_if_needed(state: &mut AppState) -> bool {
     let next = state.timeline.recorded_next().filter(|_| state.room.presenter_time().is_none());
@@ -25,7 +25,7 @@ pub(super) fn start_if_needed(state: &mut AppState) -> bool {
     true
 }
 
-/// Replays the moment that the beat was waiting for, and plays on.
+/// Replays the step that the beat was waiting for, and plays on.
 pub(super) fn end(state: &mut AppState) -> Outcome {
     if !state.playback.resumes() {
         return Ok(());

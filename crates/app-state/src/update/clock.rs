@@ -127,7 +127,7 @@ fn toggle_clock(state: &mut AppState) -> Outcome {
     }
     if should_play {
         state.timeline.check_capacity(Mode::Flow)?;
-        // A lesson's recorded future is played by the lesson's own button.
+        // A lesson's recorded steps are played by the lesson's own button.
         if !state.is_following_lesson() && beat::start_if_needed(state) {
             return Ok(());
         }

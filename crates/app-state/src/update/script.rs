@@ -19,7 +19,7 @@ use crate::playback::message_of;
 use crate::script_line::{LineReplay, LineSource, takes_time};
 use crate::state::AppState;
 
-/// Runs the next line, or replays the next moment of a line that playback has left unfinished.
+/// Runs the next line, or replays the next recorded step of a line that playback has left unfinished.
 pub(super) fn step(state: &mut AppState) -> Outcome {
     let timeline = &state.timeline;
     let is_unfinished = timeline.is_within_line() && !timeline.is_between_lines();
@@ -62,7 +62,7 @@ pub(super) fn tick(state: &mut AppState, now: Micros) -> Outcome {
     schedule(state)
 }
 
-/// Does what the beat was waiting for: the next recorded moment, or the start of the next line.
+/// Does what the beat was waiting for: the next recorded step, or the start of the next line.
 pub(super) fn end_beat(state: &mut AppState) -> Outcome {
     if !state.playback.resumes() {
         return Ok(());
@@ -77,7 +77,7 @@ pub(super) fn end_beat(state: &mut AppState) -> Outcome {
         {
             replay(state, before, &command)?;
         }
-        // Any other first moment has not been shown yet, and gets its own beat.
+        // Any other first step has not been shown yet, and gets its own beat.
         next = state.timeline.scripted_next().filter(|(before, command)| {
             !uses_clock(state, before, command) && message_of(before, command) == animated
         });
@@ -89,7 +89,7 @@ pub(super) fn end_beat(state: &mut AppState) -> Outcome {
 }
 
 /// Decides how a playing script continues. Afterward, either the clock runs toward a recorded
-/// moment or the end of a line, or a beat has started, or playback is paused.
+/// step or the end of a line, or a beat has started, or playback is paused.
 pub(super) fn schedule(state: &mut AppState) -> Outcome {
     while state.playback.accepts_ticks() {
         if state.timeline.line_idles_until().is_some() {
@@ -127,7 +127,7 @@ pub(super) fn schedule(state: &mut AppState) -> Outcome {
     Ok(())
 }
 
-/// Returns whether the running clock leads to a recorded moment, so that it needs no beat.
+/// Returns whether the running clock leads to a recorded step, so that it needs no beat.
 fn uses_clock(state: &AppState, before: &Cluster, command: &Command) -> bool {
     let is_timed = *command == Command::Step || before.now() > state.cluster().now();
     is_timed && before.mode() == Mode::Flow && state.timeline.is_recorded_in_flow()
@@ -158,7 +158,7 @@ fn record_line(state: &mut AppState) -> Outcome {
     Ok(())
 }
 
-/// Replays a recorded moment, and completes the line if nothing else is left of it.
+/// Replays a recorded step, and completes the line if nothing else is left of it.
 fn replay(state: &mut AppState, before: Cluster, command: &Command) -> Outcome {
     state.timeline.show_cluster(Rc::new(before));
     execute(state, command)?;

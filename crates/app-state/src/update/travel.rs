@@ -35,8 +35,7 @@ pub(super) fn step_forward(state: &mut AppState) -> Outcome {
     step::start(state, &leap, until, message)
 }
 
-/// Pauses and goes back by one stride, and on to the stop before it. The recorded future stays as it
-/// is.
+/// Pauses and goes back by one stride, and on to the stop before it. The history does not change.
 pub(super) fn step_back(state: &mut AppState) -> Outcome {
     state.playback.pause();
     if step::cancel_step(state).is_none() {
