@@ -13,7 +13,7 @@ use crate::ui::prose::prose;
 /// Renders blocks of text. A glossary link opens its definition below the block that contains it.
 pub fn blocks(blocks: &[Block]) -> Html {
     let with_terms = |it: &Block| {
-        let has_terms = it.links().iter().any(|link| link.glossary_id().is_some());
+        let has_terms = it.links().iter().any(|link| matches!(link, Link::Glossary(_)));
         if has_terms { with_definitions(block(it)) } else { block(it) }
     };
     blocks.iter().map(with_terms).collect()
@@ -82,14 +82,14 @@ fn inline(it: &Inline) -> Html {
         Inline::Link(Link::Web(to), text) => html! {
             <a href={to.clone()} target="_blank" rel="noopener noreferrer">{ inlines(text) }</a>
         },
-        Inline::Link(link @ Link::Lesson(slug), text) => html! {
-            if let Some(id) = link.glossary_id() {
-                <span><TermLink id={id.to_owned()}>{ inlines(text) }</TermLink></span>
-            } else if let Some(setup) = link.experiment_settings() {
-                <ExperimentLink setup={setup.to_owned()}>{ inlines(text) }</ExperimentLink>
-            } else {
-                <LessonLink slug={slug.clone()}>{ inlines(text) }</LessonLink>
-            }
+        Inline::Link(Link::Lesson(slug), text) => html! {
+            <LessonLink slug={slug.clone()}>{ inlines(text) }</LessonLink>
+        },
+        Inline::Link(Link::Glossary(id), text) => html! {
+            <span><TermLink id={id.clone()}>{ inlines(text) }</TermLink></span>
+        },
+        Inline::Link(Link::Experiment(setup), text) => html! {
+            <ExperimentLink setup={setup.clone()}>{ inlines(text) }</ExperimentLink>
         },
         Inline::Link(Link::Stage(target), text) => html! {
             <ControlLink target={target.clone()}>{ inlines(text) }</ControlLink>

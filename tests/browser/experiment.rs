@@ -134,7 +134,10 @@ fn the_lesson_links_to_the_same_valid_setups_in_every_language() {
         let catalog = catalog::lesson_catalog(lang);
         let lesson = catalog.get("election-timing").expect("the lesson exists");
         let links = lesson.pages.iter().flat_map(|page| &page.body).flat_map(|block| block.links());
-        let settings = links.filter_map(|link| link.experiment_settings());
+        let settings = links.filter_map(|link| match link {
+            lesson::Link::Experiment(settings) => Some(settings),
+            _ => None,
+        });
         settings.map(|it| it.parse().expect("the settings are valid")).collect()
     };
     assert_eq!(setups("en").len(), 6);

@@ -69,6 +69,10 @@ const LESSON_LINK: char = 'l';
 const STAGE_LINK: char = 'g';
 const BREAK: char = 'b';
 
+/// The prefixes that turn a [`LESSON_LINK`] into another kind of link. No slug contains a `#`.
+const GLOSSARY_PREFIX: &str = "glossary#";
+const EXPERIMENT_PREFIX: &str = "experiment#";
+
 /// The tag that ends the innermost open element.
 const CLOSE: char = '.';
 
@@ -331,6 +335,12 @@ impl Packer {
                 Inline::Link(Link::Lesson(slug), inlines) => {
                     self.inlines(LESSON_LINK, slug, inlines)
                 }
+                Inline::Link(Link::Glossary(id), inlines) => {
+                    self.inlines(LESSON_LINK, &format!("{GLOSSARY_PREFIX}{id}"), inlines);
+                }
+                Inline::Link(Link::Experiment(settings), inlines) => {
+                    self.inlines(LESSON_LINK, &format!("{EXPERIMENT_PREFIX}{settings}"), inlines);
+                }
                 Inline::Link(Link::Stage(target), inlines) => {
                     let mut name = String::new();
                     // Writing to a string cannot fail.
@@ -502,13 +512,23 @@ impl<'a> Lines<'a> {
         let to = self.unescape(&line[tag.len_utf8()..])?;
         Ok(match tag {
             WEB_LINK => Link::Web(to),
-            LESSON_LINK => Link::Lesson(to),
+            LESSON_LINK => unpack_lesson_link(to),
             _ => Link::Stage(Target::from_name(&to).ok_or(PackError::Line(self.line_number + 1))?),
         })
     }
 
     fn check_depth(&self, depth: usize) -> Result<(), PackError> {
         if depth < MAX_DEPTH { Ok(()) } else { Err(PackError::Line(self.line_number + 1)) }
+    }
+}
+
+fn unpack_lesson_link(to: String) -> Link {
+    if let Some(id) = to.strip_prefix(GLOSSARY_PREFIX) {
+        Link::Glossary(id.to_owned())
+    } else if let Some(settings) = to.strip_prefix(EXPERIMENT_PREFIX) {
+        Link::Experiment(settings.to_owned())
+    } else {
+        Link::Lesson(to)
     }
 }
 
@@ -530,6 +550,7 @@ fn unpack_lesson(
         is_story: lines.take(STORY).is_some(),
         questions: Vec::new(),
         pages: Vec::new(),
+        source: None,
     };
     while let Some(question) = lines.take(QUESTION) {
         let (page, text) = question.split_once(' ').ok_or(lines.error())?;

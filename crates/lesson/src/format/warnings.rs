@@ -188,12 +188,11 @@ fn broken_link(
     glossary: &Glossary,
     servers: Option<usize>,
 ) -> Option<(Key, String)> {
-    if let Some(id) = link.glossary_id() {
-        let warning = || (key!("lesson-warning-no-term"), format!("glossary.md#{id}"));
-        return glossary.get(id).is_none().then(warning);
-    }
     match link {
-        Link::Lesson(slug) if link.experiment_settings().is_none() && !has_lesson(slug) => {
+        Link::Glossary(id) if glossary.get(id).is_none() => {
+            Some((key!("lesson-warning-no-term"), format!("glossary.md#{id}")))
+        }
+        Link::Lesson(slug) if !has_lesson(slug) => {
             Some((key!("lesson-warning-no-lesson"), slug.clone()))
         }
         Link::Stage(target) => {
@@ -204,6 +203,6 @@ fn broken_link(
             };
             (slot >= servers?).then(|| (key!("lesson-warning-no-server"), format!("#{target}")))
         }
-        Link::Lesson(_) | Link::Web(_) => None,
+        Link::Lesson(_) | Link::Glossary(_) | Link::Experiment(_) | Link::Web(_) => None,
     }
 }

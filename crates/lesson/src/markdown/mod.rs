@@ -283,10 +283,10 @@ fn link(to: &str) -> Result<Link, LessonErrorKind> {
         return Ok(Link::Web(to.to_owned()));
     }
     if let Some(id) = to.strip_prefix("glossary.md#").filter(|id| is_slug(id)) {
-        return Ok(Link::to_glossary(id));
+        return Ok(Link::Glossary(id.to_owned()));
     }
     if let Some(settings) = to.strip_prefix("experiment.md#") {
-        return Ok(Link::to_experiment(settings));
+        return Ok(Link::Experiment(settings.to_owned()));
     }
     let slug = to.strip_suffix(".md").unwrap_or(to);
     if is_slug(slug) {

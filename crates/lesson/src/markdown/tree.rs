@@ -52,48 +52,14 @@ pub enum Inline {
 pub enum Link {
     /// A URL that starts with `https://` or `http://`.
     Web(String),
-    /// The lesson with this slug. This variant also encodes links to a glossary entry and to the
-    /// election experiment: see [`Link::glossary_id`] and [`Link::experiment_settings`].
+    /// The lesson with this slug.
     Lesson(String),
+    /// The glossary entry with this ID, written as `glossary.md#id`.
+    Glossary(String),
+    /// The election experiment with these settings, written as `experiment.md#settings`.
+    Experiment(String),
     /// An element of the UI, which is highlighted while the text is shown.
     Stage(Target),
-}
-
-/// The prefix of a [`Link::Lesson`] that points to a glossary entry. It cannot be confused with a
-/// slug, because no slug contains a `#`.
-const GLOSSARY: &str = "glossary#";
-
-/// The prefix of a [`Link::Lesson`] that opens the election experiment.
-const EXPERIMENT: &str = "experiment#";
-
-impl Link {
-    /// Creates a link that runs the election experiment with these settings.
-    pub(crate) fn to_experiment(settings: &str) -> Self {
-        Self::Lesson(format!("{EXPERIMENT}{settings}"))
-    }
-
-    /// Returns the settings if the link was written as `experiment.md#settings`.
-    #[must_use]
-    pub fn experiment_settings(&self) -> Option<&str> {
-        match self {
-            Self::Lesson(to) => to.strip_prefix(EXPERIMENT),
-            Self::Web(_) | Self::Stage(_) => None,
-        }
-    }
-
-    /// Creates a link to the glossary entry with this ID.
-    pub(crate) fn to_glossary(id: &str) -> Self {
-        Self::Lesson(format!("{GLOSSARY}{id}"))
-    }
-
-    /// Returns the ID of the glossary entry if the link was written as `glossary.md#id`.
-    #[must_use]
-    pub fn glossary_id(&self) -> Option<&str> {
-        match self {
-            Self::Lesson(to) => to.strip_prefix(GLOSSARY),
-            Self::Web(_) | Self::Stage(_) => None,
-        }
-    }
 }
 
 impl Block {

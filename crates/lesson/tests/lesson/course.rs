@@ -149,7 +149,7 @@ fn a_glossary_entry_has_synonyms_and_links_to_other_entries() {
         (&*entry.term, &entry.synonyms[..]),
         ("Server", &["node".into(), "peer".into()][..])
     );
-    assert_eq!(entry.definition[0].links()[0].glossary_id(), Some("cluster"));
+    assert_eq!(entry.definition[0].links()[0], &lesson::Link::Glossary("cluster".into()));
     let error = |rest: &str| {
         let error = Glossary::read(&format!("{text}{rest}")).expect_err("the glossary is invalid");
         (error.line, error.kind)

@@ -306,14 +306,16 @@ fn broken_links<'a>(
     known: &BTreeSet<String>,
 ) -> Vec<String> {
     let broken = |link: &Link| match link {
-        _ if link.experiment_settings().is_some() => None,
+        Link::Glossary(id) if !known.contains(&format!("glossary#{id}")) => {
+            Some(format!("1: broken link to glossary#{id}"))
+        }
         Link::Lesson(to) if !known.contains(to) => Some(format!("1: broken link to {to}")),
         _ => None,
     };
     blocks.flat_map(Block::links).filter_map(broken).collect()
 }
 
-/// Returns every valid destination of a [`Link::Lesson`].
+/// Returns every valid destination of a link to a lesson or to the glossary.
 fn destinations() -> BTreeSet<String> {
     let (glossary, redirects) = (glossary("en"), redirects());
     let terms = glossary.entries().iter().map(|entry| format!("glossary#{}", entry.id));
@@ -584,7 +586,7 @@ fn a_link_can_point_to_the_glossary() {
     let text = format!("{FRONT_MATTER}\nA [term](glossary.md#term) and [terms](terms.md).");
     let lesson = read("t", &text).expect("the lesson is valid");
     let links = lesson.pages[0].body[0].links();
-    assert_eq!(links.into_iter().map(Link::glossary_id).collect::<Vec<_>>(), [Some("term"), None]);
+    assert!(matches!(links[..], [Link::Glossary(id), Link::Lesson(_)] if id == "term"));
     assert_eq!(
         parse_error("\n[a](glossary.md#A!)").1,
         LessonErrorKind::Link("glossary.md#A!".into())
