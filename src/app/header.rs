@@ -130,7 +130,7 @@ pub(super) fn menu(shared: &Shared, props: &HeaderProps, is_projected: bool) -> 
                 { travel(TravelAction::Undo, key!("button-undo"), "Ctrl+Z", (!can_undo).then_some(key!("notice-nothing-to-undo"))) }
                 { travel(TravelAction::Redo, key!("button-redo"), "Ctrl+Shift+Z", (!can_redo).then_some(key!("notice-nothing-to-redo"))) }
                 { travel(TravelAction::Rewind, key!("menu-rewind"), ",", (!props.can_rewind).then_some(key!("notice-no-earlier-command"))) }
-                { panel(Panel::Branches, key!("button-branches"), Some("F"), Some("futures")) }
+                { panel(Panel::Branches, key!("button-branches"), Some("F"), Some("branches")) }
                 // In the projector view, B blanks the screen.
                 { panel(Panel::Bookmarks, key!("bookmarks-title"), (!is_projected).then_some("B"), None) }
             </> }) }

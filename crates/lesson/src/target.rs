@@ -1,6 +1,5 @@
-//! The UI elements that a lesson can highlight by linking to them. Some names come from the
-//! pen-and-paper version of the workshop: a sheet is a server card, a note is a message, a lamp is
-//! a safety indicator, and the tape is the timeline.
+//! The UI elements that a lesson can highlight by linking to them. Some have an older link name
+//! as well, such as `#tape` for `#timeline`, which existing lessons still use.
 
 use std::fmt;
 
@@ -156,7 +155,7 @@ const LANDMARKS: [(&str, Landmark); 12] = [
 ];
 
 impl Control {
-    /// All buttons with their link names. `#button-branches` is accepted for `futures` too.
+    /// All buttons with their link names. Each name is also the button's `data-action`.
     pub const ALL: [(&'static str, Self); 17] = [
         ("play", Self::Play),
         ("step", Self::Step),
@@ -173,7 +172,7 @@ impl Control {
         ("members", Self::Members),
         ("rules", Self::Rules),
         ("settings", Self::Settings),
-        ("futures", Self::Branches),
+        ("branches", Self::Branches),
         ("share", Self::Share),
     ];
 }
@@ -239,7 +238,8 @@ impl Target {
             return Some(Self::Leader);
         }
         if let Some(button) = name.strip_prefix("button-") {
-            let button = if button == "branches" { "futures" } else { button };
+            // `#button-futures` is the older spelling.
+            let button = if button == "futures" { "branches" } else { button };
             return find_by_name(&Control::ALL, button).map(Self::Button);
         }
         if let Some(landmark) = find_by_name(&LANDMARKS, name) {
