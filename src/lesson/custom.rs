@@ -4,8 +4,8 @@
 //! lesson is untrusted, whatever its origin. Its size is limited, its text never becomes markup, it
 //! is labeled as not being part of the course, and its web links show where they lead.
 
-use std::cell::{Cell, RefCell};
-use std::rc::{Rc, Weak};
+use std::cell::Cell;
+use std::rc::Rc;
 
 use app_state::{LessonAction, Notice, UiAction};
 use lesson::{Block, FROM_A_FILE, Inline, Lesson, LessonError, LessonErrorKind, Link};
@@ -27,44 +27,22 @@ const SOURCE_KEY: &str = "raft-workshop-lesson-source";
 /// The address of the Raft paper, to which references such as "§5.2" link.
 const PAPER: &str = "https://raft.github.io/raft.pdf";
 
-// `Lesson` has only public fields, so it cannot gain one for its source without breaking programs.
-thread_local! {
-    /// The source of every custom lesson that is still in use. Undo can bring back an earlier one.
-    static SOURCES: RefCell<Vec<(Weak<Lesson>, Rc<str>)>> = const { RefCell::new(Vec::new()) };
-}
-
-/// Returns the Markdown that `lesson` was read from, or `None` for a lesson of the course.
-#[must_use]
-pub fn source_of(lesson: &Rc<Lesson>) -> Option<Rc<str>> {
-    SOURCES.with_borrow(|sources| {
-        let found = sources.iter().find(|(known, _)| known.as_ptr() == Rc::as_ptr(lesson));
-        found.map(|(_, source)| source.clone())
-    })
-}
-
-/// Records `source` as the Markdown of `lesson`.
-#[must_use]
-pub fn with_source(lesson: Lesson, source: Rc<str>) -> Rc<Lesson> {
-    let lesson = Rc::new(lesson);
-    SOURCES.with_borrow_mut(|sources| {
-        sources.retain(|(known, _)| known.strong_count() > 0);
-        sources.push((Rc::downgrade(&lesson), source));
-    });
-    lesson
-}
-
 /// Parses an untrusted lesson without running or opening it. Its ID is [`FROM_A_FILE`].
 ///
 /// # Errors
 /// Fails if the lesson is invalid or too large, or if the Markdown parser fails to load.
 pub async fn read(source: Rc<str>) -> Result<Rc<Lesson>, LessonError> {
-    let mut lesson = reader::read(FROM_A_FILE, &source).await?;
+    // A program that writes a run file may embed a lesson file with its byte order mark. From there,
+    // the source reaches links, browser storage and rooms.
+    let text = source.trim_start_matches('\u{feff}');
+    let mut lesson = reader::read(FROM_A_FILE, text).await?;
     let host_of = |address: &str| Url::new(address).ok().map(|url| url.host());
     for page in &mut lesson.pages {
         label_blocks(&mut page.body, &host_of);
         label_blocks(&mut page.notes, &host_of);
     }
-    Ok(with_source(lesson, source))
+    lesson.source = Some(source);
+    Ok(Rc::new(lesson))
 }
 
 /// Opens an untrusted lesson at the page with this zero-based index, or shows why it is invalid.
@@ -123,23 +101,21 @@ pub fn label(texts: &Texts, slug: &str) -> Html {
 
 /// Saves `lesson` as the tab's latest custom lesson, for the presenter window and the browser's
 /// Back button. An embedded page saves nothing, because it shares its storage with other frames.
-pub(crate) fn remember(lesson: &Rc<Lesson>) {
-    let Some((storage, source)) = session_storage().zip(source_of(lesson)) else { return };
+pub(crate) fn remember(lesson: &Lesson) {
+    let Some((storage, source)) = session_storage().zip(lesson.source.as_ref()) else { return };
     if !is_embedded() {
         // If storage is full, the lesson must not be paired with the source of an earlier one.
         let _ = storage.remove_item(SOURCE_KEY);
-        let saved = storage.set_item(PACKED_KEY, &lesson::pack([&**lesson]));
-        let _ = saved.and_then(|()| storage.set_item(SOURCE_KEY, &source));
+        let saved = storage.set_item(PACKED_KEY, &lesson::pack([lesson]));
+        let _ = saved.and_then(|()| storage.set_item(SOURCE_KEY, source));
     }
 }
 
 /// Returns the tab's latest custom lesson. It has no source if an earlier release saved it.
 pub(super) fn latest() -> Option<Rc<Lesson>> {
-    let lesson = lesson::unpack(&latest_packed()?).ok()?.into_iter().next()?;
-    Some(match session_storage()?.get_item(SOURCE_KEY).ok()? {
-        Some(source) => with_source(lesson, source.into()),
-        None => Rc::new(lesson),
-    })
+    let mut lesson = lesson::unpack(&latest_packed()?).ok()?.into_iter().next()?;
+    lesson.source = session_storage()?.get_item(SOURCE_KEY).ok()?.map(Rc::from);
+    Some(Rc::new(lesson))
 }
 
 /// Returns the packed form of the tab's latest custom lesson.
@@ -203,14 +179,5 @@ mod tests {
         let mut body = lesson(&text).pages.remove(0).body;
         label_blocks(&mut body, &|_| Some("HOST".to_owned()));
         assert_eq!(format!("{body:?}").matches("(HOST)").count(), 4, "{body:?}");
-    }
-
-    #[test]
-    fn each_lesson_keeps_its_own_source() {
-        let first = with_source(lesson("a"), "first".into());
-        let second = with_source(lesson("a"), "second".into());
-        assert_eq!(source_of(&first).as_deref(), Some("first"));
-        assert_eq!(source_of(&second).as_deref(), Some("second"));
-        assert_eq!(source_of(&Rc::new(lesson("a"))), None);
     }
 }

@@ -6,7 +6,7 @@ use lesson::{Lesson, LessonWarning};
 use text::key;
 use yew::prelude::*;
 
-use super::{Library, custom};
+use super::Library;
 use crate::status::notice::quote_code;
 use crate::ui::shared::use_shared;
 
@@ -25,7 +25,7 @@ pub(super) struct WarningsProps {
 pub(super) fn Warnings(props: &WarningsProps) -> Html {
     let texts = use_shared().texts;
     let catalog = use_context::<Library>().and_then(|library| library.catalog);
-    let inputs = (custom::source_of(&props.lesson), catalog);
+    let inputs = (props.lesson.source.clone(), catalog);
     let warnings = use_memo(inputs, |(text, catalog)| {
         let (Some(text), Some(catalog)) = (text, catalog) else { return Vec::new() };
         let has_lesson = |slug: &str| catalog.get(catalog.current_slug(slug)).is_some();

@@ -39,6 +39,9 @@ pub struct Lesson {
     pub questions: Vec<LearnerQuestion>,
     /// The pages. There is always at least one.
     pub pages: Vec<Page>,
+    /// The Markdown of a custom lesson, which the page keeps so that it can pass the lesson on. The
+    /// parser leaves it unset, and it is never packed.
+    pub source: Option<Rc<str>>,
 }
 
 /// A learner's question, and where the lesson answers it.

@@ -77,7 +77,8 @@ fn lessons_in(lang: &str) -> Result<BTreeMap<String, Lesson>> {
         }
         let slug = path.file_stem().unwrap_or_default().to_string_lossy().into_owned();
         let text = fs::read_to_string(&path)?;
-        match read(&slug, &text) {
+        // Some editors on Windows start a file with a byte order mark.
+        match read(&slug, text.trim_start_matches('\u{feff}')) {
             Ok(lesson) => lessons.insert(slug, lesson),
             Err(error) => bail!("{}:{error}", path.display()),
         };

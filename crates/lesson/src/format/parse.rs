@@ -17,10 +17,7 @@ const NOTES_SEPARATOR: &str = "???";
 /// a script never does.
 #[must_use]
 pub fn is_lesson(text: &str) -> bool {
-    text.trim_start_matches('\u{feff}')
-        .lines()
-        .next()
-        .is_some_and(|line| line.trim_end() == PAGE_SEPARATOR)
+    text.lines().next().is_some_and(|line| line.trim_end() == PAGE_SEPARATOR)
 }
 
 /// Parses a lesson file and gives the lesson the ID `slug`.
@@ -59,7 +56,7 @@ pub fn read_with(
 pub(super) type NumberedLine<'a> = (usize, &'a str);
 
 pub(super) fn numbered_lines(text: &str) -> impl Iterator<Item = NumberedLine<'_>> {
-    (1..).zip(text.trim_start_matches('\u{feff}').lines().map(str::trim_end))
+    (1..).zip(text.lines().map(str::trim_end))
 }
 
 fn at_line<T>(line: usize, result: Result<T, LessonErrorKind>) -> Result<T, LessonError> {
@@ -151,6 +148,7 @@ impl FrontMatter {
             is_story: self.story.unwrap_or_default(),
             questions: self.questions.into_iter().map(|(_, question)| question).collect(),
             pages,
+            source: None,
         })
     }
 }
