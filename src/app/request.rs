@@ -20,7 +20,7 @@ pub(super) struct Field {
     next_letter: String,
     /// Whether a notice is shown. Typing dismisses it.
     has_notice: bool,
-    /// Whether that notice refuses the text. Leaving the field then dismisses it too.
+    /// Whether that notice rejects the text. Leaving the field then dismisses it too.
     is_rejected: bool,
     /// The open lesson's ID and page index.
     lesson_page: Option<(String, usize)>,

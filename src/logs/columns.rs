@@ -153,7 +153,7 @@ impl Table {
 
     /// Returns the first index and the capacity of a table that is scrolled to `first`, or else shows
     /// the end of the logs. If all entries fit, no spare column displaces one.
-    fn place(&self, size: &LogSize, first: Option<Index>) -> (Index, usize) {
+    fn window(&self, size: &LogSize, first: Option<Index>) -> (Index, usize) {
         let start = first.unwrap_or(1);
         let capacity = self.capacity(size, &size.starting_at(start));
         if first.is_some() || capacity.max(MIN_SHOWN) as Index >= size.longest {
@@ -171,7 +171,7 @@ impl Table {
     /// widens all entry columns.
     fn divide(&self, size: &LogSize, first: Option<Index>) -> Columns {
         let (detail, room) = self.detail();
-        let (start, capacity) = self.place(size, first);
+        let (start, capacity) = self.window(size, first);
         let candidates = self.candidates(size, start);
         let log_length = self.log_length(size);
         let required = &candidates[..log_length.min(capacity).max(MIN_SHOWN)];

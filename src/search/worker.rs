@@ -34,7 +34,7 @@ pub fn run() {
     });
     // The listener must live as long as the worker.
     listener.forget();
-    // Tell the page that the worker is ready. A job sent before the listener existed would have
+    // Notify the page that the worker is ready. A job sent before the listener existed would have
     // been lost.
     post(&JsValue::NULL);
 }

@@ -209,7 +209,7 @@ fn use_anchor(
     let element = use_node_ref();
     let (menu, shared) = (element.clone(), shared.clone());
     let card = layout.as_ref().and_then(|it| it.cards.get(server.slot()).copied());
-    // A leader's menu is taller, so it may need another place.
+    // A leader's menu is taller, so it may need another position.
     use_effect_with((server, is_leader, card), move |&(.., card)| {
         if let (Some(menu), Some((layout, card))) = (menu.cast::<HtmlElement>(), layout.zip(card)) {
             position_menu(&menu, &layout, &card);

@@ -1,7 +1,8 @@
 //! Moves the element of one message, writing only the styles that have changed.
 //!
-//! The message's place is its `transform`, which `stage.css` animates while the clock is stopped. A
-//! delivery adds to that through `translate`, so it can begin while the message is still gliding.
+//! The message's position is its `transform`, which `stage.css` animates while the clock is
+//! stopped. A delivery adds to that through `translate`, so it can begin while the message is still
+//! gliding.
 
 use layout::{Delivery, Flight, Point, Pose, Size};
 use raft::Micros;
@@ -36,10 +37,10 @@ impl Sprite {
             return self.set_transform(flight.lane.at(0.5), " scale(0)");
         };
         let center = pose.area.center;
-        let place = if delivery.is_some() { flight.center(now) } else { center };
-        self.move_to(place);
+        let position = if delivery.is_some() { flight.center(now) } else { center };
+        self.move_to(position);
         self.resize(pose);
-        let (x, y) = (center.x - place.x, center.y - place.y);
+        let (x, y) = (center.x - position.x, center.y - position.y);
         if self.offset.replace((x, y)) != Some((x, y)) {
             self.write("translate", &format!("{x:.1}px {y:.1}px"));
         }
@@ -61,7 +62,7 @@ impl Sprite {
         if self.size_and_layer.replace(size_and_layer) != Some(size_and_layer) {
             self.write("width", &format!("{:.1}px", area.width));
             self.write("height", &format!("{:.1}px", area.height));
-            // The element is centered on its place, so that a dot and a card share that place.
+            // The element is centered on its position, which a dot and a card therefore share.
             self.write(
                 "margin",
                 &format!("{:.1}px {:.1}px", -area.height / 2.0, -area.width / 2.0),

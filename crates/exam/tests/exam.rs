@@ -124,8 +124,8 @@ fn assert_balanced(tasks: impl Iterator<Item = Task>) {
 #[test]
 fn guessing_does_not_pay_in_an_exam() {
     let exams = seeds(1..=6).map(|seed| plan("elections,logs,safety,clients", 20, seed));
-    // The selection balances only the number of winners, and chance decides who they are. So that
-    // topic needs a sample in which chance cannot reach the limit.
+    // The selection balances only the number of winners, and randomness decides who they are. So that
+    // topic needs a sample in which random variation cannot reach the limit.
     let exams = exams.chain(seeds(7..=22).map(|seed| plan("elections", 15, seed)));
     assert_balanced(exams.flat_map(|exam| exam.questions()).map(|(_, task)| task));
 }

@@ -23,11 +23,11 @@ pub fn compose(script: &str, start: Option<&Cluster>) -> String {
     let mut restored = failing.with_rules_restored(disabled);
     let (without_rule, with_rule) = (failing.play(), restored.play());
     let difference = first_difference(&without_rule, &with_rule).filter(|_| !disabled.is_empty());
-    let acts = |rule: &BreakableRule| {
+    let causes_difference = |rule: &BreakableRule| {
         let with_one_rule = failing.with_rules_restored(BrokenRules::default().with(*rule)).play();
         first_difference(&without_rule, &with_one_rule) == difference
     };
-    let acting: BrokenRules = disabled.iter().filter(acts).collect();
+    let acting: BrokenRules = disabled.iter().filter(causes_difference).collect();
     restored.steps.truncate(with_rule.len());
     failing.drop_unused_messages();
     restored.drop_unused_messages();

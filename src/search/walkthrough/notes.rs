@@ -1,4 +1,4 @@
-//! Words what a step of a walkthrough means. The narration says what happened in it.
+//! Explains what a step of a walkthrough means. The narration says what happened in it.
 
 use std::rc::Rc;
 

@@ -21,7 +21,7 @@ pub enum Completion {
 }
 
 impl Completion {
-    /// Returns the word that stands for this value in storage.
+    /// Returns the word that represents this value in storage.
     fn word(self) -> &'static str {
         match self {
             Self::Started => "false",

@@ -354,7 +354,7 @@ impl Class {
         self.open_tab(nth, self.returning(nth), None, state);
     }
 
-    /// Tells a tab that its connection is lost.
+    /// Notifies a tab that its connection is lost.
     pub fn disconnect(&mut self, nth: usize) {
         self.host.remove_client(self.now_ms, self.tabs[nth].page);
         self.tabs[nth].outbox.clear();

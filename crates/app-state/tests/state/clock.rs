@@ -13,11 +13,11 @@ fn due_events_run_in_order() {
     let mut app = TestApp::new(5);
     let start = app.cluster().now();
     app.apply(ClockAction::Tick(start + 300_000));
-    let moments = app.0.past();
-    assert!(moments.len() > 10);
-    let steps: Vec<u64> = moments.iter().map(|step| step.events[0].step).collect();
-    assert_eq!(steps, (1..=moments.len() as u64).collect::<Vec<_>>(), "each moment has one event");
-    let times = moments.iter().flat_map(|step| step.events.iter().map(|event| event.at));
+    let steps = app.0.past();
+    assert!(steps.len() > 10);
+    let numbers: Vec<u64> = steps.iter().map(|step| step.events[0].step).collect();
+    assert_eq!(numbers, (1..=steps.len() as u64).collect::<Vec<_>>(), "each step has one event");
+    let times = steps.iter().flat_map(|step| step.events.iter().map(|event| event.at));
     assert!(times.is_sorted());
     assert_eq!(app.cluster().now(), start + 300_000);
     assert!(app.0.is_playing());

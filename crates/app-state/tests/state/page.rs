@@ -106,7 +106,7 @@ impl TestApp {
         self.0.cluster()
     }
 
-    /// Returns the number of moments so far.
+    /// Returns the number of steps so far.
     pub fn step_count(&self) -> usize {
         usize::try_from(self.0.position()).expect("the position fits in usize")
     }

@@ -157,18 +157,18 @@ fn any_state() -> impl Strategy<Value = AppState> {
     )
 }
 
-/// Asserts that the cached moments are consecutive steps.
+/// Asserts that the cached steps are consecutive.
 fn assert_past_is_consecutive(state: &AppState) {
-    let starts: Vec<u64> = state.past().iter().map(|moment| moment.before.steps()).collect();
+    let starts: Vec<u64> = state.past().iter().map(|step| step.before.steps()).collect();
     assert!(state.past().len() <= RECENT_STEPS);
     assert!(starts.windows(2).all(|pair| pair[1] == pair[0] + 1), "{starts:?}");
-    for moment in state.past().iter() {
-        let step = moment.before.steps() + 1;
-        assert!(moment.events.iter().all(|event| event.step == step), "{moment:?}");
+    for step in state.past().iter() {
+        let number = step.before.steps() + 1;
+        assert!(step.events.iter().all(|event| event.step == number), "{step:?}");
     }
 }
 
-/// Asserts that the cached recent moments match a replay of the current branch.
+/// Asserts that the cached recent steps match a replay of the current branch.
 fn assert_past_matches_replay(state: &AppState) {
     let past = state.past();
     let first = state.position() - past.len() as u64;
@@ -195,7 +195,7 @@ fn assert_cluster_matches_replay(state: &AppState) {
         replayed = in_mode(&replayed, Mode::Flow);
         let mut events = Vec::new();
         replayed.apply(&Command::Run(now), &mut events).expect("the clock can advance");
-        assert_eq!(events, [], "between two moments nothing happens");
+        assert_eq!(events, [], "between two steps nothing happens");
     }
     assert_eq!(&in_mode(&replayed, state.cluster().mode()), &**state.cluster());
 }
@@ -206,7 +206,7 @@ fn has_pending_step(state: &AppState) -> bool {
         || state.playback().prompt().is_some()
 }
 
-/// Returns whether the last two moments are deliveries by hand, of which the first is routine.
+/// Returns whether the last two steps are deliveries by hand, of which the first is routine.
 fn follows_routine_delivery(before: &AppState, after: &AppState) -> bool {
     let commands = after.history().branch().commands();
     let delivers_at = |position: u64| {
@@ -251,7 +251,7 @@ fn assert_back_reaches_the_start(mut state: AppState) {
         let undone =
             past.iter().find(|it| it.position == state.position()).expect("Back has moved");
         match state.playback().prompt() {
-            // A prompt reopens at the time of its input. A replayed moment starts at the previous event.
+            // A prompt reopens at the time of its input. A replayed step starts at the previous event.
             Some(prompt) if state.cluster().now() > undone.before.now() => {
                 let mut again = Cluster::clone(state.cluster());
                 again.apply(prompt.turn.command(), &mut Vec::new()).expect("the input is due");
@@ -298,7 +298,7 @@ proptest! {
             state = state.after(action);
             assert_invariants(&state);
             let took_one_step = state.position() == before.position() + 1
-                && state.timeline().latest().is_some_and(|moment| moment.before == *before.cluster());
+                && state.timeline().latest().is_some_and(|step| step.before == *before.cluster());
             let ends_batch = state.inspected().is_some_and(|step| step.steps.len() > 1)
                 || state.timeline().last_command().is_some_and(|start| start < before.position() && state.history().branch().is_command(before.position()));
             let began_at_stop = !before.playback().skips_routine() || before.timeline().is_at_stop();

@@ -1,6 +1,6 @@
 //! Tests of *rooms*, in which the participants' tabs mirror the presenter's tab.
 //!
-//! A *table* is a group of participants who share one cluster, and the *conductor* drives it. A
+//! A *group* is a set of participants who share one cluster, and the *conductor* drives it. A
 //! *seat* is a server that a participant plays, and a *prompt* asks how that server handles an
 //! input.
 
@@ -424,19 +424,19 @@ fn repeated_answers_count_once() {
 }
 
 #[test]
-fn a_table_with_a_leader_is_ahead_of_one_without() {
+fn a_group_with_a_leader_is_ahead_of_one_without() {
     let (fresh, (elected, _)) = (TestApp::new(3), TestApp::with_leader(3));
     assert_eq!(most_advanced([fresh.cluster(), elected.cluster()]), Some(1));
     assert_eq!(
         most_advanced([elected.cluster(), fresh.cluster(), elected.cluster()]),
         None,
-        "two tables are tied"
+        "two groups are tied"
     );
-    assert_eq!(most_advanced([elected.cluster()]), None, "a single table has no rival");
+    assert_eq!(most_advanced([elected.cluster()]), None, "a single group has no rival");
 }
 
 #[test]
-fn a_table_that_has_committed_more_is_ahead() {
+fn a_group_that_has_committed_more_is_ahead() {
     let (elected, mut busy) = (TestApp::with_leader(3).0, TestApp::with_leader(3).0);
     busy.apply(ClusterAction::Request(None));
     busy.step_until(|app| app.cluster().safety().is_some_and(|it| it.committed_len() > 0));
@@ -495,13 +495,13 @@ fn side_groups_follow_the_lesson_on_the_presenter_screen() {
         stage.cluster().checksum(),
         "S1 is a candidate here too"
     );
-    // A participant plays S1 at this table, so the delivery is left to them.
+    // A participant plays S1 in this group, so the delivery is left to them.
     side_group = side_group.after(SeatAction::TakeOnly(ServerSet::default().with(s(1))));
     let stage = stage.after(LessonAction::Forward);
     let before = side_group.position();
     catch_up(&stage, &mut side_group);
     assert_eq!(side_group.position(), before);
-    // A new page starts the same way at every table.
+    // A new page starts the same way in every group.
     let stage = stage.after(LessonAction::Forward);
     catch_up(&stage, &mut side_group);
     assert_eq!(side_group.lessons().reading().map(|it| it.page()), Some(1));
@@ -509,7 +509,7 @@ fn side_groups_follow_the_lesson_on_the_presenter_screen() {
 }
 
 #[test]
-fn an_unplayed_server_delivers_its_messages_at_a_side_table() {
+fn an_unplayed_server_delivers_its_messages_in_a_side_group() {
     let hold =
         |app: TestApp| app.0.after(ClockAction::Animate(false)).after(ClockAction::ToggleHold);
     let stage = hold(TestApp::new(3));
@@ -588,7 +588,7 @@ fn a_wrong_answer_can_be_executed_during_a_lesson() {
 }
 
 #[test]
-fn a_side_table_keeps_an_executed_wrong_answer() {
+fn a_side_group_keeps_an_executed_wrong_answer() {
     let (mut room, lesson) =
         game(Answering { applies_wrong_answers: true, ..Answering::default() });
     room.submit_answer(1, false);
@@ -598,7 +598,7 @@ fn a_side_table_keeps_an_executed_wrong_answer() {
 }
 
 #[test]
-fn a_table_waits_for_a_connected_participant_but_not_for_a_disconnected_one() {
+fn a_group_waits_for_a_connected_participant_but_not_for_a_disconnected_one() {
     let mut room = ConductedRoom::at_vote_prompt(1, Answering::default());
     let is_prompting_after = |room: &mut ConductedRoom, ms| {
         room.now_ms += ms;

@@ -1,5 +1,5 @@
-//! Tests of moving through the history: undo and redo, seeking, jumps, branches and bookmarks. A
-//! *moment* is one recorded simulation step, and *scrubbing* is dragging along the timeline.
+//! Tests of moving through the history: undo and redo, seeking, jumps, branches and bookmarks.
+//! *Scrubbing* is dragging along the timeline.
 
 use std::rc::Rc;
 
@@ -209,7 +209,7 @@ fn bookmarks_can_be_added_and_removed() {
     assert_eq!(names(&app), []);
 }
 
-/// After a seek, the cache must match a replay. Moments that stay in the cache must be the same
+/// After a seek, the cache must match a replay. Steps that stay in the cache must be the same
 /// `Rc`s as before, so that the page can keep anything that it has computed from them.
 #[test]
 fn seeking_reuses_cached_steps() {

@@ -294,7 +294,7 @@ fn switching_branches_can_be_undone() {
     assert_undoable(&mut app, Action::Branch(BranchAction::SwitchTo(old)));
 }
 
-/// Undoing a command in the past restores the branch with all its later moments.
+/// Undoing a command in the past restores the branch with all its later steps.
 #[test]
 fn undoing_a_command_in_the_past_restores_its_branch() {
     let (mut app, _) = TestApp::with_leader(5);
