@@ -95,7 +95,7 @@ fn long_run() -> Saved {
     let run = Run { settings: Settings::default(), start: None, commands: Vec::new(), steps: ROWS };
     let end = run.play(|_, _| ()).expect("a run without actions is valid");
     let shown = Shown { position: ROWS, at: end.now(), mode: Mode::Flow, view: View::Diagram };
-    Saved { run, shown, bookmarks: Vec::new(), name: None }
+    Saved::new(run, shown)
 }
 
 /// The scrolling patterns: name, number of frames, and pixels per frame (0 for random jumps).

@@ -95,5 +95,5 @@ fn run() -> Saved {
         Run { settings: Settings::default(), start: None, commands: Vec::new(), steps: EVENTS };
     let end = run.play(|_, _| ()).expect("a run without actions is valid");
     let shown = Shown { position: EVENTS, at: end.now(), mode: Mode::Flow, view: View::Cluster };
-    Saved { run, shown, bookmarks: Vec::new(), name: None }
+    Saved::new(run, shown)
 }

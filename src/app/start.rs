@@ -30,8 +30,7 @@ pub(crate) fn is_joining_room() -> bool {
 pub(crate) fn requested_run() -> Option<Result<AppState, Notice>> {
     let saved = if is_embedded() { None } else { autosave::restore_tab_session() };
     saved.or_else(|| {
-        let open =
-            |(opened, attached)| AppState::opened_with(&opened, &attached).map_err(Notice::Run);
+        let open = |opened| AppState::opened(&opened).map_err(Notice::Run);
         Some(links::linked_run()?.and_then(open))
     })
 }

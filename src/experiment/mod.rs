@@ -110,10 +110,5 @@ fn open_trial(shared: &Shared, setup: &Setup, number: u32) {
     let shown = Shown { position, at, mode: Mode::Flow, view: View::default() };
     let name = Some(labels::trial(&shared.texts, setup, &replay.trial).into());
     shared.dispatch(UiAction::Close);
-    shared.dispatch(RunAction::Open(Rc::new(Saved {
-        run: replay.run,
-        shown,
-        bookmarks: Vec::new(),
-        name,
-    })));
+    shared.dispatch(RunAction::Open(Rc::new(Saved { name, ..Saved::new(replay.run, shown) })));
 }

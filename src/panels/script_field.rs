@@ -115,6 +115,7 @@ fn current_draft(loaded: Option<&str>) -> Option<String> {
 
 /// Parses a script and tries its setup, so that an error is shown beside the text that caused it.
 fn checked(text: &str) -> Result<Program, script::Error> {
-    let program = Program::new(text)?;
+    // Text that was copied from a file may still have its byte order mark.
+    let program = Program::new(text.trim_start_matches('\u{feff}'))?;
     program.clone().run_setup().map(|_| program)
 }

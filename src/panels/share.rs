@@ -8,9 +8,9 @@ use cluster::Cluster;
 use layout::qr::{Code, MAX_QR_CHARS};
 use lesson::FROM_A_FILE;
 use script::Sentence;
-use share::file::{FileError, to_json_with_attachments};
-use share::link::{LinkError, to_fragment_with_attachments};
-use share::{Attachments, Saved, to_script};
+use share::file::{FileError, to_json};
+use share::link::{LinkError, to_fragment};
+use share::{Saved, to_script};
 use text::{Locale, key};
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
@@ -18,7 +18,6 @@ use yew::prelude::*;
 use super::group::group;
 use super::picture::PictureExport;
 use super::script_field::ScriptField;
-use crate::lesson::custom;
 use crate::storage::files;
 use crate::ui::browser::is_dark;
 use crate::ui::button::Button;
@@ -46,7 +45,6 @@ pub(super) struct ShareProps {
 #[derive(PartialEq)]
 struct Contents {
     saved: Saved,
-    attachments: Attachments,
     /// The lines of the loaded script that have not run yet.
     remaining_script: String,
     /// The whole source of that script.
@@ -63,14 +61,13 @@ struct Contents {
 impl ShareProps {
     pub(super) fn of(state: &AppState) -> Self {
         let contents = || {
-            let (saved, attachments) = state.shareable(&custom::source_of);
+            let saved = state.shareable();
             let reading = state.lessons().open_reading();
             let is_custom = reading.is_some_and(|it| it.lesson().slug == FROM_A_FILE);
             Rc::new(Contents {
-                saved,
-                lacks_lesson: is_custom && attachments.lesson.is_none(),
+                lacks_lesson: is_custom && saved.attachments.lesson.is_none(),
                 resumes_earlier: reading.is_some_and(|it| it.is_out_of_order()),
-                attachments,
+                saved,
                 remaining_script: state.timeline().remaining_script(),
                 script: state.timeline().program().map(|it| it.source().clone()),
                 slowdown: (!state.playback().is_auto()).then(|| state.playback().slowdown()),
@@ -102,9 +99,7 @@ fn ShareOptions(props: &ShareOptionsProps) -> Html {
     let shared = use_shared();
     let (last_text, starts_paused) = (use_state_eq(String::new), use_state_eq(|| false));
     let address = use_link_address();
-    let fragment = use_memo(props.contents.clone(), |it| {
-        to_fragment_with_attachments(&it.saved, &it.attachments)
-    });
+    let fragment = use_memo(props.contents.clone(), |contents| to_fragment(&contents.saved));
     let link = fragment.as_ref().as_ref().map(|fragment| format!("{address}{fragment}"));
     let status = use_copy_status((link.clone().ok(), *starts_paused));
     let contents = &props.contents;
@@ -128,7 +123,7 @@ fn ShareOptions(props: &ShareOptionsProps) -> Html {
     };
     html! {
         <div class="share">
-            { attachment_notes(&shared, contents) }
+            { describe_attachments(&shared, contents) }
             { match &link {
                 Ok(link) => html! { <LinkRow link={link.clone()} slowdown={contents.slowdown} {starts_paused} oncopy={on_copy.clone()} /> },
                 Err(error) => html! { <p class="mistake">{ link_error(&shared, **error) }</p> },
@@ -149,13 +144,13 @@ fn ShareOptions(props: &ShareOptionsProps) -> Html {
 }
 
 /// Renders what a link or a file contains besides the run.
-fn attachment_notes(shared: &Shared, contents: &Contents) -> Html {
+fn describe_attachments(shared: &Shared, contents: &Contents) -> Html {
     html! {
         <>
-            if !contents.attachments.scripts.is_empty() {
+            if !contents.saved.attachments.scripts.is_empty() {
                 <p class="panel-reason">{ shared.text(key!("share-with-script")) }</p>
             }
-            if let Some(lesson) = &contents.attachments.lesson {
+            if let Some(lesson) = &contents.saved.attachments.lesson {
                 <p class="panel-reason">{ shared.text(match lesson.source.is_empty() {
                     true => key!("share-with-course-lesson"),
                     false => key!("share-with-lesson"),
@@ -270,8 +265,8 @@ fn copy_script_callback(
 fn save_callback(shared: &Shared, contents: &Rc<Contents>) -> Callback<MouseEvent> {
     let (shared, contents) = (shared.clone(), contents.clone());
     Callback::from(move |_| {
-        let Contents { saved, attachments, .. } = &*contents;
-        let result = to_json_with_attachments(saved, attachments).and_then(|json| {
+        let saved = &contents.saved;
+        let result = to_json(saved).and_then(|json| {
             let name = format!("raft-run-{}.json", saved.run.steps);
             download::save_text(&json, "application/json", &name).map_err(|_| {
                 let sentence = Sentence::of(key!("share-not-saved"));

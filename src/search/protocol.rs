@@ -97,7 +97,7 @@ impl SearchRequest {
         let (settings, start) = search::flush_disks(cluster).0.starting_state().ok()?;
         let shown = Shown { position: 0, at: start.now, mode: start.mode, view: View::default() };
         let run = Run { settings, start: Some(start.into()), commands: Vec::new(), steps: 0 };
-        let saved = Saved { run, shown, bookmarks: Vec::new(), name: None };
+        let saved = Saved::new(run, shown);
         Some(Self { start: link::to_fragment(&saved).ok()?, ..Self::default() })
     }
 

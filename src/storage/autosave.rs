@@ -14,7 +14,6 @@ use text::key;
 use web_sys::Storage;
 use yew::prelude::*;
 
-use crate::lesson::custom;
 use crate::lesson::records::PREVIOUS_KEY;
 use crate::ui::browser::{is_reload, local_storage, session_storage};
 use crate::ui::kept_text::KeptText;
@@ -92,12 +91,10 @@ fn restore(text: &str) -> Result<AppState, Notice> {
         back_up();
         Notice::Storage(StorageError::Unreadable(sentence))
     };
-    let opened = share::store::open_with_attachments(text);
-    let (opened, attachments) = opened.map_err(|error| on_restore_error(error.sentence()))?;
+    let opened = share::store::open(text).map_err(|error| on_restore_error(error.sentence()))?;
     let restored =
         AppState::restored(&opened.stored).map_err(|error| on_restore_error(error.into()))?;
     let (state, left_out) = restored;
-    let state = state.with_stored_attachments(&attachments);
     if state.ui().notice().is_some() || left_out > 0 {
         back_up();
     }
@@ -150,12 +147,8 @@ impl Autosave {
         SKIPS_ROUTINE.set(&state.playback().skips_routine().to_string());
         let stored = state.stored();
         let to_save_error = |error: StoreError| StorageError::NotSaved(error.sentence());
-        let attachments = state.stored_attachments(&custom::source_of);
-        let encoded = stored.to_text_with_attachments(state.history(), &attachments);
-        let (checked, all_fit) = encoded.map_err(to_save_error)?;
-        let left_out = || (!all_fit).then(|| Sentence::of(key!("share-not-stored")));
-        let (text, error) =
-            (&checked.text, checked.warning(stored.current_branch).or_else(left_out));
+        let encoded = stored.to_text(Some(state.history())).map_err(to_save_error)?;
+        let (text, error) = (&encoded.text, encoded.warning(stored.current_branch));
         let write = |storage: Option<Storage>| {
             storage.is_some_and(|storage| storage.set_item(SESSION_KEY, text).is_ok())
         };

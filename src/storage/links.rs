@@ -3,7 +3,7 @@
 use app_state::{Action, AppState, Notice, UiAction};
 use cluster::history::BranchId;
 use gloo_events::EventListener;
-use share::{Attachments, Opened, link};
+use share::{Opened, link};
 use yew::prelude::*;
 
 use crate::ui::browser::set_fragment;
@@ -27,8 +27,8 @@ fn fragment() -> Option<String> {
 ///
 /// # Errors
 /// Returns a notice that explains why the link is invalid.
-pub fn linked_run() -> Option<Result<(Opened, Attachments), Notice>> {
-    Some(link::open_with_attachments(&fragment()?).map_err(Notice::Link))
+pub fn linked_run() -> Option<Result<Opened, Notice>> {
+    Some(link::open(&fragment()?).map_err(Notice::Link))
 }
 
 /// The parts of the state that a link no longer describes once they change.
@@ -71,9 +71,9 @@ pub fn use_links(shared: &Shared, state: &AppState, embedded: bool) {
     let shared = shared.clone();
     use_effect_with((), move |()| {
         let open = move |_: &Event| match linked_run() {
-            Some(Ok((opened, attached))) => {
+            Some(Ok(opened)) => {
                 linked.take();
-                shared.dispatch(Action::open(opened, attached));
+                shared.dispatch(Action::open(opened));
             }
             Some(Err(notice)) => shared.dispatch(UiAction::Notify(notice)),
             None => {}

@@ -7,7 +7,6 @@ use std::path::{Path, PathBuf};
 use app_state::AppState;
 use cluster::Node;
 use layout::qr::Code;
-use share::file::from_json;
 
 use crate::catalog::{pattern, t};
 use crate::engines::{Engine, scenarios};
@@ -340,8 +339,8 @@ fn a_saved_run_can_be_opened() {
     run_until_busy(&page);
     let (state, path) = save(&page, "saved-and-opened");
     let json = fs::read(&path).expect("the file is readable");
-    let saved = from_json(&json).unwrap_or_else(|error| panic!("{error}"));
-    let session = AppState::opened(&saved).expect("the run can be replayed");
+    let opened = share::file::open(&json).unwrap_or_else(|error| panic!("{error}"));
+    let session = AppState::opened(&opened).expect("the run can be replayed");
     assert_eq!((session.cluster().steps(), session.cluster().now()), (state.events, state.time_us));
 
     page.go_to("?seed=7&servers=3&speed=5");

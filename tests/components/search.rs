@@ -110,7 +110,7 @@ fn a_found_schedule_can_be_played_and_shared() {
         state = apply(state, [ClockAction::Step]);
     }
     let fragment = share::link::to_fragment(&state.saved()).expect("the run fits in a link");
-    let opened = share::link::from_fragment(&fragment).expect("the link is valid");
+    let opened = share::link::open(&fragment).expect("the link is valid");
     let opened = AppState::opened(&opened).expect("the run can be replayed");
     assert_eq!(opened.cluster(), state.cluster());
     let first = opened.cluster().nodes()[0].persistent();

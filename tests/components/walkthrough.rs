@@ -268,9 +268,7 @@ fn a_walkthrough_survives_a_reload_and_still_leads_back() {
 fn assert_survives_reloads(frames: &[AppState]) {
     for (nth, frame) in frames.iter().enumerate() {
         let (restored, _) = AppState::restored(&frame.stored()).expect("the session is valid");
-        let restored = restored
-            .with_stored_attachments(&frame.stored_attachments(&|_| None))
-            .after(ClockAction::Animate(false));
+        let restored = restored.after(ClockAction::Animate(false));
         assert_eq!(sentences(&restored), sentences(frame));
         if let Some(next) = frames.get(nth + 1) {
             assert_eq!(sentences(&apply(restored.clone(), [ClockAction::Step])), sentences(next));

@@ -7,10 +7,10 @@
 use std::iter;
 use std::rc::Rc;
 
-use cluster::history::{BranchId, RunError};
-use lesson::{Answers, FROM_A_FILE, Lesson};
+use cluster::history::BranchId;
+use lesson::{Answers, FROM_A_FILE};
 use share::store::{StoredCheckpoint, StoredLesson};
-use share::{AttachedLesson, Attachments, Opened, Saved};
+use share::{AttachedLesson, AttachedScript, Attachments, Opened, Saved};
 
 use crate::action::{ClockAction, UiAction};
 use crate::history::Cursor;
@@ -18,69 +18,48 @@ use crate::lesson::MISSING_LINE;
 use crate::notice::Notice;
 use crate::state::AppState;
 
-/// A function that returns the Markdown of a custom lesson.
-pub type SourceOf<'a> = &'a dyn Fn(&Rc<Lesson>) -> Option<Rc<str>>;
-
 impl AppState {
     /// Returns the contents of a link or a file: the current branch, its scripts, and the open
     /// lesson.
     #[must_use]
-    pub fn shareable(&self, source_of: SourceOf<'_>) -> (Saved, Attachments) {
-        let mut attachments = Attachments::default();
+    pub fn shareable(&self) -> Saved {
         let of_course = || {
             let progress = self.lessons.stored().filter(|it| *it.slug != *FROM_A_FILE)?;
             Some((Rc::from(""), progress))
         };
-        let open = self
-            .custom_lesson(source_of)
-            .or_else(of_course)
-            .filter(|(_, progress)| !progress.is_closed);
+        let open =
+            self.custom_lesson().or_else(of_course).filter(|(_, progress)| !progress.is_closed);
         let resumed_at = self.cursor_after_reload().filter(|_| open.is_some());
         let (branch, cursor) = match resumed_at {
             Some(cursor) => (cursor.branch, cursor.clone()),
             None => (self.timeline.branch_id(), self.timeline.cursor()),
         };
-        attachments.scripts = self.timeline.attached_scripts(&[(branch, Attachments::SAVED_RUN)]);
-        attachments.lesson =
+        let scripts = self.timeline.attached_scripts(&[(branch, Attachments::SAVED_RUN)]);
+        let lesson =
             open.map(|(source, progress)| self.attached_lesson(source, progress, branch, &cursor));
-        (self.saved_at(branch, &cursor), attachments)
+        Saved { attachments: Attachments { scripts, lesson }, ..self.saved_at(branch, &cursor) }
     }
 
-    /// Returns what browser storage keeps besides [`stored`](Self::stored): the scripts of all
+    /// Returns the attachments for browser storage: the scripts of all
     /// branches, and the source of the current lesson if it is a custom one.
-    #[must_use]
-    pub fn stored_attachments(&self, source_of: SourceOf<'_>) -> Attachments {
+    pub(crate) fn stored_attachments(&self) -> Attachments {
         let current = self.timeline.branch_id();
         let newest_first = self.history().branches().into_iter().rev().map(|branch| branch.id());
         let ids = iter::once(current).chain(newest_first.filter(|id| *id != current));
-        let mut attachments = Attachments::default();
-        attachments.scripts =
-            self.timeline.attached_scripts(&ids.map(|id| (id, id)).collect::<Vec<_>>());
-        attachments.lesson =
-            self.custom_lesson(source_of).map(|(source, _)| AttachedLesson::new(source));
-        attachments
+        let scripts = self.timeline.attached_scripts(&ids.map(|id| (id, id)).collect::<Vec<_>>());
+        let lesson = self.custom_lesson().map(|(source, _)| AttachedLesson::new(source));
+        Attachments { scripts, lesson }
     }
 
-    /// Adds the attachments from browser storage to a [`restored`](Self::restored) state. A script
-    /// that no longer parses is reported in a notice.
-    #[must_use]
-    pub fn with_stored_attachments(mut self, attachments: &Attachments) -> Self {
+    /// Adds the attachments from browser storage to the session that has just been replayed.
+    /// Returns the notice to show if a script no longer parses.
+    pub(crate) fn attach_to_restored(&mut self, attachments: &Attachments) -> Result<(), Notice> {
         self.lessons.set_source_to_resume(attachments.lesson.as_ref().map(|it| it.source.clone()));
-        let outcome = self.attach_scripts(attachments, &Some);
-        self.notified(outcome)
+        self.attach_scripts(attachments, &Some)
     }
 
-    /// Creates a state that contains only a link or a file. Warnings are reported in a notice.
-    ///
-    /// # Errors
-    /// Fails if the run cannot be replayed.
-    pub fn opened_with(opened: &Opened, attachments: &Attachments) -> Result<Self, RunError> {
-        let mut state = Self::opened(&opened.saved)?;
-        let outcome = state.attach_to_opened(opened, attachments);
-        Ok(state.notified(outcome))
-    }
-
-    fn notified(self, outcome: Result<(), Notice>) -> Self {
+    /// Finishes opening a state: shows the notice, if there is one.
+    pub(crate) fn notified(self, outcome: Result<(), Notice>) -> Self {
         match outcome {
             // Any action computes the aftermath, and this one does nothing else.
             Ok(()) if self.timeline.overwritten_entry().is_some() => {
@@ -92,9 +71,9 @@ impl AppState {
     }
 
     /// Returns the source and the progress of the current lesson, if it is a custom one.
-    fn custom_lesson(&self, source_of: SourceOf<'_>) -> Option<(Rc<str>, StoredLesson)> {
+    fn custom_lesson(&self) -> Option<(Rc<str>, StoredLesson)> {
         let source = match self.lessons.reading() {
-            Some(reading) => source_of(reading.lesson()),
+            Some(reading) => reading.lesson().source.clone(),
             None => self.lessons.source_to_resume().cloned(),
         };
         Some((source?, self.lessons.stored()?))
@@ -112,31 +91,30 @@ impl AppState {
         let mut lesson = AttachedLesson::new(source);
         let mut others = Vec::new();
         let saved_len = self.history().get(saved_branch).map_or(0, |branch| branch.len());
-        progress.checkpoints.retain(|turn| self.history().get(turn.branch).is_some());
-        for turn in progress.checkpoints.iter_mut().rev() {
-            // The cursor of a fork without moments of its own refers to the parent.
-            let is_inherited = turn.branch == cursor.branch && turn.position <= saved_len;
-            if turn.branch == saved_branch || is_inherited {
-                turn.branch = Attachments::SAVED_RUN;
+        progress.checkpoints.retain(|checkpoint| self.history().get(checkpoint.branch).is_some());
+        for checkpoint in progress.checkpoints.iter_mut().rev() {
+            // The cursor of a fork without steps of its own refers to the parent.
+            let is_inherited =
+                checkpoint.branch == cursor.branch && checkpoint.position <= saved_len;
+            if checkpoint.branch == saved_branch || is_inherited {
+                checkpoint.branch = Attachments::SAVED_RUN;
                 continue;
             }
-            if !others.contains(&turn.branch) {
-                others.push(turn.branch);
-                lesson.other_runs.extend(self.history().get(turn.branch).map(|it| it.run()));
+            if !others.contains(&checkpoint.branch) {
+                others.push(checkpoint.branch);
+                lesson.other_runs.extend(self.history().get(checkpoint.branch).map(|it| it.run()));
             }
-            turn.branch =
-                BranchId(1 + others.iter().take_while(|id| **id != turn.branch).count() as u32);
+            checkpoint.branch = BranchId(
+                1 + others.iter().take_while(|id| **id != checkpoint.branch).count() as u32,
+            );
         }
         lesson.progress = Some(progress);
         lesson
     }
 
     /// Adds the attachments to the run that has just been opened. Returns the notice to show.
-    pub(crate) fn attach_to_opened(
-        &mut self,
-        opened: &Opened,
-        attachments: &Attachments,
-    ) -> Result<(), Notice> {
+    pub(crate) fn attach_to_opened(&mut self, opened: &Opened) -> Result<(), Notice> {
+        let attachments = &opened.saved.attachments;
         let other_runs = attachments.lesson.as_ref().map(|lesson| &lesson.other_runs[..]);
         let ids = self.timeline.add_runs(other_runs.unwrap_or_default());
         let branch_of = |saved: BranchId| ids.get(saved.0 as usize).copied();
@@ -162,8 +140,11 @@ impl AppState {
         branch_of: &dyn Fn(BranchId) -> Option<BranchId>,
     ) -> Result<(), Notice> {
         let mut outcome = Ok(());
-        for script in &attachments.scripts {
-            outcome = outcome.and(self.timeline.attach_script(script, branch_of));
+        for AttachedScript { source, steps } in &attachments.scripts {
+            // Release 0.1 saved a pasted script with its byte order mark.
+            let source = source.trim_start_matches('\u{feff}').into();
+            let script = AttachedScript { source, steps: steps.clone() };
+            outcome = outcome.and(self.timeline.attach_script(&script, branch_of));
         }
         outcome.map_err(Notice::Script)
     }
@@ -176,15 +157,16 @@ fn resumable(
     branch_of: &dyn Fn(BranchId) -> Option<BranchId>,
     &Cursor { branch, position, at, mode }: &Cursor,
 ) -> StoredLesson {
-    let saved_turns = saved.map(|it| &it.checkpoints[..]).unwrap_or_default();
+    let saved_checkpoints = saved.map(|it| &it.checkpoints[..]).unwrap_or_default();
     let translate =
         |it: &StoredCheckpoint| Some(StoredCheckpoint { branch: branch_of(it.branch)?, ..*it });
-    let turns = if saved_turns.last().and_then(translate).is_some() {
-        saved_turns.iter().filter_map(translate).collect()
+    let checkpoints = if saved_checkpoints.last().and_then(translate).is_some() {
+        saved_checkpoints.iter().filter_map(translate).collect()
     } else {
-        let (page, line) = (saved_turns.last().map_or(0, |turn| turn.page), MISSING_LINE);
+        let (page, line) =
+            (saved_checkpoints.last().map_or(0, |checkpoint| checkpoint.page), MISSING_LINE);
         vec![StoredCheckpoint { page, line, branch, position, at, mode }]
     };
     let answers = saved.map_or_else(Answers::default, |it| it.answers.clone());
-    StoredLesson { slug: FROM_A_FILE.into(), is_closed: false, checkpoints: turns, answers }
+    StoredLesson { slug: FROM_A_FILE.into(), is_closed: false, checkpoints, answers }
 }

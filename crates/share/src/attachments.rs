@@ -16,10 +16,10 @@ use crate::codec::values::{read_mode, write_mode};
 use crate::progress::StoredLesson;
 use crate::replay;
 
-/// The maximum number of moments in all of a lesson's other runs.
+/// The maximum number of steps in all of a lesson's other runs.
 const MAX_OTHER_STEPS: u64 = 200_000;
 
-/// The maximum cost of replaying one of those runs: a fixed amount, and an amount per moment.
+/// The maximum cost of replaying one of those runs: a fixed amount, and an amount per step.
 const OTHER_RUN_WORK: (u64, u64) = (20_000, 20);
 
 /// The scripts and the custom lesson that were loaded when a run was saved.
@@ -74,7 +74,7 @@ pub struct AttachedLesson {
 }
 
 impl Attachments {
-    /// The branch that stands for the run of a link or a file.
+    /// The branch that represents the run of a link or a file.
     pub const SAVED_RUN: BranchId = BranchId(0);
 
     /// Returns whether there is neither a script nor a lesson.

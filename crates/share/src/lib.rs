@@ -17,7 +17,7 @@
 //! - [`to_script`]: the script language.
 //!
 //! Links, files and browser storage can also hold [`Attachments`]: the scripts and the custom lesson
-//! that were loaded. The functions without that word in their name ignore them.
+//! that were loaded.
 //!
 //! All input is untrusted. Every decoder uses bounded time and memory, and returns either a value
 //! or an error that can be translated for the user. Every format is versioned, and old versions

@@ -26,7 +26,7 @@ const SEPARATOR: &str = "; ";
 /// Fails if the link would be too long.
 pub fn write_header(run: &Run) -> Result<String, LinkError> {
     let shown = Shown { position: 0, at: 0, mode: Mode::Flow, view: View::default() };
-    to_unstamped_fragment(&Saved { run: run.emptied(), shown, bookmarks: Vec::new(), name: None })
+    to_unstamped_fragment(&Saved::new(run.emptied(), shown))
 }
 
 /// Parses a header into a run that has no actions or steps yet.

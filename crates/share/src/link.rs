@@ -54,7 +54,7 @@ const LAST_VERSION_WITHOUT_START: u64 = 1;
 /// The maximum length of a fragment.
 pub const MAX_LINK_CHARS: usize = 32_000;
 
-/// The maximum number of moments (simulation steps) in a linked run. The page replays them all
+/// The maximum number of simulation steps in a linked run. The page replays them all
 /// before it shows anything.
 pub const MAX_LINK_STEPS: u64 = 200_000;
 
@@ -149,27 +149,16 @@ impl From<FrameError> for LinkError {
 ///
 /// # Errors
 /// Fails if the run exceeds a limit, cannot be replayed, or has an action that links cannot encode.
+/// Attachments that do not fit are never left out.
 pub fn to_fragment(saved: &Saved) -> Result<String, LinkError> {
-    let end = validate(&saved.run)?;
-    frame(LAST_VERSION_WITHOUT_ATTACHMENTS, body(saved, VERSION, Some(&end))?)
-}
-
-/// Works like [`to_fragment`], and includes the attachments.
-///
-/// # Errors
-/// Fails in the same cases as [`to_fragment`]. Attachments that do not fit are never left out.
-pub fn to_fragment_with_attachments(
-    saved: &Saved,
-    attachments: &Attachments,
-) -> Result<String, LinkError> {
-    if attachments.is_empty() {
-        return to_fragment(saved);
-    }
-    let attached = attachments.to_bytes();
+    let attached = saved.attachments.to_bytes();
     if attached.len() > MAX_ATTACHMENT_BYTES {
         return Err(LinkError::TooLong);
     }
     let mut out = body(saved, VERSION, Some(&validate(&saved.run)?))?;
+    if saved.attachments.is_empty() {
+        return frame(LAST_VERSION_WITHOUT_ATTACHMENTS, out);
+    }
     out.bytes(&compress_to_vec(&attached, COMPRESSION_LEVEL));
     frame(VERSION, out)
 }
@@ -212,28 +201,6 @@ fn frame(version: u64, body: ByteWriter) -> Result<String, LinkError> {
 /// Fails if the link is damaged, exceeds a limit, or holds a run that no release could have
 /// recorded.
 pub fn open(fragment: &str) -> Result<Opened, LinkError> {
-    decode(fragment).map(|(opened, _)| opened)
-}
-
-/// Works like [`open`], and also returns the attachments.
-///
-/// # Errors
-/// Fails in the same cases as [`open`], and also if the attachments are damaged or too large.
-pub fn open_with_attachments(fragment: &str) -> Result<(Opened, Attachments), LinkError> {
-    let (opened, compressed) = decode(fragment)?;
-    let Some(compressed) = compressed else {
-        return Ok((opened, Attachments::default()));
-    };
-    let attached = decompress_to_vec_with_limit(&compressed, MAX_ATTACHMENT_BYTES);
-    let attached = attached.map_err(|error| match error.status {
-        TINFLStatus::HasMoreOutput => LinkError::TooLong,
-        _ => LinkError::Altered,
-    })?;
-    Ok((opened, Attachments::from_bytes(&attached).ok_or(LinkError::Altered)?))
-}
-
-/// Opens the run, and returns it with the compressed attachments.
-fn decode(fragment: &str) -> Result<(Opened, Option<Vec<u8>>), LinkError> {
     let fragment = fragment.trim();
     if fragment.len() > MAX_LINK_CHARS {
         return Err(LinkError::TooLong);
@@ -244,10 +211,23 @@ fn decode(fragment: &str) -> Result<(Opened, Option<Vec<u8>>), LinkError> {
     let (saved, stamp) = read(version, &mut bytes).ok_or(LinkError::Altered)?;
     let has_attachments = version > LAST_VERSION_WITHOUT_ATTACHMENTS;
     let compressed = has_attachments.then(|| bytes.bytes(MAX_LINK_CHARS).ok_or(LinkError::Altered));
-    let compressed = compressed.transpose()?.map(<[u8]>::to_vec);
+    let compressed = compressed.transpose()?;
     bytes.end().ok_or(LinkError::Altered)?;
     check_length(&saved.run)?;
-    Ok((replay::open(saved, stamp, MAX_LINK_WORK)?, compressed))
+    let mut opened = replay::open(saved, stamp, MAX_LINK_WORK)?;
+    if let Some(compressed) = compressed {
+        opened.saved.attachments = read_attachments(compressed)?;
+    }
+    Ok(opened)
+}
+
+fn read_attachments(compressed: &[u8]) -> Result<Attachments, LinkError> {
+    let bytes = decompress_to_vec_with_limit(compressed, MAX_ATTACHMENT_BYTES);
+    let bytes = bytes.map_err(|error| match error.status {
+        TINFLStatus::HasMoreOutput => LinkError::TooLong,
+        _ => LinkError::Altered,
+    })?;
+    Attachments::from_bytes(&bytes).ok_or(LinkError::Altered)
 }
 
 /// Removes the punctuation that follows a link in a sentence. A browser percent-encodes some of it.
@@ -294,7 +274,7 @@ fn read(version: u64, bytes: &mut ByteReader<'_>) -> Option<(Saved, Stamp)> {
         LAST_VERSION_WITHOUT_STAMP => Stamp::RULES_2,
         _ => Stamp::read(bytes)?,
     };
-    Some((Saved { run, shown, bookmarks, name }, stamp))
+    Some((Saved { run, shown, bookmarks, name, attachments: Attachments::default() }, stamp))
 }
 
 fn check_length(run: &Run) -> Result<(), LinkError> {

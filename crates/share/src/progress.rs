@@ -44,7 +44,7 @@ pub struct StoredCheckpoint {
     pub line: usize,
     /// The branch of the timeline that was shown.
     pub branch: BranchId,
-    /// The number of simulation steps (moments) that had happened.
+    /// The number of simulation steps that had happened.
     pub position: u64,
     /// The virtual time, in microseconds.
     pub at: Micros,
@@ -63,11 +63,11 @@ impl StoredLesson {
     pub(crate) fn write(progress: Option<&Self>, out: &mut ByteWriter) {
         let progress = progress.filter(|progress| progress.is_within_limits());
         out.byte(progress.is_some().into());
-        if let Some(Self { slug, is_closed, checkpoints: turns, answers }) = progress {
+        if let Some(Self { slug, is_closed, checkpoints, answers }) = progress {
             out.bytes(slug.as_bytes());
             out.byte((*is_closed).into());
-            out.number(turns.len() as u64);
-            turns.iter().for_each(|turn| turn.write(out));
+            out.number(checkpoints.len() as u64);
+            checkpoints.iter().for_each(|checkpoint| checkpoint.write(out));
             out.number(answers.iter().count() as u64);
             answers.iter().for_each(|answer| write_answer(answer, out));
         }
@@ -82,15 +82,11 @@ impl StoredLesson {
         let slug = bytes.text(MAX_SLUG_BYTES)?.into();
         let is_closed = bytes.byte()? == 1;
         let count = bytes.count(MAX_STEPS)?;
-        let turns = (0..count).map(|_| StoredCheckpoint::read(bytes)).collect::<Option<_>>()?;
+        let checkpoints =
+            (0..count).map(|_| StoredCheckpoint::read(bytes)).collect::<Option<_>>()?;
         let count = if has_answers { bytes.count(MAX_ANSWERS)? } else { 0 };
         let answers = (0..count).map(|_| read_answer(bytes)).collect::<Option<_>>()?;
-        Some(Some(Self {
-            slug,
-            is_closed,
-            checkpoints: turns,
-            answers: Answers::from_stored(answers),
-        }))
+        Some(Some(Self { slug, is_closed, checkpoints, answers: Answers::from_stored(answers) }))
     }
 }
 

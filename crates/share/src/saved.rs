@@ -1,5 +1,5 @@
 //! The contents of a link or a run file: a *run* (the settings and timed commands that define a
-//! simulation), together with its display state, bookmarks and name.
+//! simulation), together with its display state, bookmarks, name and attachments.
 
 use std::rc::Rc;
 
@@ -7,10 +7,12 @@ use cluster::Mode;
 use cluster::history::{Bookmark, Run};
 use raft::Micros;
 
+use crate::attachments::Attachments;
+
 /// The maximum length of a name, in bytes. Longer names are truncated when saved.
 pub const MAX_NAME_BYTES: usize = 200;
 
-/// A run with its display state, bookmarks and name.
+/// A run with its display state, bookmarks, name and attachments.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Saved {
     /// The run.
@@ -21,6 +23,16 @@ pub struct Saved {
     pub bookmarks: Vec<Bookmark>,
     /// The name given by the user.
     pub name: Option<Rc<str>>,
+    /// The scripts and the lesson that were loaded.
+    pub attachments: Attachments,
+}
+
+impl Saved {
+    /// Creates a saved run that has no bookmarks, name or attachments.
+    #[must_use]
+    pub fn new(run: Run, shown: Shown) -> Self {
+        Self { run, shown, bookmarks: Vec::new(), name: None, attachments: Attachments::default() }
+    }
 }
 
 /// The display state of a run: which point in the run was on screen, and in which view.
@@ -30,7 +42,7 @@ pub struct Saved {
 /// event.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct Shown {
-    /// The position: the number of simulation steps (moments) that had happened. It is at most the
+    /// The position: the number of simulation steps that had happened. It is at most the
     /// length of the run.
     pub position: u64,
     /// The virtual time.

@@ -11,7 +11,7 @@ use cluster::{Cluster, Command, Settings};
 use lesson::{FROM_A_FILE, Lesson};
 use proptest::collection::vec;
 use proptest::prelude::*;
-use share::{AttachedLesson, AttachedScript, Attachments, Opened, file, link, store};
+use share::{AttachedLesson, AttachedScript, Attachments, Opened, Saved, file, link, store};
 use test_support::cases::cases;
 use test_support::s;
 
@@ -25,17 +25,14 @@ const LESSON: &str = "---\ntitle: T\nsummary: S\nminutes: 2\norder: 1\n---\n\nOn
     ```raft\ncluster 5\nflow\nuntil leader\nyou request \"a\"\nrun 80ms\n```\n\n---\n\nFour.\n";
 
 fn parsed(source: &str) -> Rc<Lesson> {
-    lesson::read(FROM_A_FILE, source).expect("the lesson is valid").into()
+    let lesson = lesson::read(FROM_A_FILE, source).expect("the lesson is valid");
+    Rc::new(Lesson { source: Some(source.into()), ..lesson })
 }
 
 const COURSE_ID: &str = "of-the-course";
 
 fn of_course() -> Rc<Lesson> {
     lesson::read(COURSE_ID, LESSON).expect("the lesson is valid").into()
-}
-
-fn source_of(lesson: &Rc<Lesson>) -> Option<Rc<str>> {
-    (lesson.slug == FROM_A_FILE).then(|| LESSON.into())
 }
 
 /// Does what the page does once it has loaded: it installs the curriculum and resumes the lesson.
@@ -54,24 +51,22 @@ fn reading(page: usize) -> AppState {
 /// Returns the state as it arrives by link in a new tab, by file in a tab that is in use, and after
 /// a reload.
 fn round_trips(state: &AppState) -> [(&'static str, AppState); 3] {
-    let (saved, attached) = state.shareable(&source_of);
-    let fragment = link::to_fragment_with_attachments(&saved, &attached).expect("the run fits");
-    let (opened, linked) = link::open_with_attachments(&fragment).expect("the link opens");
-    let by_link = AppState::opened_with(&opened, &linked).expect("the run replays");
+    let saved = state.shareable();
+    let fragment = link::to_fragment(&saved).expect("the run fits");
+    let linked = link::open(&fragment).expect("the link opens");
+    let by_link = AppState::opened(&linked).expect("the run replays");
 
-    let json = file::to_json_with_attachments(&saved, &attached).expect("the run fits");
-    let (opened, filed) = file::open_with_attachments(json.as_bytes()).expect("the file opens");
-    assert_eq!((&linked, &filed), (&attached, &attached));
+    let json = file::to_json(&saved).expect("the run fits");
+    let filed = file::open(json.as_bytes()).expect("the file opens");
+    assert_eq!(linked.saved.attachments, saved.attachments);
+    assert_eq!(filed.saved.attachments, saved.attachments);
     let in_use = TestApp::new(3).0.after(Action::play_script(SCRIPTS[0])).after(ClockAction::Step);
-    let by_file = in_use.after(Action::open(opened, filed));
+    let by_file = in_use.after(Action::open(filed));
 
-    let attached = state.stored_attachments(&source_of);
-    let encoded = state.stored().to_text_with_attachments(state.history(), &attached);
-    let (text, all_fit) = encoded.expect("the session fits");
-    assert!(all_fit);
-    let (opened, stored) = store::open_with_attachments(&text.text).expect("the session opens");
-    let (restored, _) = AppState::restored(&opened.stored).expect("the run replays");
-    let by_reload = restored.with_stored_attachments(&stored);
+    let encoded = state.stored().to_text(Some(state.history())).expect("the session fits");
+    assert!(!encoded.lacks_attachments);
+    let opened = store::open(&encoded.text).expect("the session opens");
+    let (by_reload, _) = AppState::restored(&opened.stored).expect("the run replays");
 
     let skips = state.playback().skips_routine();
     [("link", by_link), ("file", by_file), ("reload", by_reload)].map(|(name, state)| {
@@ -192,9 +187,9 @@ proptest! {
                 if took_detour && *action == back && original.has_diverged() && !copy.has_diverged() {
                     break;
                 }
-                // See `only_a_reload_keeps_an_undone_future`.
-                let has_future = |it: &AppState| !it.timeline().is_at_end();
-                let has_rejoined = state.history().is_detached() && has_future(&original) != has_future(&copy);
+                // See `only_a_reload_keeps_an_undone_branch`.
+                let has_later_steps = |it: &AppState| !it.timeline().is_at_end();
+                let has_rejoined = state.history().is_detached() && has_later_steps(&original) != has_later_steps(&copy);
                 if has_rejoined && name != "reload" {
                     break;
                 }
@@ -236,7 +231,7 @@ fn only_the_original_goes_back_to_a_detour() {
 
 /// Repeating an undone step rejoins the old branch, which a link or a file does not contain.
 #[test]
-fn only_a_reload_keeps_an_undone_future() {
+fn only_a_reload_keeps_an_undone_branch() {
     let script = Action::play_script("cluster 3\nhold\ntimeout S1\ncrash S2\ncrash S3");
     let mut app = TestApp::new(5);
     app.apply(script);
@@ -290,26 +285,24 @@ fn a_copy_of_a_script_plays_to_the_same_end() {
 #[test]
 fn a_run_without_a_script_or_an_open_lesson_has_no_attachments() {
     let plain = TestApp::with_leader(3).0.0;
-    assert_eq!(plain.shareable(&source_of), (plain.saved(), Attachments::default()));
-    assert!(plain.stored_attachments(&source_of).is_empty());
+    assert_eq!(plain.shareable(), plain.saved());
+    assert!(plain.stored().attachments.is_empty());
     // The session itself names a lesson of the course.
-    assert!(
-        plain.after(LessonAction::Open(of_course(), 1)).stored_attachments(&source_of).is_empty()
-    );
+    assert!(plain.after(LessonAction::Open(of_course(), 1)).stored().attachments.is_empty());
     let closed = reading(1).after(LessonAction::Leave);
-    assert!(closed.shareable(&source_of).1.is_empty());
-    assert!(closed.stored_attachments(&source_of).lesson.is_some());
+    assert!(closed.shareable().attachments.is_empty());
+    assert!(closed.stored().attachments.lesson.is_some());
 }
 
 fn opened_with(state: &AppState, attachments: Attachments) -> AppState {
-    let opened = Opened { saved: state.saved(), warning: None };
-    TestApp::new(5).0.after(Action::open(opened, attachments))
+    let opened = Opened { saved: Saved { attachments, ..state.saved() }, warning: None };
+    TestApp::new(5).0.after(Action::open(opened))
 }
 
 #[test]
 fn a_lesson_that_is_still_loading_is_passed_on() {
     let state = reading(2);
-    let loading = opened_with(&state, state.shareable(&source_of).1);
+    let loading = opened_with(&state, state.shareable().attachments);
     for (name, copy) in round_trips(&loading) {
         assert_eq!(summary(&copy), summary(&state), "{name}");
     }
@@ -318,12 +311,12 @@ fn a_lesson_that_is_still_loading_is_passed_on() {
 #[test]
 fn a_lesson_without_usable_progress_restarts_its_page() {
     let state = reading(1).after(LessonAction::Open(parsed(LESSON), 2));
-    let mut attachments = Attachments::default();
-    attachments.lesson = Some(AttachedLesson::new(LESSON.into()));
+    let lesson = Some(AttachedLesson::new(LESSON.into()));
+    let attachments = Attachments { scripts: Vec::new(), lesson };
     assert_eq!(summary(&resumed(opened_with(&state, attachments))), summary(&reading(0)));
 
     let elsewhere = state.clone().after(RunAction::NewCluster(Settings::default()));
-    let (_, mut attachments) = elsewhere.shareable(&source_of);
+    let mut attachments = elsewhere.shareable().attachments;
     attachments.lesson.iter_mut().for_each(|lesson| lesson.other_runs.clear());
     assert_eq!(summary(&resumed(opened_with(&elsewhere, attachments))), summary(&state));
 }
@@ -336,6 +329,16 @@ fn an_invalid_script_is_reported_and_the_run_still_opens() {
     let opened = opened_with(&state, attachments);
     assert!(matches!(opened.ui().notice(), Some(Notice::Script(error)) if error.line == 2));
     assert_eq!(opened.cluster(), state.cluster());
+}
+
+#[test]
+fn a_script_that_was_saved_with_a_byte_order_mark_opens() {
+    let state = TestApp::new(5).0.after(Action::play_script(SCRIPTS[0])).after(ClockAction::Step);
+    let mut attachments = state.shareable().attachments;
+    attachments.scripts[0].source = format!("\u{feff}{}", SCRIPTS[0]).into();
+    let opened = opened_with(&state, attachments);
+    assert_eq!(opened.ui().notice(), None);
+    assert_eq!(summary(&opened).script, summary(&state).script);
 }
 
 /// Opens the data in `crates/share/tests/fixtures/attachments`.
@@ -351,31 +354,29 @@ fn the_fixtures_open_at_their_position() {
             )
         };
         let read = |kind| std::fs::read_to_string(path(kind)).expect("the fixture exists");
-        let linked = link::open_with_attachments(&read("link")).expect("the link opens");
-        let filed = file::open_with_attachments(read("json").as_bytes()).expect("the file opens");
-        for (opened, attached) in [linked, filed] {
-            let copy = AppState::opened_with(&opened, &attached).expect("the run replays");
+        let linked = link::open(&read("link")).expect("the link opens");
+        let filed = file::open(read("json").as_bytes()).expect("the file opens");
+        for opened in [linked, filed] {
+            let copy = AppState::opened(&opened).expect("the run replays");
             assert_eq!(summary(&resumed(copy)), summary(&state), "{name}");
         }
-        let stored = store::open_with_attachments(read("storage").trim());
-        let (opened, attached) = stored.expect("the session opens");
+        let opened = store::open(read("storage").trim()).expect("the session opens");
         let (copy, _) = AppState::restored(&opened.stored).expect("the run replays");
-        assert_eq!(summary(&resumed(copy.with_stored_attachments(&attached))), summary(&state));
+        assert_eq!(summary(&resumed(copy)), summary(&state));
     }
 }
 
 #[test]
 fn undoing_a_link_closes_its_lesson_whether_or_not_it_has_loaded() {
-    let (saved, attached) = reading(1).shareable(&source_of);
-    let fragment = link::to_fragment_with_attachments(&saved, &attached).expect("the run fits");
-    let (opened, attached) = link::open_with_attachments(&fragment).expect("the link opens");
+    let fragment = link::to_fragment(&reading(1).shareable()).expect("the run fits");
+    let opened = link::open(&fragment).expect("the link opens");
     let own = TestApp::new(5).0;
-    let loading = own.clone().after(Action::open(opened, attached));
+    let loading = own.clone().after(Action::open(opened));
     let loaded = resumed(loading.clone());
     for state in [loading, loaded.clone()] {
         let undone = resumed(state.after(TravelAction::Undo));
         assert_eq!(summary(&undone), summary(&own));
-        assert!(undone.shareable(&source_of).1.is_empty());
+        assert!(undone.shareable().attachments.is_empty());
     }
     let redone = loaded.clone().after(TravelAction::Undo).after(TravelAction::Redo);
     assert_eq!(summary(&redone), summary(&loaded));

@@ -14,8 +14,8 @@ use super::plan::{catalog, following};
 fn saved_states() -> impl Iterator<Item = (AppState, StoredLesson)> {
     include_str!("../fixtures/changed-lessons.946f663b").lines().map(|text| {
         let state = if text.starts_with('#') {
-            let (opened, attached) = link::open_with_attachments(text).expect("the link opens");
-            AppState::opened_with(&opened, &attached).expect("the run replays")
+            let opened = link::open(text).expect("the link opens");
+            AppState::opened(&opened).expect("the run replays")
         } else {
             let opened = store::open(text).expect("the session opens");
             AppState::restored(&opened.stored).expect("the run replays").0

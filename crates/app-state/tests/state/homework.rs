@@ -153,8 +153,8 @@ fn a_damaged_record_loses_no_other() {
 fn progress_in_a_changed_lesson_keeps_its_run_and_answers_and_can_continue() {
     let catalog = catalog("en");
     let linked = include_str!("../fixtures/changed-lessons.links").lines().map(|text| {
-        let (opened, attached) = link::open_with_attachments(text).expect("the link opens");
-        AppState::opened_with(&opened, &attached).expect("the run replays")
+        let opened = link::open(text).expect("the link opens");
+        AppState::opened(&opened).expect("the run replays")
     });
     let stored = include_str!("../fixtures/changed-lessons.sessions").lines().map(|text| {
         let opened = store::open(text).expect("the session opens");

@@ -7,7 +7,7 @@ use app_state::{
 };
 use cluster::history::{MAX_COMMANDS, MAX_STEPS, Run, TimedCommand};
 use cluster::{Command, Settings};
-use share::{Saved, Shown, View};
+use share::{Opened, Saved, Shown, View};
 use test_support::s;
 
 use super::page::TestApp;
@@ -25,8 +25,9 @@ fn with_commands(count: usize) -> TestApp {
 fn opened(run: Run) -> TestApp {
     let steps = run.steps;
     let shown = Shown { position: steps, at: 0, mode: cluster::Mode::Flow, view: View::Cluster };
-    let saved = Saved { run, shown, bookmarks: Vec::new(), name: None };
-    let state = AppState::opened(&saved).expect("the run can be replayed");
+    let saved = Saved::new(run, shown);
+    let state =
+        AppState::opened(&Opened { saved, warning: None }).expect("the run can be replayed");
     TestApp(state.after(ClockAction::Animate(false)))
 }
 
@@ -183,10 +184,10 @@ fn a_run_from_here_survives_a_file_and_a_reload() {
     app.apply(ClockAction::Step);
     let saved = app.0.saved();
     let file = share::file::to_json(&saved).expect("the run can be saved");
-    let opened = share::file::from_json(file.as_bytes()).expect("the run can be opened");
+    let opened = share::file::open(file.as_bytes()).expect("the run can be opened");
     let opened = TestApp(AppState::opened(&opened).expect("the run can be replayed"));
     assert_eq!(opened.cluster(), app.cluster());
-    let serialized = app.0.stored().to_text().expect("the state can be serialized");
+    let serialized = app.0.stored().to_text(None).expect("the state can be serialized");
     let stored = share::store::Stored::from_text(&serialized.text).expect("the input is valid");
     let (restored, skipped) = AppState::restored(&stored).expect("the run can be replayed");
     assert_eq!((restored.cluster(), skipped), (app.0.cluster(), 0));
@@ -232,7 +233,7 @@ fn a_reload_keeps_every_branch_of_a_long_run() {
     let mut state = restored.after(BranchAction::SwitchTo(short));
     let stored = state.stored();
     for _ in 0..2 {
-        let text = state.stored().to_checked_text(state.history()).expect("it fits").text;
+        let text = state.stored().to_text(Some(state.history())).expect("it fits").text;
         let opened = share::store::open(&text).expect("the text is valid");
         assert_eq!((opened.notice(), &opened.stored), (None, &stored));
         state = AppState::restored(&opened.stored).expect("the run can be replayed").0;

@@ -206,7 +206,7 @@ fn back_cancels_a_prompt_and_undo_reverts_the_delivery() {
 
 /// Returns the app after a reload, by serializing and restoring its state.
 fn reloaded(app: &TestApp) -> TestApp {
-    let text = app.0.stored().to_text().expect("the state can be serialized").text;
+    let text = app.0.stored().to_text(None).expect("the state can be serialized").text;
     let stored = Stored::from_text(&text).expect("the stored state is valid");
     let (state, skipped) = AppState::restored(&stored).expect("the run can be replayed");
     assert_eq!(skipped, 0);

@@ -2,7 +2,7 @@
 //! which it was issued.
 //!
 //! An action is encoded in three parts. The first is its distance from the previous action, both in
-//! simulation steps (*moments*) and in microseconds. The second is the *command byte*, which
+//! simulation steps and in microseconds. The second is the *command byte*, which
 //! identifies the kind of command and the server that it applies to. The command's arguments come
 //! last.
 
@@ -43,7 +43,7 @@ command_kinds! {
 /// An encoder and decoder for a sequence of actions. Each action is stored as a delta from the
 /// previous one.
 pub(crate) struct ActionCodec {
-    /// The number of moments from the start of the simulation to the previous action.
+    /// The number of steps from the start of the simulation to the previous action.
     previous_position: u64,
     /// The time of the previous action.
     previous_at: Micros,

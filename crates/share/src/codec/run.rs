@@ -2,7 +2,7 @@
 //! module also encodes the run's display state, bookmarks and name.
 //!
 //! A *position* identifies a point in the run: position 10 is the point after the first ten
-//! moments.
+//! steps.
 
 use std::rc::Rc;
 
@@ -71,7 +71,7 @@ pub(crate) fn write_display_state(out: &mut ByteWriter, shown: &Shown) {
 }
 
 /// Reads a run's display state: the position, time, clock mode and view in which it was shown.
-/// `moments` is the length of the run.
+/// `steps` is the length of the run.
 pub(crate) fn read_display_state(bytes: &mut ByteReader<'_>, steps: u64) -> Option<Shown> {
     let (position, at) = read_position(bytes, steps)?;
     let view_and_mode = usize::from(bytes.byte()?);

@@ -8,6 +8,6 @@ mod schema;
 mod write;
 
 pub use error::FileError;
-pub use read::{from_json, open, open_with_attachments, reason_to_reject};
+pub use read::{from_json, open, reason_to_reject};
 pub use schema::{MAX_FILE_BYTES, MAX_FILE_WORK};
-pub use write::{to_json, to_json_with_attachments};
+pub use write::to_json;

@@ -1,8 +1,8 @@
 //! Reads and validates run files, the JSON form of a saved simulation (see `docs/run-format.md`).
 //!
 //! A file lists the settings and the actions. An *action* is a command together with the point in
-//! the run at which it was issued. Such points are counted in simulation steps, which the code
-//! calls *moments* and the file calls events. The *rules version* identifies how the simulator
+//! the run at which it was issued. Such points are counted in simulation steps, which the file
+//! calls events. The *rules version* identifies how the simulator
 //! behaved in the release that saved the file.
 
 use std::rc::Rc;
@@ -66,27 +66,20 @@ fn is_wrapped_run(text: &str) -> bool {
 /// Returns the first error in the file, with its JSON path. Also fails if no release of
 /// this program could have recorded the run.
 pub fn open(bytes: &[u8]) -> Result<Opened, FileError> {
-    JsonNode { path: String::new(), value: &parse(bytes)? }.opened()
-}
-
-/// Works like [`open`], and also returns the attachments.
-///
-/// # Errors
-/// Fails in the same cases as [`open`], and also if an attachment is invalid or too large.
-pub fn open_with_attachments(bytes: &[u8]) -> Result<(Opened, Attachments), FileError> {
     let json = parse(bytes)?;
     let file = JsonNode { path: String::new(), value: &json };
-    let opened = file.opened()?;
+    let mut opened = replay::open(file.saved()?, file.stamp()?, MAX_FILE_WORK)?;
     // Earlier releases ignored this field, so a file may use it for something else.
-    let attachments = file.field("attachments")?.filter(|it| it.value.is_object());
-    Ok((opened, attachments.map(|it| it.attachments()).transpose()?.unwrap_or_default()))
+    if let Some(attachments) = file.field("attachments")?.filter(|node| node.value.is_object()) {
+        opened.saved.attachments = attachments.attachments()?;
+    }
+    Ok(opened)
 }
 
 fn parse(bytes: &[u8]) -> Result<Value, FileError> {
     if bytes.len() > MAX_FILE_BYTES {
         return Err(FileError::too_large());
     }
-    let bytes = bytes.strip_prefix(b"\xef\xbb\xbf").unwrap_or(bytes);
     serde_json::from_slice(bytes).map_err(|error| FileError::new("", invalid_json(&error)))
 }
 
@@ -182,10 +175,7 @@ impl<'a> JsonNode<'a> {
 
 /// Readers for the parts of a run.
 impl JsonNode<'_> {
-    fn opened(&self) -> Result<Opened, FileError> {
-        Ok(replay::open(self.saved()?, self.stamp()?, MAX_FILE_WORK)?)
-    }
-
+    /// Reads everything except the attachments.
     fn saved(&self) -> Result<Saved, FileError> {
         let version = self.check_format()?;
         let settings = self.required("settings")?.settings()?;
@@ -193,7 +183,7 @@ impl JsonNode<'_> {
         let start = self.field("start")?.filter(|_| version > LAST_VERSION_WITHOUT_START);
         let start = start.map(|start| start.start(&settings)).transpose()?.map(Rc::new);
         let steps = self.required("events")?.number(MAX_STEPS)?;
-        let actions = self.required("acts")?.actions(settings)?;
+        let commands = self.required("acts")?.actions(settings)?;
         let shown = match self.field("shown")? {
             Some(shown) => shown.shown(steps)?,
             None => Shown { position: 0, at: 0, mode: Mode::Flow, view: View::default() },
@@ -204,7 +194,8 @@ impl JsonNode<'_> {
         };
         let name = self.field("name")?.map(|name| name.name()).transpose()?;
         let name = name.filter(|name| !name.is_empty()).map(Into::into);
-        Ok(Saved { run: Run { settings, start, commands: actions, steps }, shown, bookmarks, name })
+        let run = Run { settings, start, commands, steps };
+        Ok(Saved { run, shown, bookmarks, name, attachments: Attachments::default() })
     }
 
     /// Reads the rules version and the outcome checksum. If the version is missing, infers it from

@@ -25,20 +25,9 @@ use crate::saved::{Saved, Shown, truncate_name};
 ///
 /// # Errors
 /// Fails if the file would be too large, or if the script language cannot express one of the run's
-/// commands.
+/// commands. Attachments that do not fit are never left out.
 pub fn to_json(saved: &Saved) -> Result<String, FileError> {
-    to_json_with_attachments(saved, &Attachments::default())
-}
-
-/// Works like [`to_json`], and includes the attachments.
-///
-/// # Errors
-/// Fails in the same cases as [`to_json`]. Attachments that do not fit are never left out.
-pub fn to_json_with_attachments(
-    saved: &Saved,
-    attachments: &Attachments,
-) -> Result<String, FileError> {
-    let Saved { run, shown, bookmarks, name } = saved;
+    let Saved { run, shown, bookmarks, name, attachments } = saved;
     let mut fields = vec![
         format!("\"format\": {}", quoted(FORMAT)),
         format!(

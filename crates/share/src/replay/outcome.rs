@@ -1,5 +1,5 @@
 //! The outcome checksum: a checksum of a simulation's final state. It is saved with the run, so
-//! that a later replay can tell whether it ended the same way.
+//! that a later replay can check whether it ended the same way.
 
 use cluster::{Cluster, Node, NodeState};
 use raft::{Persistent, RoleKind};

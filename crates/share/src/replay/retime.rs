@@ -2,7 +2,7 @@
 //! simulator's rules have changed.
 //!
 //! A run records each command with its time and its *position*. The position is the number of
-//! simulation steps, also called *moments*, that came before the command. Under different rules,
+//! simulation steps that came before the command. Under different rules,
 //! the time and the position may no longer agree.
 //!
 //! While the clock is running, each command is issued at its recorded time, no matter how many
@@ -77,8 +77,8 @@ pub(super) fn retime(
             }
         }
     }
-    // Pausing or resuming the clock is recorded as part of the next moment, so a run cannot end
-    // with such a command. Add one more moment if possible, and otherwise drop the command.
+    // Pausing or resuming the clock is recorded as part of the next step, so a run cannot end
+    // with such a command. Add one more step if possible, and otherwise drop the command.
     let is_dangling =
         |action: &TimedCommand, end| action.after == end && is_mode_change(&action.command);
     if retimed.commands.last().is_some_and(|action| is_dangling(action, replayer.position)) {
@@ -103,9 +103,9 @@ fn is_mode_change(command: &Command) -> bool {
 #[derive(Clone)]
 struct Replayer {
     cluster: Cluster,
-    /// The number of moments in the new run.
+    /// The number of steps in the new run.
     position: u64,
-    /// The number of moments in the recording that the replay has covered so far.
+    /// The number of steps in the recording that the replay has covered so far.
     recorded_position: u64,
     /// The time by which the new run lags behind the recording.
     delay: Micros,

@@ -2,7 +2,7 @@
 //!
 //! A session has one or more *branches*. Each branch is a complete run (a recorded simulation). A
 //! new branch forks off when the user rewinds and does something different. The length of a run is
-//! counted in *moments*, or simulation steps. A session also includes lesson progress and the
+//! counted in simulation steps. A session also includes lesson progress and the
 //! *seats*. A seat is a server whose decisions the learner makes.
 //!
 //! The page saves often, so the encoding is compact and saving never replays a run.
@@ -58,19 +58,19 @@ const MAX_BODY_BYTES: usize = MAX_STORE_BYTES / 4 * 3 - 32;
 /// The space available for branches, after allowing for base64 overhead and the other fields.
 const MAX_BRANCHES_BYTES: usize = MAX_STORE_BYTES / 4 * 3 - 80_000;
 
-/// The maximum number of moments that [`open`] replays across all branches other than the current
+/// The maximum number of steps that [`open`] replays across all branches other than the current
 /// one. The page applies the same limit when it restores those branches.
 const MAX_OTHER_BRANCH_STEPS: u64 = 500_000;
 
-/// How much work [`open`] may spend on replaying a branch, per moment. Work is measured in events,
-/// and this is several times as much as a typical moment needs.
+/// How much work [`open`] may spend on replaying a branch, per step. Work is measured in events,
+/// and this is several times as much as a typical step needs.
 const WORK_PER_STEP: u64 = 20;
 
 /// How much work [`open`] may spend on the current branch, regardless of the branch's length.
 const MAX_CURRENT_BRANCH_WORK: usize = 20_000_000;
 
 /// A fixed amount of work that [`open`] may spend on each of the other branches, in addition to
-/// [`WORK_PER_STEP`] for each moment.
+/// [`WORK_PER_STEP`] for each step.
 const BASE_WORK: u64 = 20_000;
 
 /// A saved session.
@@ -86,6 +86,8 @@ pub struct Stored {
     pub seats: StoredSeats,
     /// The learner's progress through the lesson that was open.
     pub lesson: Option<StoredLesson>,
+    /// The scripts of all branches, and the source of the lesson if it is a custom one.
+    pub attachments: Attachments,
 }
 
 /// A saved branch.
@@ -110,10 +112,12 @@ pub struct StoreText {
     pub text: String,
     /// The branches that were left out for lack of space.
     pub left_out: Vec<BranchId>,
+    /// Whether a script or the lesson was left out for lack of space.
+    pub lacks_attachments: bool,
 }
 
 impl StoreText {
-    /// Returns a warning if any branch was left out. The warning is different if the current
+    /// Returns a warning if anything was left out. The warning is different if the current
     /// branch, `current_id`, is among them.
     #[must_use]
     pub fn warning(&self, current_id: BranchId) -> Option<Sentence> {
@@ -122,8 +126,10 @@ impl StoreText {
             let parts = [("most", MAX_STORE_BYTES.into()), ("others", others.into())];
             return Some(Sentence::with(key!("store-shown-left-out"), parts));
         }
-        let warning = || Sentence::with(key!("store-left-out"), [("others", others.into())]);
-        (others > 0).then(warning)
+        if others > 0 {
+            return Some(Sentence::with(key!("store-left-out"), [("others", others.into())]));
+        }
+        self.lacks_attachments.then(|| Sentence::of(key!("share-not-stored")))
     }
 }
 
@@ -225,15 +231,7 @@ impl OpenedStore {
 /// # Errors
 /// Fails if the text is too large, damaged or from a newer release.
 pub fn open(text: &str) -> Result<OpenedStore, StoreError> {
-    open_with_attachments(text).map(|(opened, _)| opened)
-}
-
-/// Works like [`open`], and also returns the attachments.
-///
-/// # Errors
-/// See [`open`].
-pub fn open_with_attachments(text: &str) -> Result<(OpenedStore, Attachments), StoreError> {
-    let (mut stored, stamps, attachments) = Stored::decode(text)?;
+    let (mut stored, stamps) = Stored::decode(text)?;
     let (mut warnings, mut steps_left) = (Vec::new(), MAX_OTHER_BRANCH_STEPS);
     // Newest first, which is the order in which the page restores them.
     for (branch, stamp) in stored.branches.iter_mut().zip(stamps).rev() {
@@ -259,58 +257,28 @@ pub fn open_with_attachments(text: &str) -> Result<(OpenedStore, Attachments), S
             warnings.insert(if is_current { 0 } else { warnings.len() }, (*id, warning));
         }
     }
-    Ok((OpenedStore { stored, warnings }, attachments))
+    Ok(OpenedStore { stored, warnings })
 }
 
 impl Stored {
     /// Encodes the session. `history` must be the history that the session was taken from. The
     /// history supplies the final state of each branch, from which the outcome checksum is
-    /// computed.
+    /// computed. Without it, only the rules version is recorded.
     ///
     /// If space runs out, the oldest unnamed branches are left out first, then the oldest named
     /// ones. A branch that is too large to fit even on its own is always left out. If this happens
-    /// to the current branch, the session reopens at the point where that branch forked.
+    /// to the current branch, the session reopens at the point where that branch forked. The
+    /// attachments get the space that the branches leave, and the last script is left out first.
     ///
     /// # Errors
     /// Fails if no branch fits, or if an action cannot be encoded.
-    pub fn to_checked_text(&self, history: &History) -> Result<StoreText, StoreError> {
-        self.encode(Some(history), Attachments::default()).map(|(text, _)| text)
-    }
-
-    /// Works like [`Stored::to_checked_text`], and includes the attachments. They get the space that
-    /// the branches leave, and the last script is left out first. Also returns whether all of them
-    /// fit.
-    ///
-    /// # Errors
-    /// See [`Stored::to_checked_text`].
-    pub fn to_text_with_attachments(
-        &self,
-        history: &History,
-        attachments: &Attachments,
-    ) -> Result<(StoreText, bool), StoreError> {
-        self.encode(Some(history), attachments.clone())
-    }
-
-    /// Works like [`Stored::to_checked_text`], but records only the rules version and no outcome
-    /// checksums.
-    ///
-    /// # Errors
-    /// See [`Stored::to_checked_text`].
-    pub fn to_text(&self) -> Result<StoreText, StoreError> {
-        self.encode(None, Attachments::default()).map(|(text, _)| text)
-    }
-
-    fn encode(
-        &self,
-        history: Option<&History>,
-        mut attachments: Attachments,
-    ) -> Result<(StoreText, bool), StoreError> {
-        let (mut branches, mut omitted) = (Vec::new(), Vec::new());
+    pub fn to_text(&self, history: Option<&History>) -> Result<StoreText, StoreError> {
+        let (mut branches, mut left_out) = (Vec::new(), Vec::new());
         for branch in &self.branches {
             let live =
                 history.and_then(|history| history.get(branch.id)).filter(|it| it.is_replayed());
             match branch.to_bytes(live.map(|live| &**live.tip()))? {
-                bytes if bytes.len() > MAX_BRANCHES_BYTES => omitted.push(branch.id),
+                bytes if bytes.len() > MAX_BRANCHES_BYTES => left_out.push(branch.id),
                 bytes => branches.push((branch, bytes)),
             }
         }
@@ -320,7 +288,7 @@ impl Stored {
             let priority = |at: &usize| self.priority(branches[*at].0);
             let evicted = (0..branches.len()).min_by_key(priority).ok_or(StoreError::TooLarge)?;
             let (evicted, _) = branches.remove(evicted);
-            omitted.push(evicted.id);
+            left_out.push(evicted.id);
         }
         let retained: Vec<&StoredBranch> = branches.iter().map(|(branch, _)| *branch).collect();
         let (current_id, shown, seats) =
@@ -333,7 +301,7 @@ impl Stored {
         seats.write(&mut out);
         StoredLesson::write(self.lesson.as_ref(), &mut out);
         let (mut body, mut version) = (out.into_bytes(), LAST_VERSION_WITHOUT_ATTACHMENTS);
-        let mut all_fit = true;
+        let (mut attachments, mut lacks_attachments) = (self.attachments.clone(), false);
         while !attachments.is_empty() {
             let attached = attachments.to_bytes();
             if body.len() + attached.len() <= MAX_BODY_BYTES {
@@ -341,12 +309,12 @@ impl Stored {
                 version = VERSION;
                 break;
             }
-            all_fit = false;
+            lacks_attachments = true;
             if attachments.scripts.pop().is_none() {
                 attachments.lesson = None;
             }
         }
-        Ok((StoreText { text: encode_frame(KIND, version, &body), left_out: omitted }, all_fit))
+        Ok(StoreText { text: encode_frame(KIND, version, &body), left_out, lacks_attachments })
     }
 
     /// Chooses the branch and position at which the session will reopen, given the branches that
@@ -371,7 +339,7 @@ impl Stored {
         }
         let latest = retained.iter().max_by_key(|branch| branch.id)?;
         // The time at the end of the branch is unknown here. A time of 0 makes the page show the
-        // state just after the last moment.
+        // state just after the last step.
         let shown = Shown { position: latest.run.steps, at: 0, mode: Mode::Flow, ..self.shown };
         Some((latest.id, shown, seats))
     }
@@ -388,28 +356,23 @@ impl Stored {
     /// # Errors
     /// Fails if the text is too large, damaged or from a newer release.
     pub fn from_text(text: &str) -> Result<Self, StoreError> {
-        Self::decode(text).map(|(stored, ..)| stored)
+        Self::decode(text).map(|(stored, _)| stored)
     }
 
     /// Decodes the session. Also returns each branch's stamp, which holds its rules version and
-    /// outcome checksum, and the attachments.
-    fn decode(text: &str) -> Result<(Self, Vec<Stamp>, Attachments), StoreError> {
+    /// outcome checksum.
+    fn decode(text: &str) -> Result<(Self, Vec<Stamp>), StoreError> {
         if text.len() > MAX_STORE_BYTES {
             return Err(StoreError::TooLarge);
         }
         let (version, body) = decode_frame(KIND, VERSION, text)?;
-        let mut bytes = ByteReader::new(&body);
-        let (stored, stamps) = Self::read(version, &mut bytes).ok_or(StoreError::Damaged)?;
-        let attachments = match version {
-            ..=LAST_VERSION_WITHOUT_ATTACHMENTS => bytes.end().map(|()| Attachments::default()),
-            _ => Attachments::from_bytes(bytes.rest()),
-        };
-        Ok((stored, stamps, attachments.ok_or(StoreError::Damaged)?))
+        Self::read(version, &body).ok_or(StoreError::Damaged)
     }
 
-    fn read(version: u64, bytes: &mut ByteReader<'_>) -> Option<(Self, Vec<Stamp>)> {
-        let current_id = read_id(bytes)?;
-        let shown = codec::read_display_state(bytes, u64::MAX)?;
+    fn read(version: u64, body: &[u8]) -> Option<(Self, Vec<Stamp>)> {
+        let mut bytes = ByteReader::new(body);
+        let current_id = read_id(&mut bytes)?;
+        let shown = codec::read_display_state(&mut bytes, u64::MAX)?;
         let count = bytes.count(MAX_BRANCHES)?;
         let (mut branches, mut stamps) = (Vec::new(), Vec::new());
         for _ in 0..count {
@@ -428,21 +391,24 @@ impl Stored {
                 Stamp::read(&mut bytes)?
             });
         }
-        let (seats, reading) = match version {
+        let (seats, lesson) = match version {
             ..=LAST_VERSION_WITHOUT_SEATS => (StoredSeats::default(), None),
             _ => {
-                let seats = StoredSeats::read(bytes)?;
-                (seats, StoredLesson::read(bytes, version > LAST_VERSION_WITHOUT_ANSWERS)?)
+                let seats = StoredSeats::read(&mut bytes)?;
+                (seats, StoredLesson::read(&mut bytes, version > LAST_VERSION_WITHOUT_ANSWERS)?)
             }
+        };
+        let attachments = match version {
+            ..=LAST_VERSION_WITHOUT_ATTACHMENTS => bytes.end().map(|()| Attachments::default())?,
+            _ => Attachments::from_bytes(bytes.rest())?,
         };
         let mut ids = branches.iter().map(|branch| branch.id).enumerate();
         let is_first = |(at, id)| branches.iter().position(|branch| branch.id == id) == Some(at);
         let current = branches.iter().find(|branch| branch.id == current_id)?;
         let is_valid = ids.all(is_first) && shown.position <= current.run.steps;
-        is_valid.then_some((
-            Self { branches, current_branch: current_id, shown, seats, lesson: reading },
-            stamps,
-        ))
+        let stored =
+            Self { branches, current_branch: current_id, shown, seats, lesson, attachments };
+        is_valid.then_some((stored, stamps))
     }
 }
 

@@ -9,7 +9,7 @@ use proptest::collection::vec;
 use proptest::prelude::*;
 use script::MAX_SCRIPT_BYTES;
 use share::link::LinkError;
-use share::store::{Stored, StoredBranch, StoredSeats};
+use share::store::{StoreText, Stored, StoredBranch, StoredSeats};
 use share::{AttachedLesson, AttachedScript, Attachments, Saved, ScriptStep, file, link, store};
 
 use super::cases;
@@ -18,7 +18,8 @@ use super::untrusted::framed;
 
 fn saved() -> Saved {
     let run = presentation_run(3, 1);
-    Saved { shown: shown_at_the_end(&run), run, bookmarks: Vec::new(), name: None }
+    let shown = shown_at_the_end(&run);
+    Saved::new(run, shown)
 }
 
 pub fn attached(scripts: &[&str], lesson: Option<&str>) -> Attachments {
@@ -32,17 +33,17 @@ pub fn attached(scripts: &[&str], lesson: Option<&str>) -> Attachments {
     attachments
 }
 
-fn to_storage(attachments: &Attachments) -> (String, bool) {
-    let (Saved { run, shown, .. }, id) = (saved(), BranchId(1));
+fn saved_with(attachments: Attachments) -> Saved {
+    Saved { attachments, ..saved() }
+}
+
+fn to_storage(saved: Saved) -> StoreText {
+    let (Saved { run, shown, attachments, .. }, id) = (saved, BranchId(1));
     let history = History::from_stored((id, None), &run, None, Vec::new()).expect("it replays");
     let branches = vec![StoredBranch { id, name: None, fork: None, run, bookmarks: Vec::new() }];
-    let stored =
-        Stored { branches, current_branch: id, shown, seats: StoredSeats::default(), lesson: None };
-    let (text, all_fit) = stored.to_text_with_attachments(&history, attachments).expect("it fits");
-    if attachments.is_empty() {
-        assert_eq!(stored.to_checked_text(&history).as_ref(), Ok(&text));
-    }
-    (text.text, all_fit)
+    let seats = StoredSeats::default();
+    let stored = Stored { branches, current_branch: id, shown, seats, lesson: None, attachments };
+    stored.to_text(Some(&history)).expect("it fits")
 }
 
 /// Returns a version 4 link whose attachments decompress to `bytes`.
@@ -59,46 +60,45 @@ fn link_with(bytes: &[u8]) -> String {
 
 #[test]
 fn a_run_without_attachments_keeps_its_formats() {
-    let (saved, none) = (saved(), Attachments::default());
-    let fragment = link::to_fragment_with_attachments(&saved, &none).expect("the run fits");
+    let fragment = link::to_fragment(&saved()).expect("the run fits");
     assert!(fragment.starts_with("#r3."), "{fragment}");
-    let json = file::to_json_with_attachments(&saved, &none).expect("the run fits");
+    let json = file::to_json(&saved()).expect("the run fits");
     assert!(!json.contains("attachments"), "{json}");
-    assert!(to_storage(&none).0.starts_with("s5."));
+    assert!(to_storage(saved()).text.starts_with("s5."));
 }
 
 #[test]
-fn the_earlier_functions_open_the_run_alone() {
-    let (saved, attachments) = (saved(), attached(&["crash S1"], Some("---")));
-    let fragment = link::to_fragment_with_attachments(&saved, &attachments).expect("it fits");
+fn every_format_keeps_the_run_and_its_attachments() {
+    let saved = saved_with(attached(&["crash S1"], Some("---")));
+    let fragment = link::to_fragment(&saved).expect("it fits");
     assert_eq!(link::from_fragment(&fragment).as_ref(), Ok(&saved));
-    let json = file::to_json_with_attachments(&saved, &attachments).expect("it fits");
+    let json = file::to_json(&saved).expect("it fits");
     assert_eq!(file::from_json(json.as_bytes()).as_ref(), Ok(&saved));
-    let stored = Stored::from_text(&to_storage(&attachments).0).expect("the session opens");
-    assert_eq!(stored.branches[0].run, saved.run);
+    let stored = Stored::from_text(&to_storage(saved.clone()).text).expect("the session opens");
+    assert_eq!((&stored.branches[0].run, &stored.attachments), (&saved.run, &saved.attachments));
 }
 
 #[test]
 fn a_lesson_that_does_not_fit_in_a_link_fits_in_a_file() {
     let lesson: String =
         (0..12_000_u64).map(|n| format!("{:x} ", n.wrapping_mul(0x9e37_79b9_7f4a_7c15))).collect();
-    let attachments = attached(&[], Some(&lesson));
-    assert_eq!(link::to_fragment_with_attachments(&saved(), &attachments), Err(LinkError::TooLong));
-    let json = file::to_json_with_attachments(&saved(), &attachments).expect("it fits");
-    assert_eq!(file::open_with_attachments(json.as_bytes()).map(|it| it.1), Ok(attachments));
+    let saved = saved_with(attached(&[], Some(&lesson)));
+    assert_eq!(link::to_fragment(&saved), Err(LinkError::TooLong));
+    let json = file::to_json(&saved).expect("it fits");
+    assert_eq!(file::from_json(json.as_bytes()), Ok(saved));
 }
 
 #[test]
 fn sizes_are_limited_after_decompression() {
-    let open = |fragment: &str| link::open_with_attachments(fragment).map(|it| it.1);
+    let open = |fragment: &str| link::open(fragment).map(|opened| opened.saved.attachments);
     assert_eq!(open(&link_with(&[0, 0])), Ok(Attachments::default()));
     assert_eq!(open(&link_with(&vec![0; 2 << 20])), Err(LinkError::TooLong));
     for (extra, fits) in [(0, true), (1, false)] {
-        let attachments = attached(&[], Some(&"a".repeat(MAX_LESSON_BYTES + extra)));
-        let fragment = link::to_fragment_with_attachments(&saved(), &attachments).expect("it fits");
+        let saved = saved_with(attached(&[], Some(&"a".repeat(MAX_LESSON_BYTES + extra))));
+        let fragment = link::to_fragment(&saved).expect("it fits");
         assert_eq!(open(&fragment).is_ok(), fits);
-        let json = file::to_json_with_attachments(&saved(), &attachments).expect("it fits");
-        let error = file::open_with_attachments(json.as_bytes()).err().map(|error| error.path);
+        let json = file::to_json(&saved).expect("it fits");
+        let error = file::open(json.as_bytes()).err().map(|error| error.path);
         assert_eq!(error.as_deref(), (!fits).then_some("attachments.lesson.source"));
     }
 }
@@ -112,17 +112,17 @@ fn other_runs_end_before_the_first_that_is_too_long() {
         .lesson
         .iter_mut()
         .for_each(|it| it.other_runs = [10, 2_000_000, 10].map(run).into());
-    let fragment = link::to_fragment_with_attachments(&saved(), &attachments).expect("it fits");
-    let (_, opened) = link::open_with_attachments(&fragment).expect("the link opens");
+    let fragment = link::to_fragment(&saved_with(attachments)).expect("it fits");
+    let opened = link::open(&fragment).expect("the link opens").saved.attachments;
     assert_eq!(opened.lesson.map(|lesson| lesson.other_runs), Some(vec![run(10)]));
 }
 
 #[test]
 fn storage_reports_the_scripts_that_it_leaves_out() {
     let [first, second] = ["#", " "].map(|text| text.repeat(MAX_SCRIPT_BYTES));
-    let (text, all_fit) = to_storage(&attached(&[&first, &second], Some("---")));
-    let (_, stored) = store::open_with_attachments(&text).expect("the session opens");
-    assert!(!all_fit && stored == attached(&[&first], Some("---")));
+    let encoded = to_storage(saved_with(attached(&[&first, &second], Some("---"))));
+    let stored = store::open(&encoded.text).expect("the session opens").stored;
+    assert!(encoded.lacks_attachments && stored.attachments == attached(&[&first], Some("---")));
 }
 
 #[test]
@@ -130,8 +130,8 @@ fn a_file_may_use_the_field_for_something_else() {
     let json = file::to_json(&saved()).expect("the run fits");
     for value in [r#"["slides.pdf"]"#, r#"{"slides": "a.pdf"}"#] {
         let json = json.replacen('{', &format!("{{\"attachments\": {value},"), 1);
-        let opened = file::open_with_attachments(json.as_bytes());
-        assert_eq!(opened.map(|it| it.1), Ok(Attachments::default()));
+        let opened = file::open(json.as_bytes());
+        assert_eq!(opened.map(|opened| opened.saved.attachments), Ok(Attachments::default()));
     }
 }
 
@@ -140,11 +140,11 @@ proptest! {
 
     #[test]
     fn arbitrary_attachments_are_rejected_or_round_trip(bytes in vec(0..4_u8, 0..16)) {
-        match link::open_with_attachments(&link_with(&bytes)) {
+        match link::open(&link_with(&bytes)) {
             Err(error) => prop_assert_eq!(error, LinkError::Altered),
             Ok(opened) => {
-                let again = link::to_fragment_with_attachments(&opened.0.saved, &opened.1)?;
-                prop_assert_eq!(link::open_with_attachments(&again)?, opened);
+                let again = link::to_fragment(&opened.saved)?;
+                prop_assert_eq!(link::open(&again)?, opened);
             }
         }
     }

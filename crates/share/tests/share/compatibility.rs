@@ -228,10 +228,10 @@ fn the_storage_of_0_1_3_keeps_its_lesson_and_its_earlier_session() {
 fn rules_4_files_and_links_keep_their_script_or_lesson() {
     for (name, scripts, has_lesson) in [("2-script", 1, false), ("3-custom-lesson", 0, true)] {
         let json = fixture(&format!("rules-4/{name}.json"));
-        let (_, in_file) = file::open_with_attachments(json.as_bytes()).expect("the file opens");
+        let in_file = file::open(json.as_bytes()).expect("the file opens");
         let fragment = fixture(&format!("rules-4/{name}.link"));
-        let (_, in_link) = link::open_with_attachments(&fragment).expect("the link opens");
-        for attachments in [in_file, in_link] {
+        let in_link = link::open(&fragment).expect("the link opens");
+        for attachments in [in_file.saved.attachments, in_link.saved.attachments] {
             assert_eq!(attachments.scripts.len(), scripts, "{name}");
             assert_eq!(attachments.lesson.is_some(), has_lesson, "{name}");
         }

@@ -4,11 +4,9 @@ use cluster::history::{MAX_BOOKMARKS, MAX_COMMANDS, MAX_STEPS, TimedCommand};
 use cluster::{Command, Settings};
 use raft::ServerSet;
 use serde_json::Value;
-use share::file::{
-    MAX_FILE_BYTES, from_json, open, open_with_attachments, to_json, to_json_with_attachments,
-};
+use share::file::{MAX_FILE_BYTES, from_json, open, to_json};
 use share::link::{MAX_LINK_CHARS, MAX_LINK_STEPS};
-use share::{Attachments, MAX_NAME_BYTES, Saved};
+use share::{MAX_NAME_BYTES, Saved};
 use test_support::s;
 
 use super::attachments::attached;
@@ -50,8 +48,8 @@ fn sorted(mut names: Vec<String>) -> Vec<String> {
     names
 }
 
-fn attachments() -> Attachments {
-    attached(&["crash S1"], Some("---"))
+fn complete_example() -> Saved {
+    Saved { attachments: attached(&["crash S1"], Some("---")), ..example() }
 }
 
 fn example() -> Saved {
@@ -73,7 +71,7 @@ fn every_example_opens_and_round_trips() {
 
 #[test]
 fn the_documented_fields_are_exactly_the_written_ones() {
-    let mut saved = example();
+    let mut saved = complete_example();
     // Settings added since the first release are only written when they are in use.
     saved.run.settings.disk_us = Some((0, 0));
     saved.run.settings.disk_lies = ServerSet::first(1);
@@ -84,7 +82,7 @@ fn the_documented_fields_are_exactly_the_written_ones() {
     saved.run.commands.truncate(1);
     saved.run.commands[0] = TimedCommand { after: 0, at: 0, command: Command::Crash(s(1)) };
     saved.run.settings.clocks = saved.run.settings.clocks.with(s(1), 10);
-    let text = to_json_with_attachments(&saved, &attachments()).expect("the run can be saved");
+    let text = to_json(&saved).expect("the run can be saved");
     let file: Value = serde_json::from_str(&text).expect("a file is JSON");
     let sections = [
         ("## Fields\n", &file),
@@ -102,7 +100,7 @@ fn the_documented_fields_are_exactly_the_written_ones() {
 
 #[test]
 fn exactly_the_required_fields_are_required() {
-    let text = to_json_with_attachments(&example(), &attachments()).expect("the run can be saved");
+    let text = to_json(&complete_example()).expect("the run can be saved");
     let complete: Value = serde_json::from_str(&text).expect("a file is JSON");
     let sections = [
         ("## Fields\n", ""),
@@ -118,7 +116,7 @@ fn exactly_the_required_fields_are_required() {
             let mut file = complete.clone();
             let parent = file.pointer_mut(pointer).and_then(Value::as_object_mut);
             parent.expect("the JSON pointer is valid").remove(name);
-            let opened = open_with_attachments(file.to_string().as_bytes());
+            let opened = open(file.to_string().as_bytes());
             assert_eq!(opened.is_err(), row[1] == "yes", "{heading}{name}: {opened:?}");
         }
     }

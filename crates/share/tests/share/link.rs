@@ -21,7 +21,7 @@ use super::{cases, key_of};
 /// Wraps a run with no name, no bookmarks and the default display state.
 fn bare(run: Run) -> Saved {
     let shown = Shown { position: 0, at: 0, mode: Mode::Flow, view: View::Cluster };
-    Saved { run, shown, bookmarks: Vec::new(), name: None }
+    Saved::new(run, shown)
 }
 
 fn one_action(command: Command) -> Saved {
@@ -176,7 +176,7 @@ fn every_command() -> Saved {
     let shown = Shown { position: run.steps, at: 100, mode: Mode::Flow, view: View::Diagram };
     let bookmark = |position, name: &str| Bookmark { position, at: position, name: name.into() };
     let bookmarks = vec![bookmark(2, "mended"), bookmark(9, "<b>stands</b>")];
-    Saved { run, shown, bookmarks, name: Some("led by hand".into()) }
+    Saved { bookmarks, name: Some("led by hand".into()), ..Saved::new(run, shown) }
 }
 
 #[test]

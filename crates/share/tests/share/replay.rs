@@ -51,7 +51,8 @@ fn the_checksum_is_pinned() {
 
 fn presentation() -> Saved {
     let run = presentation_run(12, 2);
-    Saved { shown: shown_at_the_end(&run), run, bookmarks: Vec::new(), name: None }
+    let shown = shown_at_the_end(&run);
+    Saved::new(run, shown)
 }
 
 fn json_of(saved: &Saved) -> Value {
@@ -133,7 +134,17 @@ fn session(runs: &[Run]) -> (Stored, History) {
     });
     let (current, shown) = (history.branch().id(), shown_at_the_end(&history.branch().run()));
     let (branches, seats) = (branches.collect(), StoredSeats::default());
-    (Stored { branches, current_branch: current, shown, seats, lesson: None }, history.clone())
+    (
+        Stored {
+            branches,
+            current_branch: current,
+            shown,
+            seats,
+            lesson: None,
+            attachments: Default::default(),
+        },
+        history.clone(),
+    )
 }
 
 #[test]
@@ -141,7 +152,7 @@ fn stored_branches_with_different_outcomes_open_with_a_warning() {
     let runs = [1, 2, 3].map(|seed| presentation_run(8, seed));
     let (stored, history) = session(&runs);
     let reopen = |history: &History| {
-        let text = stored.to_checked_text(history).expect("the runs are short").text;
+        let text = stored.to_text(Some(history)).expect("the runs are short").text;
         store::open(&text).expect("the session opens")
     };
     assert_eq!((&reopen(&history).stored, reopen(&history).notice()), (&stored, None));
@@ -265,7 +276,8 @@ fn an_error_unrelated_to_rule_changes_is_reported() {
 fn replaying_by_time_is_bounded() {
     // The run has few events, but its only command is issued after a day of virtual time.
     let run = Run { commands: Vec::new(), steps: 30, ..presentation().run };
-    let mut saved = Saved { shown: shown_at_the_end(&run), run, bookmarks: Vec::new(), name: None };
+    let shown = shown_at_the_end(&run);
+    let mut saved = Saved::new(run, shown);
     let at = cluster::MAX_TIME_US;
     saved.run.commands.push(cluster::history::TimedCommand {
         after: 29,
@@ -274,7 +286,7 @@ fn replaying_by_time_is_bounded() {
     });
     let (mut stored, history) = session(&[presentation_run(1, 1), presentation_run(1, 2)]);
     stored.branches[0].run = saved.run;
-    let text = stored.to_checked_text(&history).expect("the runs are short").text;
+    let text = stored.to_text(Some(&history)).expect("the runs are short").text;
     assert_eq!(store::open(&text).expect("the session opens").stored, stored);
 }
 

@@ -44,7 +44,7 @@ impl Recorder {
             return false;
         }
         self.cluster = Rc::new(after);
-        // These are not moments. The history infers them when it records the next moment.
+        // These are not steps. The history infers them when it records the next step.
         if matches!(command, Command::Hold | Command::Flow | Command::Run(_)) {
             assert!(events.is_empty(), "nothing happens between two moments");
         } else {
@@ -55,7 +55,7 @@ impl Recorder {
         true
     }
 
-    /// Runs the clock for `span_us`, recording each moment.
+    /// Runs the clock for `span_us`, recording each step.
     pub fn run_for(&mut self, span_us: Micros) {
         let until = self.cluster.now() + span_us;
         while self.cluster.next().is_some_and(|(at, _)| at <= until) && self.apply(&Command::Step) {
@@ -220,7 +220,7 @@ pub fn saved(lengths: std::ops::Range<usize>) -> impl Strategy<Value = Saved> {
             bookmarks.sort_by_key(|bookmark| bookmark.position);
             bookmarks.dedup_by_key(|bookmark| bookmark.position);
             let shown = Shown { position: position_in(position) as u64, at, mode, view };
-            Saved { run, shown, bookmarks, name: name.map(Into::into) }
+            Saved { bookmarks, name: name.map(Into::into), ..Saved::new(run, shown) }
         },
     )
 }

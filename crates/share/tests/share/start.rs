@@ -17,15 +17,15 @@ use super::{cases, key_of};
 
 fn saved(run: Run) -> Saved {
     let shown = Shown { position: 0, at: 0, mode: Mode::Flow, view: View::Cluster };
-    Saved { run, shown, bookmarks: Vec::new(), name: None }
+    Saved::new(run, shown)
 }
 
 fn stored(run: Run) -> Stored {
-    let Saved { run, shown, bookmarks, name } = saved(run);
+    let Saved { run, shown, bookmarks, name, attachments } = saved(run);
     let id = BranchId(1);
     let only = StoredBranch { id, name, fork: None, run, bookmarks };
     let seats = StoredSeats::default();
-    Stored { branches: vec![only], current_branch: id, shown, seats, lesson: None }
+    Stored { branches: vec![only], current_branch: id, shown, seats, lesson: None, attachments }
 }
 
 /// Returns a short run that starts from the final state of a presentation.
@@ -55,7 +55,7 @@ proptest! {
         let file = to_json(&saved).expect("the run can be saved");
         prop_assert_eq!(from_json(file.as_bytes()), Ok(saved.clone()));
         let stored = stored(saved.run.clone());
-        let encoded = stored.to_text().expect("the session can be stored").text;
+        let encoded = stored.to_text(None).expect("the session can be stored").text;
         prop_assert_eq!(Stored::from_text(&encoded), Ok(stored));
         prop_assert_eq!(events_of(&linked.run), events_of(&saved.run));
     }

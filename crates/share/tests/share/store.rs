@@ -95,6 +95,7 @@ fn stored() -> impl Strategy<Value = Stored> {
             shown,
             seats,
             lesson: reading,
+            attachments: Default::default(),
         }
     })
 }
@@ -104,14 +105,14 @@ proptest! {
 
     #[test]
     fn sessions_round_trip(stored in stored()) {
-        let encoded = stored.to_text().expect("short runs can be stored");
+        let encoded = stored.to_text(None).expect("short runs can be stored");
         prop_assert!(encoded.left_out.is_empty());
         prop_assert_eq!(Stored::from_text(&encoded.text), Ok(stored));
     }
 
     #[test]
     fn a_damaged_session_never_opens_as_another(stored in stored(), at in any::<Index>(), letter in "[A-Za-z.]") {
-        let mut text = stored.to_text().expect("short runs can be stored").text;
+        let mut text = stored.to_text(None).expect("short runs can be stored").text;
         let at = at.index(text.len());
         prop_assert!(Stored::from_text(&text[..at]).is_err());
         text.replace_range(at..=at, &letter);
@@ -154,6 +155,7 @@ fn session_with(branches: Vec<StoredBranch>, current: u32) -> Stored {
         shown,
         seats: StoredSeats::default(),
         lesson: None,
+        attachments: Default::default(),
     }
 }
 
@@ -176,7 +178,7 @@ fn the_oldest_unnamed_branches_are_left_out_first() {
         new_branch(3, None, run.clone()),
         new_branch(4, None, run.clone()),
     ];
-    let encoded = session_with(branches.clone(), 2).to_text().expect("some branches fit");
+    let encoded = session_with(branches.clone(), 2).to_text(None).expect("some branches fit");
     assert!(encoded.text.len() <= MAX_STORE_BYTES);
     assert_eq!(encoded.left_out, [BranchId(3)]);
     let decoded = Stored::from_text(&encoded.text).expect("the stored text decodes");
@@ -191,7 +193,7 @@ fn small_branches_are_saved_when_the_current_one_is_too_large() {
     long.fork = fork(1, 1);
     let branches =
         vec![new_branch(1, Some("small"), large_run(2)), new_branch(2, None, large_run(1)), long];
-    let encoded = session_with(branches.clone(), 3).to_text().expect("the other branches fit");
+    let encoded = session_with(branches.clone(), 3).to_text(None).expect("the other branches fit");
     assert_eq!(encoded.left_out, [BranchId(3)]);
     let decoded = Stored::from_text(&encoded.text).expect("the stored text decodes");
     assert_eq!(
@@ -205,7 +207,7 @@ fn small_branches_are_saved_when_the_current_one_is_too_large() {
 
     let orphan = new_branch(3, None, large_run(900));
     let branches = vec![branches[0].clone(), branches[1].clone(), orphan];
-    let encoded = session_with(branches.clone(), 3).to_text().expect("the other branches fit");
+    let encoded = session_with(branches.clone(), 3).to_text(None).expect("the other branches fit");
     let decoded = Stored::from_text(&encoded.text).expect("the stored text decodes");
     assert_eq!(
         (decoded.current_branch, decoded.shown.position),
@@ -213,10 +215,10 @@ fn small_branches_are_saved_when_the_current_one_is_too_large() {
         "the end of the newest branch"
     );
 
-    let encoded = session_with(branches.clone(), 2).to_text().expect("the small branches fit");
+    let encoded = session_with(branches.clone(), 2).to_text(None).expect("the small branches fit");
     assert_eq!(encoded.left_out, [BranchId(3)]);
     assert_eq!(Stored::from_text(&encoded.text).map(|it| it.current_branch), Ok(BranchId(2)));
-    assert_eq!(session_with(vec![branches[2].clone()], 3).to_text(), Err(StoreError::TooLarge));
+    assert_eq!(session_with(vec![branches[2].clone()], 3).to_text(None), Err(StoreError::TooLarge));
 }
 
 #[test]
@@ -259,6 +261,6 @@ fn the_largest_score_takes_little_space() {
     let without_seats = session_with(branches, 1);
     let seats = StoredSeats { taken: servers(&[1, 9]), score, pending: Some(Command::Step) };
     let with_seats = Stored { seats, ..without_seats.clone() };
-    let len = |stored: &Stored| stored.to_text().expect("the session can be stored").text.len();
+    let len = |stored: &Stored| stored.to_text(None).expect("the session can be stored").text.len();
     assert!(len(&with_seats) < len(&without_seats) + 20_000, "{}", len(&with_seats));
 }

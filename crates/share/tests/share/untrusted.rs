@@ -153,7 +153,7 @@ proptest! {
     #[test]
     fn corrupted_starting_states_are_handled(run in continued_runs(0..60), mutations in mutations()) {
         let shown = Shown { position: 0, at: 0, mode: Mode::Flow, view: View::Cluster };
-        let saved = Saved { run, shown, bookmarks: Vec::new(), name: None };
+        let saved = Saved::new(run, shown);
         let Ok(link) = to_fragment(&saved) else {
             // Many messages in flight can exceed the size limit of a link.
             return Ok(());
@@ -183,7 +183,7 @@ proptest! {
 fn the_frame_matches_its_specification() {
     let run = presentation_run(20, 1);
     let shown = shown_at_the_end(&run);
-    let saved = Saved { run, shown, bookmarks: Vec::new(), name: None };
+    let saved = Saved::new(run, shown);
     let link = to_fragment(&saved).expect("a short run has a link");
     assert_eq!(link, format!("#{}", framed("r3.", &body(&link))));
 }
