@@ -2,6 +2,7 @@
 
 use std::path::Path;
 use std::process::{Command, Stdio};
+use std::time::Duration;
 use std::{env, io, thread};
 
 /// Opens a URL with the command in the `BROWSER` environment variable, or else with the default
@@ -20,7 +21,7 @@ pub fn open_in_browser(url: &str) -> io::Result<()> {
     if !has_display {
         return Err(io::Error::other("there is no display"));
     }
-    open::that_detached(url)
+    open::that_detached_with_timeout(url, Duration::ZERO)
 }
 
 /// Starts either a path, which may contain spaces, or a command with arguments.
