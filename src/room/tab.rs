@@ -274,7 +274,7 @@ impl TabState {
         self.watch.take_if(|watch| !watch.follow(session.play(), shared, state));
         let now = Now { ms: now_ms(), virtual_time: shared.now(), random: fresh_seed() as u32 };
         let reading = state.lessons().open_reading();
-        session.set_open_source(reading.and_then(|it| custom::source_of(it.lesson())));
+        session.set_open_source(reading.and_then(|reading| reading.lesson().source.clone()));
         session.sync(state, now, self.connection.is_reconnecting())
     }
 }
