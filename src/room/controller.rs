@@ -1,10 +1,4 @@
-//! The context through which components read and control this browser tab's room. A *room* is a
-//! session that a presenter shares with an audience.
-//!
-//! A presenter can have the room open in several tabs. Only one of them, the *conductor*, runs the
-//! simulation, and every other tab in the room mirrors it. Participants can be split into *groups*,
-//! each with its own cluster. The *stage* is the main cluster view, which shows one group at a
-//! time.
+//! The context through which components read and control this browser tab's room.
 
 use std::cell::Ref;
 use std::collections::BTreeSet;

@@ -6,9 +6,7 @@
 //! from the moves recorded in the room's journal. `watch` copies one group's game to the
 //! presenter's cluster view.
 //!
-//! The room protocol calls a group of participants a *table*. A presenter can have the room open in
-//! several browser tabs. Only one of them, the *conductor*, runs the simulation. The others are on
-//! standby and mirror it.
+//! The `room` crate and [`app_state::sync`] define terms such as conductor, group and seat.
 //!
 //! `tab` connects the session to the browser, and `controller` offers it to the components. `phone`
 //! is the participant's full-screen view, and `lobby`, `games`, `discussion`, `results` and `badge`

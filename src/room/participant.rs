@@ -1,6 +1,5 @@
-//! A participant's view of a room. It shows the presenter's cluster. If the participant plays a
-//! server (their *seat*), it also shows the questions for that server and the messages that the
-//! participant can deliver.
+//! A participant's view of a room. It shows the presenter's cluster. If the participant has a seat,
+//! it also shows the questions for that server and the messages that the participant can deliver.
 
 use std::rc::Rc;
 
@@ -216,8 +215,8 @@ fn Outbox(props: &OutboxProps) -> Html {
         html! { <li key={id}><Button class="main" name={label} {reason} {onclick} /></li> }
     };
     html! {
-        <section class="room-messages" aria-labelledby="room-notes-title">
-            <h3 id="room-notes-title">{ shared.text(key!("room-messages")) }</h3>
+        <section class="room-messages" aria-labelledby="room-messages-title">
+            <h3 id="room-messages-title">{ shared.text(key!("room-messages")) }</h3>
             <ul>{ for envelopes.into_iter().map(row) }</ul>
         </section>
     }

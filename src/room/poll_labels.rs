@@ -38,15 +38,15 @@ impl PollLabels {
                 texts.with(key!("room-page-number"), &[("number", page.saturating_add(1).into())]),
             )
         };
-        let ((activity, place), wording, reason) = match Question::from(question) {
+        let ((activity, location), wording, reason) = match Question::from(question) {
             Question::Exam(number) => {
                 let wording = exam::task(number).map(|task| {
                     let choices = task.choices().into_iter().map(|it| name(shared, it));
                     (question_text(shared, &task), choices.collect())
                 });
                 let number = [("number", number.saturating_add(1).into())];
-                let place = texts.with(key!("room-question-number"), &number);
-                ((texts.get(key!("room-exam")), place), wording, None)
+                let location = texts.with(key!("room-question-number"), &number);
+                ((texts.get(key!("room-exam")), location), wording, None)
             }
             Question::Reply(vote) => {
                 (locate(&vote.lesson, vote.page), Some(reply_wording(texts, &vote)), None)
@@ -59,8 +59,8 @@ impl PollLabels {
             }
         };
         let (question, wording, choices) = match wording {
-            Some((text, choices)) => (format!("{place}: {text}"), text, choices),
-            None => (place.clone(), place, Vec::new()),
+            Some((text, choices)) => (format!("{location}: {text}"), text, choices),
+            None => (location.clone(), location, Vec::new()),
         };
         Self { activity, question, wording, reason, choices }
     }

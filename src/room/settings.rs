@@ -1,5 +1,5 @@
-//! The sections of the Room panel: the participants, the games, and the *seats*, which are the servers
-//! that participants play in lessons. Each section has the settings that affect it.
+//! The sections of the Room panel: the participants, the games, and the seats in lessons. Each
+//! section has the settings that affect it.
 
 use std::collections::BTreeMap;
 use std::rc::Rc;

@@ -1,5 +1,5 @@
-//! Decides when a field that sends something keeps the focus, and when it hands the keys back to the
-//! page's shortcuts. Refused text always keeps the focus.
+//! Decides when a field that sends something keeps the focus, and when it returns the keys to the
+//! page's shortcuts. Rejected text always keeps the focus.
 //!
 //! A field with `data-keeps-focus` takes one text after another, so Enter does not leave it. While it
 //! is [idle](IdleField), the keys that control playback act as shortcuts. Enter leaves any other field.
@@ -142,7 +142,7 @@ fn rest_on(row: &Element) -> Option<()> {
     property(row, "focus")?.dyn_into::<Function>().ok()?.call1(row, &options).ok().map(drop)
 }
 
-/// Gives the focus to a field whose text has been refused. A click on its button has taken it away.
+/// Gives the focus to a field whose text has been rejected. A click on its button has taken it away.
 pub(crate) fn keep_keys(field: &NodeRef) {
     // It does no harm if the field cannot be focused.
     let _ = field.cast::<HtmlElement>().map(|field| field.focus());
@@ -171,7 +171,7 @@ pub(crate) fn prevent_focus_on_click(event: MouseEvent) {
     }
 }
 
-/// Returns the focus to the refused text in a dialog after a click on a disabled button there. Such
+/// Returns the focus to the rejected text in a dialog after a click on a disabled button there. Such
 /// a click takes the focus away, and has no mouse event that could prevent that.
 pub(crate) fn return_to_rejected_text(event: PointerEvent) {
     let field = || {

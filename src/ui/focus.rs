@@ -38,7 +38,7 @@ pub(crate) fn close_popover() -> bool {
     find(":popover-open").is_some_and(|popover| popover.hide_popover().is_ok())
 }
 
-/// The places to which a lost focus moves. The first one on the screen is what the user is working
+/// The elements to which a lost focus moves. The first one on the screen is what the user is working
 /// with. On Play, Space still plays and pauses, and after a safety violation, Play is disabled.
 const FALLBACKS: [&str; 9] = [
     ".handout",
@@ -145,8 +145,8 @@ fn schedule_check(tracker: &Rc<RefCell<FocusTracker>>) {
         if !is_usable(&last) {
             let has_closed = is_in_panel(&last) && find(".tool").is_none();
             let opener = tracker.borrow().opener.clone().filter(|_| has_closed);
-            let mut places = opener.into_iter().chain(FALLBACKS.into_iter().filter_map(find));
-            places.any(|place| take_focus(&place));
+            let mut targets = opener.into_iter().chain(FALLBACKS.into_iter().filter_map(find));
+            targets.any(|target| take_focus(&target));
         }
         tracker.borrow_mut().last = browser::focused();
     };

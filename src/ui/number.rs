@@ -1,5 +1,5 @@
 //! Reads the numbers and durations that people type, including whatever the page prints in any
-//! language. Text that could mean two different numbers is refused.
+//! language. Text that could mean two different numbers is rejected.
 
 use raft::Micros;
 use text::{Texts, to_half_width, to_lowercase};
@@ -88,7 +88,7 @@ fn duration(texts: &Texts, number: &str, unit: &str) -> Option<Micros> {
 }
 
 /// Returns a decimal number times 10 to the power of `exponent`, if that is a whole number. `comma`
-/// decides what a single comma before three digits means, and `None` refuses such a number.
+/// decides what a single comma before three digits means, and `None` rejects such a number.
 fn scaled(number: &str, exponent: usize, comma: Option<Comma>) -> Option<u64> {
     let number = number.strip_prefix('+').unwrap_or(number);
     let is_ambiguous = number.matches(',').count() == 1 && is_grouped(number, ',');

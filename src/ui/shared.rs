@@ -94,12 +94,12 @@ impl Store {
     fn stays_calm_until(&self, next: &AppState) -> bool {
         let steps = next.cluster().steps().saturating_sub(self.cluster().steps()) as usize;
         let elapsed = next.cluster().now().saturating_sub(self.calm.cluster().now());
-        let mut moments = next.past().iter().rev().take(steps);
+        let mut new_steps = next.past().iter().rev().take(steps);
         next.is_playing()
             && !next.is_readable()
             && elapsed.saturating_mul(next.pace().slowdown.into()) < MAX_CALM_US
-            && moments.len() == steps
-            && moments.all(|step| diagnosis::is_uneventful(&step.events))
+            && new_steps.len() == steps
+            && new_steps.all(|step| diagnosis::is_uneventful(&step.events))
     }
 }
 

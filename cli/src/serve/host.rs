@@ -1,5 +1,5 @@
-//! The thread that runs the room host. The host receives actions from every connected browser tab,
-//! puts them in order and stores them. The code calls a browser tab a *page*.
+//! The thread that runs the room host. The host receives actions from every connected page, puts
+//! them in order and stores them.
 //!
 //! The thread processes all queued inputs as one batch, persists their effects in a single write,
 //! and only then sends the replies. Many actions therefore share one disk sync, and no action is

@@ -1,23 +1,26 @@
 //! Rooms, in which many people share one simulation.
 //!
-//! A room is a replicated log. A *page*, which is one member's browser tab, submits an action
-//! ([`RoomAction`]). The host validates it, appends it as a numbered [`RoomEntry`], persists it and
-//! broadcasts it. [`Room`] is the state machine that the host and every page compute from those
-//! entries. A page that joins late gets a snapshot of the [`Room`] instead of the whole log.
-//!
-//! The host never runs Raft. A *run* is a recording of a simulation's commands, and the host stores
-//! it as opaque text. One of the presenter's pages, the *conductor*, publishes the runs, and every
-//! other page replays them in its own simulator. A room has one or more clusters, each with its own
-//! run. The protocol calls these clusters *tables*. A participant can play the role of a server,
-//! which is then that participant's *seat*. Requests from seated participants ([`SeatRequest`]) are queued
-//! in the room until the conductor executes them.
-//!
-//! Each room also has a [`Journal`]. It stores the participants' scored answers. It also stores
-//! *posts*, which are short strings that record the moves in the role-play games.
+//! A room is a replicated log. A page submits an action ([`RoomAction`]). The host validates it,
+//! appends it as a numbered [`RoomEntry`], persists it and broadcasts it. [`Room`] is the state
+//! machine that the host and every page compute from those entries. A page that joins late gets a
+//! snapshot of the [`Room`] instead of the whole log. The host never runs Raft.
 //!
 //! The crate does no I/O. [`RoomHost`] is the host's side of the protocol and [`Client`] is a
 //! page's side. [`Watchdog`] detects a dead connection. `docs/room-protocol.md` describes the wire
 //! format.
+//!
+//! # Terms
+//!
+//! - A *page* is a browser tab of a participant or of the presenter, who can have several.
+//! - A *run* is a recorded simulation: an initial state and the commands applied to it. The host
+//!   stores it as opaque text.
+//! - The *conductor* is the presenter page that publishes the runs. Every other page replays them
+//!   in its own simulator.
+//! - A *group* is a set of participants with its own cluster and run. The wire name is `table`.
+//! - A *seat* is the server that a participant plays. A seated participant's [`SeatRequest`]s are
+//!   queued in the room until the conductor executes them.
+//! - The [`Journal`] stores the participants' scored answers and the *posts*, which are short
+//!   strings such as the moves in the role-play games.
 
 mod client;
 mod host;

@@ -1,8 +1,4 @@
-//! The size and rate limits of rooms. A page (browser tab) that exceeds a limit gets an error.
-//!
-//! A participant can play the role of a server, which is then that participant's *seat*. A *post*
-//! is a string that a member adds to the room's journal, for example to record a move in a
-//! role-play game.
+//! The size and rate limits of rooms. A page that exceeds a limit gets an error.
 
 /// The maximum number of participants in a room.
 pub const MAX_PARTICIPANTS: usize = 2_000;

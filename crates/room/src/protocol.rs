@@ -1,5 +1,4 @@
-//! The wire protocol between pages (the members' browser tabs) and a room's host: one JSON value
-//! per WebSocket text message.
+//! The wire protocol between pages and a room's host: one JSON value per WebSocket text message.
 
 use serde::{Deserialize, Serialize};
 

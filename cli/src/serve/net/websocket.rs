@@ -1,4 +1,4 @@
-//! Relays messages between the room host and the WebSocket of one page (browser tab).
+//! Relays messages between the room host and the WebSocket of one page.
 //!
 //! We use `tungstenite` directly because axum's wrapper cannot send a message in fragments.
 
@@ -116,7 +116,7 @@ impl Connection {
     }
 
     /// Relays messages until either side ends the connection. Returns the close frame, if any, that
-    /// tells the page why.
+    /// gives the page the reason.
     async fn relay(
         &mut self,
         mut outgoing: mpsc::Receiver<Arc<str>>,

@@ -12,7 +12,7 @@ const BORIS: u64 = 2;
 const TABLET: u64 = 3;
 /// The only page that asks for the journal. It is the presenter's, after a reload.
 const RELOADED: u64 = 4;
-const STRANGER: u64 = 5;
+const OUTSIDER: u64 = 5;
 
 /// Everything that the host has sent to any page.
 #[derive(Default)]
@@ -130,7 +130,7 @@ pub fn host_messages() -> Vec<Value> {
     session.enter(TABLET, TABLET, Some(token(9)));
     session.perform([(TABLET, json!("conduct")), (TABLET, json!({ "lock": true }))]);
     session.enter(RELOADED, PRESENTER, None);
-    session.enter(STRANGER, STRANGER, None);
+    session.enter(OUTSIDER, OUTSIDER, None);
     session.perform([
         (BORIS, json!("leave")),
         (TABLET, json!({ "remove": 1 })),

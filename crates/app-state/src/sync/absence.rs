@@ -1,6 +1,6 @@
 //! Keeps a group from waiting for a player whose phone is asleep or who does not answer.
 //!
-//! Only the presenter is told who is connected, so the conductor replaces disconnected players. The
+//! Only the presenter knows who is connected, so the conductor replaces disconnected players. The
 //! waiting phones skip a player who is merely silent, which works without the presenter. A player
 //! keeps their question for as long as nobody is waiting for them.
 

@@ -1,9 +1,5 @@
-//! Drives one table of a room. This code runs in the presenter's browser tab, where it applies the
+//! Drives one group of a room. This code runs in the presenter's browser tab, where it applies the
 //! participants' requests and publishes the results.
-//!
-//! A *room* is a shared workshop session. A *table* is a group of participants in that room who
-//! share one cluster. Participants take *seats*, which means that each plays a server. A *prompt*
-//! asks them how their server handles an input.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -37,10 +33,10 @@ const MAX_FORWARDS_PER_LINE: usize = 1_000;
 /// lesson (its page and step counts).
 type DeliveryInputs = (u64, u64, Option<(usize, (usize, usize))>);
 
-/// The state needed to drive one table.
+/// The state needed to drive one group.
 #[derive(Clone, Debug, Default)]
 pub struct Conductor {
-    /// The zero-based table number.
+    /// The zero-based group number.
     group: u8,
     writer: RunWriter,
     /// Whether this tab has caught up with the room since it started conducting.
@@ -68,14 +64,14 @@ pub struct Conductor {
 /// The actions that a [`Conductor`] asks its caller to perform next.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub struct ConductorStep {
-    /// The actions to apply to the table's state.
+    /// The actions to apply to the group's state.
     pub actions: Vec<Action>,
     /// The action to send to the room.
     pub room_action: Option<RoomAction>,
 }
 
 impl Conductor {
-    /// Creates a conductor for the given table. Tables are numbered from 0.
+    /// Creates a conductor for the given group. Groups are numbered from 0.
     #[must_use]
     pub fn new(group: u8) -> Self {
         Self { group, ..Self::default() }
@@ -88,13 +84,13 @@ impl Conductor {
         self.publish_error
     }
 
-    /// Returns whether the table's state has reached the position that the room last saw.
+    /// Returns whether the group's state has reached the position that the room last saw.
     pub(super) fn has_caught_up(&self) -> bool {
         self.has_caught_up
     }
 
-    /// Returns what to do next at this table, or `None` if there is nothing to do. `now` is the
-    /// table's virtual time. `connected` lists the participants who are online, and `now_ms` is the
+    /// Returns what to do next in this group, or `None` if there is nothing to do. `now` is the
+    /// group's virtual time. `connected` lists the participants who are online, and `now_ms` is the
     /// wall-clock time.
     pub fn next(
         &mut self,

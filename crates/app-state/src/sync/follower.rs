@@ -1,10 +1,4 @@
-//! Mirrors the simulation that the presenter publishes to a room (a shared workshop session).
-//!
-//! The participants are split into groups called *tables*. One of the presenter's browser tabs, the
-//! *conductor*, publishes a run for each table. The participants' tabs replay their table's run.
-//! The presenter's other tabs, which are on *standby*, mirror the conductor in the same way. A
-//! *seat* is a server that a participant plays, and a *prompt* asks how that server handles an
-//! input.
+//! Mirrors a group's run as the conductor publishes it, in a participant's tab or on standby.
 
 use std::rc::Rc;
 
@@ -41,7 +35,7 @@ pub struct RunMirror {
     pub(super) custom_lesson: Option<Rc<Lesson>>,
 }
 
-/// The identity of a prompt: its table, its position, and the command that is waiting for an
+/// The identity of a prompt: its group, its position, and the command that is waiting for an
 /// answer.
 type PromptId = (u8, u64, String);
 
@@ -70,7 +64,7 @@ pub enum MirrorError {
 }
 
 impl RunMirror {
-    /// Returns a copy of `state` that matches the table. If an input is waiting at `seat`, the copy
+    /// Returns a copy of `state` that matches the group. If an input is waiting at `seat`, the copy
     /// has a prompt open for it.
     ///
     /// # Errors
@@ -96,7 +90,7 @@ impl RunMirror {
     }
 
     /// Returns a copy of `state` that is on standby and shows the same run, lesson and prompt as
-    /// the conductor. `number` selects the table.
+    /// the conductor. `number` selects the group.
     ///
     /// # Errors
     /// Fails if the run cannot be parsed or replayed.
@@ -174,7 +168,7 @@ impl RunMirror {
         self.divergence
     }
 
-    /// Mirrors the table's run. On a checksum mismatch, discards the local copy and replays the run
+    /// Mirrors the group's run. On a checksum mismatch, discards the local copy and replays the run
     /// from scratch. If the checksum still differs, the replay is not retried.
     fn mirror(&mut self, state: &mut AppState, group: &RoomGroup) -> Result<Run, MirrorError> {
         let run = self.parse(&group.run)?;
@@ -217,7 +211,7 @@ impl RunMirror {
     }
 }
 
-/// Returns the servers that participants play at a table.
+/// Returns the servers that participants play in a group.
 pub(super) fn seats_at(room: &Room, group: u8) -> ServerSet {
     room.seats_at(group).filter_map(|seat| ServerId::new(seat.server.into())).collect()
 }
@@ -261,7 +255,7 @@ mod tests {
         AppState::new(Settings::default()).expect("the settings are valid")
     }
 
-    /// Returns a table at which `server` has crashed.
+    /// Returns a group in which `server` has crashed.
     fn cluster_with_crashed(server: usize) -> RoomGroup {
         let state = new_state().after(ClusterAction::Execute(Command::Crash(s(server))));
         let published = RunWriter::default().update(&state, 0, 0, &RoomGroup::default(), 0);

@@ -1,6 +1,5 @@
 //! Keeps a participant's browser tab in sync with the room. The tab mirrors the presenter's
-//! simulation. If the participant plays a server (their *seat*), the tab also submits their answers
-//! for that server.
+//! simulation. If the participant has a seat, the tab also submits their answers.
 //!
 //! A *challenge* is a lesson page with a goal that each participant tries to reach on their own.
 //! Mirroring is suspended during the attempt.
@@ -124,7 +123,7 @@ pub fn is_attempting_challenge(room: &Room, state: &AppState) -> bool {
     asked.is_some_and(|poll| Some(&poll.question) == open_question.as_ref())
 }
 
-/// Returns the vote that tells the room that the participant solved the challenge without help.
+/// Returns the vote that reports that the participant solved the challenge without help.
 /// Returns `None` if they have not solved it that way, or if they have already voted.
 fn solved_vote(room: &Room, you: ParticipantId, state: &AppState) -> Option<RoomAction> {
     let question = room.poll.as_ref()?.question.clone();

@@ -1,5 +1,5 @@
 //! Updates this browser tab to match the state that the presenter has published to a room: the
-//! simulation run, the lesson, and the seats (the servers that participants play).
+//! simulation run, the lesson, and the seats.
 
 use std::rc::Rc;
 

@@ -1,8 +1,15 @@
-//! Synchronizes the browser tabs in a *room*, a shared workshop session. The presenter's tab
-//! publishes its simulation run, and the other tabs mirror it.
+//! Synchronizes the browser tabs in a room. The presenter's tab publishes its simulation run, and
+//! the other tabs mirror it.
 //!
 //! Every tab replays the run in its own simulator, so only commands cross the network.
 //! [`Session`] is a tab's whole side of a room, and the other types are its parts.
+//!
+//! The `room` crate defines conductor, run, group and seat. This module adds three terms:
+//!
+//! - The presenter's tabs other than the conductor are on *standby*. They mirror the conductor.
+//! - The *stage* is the main cluster view, which shows one group. The other groups are *hidden* and
+//!   run in the background.
+//! - A *prompt* asks a seated participant how their server handles an input.
 
 mod absence;
 mod activity;

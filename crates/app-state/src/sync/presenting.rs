@@ -1,11 +1,5 @@
-//! Keeps a presenter's browser tab in sync with the room.
-//!
-//! Participants can be split into *groups*, each with its own cluster. The presenter may have the
-//! room open in several tabs. One of them, the *conductor*, simulates all groups and publishes
-//! their runs. The other tabs are on *standby* and mirror the conductor.
-//!
-//! The main cluster view is called the *stage*, and it shows one group. The remaining groups are
-//! *hidden* and run in the background.
+//! Keeps a presenter's browser tab in sync with the room. The conductor simulates all groups and
+//! publishes their runs, and a tab on standby mirrors them.
 
 use std::rc::Rc;
 

@@ -1,6 +1,4 @@
-//! Advances the side tables of a room. A *table* is a group of participants with its own cluster.
-//! The presenter's screen (the *stage*) shows one table. The others are the *side tables*, which
-//! play the same game off screen.
+//! Advances the hidden groups of a room, which play the same game as the group on the stage.
 
 use script::{Instruction, MessageOp, Selector};
 
@@ -8,7 +6,7 @@ use crate::action::{Action, ClusterAction, LessonAction};
 use crate::lesson::Reading;
 use crate::state::AppState;
 
-/// Returns the next action that keeps `table` at the same lesson step as `stage`. Messages from a
+/// Returns the next action that keeps `group` at the same lesson step as `stage`. Messages from a
 /// participant's server are left for that participant to deliver. Outside a lesson, messages from
 /// servers that no one plays are delivered automatically if `may_deliver` is set.
 #[must_use]

@@ -1,6 +1,5 @@
-//! Serializes the presenter's simulation for the other browser tabs in a room. They receive the run
-//! as lines of text, along with the position that the presenter is viewing. Each *table*, or group
-//! of participants, has its own run.
+//! Serializes a group's run for the other browser tabs in a room. They receive it as lines of text,
+//! along with the position that the presenter is viewing.
 
 use cluster::history::{Branch, Run, TimedCommand};
 use cluster::{Cluster, Command};
@@ -48,8 +47,8 @@ pub(super) fn published_lesson(state: &AppState) -> Option<ShownLesson> {
 }
 
 impl RunWriter {
-    /// Returns the update for table `number`, or `None` if the room is up to date. `now` is the
-    /// table's virtual time, and `room_copy` is the room's copy of the table. `last_handled` is the
+    /// Returns the update for group `number`, or `None` if the room is up to date. `now` is the
+    /// group's virtual time, and `room_copy` is the room's copy of the group. `last_handled` is the
     /// ID of the last participant request that was processed.
     ///
     /// # Errors

@@ -1,5 +1,5 @@
 //! A cache of the space-time diagram's rows. To compute a row, we have to replay one simulation
-//! step (a moment). The cache avoids repeating that work when the user scrolls back and forth.
+//! step. The cache avoids repeating that work when the user scrolls back and forth.
 
 use std::collections::VecDeque;
 use std::ops::Range;
@@ -68,7 +68,7 @@ impl RowCache {
     }
 }
 
-/// Replays a range of moments. One extra moment is replayed to get the state after the last row.
+/// Replays a range of steps. One extra step is replayed to get the state after the last row.
 fn replay(branch: &Branch, range: Range<u64>) -> Vec<Row> {
     let steps = branch.steps(range.start..range.end + 1);
     let after = steps.iter().skip(1).map(|next| next.before.clone());

@@ -1,5 +1,5 @@
 //! Draws a range of the space-time diagram's rows: the lanes, message arrows, symbols and labels.
-//! Each row is one simulation step (a moment), and each server has a vertical lane.
+//! Each row is one simulation step, and each server has a vertical lane.
 
 use std::ops::Range;
 

@@ -1,10 +1,10 @@
 //! The space-time diagram. Each server has a vertical lane, time runs downward, and messages are
 //! drawn as arrows between the lanes.
 //!
-//! Each row shows one simulation step, which the code calls a *moment*. All rows have the same
-//! height, so a row's y coordinate can be computed from its index, even in a very long run. To draw
-//! a row, we only need to look [`REACH`] rows above and below it. Any range of rows can therefore
-//! be drawn on its own, and it looks the same as it does in the full diagram.
+//! Each row shows one simulation step. All rows have the same height, so a row's y coordinate can
+//! be computed from its index, even in a very long run. To draw a row, we only need to look
+//! [`REACH`] rows above and below it. Any range of rows can therefore be drawn on its own, and it
+//! looks the same as it does in the full diagram.
 //!
 //! Traces from other Raft implementations are drawn on the same grid.
 

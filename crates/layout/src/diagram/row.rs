@@ -1,4 +1,4 @@
-//! One row of the space-time diagram, which shows one simulation step (a moment).
+//! One row of the space-time diagram, which shows one simulation step.
 
 use std::rc::Rc;
 

@@ -1,6 +1,5 @@
 //! Draws a trace from another Raft implementation as a space-time diagram. Each row shows one line
-//! of the trace. In this module, a *moment* is a trace line together with the cluster state after
-//! it. Where the trace leaves out information, lanes are dotted and arrows are dashed.
+//! of the trace. Where the trace leaves out information, lanes are dotted and arrows are dashed.
 
 use std::ops::Range;
 
@@ -24,7 +23,7 @@ use crate::Point;
 /// The input for drawing part of a trace.
 #[derive(Clone, Debug)]
 pub struct TraceDrawing<'a> {
-    /// The moments in `range`, plus [`REACH`] moments after the range and a few before it.
+    /// The steps in `range`, plus [`REACH`] steps after the range and a few before it.
     pub steps: &'a [ObservedStep],
     /// The range of trace lines to draw.
     pub range: Range<u64>,
@@ -143,7 +142,7 @@ impl TraceDrawing<'_> {
         Some(self.grid().endpoint_xs(from.or(to)?, to.or(from)?))
     }
 
-    /// Returns the row at the other end of this moment's arrow. Returns `None` if that row is
+    /// Returns the row at the other end of this step's arrow. Returns `None` if that row is
     /// unknown or more than [`REACH`] rows away.
     fn other_end(step: &ObservedStep) -> Option<u64> {
         let end = step.other_end?;
@@ -316,7 +315,7 @@ impl TraceDrawing<'_> {
     }
 
     /// Returns the texts that can label a state change, best first. Where the whole change does not
-    /// fit, its most important part stands for it.
+    /// fit, its most important part is shown instead.
     fn symbol_texts(&self, step: &ObservedStep, symbol: Option<LaneSymbol>) -> Option<Vec<String>> {
         use LaneSymbol::{BecameCandidate, Crashed, Elected, Restarted, SteppedDown};
         let (texts, after) = (self.texts, step.state(&step.server)?);

@@ -205,7 +205,7 @@ fn an_extra_player_shares_the_seat_with_the_most_questions() {
         let class = Class::start(game, game.servers() as u32 + 1, 1, false);
         let shared = class.group().seats().iter().find(|seat| seat.players.len() == 2);
         let shared = shared.map(|seat| seat.server).map(ServerId::slot).expect("a seat is shared");
-        // Chance decides who leads after a split vote, so allow for some noise.
+        // The leader after a split vote is random, so allow for some noise.
         assert!(turns.iter().all(|other| 4 * other <= 5 * turns[shared]), "{game:?} {turns:?}");
     }
 }

@@ -1,9 +1,5 @@
 //! The client side of the protocol: a page's copy of the room and its queue of actions.
 //!
-//! A *page* is a browser tab that is connected to the room. Each page belongs to a participant or
-//! to the presenter. The presenter can have several pages, and one of them, the *conductor*, runs
-//! the simulation for everyone.
-//!
 //! This module does no I/O. The caller owns the socket, passes incoming messages to
 //! [`Client::handle`] and sends whatever [`Client::next_message`] returns.
 

@@ -1,9 +1,8 @@
 //! Failure detection for a page's connection to the host.
 //!
-//! A WebSocket can stay open for minutes after the network goes down, so the page (the browser tab)
-//! enforces its own deadlines. We count them in timer ticks rather than wall-clock time. That way,
-//! a page that was suspended or busy can read its pending messages before it gives up on the
-//! connection.
+//! A WebSocket can stay open for minutes after the network goes down, so the page enforces its own
+//! deadlines. We count them in timer ticks rather than wall-clock time. That way, a page that was
+//! suspended or busy can read its pending messages before it gives up on the connection.
 
 use crate::protocol::{FromHost, HEARTBEAT, HEARTBEAT_INTERVAL_MS, HostError, ToHost};
 

@@ -19,7 +19,7 @@ impl Cue {
         struct CuePost {
             cue: Cue,
         }
-        serde_json::from_str::<CuePost>(post).ok().map(|it| it.cue)
+        serde_json::from_str::<CuePost>(post).ok().map(|parsed| parsed.cue)
     }
 }
 

@@ -78,7 +78,10 @@ impl KeptVotes {
         let scored = journal.scored().iter().skip(outdated).filter(|scored| {
             scored.question.as_ref() == Some(&poll.question) && poll.accepts(&scored.correct)
         });
-        scored.flat_map(|it| &it.answers).map(|(id, chosen, _)| (*id, chosen.clone())).collect()
+        scored
+            .flat_map(|scored| &scored.answers)
+            .map(|(id, chosen, _)| (*id, chosen.clone()))
+            .collect()
     }
 
     /// Returns the actions to log before and after an accepted action. `room` and `journal` are the
@@ -99,7 +102,7 @@ impl KeptVotes {
                 if open.as_ref().is_some_and(|open| open.question == poll.question) {
                     votes.extend(room.votes.clone());
                 } else if let Some((_, kept)) =
-                    self.unscored.iter().find(|it| it.0 == poll.question)
+                    self.unscored.iter().find(|(question, _)| *question == poll.question)
                 {
                     votes.extend(kept.clone());
                 }

@@ -1,5 +1,4 @@
-//! A room that a host is serving, and the pages (browser tabs) that are connected to it through
-//! this host or another one.
+//! A room that a host is serving, and the pages that are connected to it through any host.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::net::IpAddr;

@@ -1,6 +1,6 @@
-//! The room host as a deterministic state machine. A host orders the actions that pages (browser
-//! tabs) submit to their rooms. The caller supplies time, randomness and connections; the host
-//! returns the records to persist and the messages to send.
+//! The room host as a deterministic state machine. A host orders the actions that pages submit to
+//! their rooms. The caller supplies time, randomness and connections; the host returns the records
+//! to persist and the messages to send.
 //!
 //! The caller runs a loop: pass every pending message to [`RoomHost::handle`], persist the records
 //! from [`RoomHost::take_unsaved`], and only then call [`RoomHost::flush`] to send the replies.
@@ -214,7 +214,7 @@ impl RoomHost {
 
     /// Processes a message from a page.
     pub fn handle(&mut self, received: PageMessage) {
-        let PageMessage { now_ms, page, from, message, entropy: random } = received;
+        let PageMessage { now_ms, page, from, message, entropy } = received;
         let network = network_of(from);
         let has_entered = self.page_rooms.contains_key(&page);
         let room_page = |member, seen| RoomPage { member, network, since_ms: now_ms, seen };
@@ -224,7 +224,7 @@ impl RoomHost {
                 Ok(())
             }
             Ok(ToHost::Open { token, .. }) if !has_entered => self
-                .open(now_ms, network, token, random)
+                .open(now_ms, network, token, entropy)
                 .map(|code| self.welcome(page, &code, room_page(None, 0))),
             Ok(ToHost::Enter { room, token, name, seen, invitation, .. }) if !has_entered => {
                 let code = code::normalize(&room);
@@ -306,7 +306,7 @@ impl RoomHost {
         now_ms: u64,
         network: IpAddr,
         token: RoomToken,
-        random: u64,
+        entropy: u64,
     ) -> Result<String, HostError> {
         let is_opened_by_sender = |room: &LiveRoom| {
             !room.stored().room().has_ended && room.stored().member_with(token) == Some(None)
@@ -319,7 +319,7 @@ impl RoomHost {
         }
         charge_attempts(self.new_rooms.entry(network).or_default(), now_ms, OPEN_ROOM_COST)?;
         let mut codes =
-            (0..=MAX_ROOMS as u64).map(|offset| code::generate(random.wrapping_add(offset)));
+            (0..=MAX_ROOMS as u64).map(|offset| code::generate(entropy.wrapping_add(offset)));
         let code = codes
             .find(|code| !self.rooms.contains_key(code) && !self.reserved_codes.contains(code));
         let code = code.ok_or(HostError::TooManyRooms)?;

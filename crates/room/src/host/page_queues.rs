@@ -1,4 +1,4 @@
-//! The interface through which a host sends messages to the pages (browser tabs) in its rooms.
+//! The interface through which a host sends messages to the pages in its rooms.
 
 use std::sync::Arc;
 

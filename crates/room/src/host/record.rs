@@ -5,7 +5,7 @@ use serde::{Deserialize, Serialize};
 use crate::model::action::RoomEntry;
 use crate::model::token::RoomToken;
 
-/// A change to the store. Changes must be persisted in order, before any page (browser tab) is
+/// A change to the store. Changes must be persisted in order, before any page is
 /// notified of them.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum StoreOp {

@@ -1,7 +1,4 @@
 //! The persistent state of one room, and a cache of its recent entries.
-//!
-//! A room is a log of actions. Its members are the participants and the presenter's pages (browser
-//! tabs). The journal holds the role-play moves and the scored answers.
 
 use std::collections::{BTreeMap, VecDeque};
 use std::sync::Arc;
@@ -172,7 +169,9 @@ impl StoredRoom {
 
     /// Returns the id of a member's last processed action.
     pub fn last_id(&self, member: Member) -> u64 {
-        member.map_or(Some(&self.presenter), |id| self.members.get(&id)).map_or(0, |it| it.last_id)
+        member
+            .map_or(Some(&self.presenter), |id| self.members.get(&id))
+            .map_or(0, |record| record.last_id)
     }
 
     fn record_mut(&mut self, member: Member) -> Option<&mut MemberRecord> {

@@ -1,9 +1,4 @@
 //! The actions that make up a room's log.
-//!
-//! A *page* is a member's browser tab. The *conductor* is the presenter page that runs the
-//! simulation. It publishes each cluster's *run*, which is the list of commands executed so far. A
-//! participant can play the role of a server, which is then that participant's *seat*. A seated
-//! participant is asked what their server should do.
 
 use std::collections::BTreeSet;
 
@@ -189,7 +184,7 @@ pub struct GroupView {
     /// The changes to the run, if any.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub edit: Option<RunEdit>,
-    /// The position in the run, counted in moments (simulation steps).
+    /// The position in the run, counted in simulation steps.
     #[serde(rename = "place")]
     pub position: u64,
     /// The virtual time in microseconds.

@@ -1,7 +1,4 @@
 //! The journal: the part of a room's history that survives log compaction.
-//!
-//! It holds the participants' scored answers. It also holds *posts*, which are short strings that
-//! record the moves in the role-play games.
 
 use std::collections::BTreeSet;
 use std::sync::Arc;
@@ -18,7 +15,7 @@ use crate::limits::{
 };
 
 /// A room's posts and scored answers, which are kept separately from [`Room`]. The host and every
-/// page (browser tab) compute the journal from the log. The journal is append-only and cheap to
+/// page compute the journal from the log. The journal is append-only and cheap to
 /// clone.
 #[derive(Clone, PartialEq, Eq, Debug, Default, Serialize, Deserialize)]
 pub struct Journal {
@@ -71,7 +68,7 @@ impl Journal {
             self.bytes += post.bytes();
             Arc::make_mut(&mut self.posts).push(post);
         } else if let Some(scored) = scored_by(room, &entry.action) {
-            let stored: usize = self.scored.iter().map(|it| it.answers.len()).sum();
+            let stored: usize = self.scored.iter().map(|question| question.answers.len()).sum();
             if !scored.answers.is_empty() && stored + scored.answers.len() <= MAX_SCORED_ANSWERS {
                 Arc::make_mut(&mut self.scored).push(scored);
             }
@@ -123,7 +120,8 @@ impl Journal {
 fn scored_by(room: &Room, action: &RoomAction) -> Option<ScoredQuestion> {
     match action {
         RoomAction::Reveal { correct: Some(correct) } => {
-            let answers = room.votes.iter().map(|(id, it)| (*id, it.clone(), it == correct));
+            let answers =
+                room.votes.iter().map(|(id, chosen)| (*id, chosen.clone(), chosen == correct));
             let question = Some(room.poll.as_ref()?.question.clone());
             Some(ScoredQuestion { question, correct: correct.clone(), answers: answers.collect() })
         }

@@ -56,13 +56,13 @@ impl<'a> OpenRound<'a> {
     /// result is an empty round, so that only the limit of the whole journal applies.
     pub(super) fn of(posts: &'a [Post]) -> Option<Self> {
         let is_boundary =
-            |it: &&Post| [START, STOP, RESUME].iter().any(|text| it.is_from_presenter(text));
+            |post: &&Post| [START, STOP, RESUME].iter().any(|text| post.is_from_presenter(text));
         match posts.iter().rfind(is_boundary) {
             Some(last) if last.is_from_presenter(STOP) => None,
             Some(_) => {
-                Some(Self(&posts[posts.iter().rposition(|it| it.is_from_presenter(START))?..]))
+                Some(Self(&posts[posts.iter().rposition(|post| post.is_from_presenter(START))?..]))
             }
-            None => posts.iter().any(|it| !it.is_from_presenter(CUE)).then_some(Self(&[])),
+            None => posts.iter().any(|post| !post.is_from_presenter(CUE)).then_some(Self(&[])),
         }
     }
 

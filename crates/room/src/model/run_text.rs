@@ -1,7 +1,4 @@
 //! A cluster's run as text, and edits to it.
-//!
-//! A *run* is a recorded simulation: an initial state and the commands applied to it. Its length is
-//! counted in *moments*, or simulation steps.
 
 use serde::{Deserialize, Serialize};
 
@@ -16,11 +13,11 @@ pub struct RunText {
     #[serde(rename = "beginning")]
     pub header: String,
     /// The run's commands in order. Each string has three space-separated parts: the number of
-    /// moments before the command, the virtual time in microseconds and the command itself as a
+    /// steps before the command, the virtual time in microseconds and the command itself as a
     /// script line.
     #[serde(rename = "acts")]
     pub commands: Vec<String>,
-    /// The run's length in moments.
+    /// The run's length in simulation steps.
     #[serde(rename = "moments")]
     pub steps: u64,
 }
@@ -37,7 +34,7 @@ pub struct RunEdit {
     /// The commands to append.
     #[serde(rename = "acts")]
     pub commands: Vec<String>,
-    /// The run's new length in moments.
+    /// The run's new length in simulation steps.
     #[serde(rename = "moments")]
     pub steps: u64,
 }

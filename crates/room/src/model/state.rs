@@ -1,8 +1,4 @@
 //! The room state machine, which the host and every page compute from the log.
-//!
-//! A *page* is a member's browser tab. The *conductor* is the presenter page that runs the
-//! simulation. It publishes each cluster's *run*, which is the list of commands executed so far. A
-//! participant can play the role of a server, which is then that participant's *seat*.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -137,7 +133,7 @@ impl Room {
     #[must_use]
     pub fn can_take(&self, member: ParticipantId, seat: RoomSeat) -> bool {
         let player_count =
-            |seat: RoomSeat| self.seats_at(seat.group).filter(|it| *it == seat).count();
+            |seat: RoomSeat| self.seats_at(seat.group).filter(|taken| *taken == seat).count();
         let exists =
             (1..=MAX_SEATS).contains(&seat.server) && self.seats_at(seat.group).next().is_some();
         exists
@@ -189,8 +185,9 @@ impl Room {
         // room.
         let is_presenter = self.is_presenter(by);
         let participant = by.and_then(|id| self.participants.get(&id));
-        let is_reserved = participant.is_some_and(|it| {
-            it.action_count < RESERVED_ACTIONS_PER_PARTICIPANT || *action == RoomAction::Leave
+        let is_reserved = participant.is_some_and(|participant| {
+            participant.action_count < RESERVED_ACTIONS_PER_PARTICIPANT
+                || *action == RoomAction::Leave
         });
         if !is_presenter && !is_reserved && self.action_count >= MAX_ACTIONS_PER_ROOM {
             return Err(RoomRejection::Full);
@@ -402,9 +399,9 @@ impl Room {
                     // A new answer replaces the participant's previous one.
                     let is_answer =
                         |action: &RoomAction| matches!(action, RoomAction::Answer { .. });
-                    cluster
-                        .requests
-                        .retain(|it| it.by != id || !is_answer(&it.action) || !is_answer(action));
+                    cluster.requests.retain(|request| {
+                        request.by != id || !is_answer(&request.action) || !is_answer(action)
+                    });
                     cluster.requests.push(SeatRequest {
                         number,
                         by: id,

@@ -1,4 +1,4 @@
-//! The secret token that identifies a page (a member's browser tab) to a room's host.
+//! The secret token that identifies a page to a room's host.
 
 use std::fmt;
 

@@ -130,7 +130,7 @@ fn the_journal_survives_a_restart_and_reaches_latecomers() {
     network.submit(0, RoomAction::Reveal { correct: Some([0].into()) });
     network.submit(0, RoomAction::DismissPoll);
     let journal = network.pages[&0].journal().clone();
-    let posts: Vec<_> = journal.posts().iter().map(|it| (it.by, it.text.as_str())).collect();
+    let posts: Vec<_> = journal.posts().iter().map(|post| (post.by, post.text.as_str())).collect();
     assert_eq!(posts, [(None, "start"), (Some(ParticipantId(1)), "play")]);
     assert_eq!(journal.scored()[0].answers, [(ParticipantId(1), [1].into(), false)]);
 

@@ -1,4 +1,4 @@
-//! Tests room hosts and their pages (browser tabs) over simulated connections and a simulated disk.
+//! Tests room hosts and their pages over simulated connections and a simulated disk.
 
 mod journal;
 mod limits;

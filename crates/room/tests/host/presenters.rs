@@ -1,5 +1,4 @@
-//! Tests a presenter with two pages: a laptop at the projector and a tablet. Only one of them at a
-//! time is the *conductor*, which runs the simulation.
+//! Tests a presenter with two pages: a laptop at the projector and a tablet.
 
 use room::{
     Client, FromHost, HostError, ParticipantId, Room, RoomAction, RoomEntry, RoomRejection, ToHost,

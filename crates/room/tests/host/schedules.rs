@@ -1,4 +1,4 @@
-//! Tests the room protocol with random schedules in which pages (browser tabs) reconnect, messages
+//! Tests the room protocol with random schedules in which pages reconnect, messages
 //! are lost, hosts write concurrently and a host can crash between any two steps.
 
 use std::collections::{BTreeMap, VecDeque};

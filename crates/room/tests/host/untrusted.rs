@@ -125,7 +125,7 @@ proptest! {
             let text = corrupt(&ToHost::Do { id, action }, &corruptions);
             let before = sim.room();
             let replies = send_text(&mut sim, if is_presenter { &presenter } else { &anna }, &text);
-            let is_accepted = |it: &FromHost| matches!(it, FromHost::Accepted { .. });
+            let is_accepted = |message: &FromHost| matches!(message, FromHost::Accepted { .. });
             prop_assert!(replies.iter().any(is_accepted) || sim.room() == before, "{text}: {replies:?}");
             sim.take_messages(&observer).into_iter().for_each(|message| drop(client.handle(message)));
             // A page that was disconnected for a malformed message reconnects.

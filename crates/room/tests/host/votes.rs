@@ -85,7 +85,7 @@ proptest! {
         let mut correct = None;
         for (by, choices) in ballots {
             let is_valid =
-                choices.iter().all(|it| *it < CHOICES) && (multi_select || choices.len() == 1);
+                choices.iter().all(|choice| *choice < CHOICES) && (multi_select || choices.len() == 1);
             let (question, shown) = (QUESTION, Some(choices.clone()));
             let outcome = submit(&mut room, by, match by {
                 Some(_) => RoomAction::Vote { question, chosen: choices.clone() },
@@ -109,7 +109,7 @@ proptest! {
             let score = (is_correct.map_or(0, u32::from), is_correct.map_or(0, |_| 1));
             prop_assert_eq!((participant.correct, participant.answered), score);
         }
-        let count = correct.map(|correct| chosen.values().filter(|it| **it == correct).count());
+        let count = correct.map(|correct| chosen.values().filter(|vote| **vote == correct).count());
         prop_assert_eq!(room.correct_votes(), count);
     }
 }

@@ -1,5 +1,4 @@
-//! Tests the deadlines that a page (browser tab) uses to detect a dead connection to its room's
-//! host.
+//! Tests the deadlines that a page uses to detect a dead connection to its room's host.
 
 use room::{Client, FromHost, HEARTBEAT, HostError, RoomAction, RoomToken, ToHost, Watchdog};
 
