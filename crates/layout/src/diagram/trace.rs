@@ -427,7 +427,9 @@ fn message_kind(rpc: &ObservedRpc) -> Option<MessageKind> {
         ObservedRpc::RequestVoteReply { .. } => Some(MessageKind::RequestVoteReply),
         ObservedRpc::AppendEntries { .. } => Some(MessageKind::AppendEntries),
         ObservedRpc::AppendEntriesReply { .. } => Some(MessageKind::AppendEntriesReply),
-        ObservedRpc::Other => None,
+        ObservedRpc::InstallSnapshot(_)
+        | ObservedRpc::InstallSnapshotReply
+        | ObservedRpc::Other => None,
     }
 }
 
