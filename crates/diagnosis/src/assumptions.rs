@@ -30,7 +30,7 @@ pub struct BrokenAssumptions {
 }
 
 impl BrokenAssumptions {
-    /// Returns those in the first `position` moments of a branch that can matter for `property`.
+    /// Returns those in the first `position` steps of a branch that can matter for `property`.
     /// Whatever follows a violation is left out.
     #[must_use]
     pub fn of(branch: &Branch, position: u64, property: Property) -> Self {
@@ -85,7 +85,7 @@ impl<'a> Past<'a> {
         let stopped_at =
             branch.start().violation().map(|_| 0).or(violation.map(|mark| mark.position));
         let end = position.min(stopped_at.unwrap_or(position));
-        // The first boots belong to the starting state, and are not moments.
+        // The first boots belong to the starting state, and are not steps.
         let count = branch.commands().partition_point(|action| {
             action.after < end || (action.after == 0 && is_boot(&action.command))
         });

@@ -1,4 +1,5 @@
-//! Remembers which refusals the running clock has stopped for, so that it stops for each only once.
+//! Remembers which rejections the running clock has stopped for, so that it stops for each only
+//! once.
 
 use std::mem::{Discriminant, discriminant};
 
@@ -8,7 +9,7 @@ use crate::outcome::{Outcome, OutcomeKind, message_of};
 use crate::report::Report;
 use crate::turning_point::TurningPoint;
 
-/// The subject of a refusal, without the details that change from one repetition to the next.
+/// The subject of a rejection, without the details that change from one repetition to the next.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 enum Topic {
     Request(ServerId, Discriminant<Reason>),
@@ -16,12 +17,12 @@ enum Topic {
     Duplicate(Index),
 }
 
-/// The refusals that have been explained while the clock runs.
+/// The rejections that have been explained while the clock runs.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub struct Explained(Vec<Topic>);
 
 impl Explained {
-    /// Returns whether a report only repeats refusals that have been explained.
+    /// Returns whether a report only repeats rejections that have been explained.
     #[must_use]
     pub fn covers(&self, report: &Report) -> bool {
         topics(report).all(|topic| topic.is_some_and(|it| self.0.contains(&it)))
@@ -38,7 +39,7 @@ impl Explained {
             && !report.is_distraction()
     }
 
-    /// Records that a report is shown. After an election, every refusal is news again.
+    /// Records that a report is shown. After an election, every rejection is news again.
     pub fn add(&mut self, report: &Report) {
         if report.turning_points.iter().any(|it| matches!(it, TurningPoint::Elected(..))) {
             self.0.clear();
@@ -51,7 +52,7 @@ impl Explained {
     }
 }
 
-/// Returns the topic of each sentence of a report, or `None` for one that is not about a refusal.
+/// Returns the topic of each sentence of a report, or `None` for one that is not about a rejection.
 fn topics(report: &Report) -> impl Iterator<Item = Option<Topic>> {
     let of_point = |point: &TurningPoint| match *point {
         TurningPoint::Defeated(id, _) => Some(Topic::Defeat(id)),

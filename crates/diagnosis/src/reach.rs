@@ -50,7 +50,7 @@ pub(crate) fn read_answered_by(event: &Event) -> Option<ServerId> {
 /// depends on messages in flight and pending disk writes, so this simulates a copy of the cluster.
 pub(crate) fn answers_read_soon(cluster: &Cluster, server: ServerId) -> bool {
     let (mut copy, mut events) = (cluster.clone(), Vec::new());
-    // This is refused if the messages are already flowing.
+    // This is rejected if the messages are already flowing.
     let _ = copy.apply(&Command::Flow, &mut events);
     let end = cluster.now() + cluster.settings().raft.election_timeout_max_us;
     let is_answer = |event: &Event| read_answered_by(event) == Some(server);

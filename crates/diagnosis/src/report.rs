@@ -77,22 +77,22 @@ impl Report {
     /// Reports on consecutive steps that each delivered or dropped a message. `after` is the cluster
     /// after the last one. Returns `None` if there are no steps.
     #[must_use]
-    pub fn of_batch(moments: &[Rc<RecordedStep>], after: &Rc<Cluster>) -> Option<Self> {
-        let clusters = moments.get(1..)?.iter().map(|it| &it.before).chain([after]);
-        let mut steps: Vec<Self> =
-            moments.iter().zip(clusters).map(|(it, after)| Self::new(it, after)).collect();
-        for step in &mut steps {
-            step.turning_points.retain(|point| point.holds(after));
+    pub fn of_batch(recorded: &[Rc<RecordedStep>], after: &Rc<Cluster>) -> Option<Self> {
+        let clusters = recorded.get(1..)?.iter().map(|it| &it.before).chain([after]);
+        let mut reports: Vec<Self> =
+            recorded.iter().zip(clusters).map(|(it, after)| Self::new(it, after)).collect();
+        for report in &mut reports {
+            report.turning_points.retain(|point| point.holds(after));
         }
-        let outcomes = Outcome::of_batch(moments);
+        let outcomes = Outcome::of_batch(recorded);
         let rank = |it: &Self| it.turning_points.iter().map(TurningPoint::milestone).max();
-        let (nth, main) = steps.iter().enumerate().rev().max_by_key(|(_, it)| rank(it))?;
+        let (nth, main) = reports.iter().enumerate().rev().max_by_key(|(_, it)| rank(it))?;
         let outcomes = narrated(&main.turning_points, &outcomes);
         let mut report = match main.turning_points.is_empty() {
-            true => steps.iter().find(|it| Rc::ptr_eq(&it.step, &outcomes[0].step))?.clone(),
+            true => reports.iter().find(|it| Rc::ptr_eq(&it.step, &outcomes[0].step))?.clone(),
             false => main.clone(),
         };
-        for step in &steps[nth + 1..] {
+        for step in &reports[nth + 1..] {
             let mut absorb = |later| report.turning_points.iter_mut().any(|it| it.absorb(later));
             if step.turning_points.iter().filter(|it| absorb(it)).count() > 0 {
                 report.servers = report.servers.union(step.servers);
@@ -100,7 +100,7 @@ impl Report {
         }
         let arrivals = outcomes.iter().filter(|it| !matches!(it.kind, OutcomeKind::Lost(_)));
         Some(Self {
-            steps: moments.to_vec(),
+            steps: recorded.to_vec(),
             after: after.clone(),
             servers: arrivals.fold(report.servers, |all, it| all.union(it.receivers)),
             outcomes,
@@ -123,7 +123,7 @@ impl Report {
         self.needs_reading() || !is_uneventful(&self.step.events)
     }
 
-    /// Returns whether the report has a turning point, or a refusal that needs its reason.
+    /// Returns whether the report has a turning point, or a rejection that needs its reason.
     #[must_use]
     pub fn needs_reading(&self) -> bool {
         !self.turning_points.is_empty() || self.outcomes.iter().any(|it| it.kind.needs_explaining())
@@ -145,7 +145,7 @@ impl Report {
     }
 
     /// Returns whether this report and a later one both start an election, and can share this one's
-    /// caption. They can if the later candidate has no chance, or times out before this one's requests
+    /// caption. They can if the later candidate cannot win, or times out before this one's requests
     /// can arrive.
     #[must_use]
     pub fn covers_timeout(&self, later: &Self) -> bool {
@@ -265,8 +265,8 @@ impl Report {
     }
 
     /// Returns a report that also covers a later step, if the two belong together. They do if the
-    /// later step repeats a turning point or a refusal for another server, or if its turning points
-    /// happen at the same instant.
+    /// later step repeats a turning point or a rejection for another server, or if its turning
+    /// points happen at the same instant.
     #[must_use]
     pub fn merged(&self, later: &Self) -> Option<Self> {
         if later.turning_points.is_empty() {
@@ -295,7 +295,7 @@ impl Report {
         })
     }
 
-    /// Adds a later step to the refusal that this report ends with, if it has the same reason.
+    /// Adds a later step to the rejection that this report ends with, if it has the same reason.
     fn with_same_rejection(&self, later: &Self) -> Option<Self> {
         let mut report = self.extended(later);
         let rejection = report.outcomes.last_mut().filter(|it| it.kind.is_rejection())?;
@@ -315,8 +315,8 @@ impl Report {
     }
 }
 
-/// Chooses the outcomes to narrate: the most important one unless a turning point outranks it, and a
-/// refusal that the audience would otherwise wonder about.
+/// Chooses the outcomes to narrate: the most important one unless a turning point outranks it, and
+/// a rejection that the audience would otherwise wonder about.
 fn narrated(points: &[TurningPoint], outcomes: &[Outcome]) -> Vec<Outcome> {
     let best = |is_eligible: &dyn Fn(OutcomeKind) -> bool| {
         let eligible = outcomes.iter().filter(|it| is_eligible(it.kind));

@@ -56,7 +56,7 @@ pub fn is_routine_step(step: &RecordedStep, after: &Cluster) -> bool {
     step.events.iter().all(is_routine_event) && TurningPoint::all(step, after).is_empty()
 }
 
-/// Returns a message's place in the order of delivery.
+/// Returns a message's position in the order of delivery.
 #[must_use]
 pub fn arrival_order(cluster: &Cluster, envelope: &Envelope) -> (u64, u64) {
     let due = if cluster.mode() == Mode::Hold { 0 } else { envelope.arrives_at };

@@ -16,7 +16,7 @@ pub fn sort_by_key<T, K: PartialOrd>(items: &mut [T], key: impl Fn(&T) -> K) {
     }
 }
 
-/// Returns the place that each of `count` items has once they are sorted.
+/// Returns the position that each of `count` items has once they are sorted.
 fn sorted_positions(
     count: usize,
     compare: &dyn Fn(usize, usize) -> Option<Ordering>,

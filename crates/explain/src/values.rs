@@ -85,7 +85,7 @@ impl Values {
         Self { labels, separator, are_assignments, has_earlier: skipped > 0, later: 0 }
     }
 
-    /// Returns the state that `server` returned as `text` to a read in this moment.
+    /// Returns the state that `server` returned as `text` to a read in this step.
     #[must_use]
     pub fn of_read(step: &RecordedStep, server: ServerId, text: &str) -> Self {
         let applied = step.events.iter().filter_map(|event| match &event.kind {

@@ -33,7 +33,7 @@
 //! let goal = SearchGoal::parse("S1 log a@1 b@3 and S2 log a@1 c@2", 3).expect("the goal parses");
 //! let model = Model::for_goal(&goal, BrokenRules::default(), 3);
 //! let mut search = Search::until(goal, model)?;
-//! assert!(matches!(search.advance(u64::MAX), Some(Outcome::Found(it)) if it.acts.len() == 7));
+//! assert!(matches!(search.advance(u64::MAX), Some(Outcome::Found(found)) if found.actions.len() == 7));
 //! # Ok::<(), search::ModelError>(())
 //! ```
 //!

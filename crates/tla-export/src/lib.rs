@@ -177,8 +177,8 @@ impl Tracer {
             self.emit_pending_line(emit);
         }
         match &event.kind {
-            EventKind::Server(ServerEvent::Effect(server, acted)) => {
-                self.trace_effect(*server, &acted.effect, emit).ok_or_else(no_action)?;
+            EventKind::Server(ServerEvent::Effect(server, step)) => {
+                self.trace_effect(*server, &step.effect, emit).ok_or_else(no_action)?;
             }
             EventKind::Network(NetworkEvent::Sent(envelope))
                 if matches!(envelope.origin, Origin::Sent(_)) =>

@@ -1,10 +1,10 @@
 //! One branch of the history: a recorded run that supports fast seeking.
 //!
-//! A run is a sequence of *moments*, or simulation steps. Each moment is caused either by an
-//! *action* (a recorded command) or by the passage of time. A *position* identifies a point in the
-//! run by the number of moments before it. At regular intervals, the branch stores a copy of the
-//! cluster called a *keyframe*, so that seeking only has to replay from the preceding keyframe. The
-//! branch also collects *marks*, the notable events that the timeline shows.
+//! A run is a sequence of simulation steps. Each step is caused either by a recorded command or by
+//! the passage of time. A *position* identifies a point in the run by the number of steps before
+//! it. At regular intervals, the branch stores a copy of the cluster called a *keyframe*, so that
+//! seeking only has to replay from the preceding keyframe. The branch also collects *marks*, the
+//! notable events that the timeline shows.
 
 use std::ops::Range;
 use std::rc::Rc;
@@ -22,7 +22,7 @@ use crate::{Cluster, Command, Event, Mode};
 /// second keyframe.
 pub const MAX_KEYFRAMES: usize = 512;
 
-/// The initial number of moments between two keyframes.
+/// The initial number of steps between two keyframes.
 const INITIAL_SPACING: u64 = 128;
 
 /// The ID of a branch.
@@ -32,18 +32,18 @@ pub struct BranchId(pub u32);
 /// One step of a run: its events and the cluster just before them.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct RecordedStep {
-    /// The moment's position: the number of moments before it.
+    /// The step's position: the number of steps before it.
     pub position: u64,
-    /// The cluster just before this moment.
+    /// The cluster just before this step.
     pub before: Rc<Cluster>,
-    /// The events of this moment.
+    /// The events of this step.
     pub events: Rc<[Event]>,
 }
 
 /// A named position in a run.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Bookmark {
-    /// The bookmark's position: the number of moments before it.
+    /// The bookmark's position: the number of steps before it.
     pub position: u64,
     /// The virtual time.
     pub at: Micros,
@@ -56,13 +56,13 @@ pub struct Bookmark {
 pub struct Fork {
     /// The parent branch.
     pub branch: BranchId,
-    /// The position of the fork: the number of moments that the two branches share.
+    /// The position of the fork: the number of steps that the two branches share.
     pub position: u64,
     /// The virtual time.
     pub at: Micros,
 }
 
-/// A keyframe and a summary of the moments up to the next one.
+/// A keyframe and a summary of the steps up to the next one.
 #[derive(Clone, PartialEq, Eq, Debug)]
 struct Segment {
     /// The position of the keyframe.
@@ -97,7 +97,7 @@ pub struct Branch {
     term: Term,
     /// The number of heartbeats so far.
     heartbeats: u64,
-    /// The cluster just after the last moment.
+    /// The cluster just after the last step.
     tip: Rc<Cluster>,
     is_replayed: bool,
 }
@@ -143,7 +143,7 @@ impl Branch {
     /// Creates a branch by replaying a run.
     ///
     /// # Errors
-    /// Returns the first action or moment that cannot be replayed.
+    /// Returns the first command or step that cannot be replayed.
     pub(super) fn from_run(id: BranchId, run: &Run) -> Result<Self, RunError> {
         run.check_limits()?;
         let boots: Vec<Command> = run.boots().cloned().collect();
@@ -172,7 +172,7 @@ impl Branch {
     }
 
     /// Returns a branch that has the same ID as this one but holds `run`. The two must have their
-    /// first `shared` moments in common, and those moments are not replayed.
+    /// first `shared` steps in common, and those steps are not replayed.
     ///
     /// # Errors
     /// Fails if the run cannot be replayed.
@@ -190,7 +190,7 @@ impl Branch {
         Ok(branch)
     }
 
-    /// Returns the number of leading moments that this branch and `run` have in common.
+    /// Returns the number of leading steps that this branch and `run` have in common.
     pub(super) fn common_prefix_len(&self, run: &Run) -> u64 {
         if self.initial_conditions != run.initial_conditions() {
             return 0;
@@ -231,7 +231,7 @@ impl Branch {
         Ok(())
     }
 
-    /// Returns a child branch that shares the first `position` moments. `at` is the cluster at that
+    /// Returns a child branch that shares the first `position` steps. `at` is the cluster at that
     /// position.
     pub(super) fn fork_at(&self, id: BranchId, position: u64, at: Rc<Cluster>) -> Self {
         let position = position.min(self.len);
@@ -244,7 +244,7 @@ impl Branch {
             let marks = last.marks.partition_point(|mark| mark.position <= position);
             let last = Rc::make_mut(last);
             last.marks.truncate(marks);
-            last.step_downs.retain(|(place, ..)| *place <= position);
+            last.step_downs.retain(|(step, ..)| *step <= position);
         }
         branch.bookmarks.retain(|bookmark| bookmark.position <= position);
         let fork = Fork { branch: self.id, position, at: at.now() };
@@ -262,7 +262,7 @@ impl Branch {
         Self { name, bookmarks, is_pinned, ..self }
     }
 
-    /// Appends a moment.
+    /// Appends a step.
     pub(super) fn record(
         &mut self,
         before: &Rc<Cluster>,
@@ -290,9 +290,9 @@ impl Branch {
         }
     }
 
-    /// Records a server's initial state, before the first moment.
+    /// Records a server's initial state, before the first step.
     fn record_boot(&mut self, boot: &Command, mut after: Rc<Cluster>) {
-        // A replay boots in the initial mode, so a change of mode belongs to the first moment.
+        // A replay boots in the initial mode, so a change of mode belongs to the first step.
         Rc::make_mut(&mut after).mode = self.tip.mode();
         Rc::make_mut(&mut self.actions).push(TimedCommand {
             after: 0,
@@ -306,7 +306,7 @@ impl Branch {
         self.tip = after;
     }
 
-    /// Updates the branch's length, heartbeat count and marks to account for a new moment.
+    /// Updates the branch's length, heartbeat count and marks to account for a new step.
     fn index_step(&mut self, after: &Cluster, events: &[Event]) {
         self.len += 1;
         self.heartbeats += events.iter().filter(|event| is_heartbeat(event)).count() as u64;
@@ -384,7 +384,7 @@ impl Branch {
         Player::at(Cluster::clone(&segment.cluster), segment.first, &self.actions)
     }
 
-    /// Returns a player that has replayed the first `position` moments.
+    /// Returns a player that has replayed the first `position` steps.
     fn player_at(&self, position: u64) -> Player {
         let mut player = self.player_at_keyframe(position);
         let mut discarded = Vec::new();
@@ -428,26 +428,26 @@ impl Branch {
         &self.bookmarks
     }
 
-    /// Returns the number of moments.
+    /// Returns the number of steps.
     #[must_use]
     pub fn len(&self) -> u64 {
         self.len
     }
 
-    /// Returns whether the branch has no moments.
+    /// Returns whether the branch has no steps.
     #[must_use]
     pub fn is_empty(&self) -> bool {
         self.len == 0
     }
 
-    /// Returns the cluster before the first moment. A branch ID can be reused for a different run,
-    /// so code that caches data about a branch should compare this `Rc`'s address as well.
+    /// Returns the cluster before the first step. A branch ID can be reused for a different run, so
+    /// code that caches data about a branch should compare this `Rc`'s address as well.
     #[must_use]
     pub fn start(&self) -> &Rc<Cluster> {
         &self.segments[0].cluster
     }
 
-    /// Returns the cluster just after the last moment.
+    /// Returns the cluster just after the last step.
     #[must_use]
     pub fn tip(&self) -> &Rc<Cluster> {
         &self.tip
@@ -459,7 +459,7 @@ impl Branch {
         self.initial_conditions.start.is_some()
     }
 
-    /// Returns the actions, in order.
+    /// Returns the commands, in order.
     #[must_use]
     pub fn commands(&self) -> &[TimedCommand] {
         &self.actions
@@ -481,8 +481,8 @@ impl Branch {
         recorded.unwrap_or_else(initial)
     }
 
-    /// Returns whether the moment at `position` was caused by an action rather than by the passage
-    /// of time.
+    /// Returns whether the step at `position` was caused by a command rather than by the passage of
+    /// time.
     #[must_use]
     pub fn is_command(&self, position: u64) -> bool {
         let first = self.actions.partition_point(|action| action.after < position);
@@ -546,10 +546,10 @@ impl Branch {
         let mut all = self.segments[first..].iter().flat_map(|segment| {
             &segment.step_downs[segment.step_downs.partition_point(|it| it.0 < position)..]
         });
-        all.find(|it| it.2 == server).map(|&(place, at, _)| (place, at))
+        all.find(|it| it.2 == server).map(|&(position, at, _)| (position, at))
     }
 
-    /// Returns the number of heartbeats in the first `position` moments.
+    /// Returns the number of heartbeats in the first `position` steps.
     #[must_use]
     pub fn heartbeats_before(&self, position: u64) -> u64 {
         if position >= self.len {
@@ -564,7 +564,7 @@ impl Branch {
         heartbeats
     }
 
-    /// Returns the cluster after `position` moments, or after the last one if there are fewer.
+    /// Returns the cluster after `position` steps, or after the last one if there are fewer.
     #[must_use]
     pub fn seek(&self, position: u64) -> Rc<Cluster> {
         if position >= self.len && self.is_replayed {
@@ -573,17 +573,17 @@ impl Branch {
         Rc::new(self.player_at(position.min(self.len)).cluster)
     }
 
-    /// Returns the moments in a range of positions.
+    /// Returns the steps in a range of positions.
     #[must_use]
     pub fn steps(&self, range: Range<u64>) -> Vec<Rc<RecordedStep>> {
         self.replay(range, |_| None).0
     }
 
-    /// Returns the moments in a range of positions and the cluster just after them, using a single
+    /// Returns the steps in a range of positions and the cluster just after them, using a single
     /// replay.
     ///
-    /// `cached` looks up a cached moment by position. Creating a moment clones the cluster, so a
-    /// cached moment is reused if its time and clock mode still match.
+    /// `cached` looks up a cached step by position. Creating a step clones the cluster, so a cached
+    /// step is reused if its time and clock mode still match.
     #[must_use]
     pub fn replay(
         &self,
@@ -614,7 +614,7 @@ impl Branch {
         (steps, after)
     }
 
-    /// Returns the number of moments that have happened by a given virtual time.
+    /// Returns the number of steps that have happened by a given virtual time.
     #[must_use]
     pub fn position_at(&self, time: Micros) -> u64 {
         if self.tip.now() <= time {
@@ -636,14 +636,13 @@ impl Branch {
     }
 
     /// Returns the step that was recorded at `position`, in the form of a cluster and a command to
-    /// apply to that cluster. If the next moment is an action, the cluster's clock is advanced to
-    /// the time of that action. Otherwise the command is [`Command::Step`].
+    /// apply to that cluster. If the next step is a command, the cluster's clock is advanced to the
+    /// time of that command. Otherwise the command is [`Command::Step`].
     ///
     /// Returns `None` at the end of the branch, or if `cluster` has diverged from the recording. If
     /// the clock is running both in `cluster` and in the recording, time that has passed since the
-    /// previous moment does not count as diverging. Otherwise, `cluster` must have the time and
-    /// mode that the recording had either just after the previous moment or just before the next
-    /// one.
+    /// previous step does not count as diverging. Otherwise, `cluster` must have the time and mode
+    /// that the recording had either just after the previous step or just before the next one.
     #[must_use]
     pub fn follow(&self, position: u64, cluster: &Cluster) -> Option<(Cluster, Command)> {
         if position >= self.len {
@@ -669,7 +668,7 @@ impl Branch {
         Some((player.cluster, command))
     }
 
-    /// Returns whether applying `command` to `before` yields the moment recorded at `position`.
+    /// Returns whether applying `command` to `before` yields the step recorded at `position`.
     pub(super) fn is_recorded(&self, position: u64, before: &Cluster, command: &Command) -> bool {
         let next = self.prepare_step(position, &self.seek(position));
         next.is_some_and(|(prepared, recorded)| {
@@ -680,7 +679,7 @@ impl Branch {
     }
 
     /// Checks that recording `command` at `position` would not exceed a limit. Steps do not count
-    /// as actions. Actions after `position` do not count either, because the new branch would not
+    /// as commands. Commands after `position` do not count either, because the new branch would not
     /// include them.
     ///
     /// # Errors
@@ -695,7 +694,7 @@ impl Branch {
             return Err(RunError::TooLong);
         }
         let actions = actions_before(&self.actions, position);
-        // Recording a command takes up to two actions: the command itself and a change of clock
+        // Recording a command stores up to two commands: the command itself and a change of clock
         // mode. If there is room for both, skip the seek that the exact count requires.
         if actions + 2 <= MAX_COMMANDS {
             return Ok(());
@@ -705,8 +704,8 @@ impl Branch {
         if actions + needed > MAX_COMMANDS { Err(RunError::TooManyCommands) } else { Ok(()) }
     }
 
-    /// Finds the next moment that involves `server`, or the previous one if `forward` is false, and
-    /// returns the position just after that moment. The result is never `position` itself.
+    /// Finds the next step that involves `server`, or the previous one if `forward` is false, and
+    /// returns the position just after that step. The result is never `position` itself.
     #[must_use]
     pub fn event_of(&self, server: ServerId, position: u64, forward: bool) -> Option<u64> {
         let is_relevant = |step: &Rc<RecordedStep>| {

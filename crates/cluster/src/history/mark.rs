@@ -1,7 +1,6 @@
 //! Marks: the notable events of a run, such as elections and crashes, which the timeline shows.
 //!
-//! A *moment* is one step of the simulation, and a *position* identifies a point in the run by the
-//! number of moments before it.
+//! A *position* identifies a point in the run by the number of steps before it.
 
 use raft::{Effect, Index, Micros, Rule, ServerId, ServerSet, Term, Timer};
 
@@ -11,7 +10,7 @@ use crate::{Cluster, Event, EventKind, Property};
 /// A notable event on the timeline.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct Mark {
-    /// The position just after the moment that caused the mark.
+    /// The position just after the step that caused the mark.
     pub position: u64,
     /// The virtual time.
     pub at: Micros,
@@ -62,8 +61,8 @@ pub enum MarkKind {
     Violated(Property),
 }
 
-/// Returns the marks that one moment produces, and updates `highest`, the highest term so far.
-/// `after` is the cluster just after the moment.
+/// Returns the marks that one step produces, and updates `highest`, the highest term so far.
+/// `after` is the cluster just after the step.
 pub(super) fn marks(
     position: u64,
     highest: &mut Term,

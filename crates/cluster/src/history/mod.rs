@@ -6,15 +6,13 @@
 //! be reached by replaying from the preceding keyframe. If the user rewinds and then issues a
 //! different command, that command starts a new branch and leaves the old one intact.
 //!
-//! This module uses three terms. An *action* ([`TimedCommand`]) is a command together with its time. A
-//! *moment* is one step of the simulation, caused either by an action or by the passage of time. A
-//! *position* identifies a point in a run by the number of moments before it. In public fields, a
-//! position is named `place`.
+//! A *step* is caused either by a recorded command ([`TimedCommand`]) or by the passage of time. A
+//! *position* identifies a point in a run by the number of steps before it.
 //!
 //! Memory use is bounded. Once there are [`MAX_BRANCHES`] branches, a new one evicts an old one.
-//! Each branch has at most [`MAX_STEPS`] moments and [`MAX_COMMANDS`] actions. Only the [`MAX_CACHED_BRANCHES`]
-//! most recently used branches keep their keyframes, and each of them keeps at most
-//! [`MAX_KEYFRAMES`].
+//! Each branch has at most [`MAX_STEPS`] steps and [`MAX_COMMANDS`] commands. Only the
+//! [`MAX_CACHED_BRANCHES`] most recently used branches keep their keyframes, and each of them keeps
+//! at most [`MAX_KEYFRAMES`].
 
 mod branch;
 mod mark;
@@ -78,7 +76,7 @@ impl History {
     }
 
     /// Returns whether the current branch is *detached*, which means that it was forked from
-    /// another branch but has no moments, name or bookmarks of its own yet. A detached branch is
+    /// another branch but has no steps, name or bookmarks of its own yet. A detached branch is
     /// discarded when another branch becomes current.
     #[must_use]
     pub fn is_detached(&self) -> bool {
@@ -90,8 +88,8 @@ impl History {
     /// it. `before` and `after` are the cluster before and after the command, and `events` are the
     /// events that it caused.
     ///
-    /// If the branch already has the same moment at `position`, nothing is added. If it has a
-    /// different moment there, the command starts a new branch.
+    /// If the branch already has the same step at `position`, nothing is added. If it has a
+    /// different step there, the command starts a new branch.
     ///
     /// # Errors
     /// Fails, leaving the history unchanged, if the run would exceed a limit.
@@ -184,7 +182,7 @@ impl History {
     /// Imports a run as a new branch, with its name and bookmarks.
     ///
     /// # Errors
-    /// Returns the first action or moment that cannot be replayed. The history is unchanged.
+    /// Returns the first command or step that cannot be replayed. The history is unchanged.
     pub fn open(
         &mut self,
         run: &Run,
@@ -199,7 +197,7 @@ impl History {
     /// Creates a history from a single stored branch.
     ///
     /// # Errors
-    /// Returns the first action or moment that cannot be replayed.
+    /// Returns the first command or step that cannot be replayed.
     pub fn from_stored(
         (id, fork): (BranchId, Option<Fork>),
         run: &Run,
@@ -229,8 +227,8 @@ impl History {
     }
 
     /// Replaces the contents of the current branch with `run`. Use this to track a run that someone
-    /// else is recording. Only the part that differs is replayed. Returns the number of moments
-    /// that were reused.
+    /// else is recording. Only the part that differs is replayed. Returns the number of steps that
+    /// were reused.
     ///
     /// # Errors
     /// Fails, leaving the history unchanged, if the run cannot be replayed.
@@ -276,8 +274,8 @@ impl History {
         if !self.is_detached() {
             return self.add(branch);
         }
-        // The current branch has no moments of its own, so move its fork point back instead of
-        // adding another branch.
+        // The current branch has no steps of its own, so move its fork point back instead of adding
+        // another branch.
         let (id, fork) = (self.branch().id(), self.branch().fork());
         let fork = fork.map(|fork| Fork { position, at: branch.tip().now(), ..fork });
         *self.current_mut() = branch.with_identity(id, fork);

@@ -1,9 +1,8 @@
 //! The definition of a run (settings, seed and timed commands), and the player that replays it.
 //!
-//! A run is a sequence of *moments*, or simulation steps. An *action* is a command issued from
-//! outside the cluster. Only the actions are stored, because all other moments, such as deliveries
-//! and timeouts, follow from them deterministically. A *position* identifies a point in the run by
-//! the number of moments before it.
+//! A run is a sequence of simulation steps. Only the commands issued from outside the cluster are
+//! stored, because all other steps, such as deliveries and timeouts, follow from them
+//! deterministically. A *position* identifies a point in the run by the number of steps before it.
 
 use std::fmt;
 use std::rc::Rc;
@@ -15,42 +14,42 @@ use crate::{
     StartingState,
 };
 
-/// The maximum number of moments in a run.
+/// The maximum number of steps in a run.
 pub const MAX_STEPS: u64 = 2_000_000;
 
-/// The maximum number of actions in a run.
+/// The maximum number of commands in a run.
 pub const MAX_COMMANDS: usize = 10_000;
 
-/// An action: a command and the point in the run at which it was issued. Every moment that is not
-/// caused by an action is one [`Command::Step`].
+/// A command and the point in the run at which it was issued. Every step that is not caused by such
+/// a command is one [`Command::Step`].
 ///
-/// A [`Command::Boot`] before the first moment is part of the initial state and does not count as a
-/// moment.
+/// A [`Command::Boot`] before the first step is part of the initial state and does not count as a
+/// step.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct TimedCommand {
-    /// The number of moments before the action.
+    /// The number of steps before the command.
     pub after: u64,
     /// The virtual time.
     pub at: Micros,
-    /// The command. [`Command::Hold`] and [`Command::Flow`] are not moments: they set the mode in
-    /// which the next moment happens.
+    /// The command. [`Command::Hold`] and [`Command::Flow`] are not steps: they set the mode in
+    /// which the next step happens.
     pub command: Command,
 }
 
 impl TimedCommand {
-    /// Returns whether the action counts as a moment.
+    /// Returns whether the command counts as a step.
     #[must_use]
     pub fn is_step(&self) -> bool {
         !self.is_initial_boot() && !matches!(self.command, Command::Hold | Command::Flow)
     }
 
-    /// Returns whether the action sets a server's initial state, before the first moment.
+    /// Returns whether the command sets a server's initial state, before the first step.
     fn is_initial_boot(&self) -> bool {
         self.after == 0 && matches!(self.command, Command::Boot(..))
     }
 }
 
-/// The settings and actions that define a run. Replay is deterministic: it yields the same events,
+/// The settings and commands that define a run. Replay is deterministic: it yields the same events,
 /// bit for bit.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Run {
@@ -58,9 +57,9 @@ pub struct Run {
     pub settings: Settings,
     /// The initial state, captured in another run, or `None` for a fresh cluster.
     pub start: Option<Rc<StartingState>>,
-    /// The actions, in order.
+    /// The commands, in order.
     pub commands: Vec<TimedCommand>,
-    /// The number of moments.
+    /// The number of steps.
     pub steps: u64,
 }
 
@@ -71,15 +70,15 @@ pub enum RunError {
     Settings(SettingsError),
     /// The starting state is invalid.
     Start(StartError),
-    /// The run has more than [`MAX_STEPS`] moments.
+    /// The run has more than [`MAX_STEPS`] steps.
     TooLong,
-    /// The run has more than [`MAX_COMMANDS`] actions.
+    /// The run has more than [`MAX_COMMANDS`] commands.
     TooManyCommands,
-    /// The action with this 1-based number is out of order or lies beyond the end of the run.
+    /// The command with this 1-based number is out of order or lies beyond the end of the run.
     OutOfOrder(usize),
-    /// The cluster rejected the action with this 1-based number.
+    /// The cluster rejected the command with this 1-based number.
     Command(usize, Rejection),
-    /// The moment with this 1-based number should be a [`Command::Step`], but the cluster rejected
+    /// The step with this 1-based number should be a [`Command::Step`], but the cluster rejected
     /// the step.
     Step(u64, Rejection),
 }
@@ -101,12 +100,12 @@ impl fmt::Display for RunError {
 impl std::error::Error for RunError {}
 
 impl Run {
-    /// Replays the run and returns the final cluster. Calls `on_moment` after each moment with the
-    /// cluster and that moment's events.
+    /// Replays the run and returns the final cluster. Calls `on_step` after each step with the
+    /// cluster and that step's events.
     ///
     /// # Errors
-    /// Returns the first action or moment that cannot be replayed. `on_moment` has been called for
-    /// all earlier moments.
+    /// Returns the first command or step that cannot be replayed. `on_step` has been called for all
+    /// earlier steps.
     pub fn play(&self, mut on_step: impl FnMut(&Cluster, &[Event])) -> Result<Cluster, RunError> {
         self.play_while(|cluster, events| {
             on_step(cluster, events);
@@ -114,7 +113,7 @@ impl Run {
         })
     }
 
-    /// Works like [`Run::play`], but stops early when `on_moment` returns `false`.
+    /// Works like [`Run::play`], but stops early when `on_step` returns `false`.
     ///
     /// # Errors
     /// See [`Run::play`].
@@ -135,7 +134,7 @@ impl Run {
         player.finish(&self.commands)
     }
 
-    /// Returns the setup events. These are emitted before the first moment, while the servers boot
+    /// Returns the setup events. These are emitted before the first step, while the servers boot
     /// from their initial states.
     ///
     /// # Errors
@@ -163,7 +162,7 @@ impl Run {
             .map(|action| &action.command)
     }
 
-    /// Checks the number of moments and actions against their limits.
+    /// Checks the number of steps and commands against their limits.
     pub(super) fn check_limits(&self) -> Result<(), RunError> {
         if self.steps > MAX_STEPS {
             return Err(RunError::TooLong);
@@ -172,7 +171,7 @@ impl Run {
     }
 }
 
-/// Returns the number of actions before `position`. Boot commands precede every position.
+/// Returns the number of commands before `position`. Boot commands precede every position.
 pub(super) fn actions_before(actions: &[TimedCommand], position: u64) -> usize {
     actions.partition_point(|action| action.after < position || action.is_initial_boot())
 }
@@ -198,11 +197,11 @@ impl InitialConditions {
     }
 }
 
-/// A cursor that replays a run one moment at a time.
+/// A cursor that replays a run one step at a time.
 #[derive(Clone, Debug)]
 pub(super) struct Player {
     pub(super) cluster: Cluster,
-    /// The number of moments replayed so far.
+    /// The number of steps replayed so far.
     pub(super) position: u64,
     pub(super) actions_done: usize,
 }
@@ -230,7 +229,7 @@ impl Player {
         Self { cluster, position, actions_done: actions_before(actions, position) }
     }
 
-    /// Replays the next moment.
+    /// Replays the next step.
     pub(super) fn play(
         &mut self,
         actions: &[TimedCommand],
@@ -240,7 +239,7 @@ impl Player {
         self.execute(&command, events)
     }
 
-    /// Returns the final cluster. Fails if an action lies beyond the end of the run.
+    /// Returns the final cluster. Fails if a command lies beyond the end of the run.
     pub(super) fn finish(self, actions: &[TimedCommand]) -> Result<Cluster, RunError> {
         if self.actions_done < actions.len() {
             return Err(RunError::OutOfOrder(self.actions_done + 1));
@@ -263,9 +262,9 @@ impl Player {
         Ok(())
     }
 
-    /// Prepares the cluster for the next moment. First, it applies any change of clock mode that
-    /// precedes the moment. Then, if the moment is an action, it advances the clock to the time of
-    /// that action. Returns the command that causes the moment, without executing it.
+    /// Prepares the cluster for the next step. First, it applies any change of clock mode that
+    /// precedes the step. Then, if the step is a command, it advances the clock to the time of that
+    /// command. Returns the command that causes the step, without executing it.
     pub(super) fn prepare(&mut self, actions: &[TimedCommand]) -> Result<Command, RunError> {
         while let Some(action) =
             actions.get(self.actions_done).filter(|action| action.after <= self.position)
@@ -277,8 +276,8 @@ impl Player {
             self.advance_to(action.at)
                 .map_err(|rejection| RunError::Command(self.actions_done, rejection))?;
             match &action.command {
-                // A valid run never stores these commands. Each action records how many moments
-                // precede it, so the steps between actions need not be stored.
+                // A valid run never stores these commands. Each command records how many steps
+                // precede it, so the steps between commands need not be stored.
                 Command::Run(_) | Command::Step => {
                     return Err(RunError::OutOfOrder(self.actions_done));
                 }
@@ -309,8 +308,8 @@ impl Player {
     }
 }
 
-/// Returns the action that records a change of clock mode between two moments, if one is needed.
-/// `after` is the position between them, `previous` is the cluster just after the first moment, and
+/// Returns the command that records a change of clock mode between two steps, if one is needed.
+/// `after` is the position between them, `previous` is the cluster just after the first step, and
 /// `before` is the cluster just before the second.
 pub(super) fn mode_change(
     after: u64,
@@ -322,7 +321,7 @@ pub(super) fn mode_change(
         Mode::Flow => Command::Flow,
     };
     // While the clock is paused, a step happens at the current time rather than at its scheduled
-    // time. If the clock has advanced since the previous moment, the new time must be recorded too.
+    // time. If the clock has advanced since the previous step, the new time must be recorded too.
     let has_clock_advanced = before.mode() == Mode::Hold && before.now() > previous.now();
     let differs = before.mode() != previous.mode() || has_clock_advanced;
     differs.then(|| TimedCommand { after, at: before.now(), command })

@@ -1,6 +1,5 @@
 //! Tests of the history: recorded runs, branches, bookmarks, and the eviction of old branches. A
-//! *moment* is one step of a run, and a *position* is the number of moments before a point in the
-//! run.
+//! *position* is the number of steps before a point in the run.
 
 use std::rc::Rc;
 
@@ -281,8 +280,8 @@ fn a_fork_at_the_start_keeps_the_boot_commands() {
 fn an_invalid_run_reports_the_failing_action_or_step() {
     let settings = Settings::default();
     let action = |after, at, command| TimedCommand { after, at, command };
-    let play = |actions: Vec<TimedCommand>, moments| {
-        Run { settings, start: None, commands: actions, steps: moments }.play(|_, _| ()).err()
+    let play = |commands: Vec<TimedCommand>, steps| {
+        Run { settings, start: None, commands, steps }.play(|_, _| ()).err()
     };
     assert_eq!(play(Vec::new(), 100), None);
     assert_eq!(play(Vec::new(), MAX_STEPS + 1), Some(RunError::TooLong));

@@ -132,8 +132,8 @@ fn split_the_vote(sim: &mut TestCluster) -> Term {
     });
     assert!(sim.cluster.is_leaderless(term));
     let elected = sim.events[before..].iter().any(|event| {
-        matches!(&event.kind, EventKind::Server(ServerEvent::Effect(_, acted))
-            if matches!(acted.effect, Effect::BecameLeader { term: won, .. } if won == term))
+        matches!(&event.kind, EventKind::Server(ServerEvent::Effect(_, step))
+            if matches!(step.effect, Effect::BecameLeader { term: won, .. } if won == term))
     });
     assert!(!elected, "a leader was elected in term {term}");
     assert_eq!(sim.cluster.split_vote(), None);

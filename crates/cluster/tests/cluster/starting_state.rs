@@ -119,7 +119,7 @@ fn earlier_leaders_are_remembered() {
     assert_eq!(violated, Some(Property::ElectionSafety));
 }
 
-/// The `doubted` flag marks a follower that has lost entries. Without it, the leader would ignore
+/// The `log_lost` flag marks a follower that has lost entries. Without it, the leader would ignore
 /// that follower's rejection of entries that it once acknowledged.
 #[test]
 fn the_doubted_flag_carries_over() {

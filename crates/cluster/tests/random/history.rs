@@ -1,4 +1,4 @@
-//! Every moment (simulation step) of a recorded history can be reached by seeking, and matches a
+//! Every step (simulation step) of a recorded history can be reached by seeking, and matches a
 //! fresh replay.
 
 use std::rc::Rc;
@@ -10,7 +10,7 @@ use test_support::schedule::{RandomAction, Schedule, schedules};
 
 use super::cases;
 
-/// Records a history along with the expected state at each of its moments.
+/// Records a history along with the expected state at each of its steps.
 struct Recorder {
     history: History,
     cluster: Rc<Cluster>,

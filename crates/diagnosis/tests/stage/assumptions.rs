@@ -11,7 +11,7 @@ use rand_pcg::rand_core::Rng;
 use test_support::cases::{has_fresh_seeds, seeds};
 use text::{Locale, Texts};
 
-use super::course::{lessons, place, presses, reading};
+use super::course::{lessons, page_name, presses, reading};
 use super::presenter::{FIRST_EXPERT, Presenter};
 
 /// A write that A misses, and then a failover from the leader L to A. B is another server.
@@ -126,7 +126,8 @@ fn a_violation_names_only_what_its_run_did() {
             let named = names(&found);
             let mut done = vec![first.0, second.0];
             if done.contains(&"continued") {
-                // A new run can be refused after the wipe. If not, it keeps even a harmless override.
+                // A new run can be rejected after the wipe. If not, it keeps even a harmless
+                // override.
                 done.extend(["erased", "overridden"]);
             }
             assert!(named.iter().all(|name| done.contains(name)), "seed {seed}: {named:?}");
@@ -184,9 +185,9 @@ fn a_violation_in_a_lesson_has_one_reason_and_follows_the_answer() {
     let mut seen = BTreeSet::new();
     for state in lessons("en", |_| true).iter().flat_map(presses) {
         let Some(found) = reasons(&state) else { continue };
-        assert_eq!(names(&found).len(), 1, "{}: {found:?}", place(&state));
-        assert_eq!(found.rules, state.cluster().settings().raft.broken, "{}", place(&state));
-        assert!(!reading(&state).has_open_question(), "{}", place(&state));
+        assert_eq!(names(&found).len(), 1, "{}: {found:?}", page_name(&state));
+        assert_eq!(found.rules, state.cluster().settings().raft.broken, "{}", page_name(&state));
+        assert!(!reading(&state).has_open_question(), "{}", page_name(&state));
         seen.extend(names(&found));
     }
     assert_eq!(Vec::from_iter(seen), ["drift", "erased", "injected", "lost writes", "rules"]);

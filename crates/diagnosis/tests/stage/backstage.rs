@@ -13,14 +13,15 @@ use script::{Instruction, Setting};
 use test_support::cases::seeds;
 use test_support::lessons::lesson_file;
 
-use super::course::{caption, lessons, pages, place, presented, presses, reading};
+use super::course::{caption, lessons, page_name, pages, presented, presses, reading};
 
 /// Fails with every fault that `check` finds in the states of an English page.
 fn check_pages(check: impl Fn(&[AppState]) -> Result<(), String>) {
     let mut faults = Vec::new();
     for lesson in lessons("en", |_| true) {
         for page in pages(&presses(&lesson)) {
-            faults.extend(check(page).err().map(|fault| format!("{}: {fault}", place(&page[0]))));
+            faults
+                .extend(check(page).err().map(|fault| format!("{}: {fault}", page_name(&page[0]))));
         }
     }
     assert!(faults.is_empty(), "{}", faults.join("\n"));
@@ -85,7 +86,7 @@ fn closing_a_lesson_on_any_page_takes_back_its_settings() {
 }
 
 #[test]
-fn a_learner_who_explores_keeps_the_leader_and_is_told_the_settings() {
+fn a_learner_who_explores_keeps_the_leader_and_is_shown_the_settings() {
     let check = |state: &AppState| {
         let cluster = state.cluster();
         require(has_timely_heartbeats(cluster), "the next heartbeat is late")?;
@@ -299,7 +300,7 @@ fn the_usual_talk_works_right_after_the_45_minute_track() {
     let mut end = presented().after(LessonAction::InstallTrack(curriculum.into())).after(open);
     while end.forward() != Some(Forward::EndPlan) {
         end = end.after(LessonAction::Forward);
-        assert_eq!(end.ui().notice(), None, "{}", place(&end));
+        assert_eq!(end.ui().notice(), None, "{}", page_name(&end));
     }
     let closed = end.clone().after(LessonAction::Leave);
     let renewed = end.clone().after(RunAction::NewCluster(end.inherited_settings()));

@@ -37,7 +37,7 @@ pub fn reading(state: &AppState) -> &Reading {
 }
 
 /// Returns the lesson's id and the page's number.
-pub fn place(state: &AppState) -> String {
+pub fn page_name(state: &AppState) -> String {
     format!("{} {}", reading(state).lesson().slug, reading(state).page() + 1)
 }
 
@@ -52,7 +52,7 @@ pub fn presses(lesson: &Rc<Lesson>) -> Vec<AppState> {
     let mut state = presented().after(LessonAction::Open(lesson.clone(), 0));
     let mut states = Vec::new();
     loop {
-        assert_eq!(state.ui().notice(), None, "{}", place(&state));
+        assert_eq!(state.ui().notice(), None, "{}", page_name(&state));
         states.push(state.clone());
         if state.forward() == Some(Forward::End) {
             return states;
@@ -117,7 +117,7 @@ fn the_course_matches_its_snapshot() {
         snapshot.push('\n');
         for page in pages(&presses(&lesson)) {
             let end = page.last().expect("a page has a state");
-            println!("\n## {}", place(end));
+            println!("\n## {}", page_name(end));
             for state in page {
                 let (done, count) = reading(state).steps();
                 let asks =
@@ -126,7 +126,7 @@ fn the_course_matches_its_snapshot() {
             }
             let picture = format!("{} | {}", roles(end), client(end));
             println!("end: {picture}");
-            let _ = writeln!(snapshot, "{} | {picture}\n    {}", place(end), caption(end));
+            let _ = writeln!(snapshot, "{} | {picture}\n    {}", page_name(end), caption(end));
         }
     }
     if only.is_none() {
@@ -153,7 +153,7 @@ fn no_caption_returns_while_a_step_plays() {
             }
             let is_older = narrated(&state).is_some_and(|position| Some(position) < before);
             let is_on_page = reading(&state).page() == page;
-            assert!(!(is_older && is_on_page), "{}: {}", place(&state), caption(&state));
+            assert!(!(is_older && is_on_page), "{}: {}", page_name(&state), caption(&state));
         }
     }
 }
@@ -174,18 +174,18 @@ fn the_request_field_has_a_lessons_value_only_while_its_task_asks_for_it() {
             let task = reading(state).requested_action().or(reading(next).requested_action());
             let request = |command: &Command| matches!(command, Command::Request(_, sent) if sent.as_str() == value);
             let is_requested = matches!(task, Some(Instruction::Apply { commands, .. }) if commands.iter().any(request));
-            assert!(is_requested, "{}: {value}", place(state));
+            assert!(is_requested, "{}: {value}", page_name(state));
             assert_eq!(
                 typed(&next.clone().after(LessonAction::Backward)),
                 value,
                 "{}",
-                place(state)
+                page_name(state)
             );
             let left = state.clone().after(LessonAction::Leave);
-            assert_eq!(typed(&left), "", "{}", place(state));
-            assert_eq!(typed(&left.after(LessonAction::Return)), value, "{}", place(state));
+            assert_eq!(typed(&left), "", "{}", page_name(state));
+            assert_eq!(typed(&left.after(LessonAction::Return)), value, "{}", page_name(state));
             let edited = state.clone().after(UiAction::SetRequestValue("mine".to_owned()));
-            assert_eq!(typed(&edited.after(LessonAction::Leave)), "mine", "{}", place(state));
+            assert_eq!(typed(&edited.after(LessonAction::Leave)), "mine", "{}", page_name(state));
         }
         let at_end = presented().after(LessonAction::Open(lesson.clone(), usize::MAX));
         assert_eq!(typed(&at_end), "", "{}", lesson.slug);

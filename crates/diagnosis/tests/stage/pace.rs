@@ -266,7 +266,7 @@ fn arranged(script: &str) -> Page {
 }
 
 #[test]
-fn a_longer_log_that_loses_is_told_that_the_last_term_counts_first() {
+fn a_longer_log_that_loses_is_explained_by_the_rule_that_the_last_term_counts_first() {
     // Fixed seeds: the story is that of a typical run.
     for (seed, servers) in (1..=14).zip((3..=9).cycle()) {
         let pre_vote = if seed % 3 == 0 { "on" } else { "off" };

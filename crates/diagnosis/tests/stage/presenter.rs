@@ -27,8 +27,8 @@ impl Presenter {
         self.random.next_u32() as usize % limit
     }
 
-    fn one_in(&mut self, chances: usize) -> bool {
-        self.below(chances) == 0
+    fn one_in(&mut self, count: usize) -> bool {
+        self.below(count) == 0
     }
 
     /// Opens the page with random settings.

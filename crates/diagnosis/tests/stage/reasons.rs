@@ -172,7 +172,7 @@ fn a_rejection_that_is_the_only_news_is_narrated_with_its_reason() {
             return true;
         }
         seen.extend(all.iter().copied());
-        // A refusal that decides a split vote is not the only news. Nor is stepping down to vote
+        // A rejection that decides a split vote is not the only news. Nor is stepping down to vote
         // for a log with a later term, and a press gives only one rule.
         let phrases = all.iter().flat_map(|it| it.split('|'));
         phrases

@@ -172,22 +172,19 @@ impl Occurrences {
         }
         let is_recent = state.past().front().is_none_or(|oldest| oldest.position <= start);
         let steps = match is_recent {
-            true => {
-                state.past().iter().filter(|moment| moment.position >= start).cloned().collect()
-            }
+            true => state.past().iter().filter(|step| step.position >= start).cloned().collect(),
             false => state.history().branch().steps(start..state.position()),
         };
         // Only a leader commits. A follower learns of the commit, and applies the entry.
         for language in &self.languages {
             report.iter().for_each(|report| language.check_narration(report));
-            steps.iter().for_each(|moment| language.check_history(moment));
+            steps.iter().for_each(|step| language.check_history(step));
         }
-        for moment in steps {
-            let lines =
-                explain::explain_step_with_state(&self.texts, &moment.before, &moment.events);
+        for step in steps {
+            let lines = explain::explain_step_with_state(&self.texts, &step.before, &step.events);
             let lines: Vec<String> = lines.into_iter().map(|line| line.text).collect();
             self.add("history", &lines.join(" "), || {
-                format!("  before: {}", describe(&moment.before))
+                format!("  before: {}", describe(&step.before))
             });
         }
         state

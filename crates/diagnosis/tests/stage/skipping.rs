@@ -201,8 +201,8 @@ fn a_dropped_vote_is_resent_and_repeated_before_it_is_counted() {
         let state =
             state.after(ClusterAction::Execute(Command::Timeout(follower.expect("it has one"))));
         let lines = lines(state.after(ClusterAction::DeliverAll).after(ClusterAction::DropAll), 2);
-        let is_told =
+        let is_narrated =
             lines[0].contains("resends RequestVote") && lines[1].contains("repeats its vote");
-        assert!(is_told, "seed {seed}: {lines:#?}");
+        assert!(is_narrated, "seed {seed}: {lines:#?}");
     }
 }

@@ -39,7 +39,7 @@ fn record(seed: u64) -> (AppState, Vec<Stop>) {
         state = state.after(ClockAction::Step);
         stops.extend((state.position() > start).then(|| stop(&state)));
     }
-    // If nothing can happen, Step is refused, and the sentence from before the pause stays.
+    // If nothing can happen, Step is rejected, and the sentence from before the pause stays.
     if stops.is_empty() {
         state = state.after(TravelAction::Back).after(ClockAction::Step);
     }
@@ -70,7 +70,7 @@ fn backward(state: &AppState) -> Vec<Stop> {
 /// Returns the stops that a saved run must keep. It does not record which commands one click issued,
 /// so it may stop between them, and it narrates only the last.
 fn outside_batches(state: &AppState, stops: &[Stop]) -> Vec<Stop> {
-    let is_command = |place| state.history().branch().is_command(place);
+    let is_command = |position| state.history().branch().is_command(position);
     let is_between =
         |position: u64| position > 0 && is_command(position - 1) && is_command(position);
     let outside = stops.iter().filter(|(position, _)| !is_between(*position));
@@ -132,8 +132,8 @@ fn the_stops_and_their_sentences_do_not_depend_on_how_they_are_reached() {
             "seed {seed}, reload"
         );
         let link = share::link::to_fragment(&state.saved()).expect("the run fits in a link");
-        let saved = share::link::from_fragment(&link).expect("the link opens");
-        let shared = AppState::opened(&saved).expect("the run replays");
+        let opened = share::link::open(&link).expect("the link opens");
+        let shared = AppState::opened(&opened).expect("the run replays");
         assert_eq!(forward(&shared, end), saved_stops, "seed {seed}, link");
 
         for (nth, (position, _)) in stops.iter().enumerate().skip(seed as usize % 7).step_by(7) {

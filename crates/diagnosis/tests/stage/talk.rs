@@ -86,7 +86,7 @@ fn kind(envelope: &Envelope) -> &'static str {
 
 /// Returns the latest step, the cards, the marked timer and the caption.
 fn describe(state: &AppState, flights: &[Flight]) -> String {
-    let delivered = state.timeline().latest().and_then(|moment| message_of(moment));
+    let delivered = state.timeline().latest().and_then(|step| message_of(step));
     let step = delivered.map_or("-".to_owned(), |message| {
         format!("{} {}→{}", kind(message), message.from, message.to)
     });

@@ -99,7 +99,7 @@ fn with_servers(texts: &Texts, key: Key, servers: impl Iterator<Item = ServerId>
     texts.with(key, &[("servers", names.join(", ").into()), ("count", count)])
 }
 
-/// Returns a hint that tells the reader how to carry out a script instruction in the UI.
+/// Returns a hint that tells the reader how to perform a script instruction in the UI.
 #[must_use]
 pub fn hint(texts: &Texts, command: &Instruction) -> String {
     let key = match command {

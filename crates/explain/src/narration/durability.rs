@@ -66,7 +66,7 @@ pub fn inspect_entry(texts: &Texts, claim: &Durability) -> Inspection {
         Commitment::Committed(servers) => ((key!("entry-committed"), Verdict::Passed), servers),
         _ => ((key!("entry-uncommitted"), Verdict::Unmet), ServerSet::default()),
     };
-    let (future, rival) = match claim.prospect {
+    let (prospect, rival) = match claim.prospect {
         Prospect::Safe => ((key!("entry-no-rival"), Verdict::Passed), None),
         Prospect::Lost(_) => ((key!("entry-conflict"), Verdict::Failed), None),
         Prospect::Overruled { leader, .. } => {
@@ -89,7 +89,7 @@ pub fn inspect_entry(texts: &Texts, claim: &Durability) -> Inspection {
         checks: vec![
             check(Condition::Replicated, stored, claim.holders),
             check(Condition::LeaderCommit, committed, known_by),
-            check(Condition::UpToDate, future, rival.into_iter().collect()),
+            check(Condition::UpToDate, prospect, rival.into_iter().collect()),
         ],
         result: next.map(|key| texts.get(key)).unwrap_or_default(),
         ..Inspection::default()

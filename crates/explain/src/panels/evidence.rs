@@ -25,7 +25,7 @@ pub struct Evidence {
 }
 
 /// Returns the evidence for the decision that `line` describes. `line` must be one of the
-/// explanations of the simulation step `moment`.
+/// explanations of `step`.
 #[must_use]
 pub fn evidence(texts: &Texts, step: &RecordedStep, line: &Explanation) -> Evidence {
     let Some(server) = line.server else {

@@ -2,10 +2,9 @@
 //! explanations stay visible no matter how much happens later, and the heartbeats between them
 //! collapse into one line.
 //!
-//! A moment is one simulation step, and a branch is one timeline of moments. We explain every
-//! recent moment. For older moments, we use the branch's *marks*, which record where its notable
-//! events happened. That is how the tab can still show the reason for the last election an hour
-//! later.
+//! We explain every recent step. For older steps, we use the branch's *marks*, which record where
+//! its notable events happened. That is how the tab can still show the reason for the last election
+//! an hour later.
 
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
 use std::rc::Rc;
@@ -27,8 +26,8 @@ const MIN_PER_TOPIC: usize = 6;
 /// The maximum number of marks scanned to find older explanations.
 const MAX_MARKS: usize = 20_000;
 
-/// The number of moments after the current position that we explain when the user has jumped back
-/// in time.
+/// The number of steps after the current position that we explain when the user has jumped back in
+/// time.
 const LOOKAHEAD_STEPS: u64 = 60;
 
 /// The topic of an explanation, used to filter the list.
@@ -96,9 +95,9 @@ pub enum Tense {
 /// An explanation in the History tab.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct HistoryEntry {
-    /// The position in the run just after the moment that this entry explains.
+    /// The position in the run just after the step that this entry explains.
     pub position: u64,
-    /// The index of this explanation among that moment's explanations.
+    /// The index of this explanation among that step's explanations.
     pub nth: usize,
     /// When the event happened, relative to the moment being shown.
     pub tense: Tense,
@@ -111,7 +110,7 @@ pub struct HistoryEntry {
 pub enum HistoryItem {
     /// An explained event.
     Entry(Box<HistoryEntry>),
-    /// A summary of the moments between the line above and the line below.
+    /// A summary of the steps between the line above and the line below.
     Folded {
         /// The number of times that a heartbeat timer fired.
         heartbeats: u64,
@@ -127,16 +126,16 @@ pub enum HistoryItem {
 pub struct HistoryQuery<'a> {
     /// The branch being shown.
     pub branch: &'a Branch,
-    /// The current position, counted in moments from the start of the run.
+    /// The current position, counted in steps from the start of the run.
     pub position: u64,
-    /// The most recent moments before the current position.
+    /// The most recent steps before the current position.
     pub past: &'a VecDeque<Rc<RecordedStep>>,
     /// The topic to filter by, or `None` to show all topics.
     pub topic: Option<HistoryTopic>,
     /// Whether playback is slow enough for the user to read about every step. If so, the current
     /// step is listed even if it is routine.
     pub readable: bool,
-    /// Whether to also list the moments after the current position. This is set when the user jumps
+    /// Whether to also list the steps after the current position. This is set when the user jumps
     /// back by clicking a line, so that they can click a later line to return. It is not set when
     /// they step back, because the list would then give away what happens next.
     pub with_later: bool,
@@ -151,7 +150,7 @@ pub struct HistoryCache {
     /// The run's initial cluster, which we use to notice when the run has been replaced. The branch
     /// ID is not enough, because a restored session reuses branch IDs.
     start: Option<Rc<Cluster>>,
-    /// The explanations of each moment, by position.
+    /// The explanations of each step, by position.
     explained: BTreeMap<u64, Rc<[Explanation]>>,
     /// The number of heartbeats before each position.
     heartbeats: BTreeMap<u64, u64>,
@@ -190,8 +189,7 @@ impl HistoryCache {
         self.with_summaries(query.branch, entries, &selection.omitted)
     }
 
-    /// Returns the explanations of the moment at `position`. On a cache miss, this replays the
-    /// moment.
+    /// Returns the explanations of the step at `position`. On a cache miss, this replays the step.
     fn explanations_at(
         &mut self,
         texts: &Texts,
@@ -236,7 +234,7 @@ impl HistoryCache {
         lines
     }
 
-    /// Summarizes the moments between two positions. Returns `None` if no heartbeat timer fired in
+    /// Summarizes the steps between two positions. Returns `None` if no heartbeat timer fired in
     /// that range.
     fn summarize(
         &mut self,
@@ -271,8 +269,8 @@ fn explain_step(texts: &Texts, step: &RecordedStep) -> Rc<[Explanation]> {
     explain_step_with_state(texts, &step.before, &step.events).into()
 }
 
-/// Returns the moments around the current position, newest first. All of them are explained,
-/// whether or not they have a mark.
+/// Returns the steps around the current position, newest first. All of them are explained, whether
+/// or not they have a mark.
 fn nearby_steps(query: &HistoryQuery<'_>) -> Vec<(Rc<RecordedStep>, Tense)> {
     let later = if query.with_later {
         query.branch.steps(query.position..query.position + LOOKAHEAD_STEPS)
@@ -285,7 +283,7 @@ fn nearby_steps(query: &HistoryQuery<'_>) -> Vec<(Rc<RecordedStep>, Tense)> {
 }
 
 /// Looks past the end of the range that [`nearby_steps`] covers, and returns the positions of the
-/// next few moments that have a mark. The newest comes first.
+/// next few steps that have a mark. The newest comes first.
 fn later_marked_positions(query: &HistoryQuery<'_>) -> Vec<u64> {
     if !query.with_later {
         return Vec::new();
@@ -346,7 +344,7 @@ impl Selection {
         }
     }
 
-    /// Selects which of a moment's explanations to show. Moments must be added newest first.
+    /// Selects which of a step's explanations to show. Steps must be added newest first.
     fn add(&mut self, position: u64, tense: Tense, lines: &[Explanation]) {
         let position = position + 1;
         let is_now = tense == Tense::Now && self.readable && self.topic.is_none();
@@ -368,8 +366,8 @@ impl Selection {
         }
     }
 
-    /// Returns the positions of marked moments before `position`, newest first. For each topic, we
-    /// take only as many moments as are needed to fill its quota.
+    /// Returns the positions of marked steps before `position`, newest first. For each topic, we
+    /// take only as many steps as are needed to fill its quota.
     fn marks_before(&self, query: &HistoryQuery<'_>, position: u64) -> Vec<u64> {
         let mut missing = self.counts.map(|count| topic_quota(self.topic).saturating_sub(count));
         let mut positions = Vec::new();
@@ -379,7 +377,7 @@ impl Selection {
                 continue;
             }
             missing[topic as usize] -= 1;
-            // A moment can have several marks.
+            // A step can have several marks.
             if positions.last() != Some(&(mark.position - 1)) {
                 positions.push(mark.position - 1);
             }

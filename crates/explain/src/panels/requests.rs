@@ -14,11 +14,10 @@ use crate::values::Values;
 /// The number of finished requests that are kept.
 const MAX_FINISHED: usize = 30;
 
-/// The maximum number of moments that are replayed to rebuild the list after a jump in the
-/// timeline.
+/// The maximum number of steps that are replayed to rebuild the list after a jump in the timeline.
 const MAX_REPLAYED: u64 = 5_000;
 
-/// The number of moments to replay in one batch. Replaying in batches limits memory use.
+/// The number of steps to replay in one batch. Replaying in batches limits memory use.
 const REPLAY_BATCH: u64 = 250;
 
 /// A client's request.
@@ -98,7 +97,7 @@ impl Request {
         matches!(self.state, RequestState::Pending(_) | RequestState::AwaitsRetry)
     }
 
-    /// Sets the outcome of a request whose client stopped waiting in `moment`. `was_sent` says
+    /// Sets the outcome of a request whose client stopped waiting in `step`. `was_sent` says
     /// whether that step sent the request.
     fn finish(&mut self, step: &RecordedStep, was_sent: bool) {
         let request = step.before.clients().request(self.id);
@@ -156,7 +155,7 @@ impl Request {
 pub struct RequestLog {
     /// The requests, oldest first.
     requests: Vec<Request>,
-    /// The last moment that was recorded.
+    /// The last step that was recorded.
     last_seen: Option<Rc<RecordedStep>>,
 }
 
@@ -168,9 +167,9 @@ impl RequestLog {
         filter_by_pending(true).chain(filter_by_pending(false))
     }
 
-    /// Brings the list up to date. `past` holds the recent moments of `branch`, which led to
+    /// Brings the list up to date. `past` holds the recent steps of `branch`, which led to
     /// `cluster`. After a jump in the timeline, this rebuilds the list by replaying a limited
-    /// number of moments, so very old requests may be missing.
+    /// number of steps, so very old requests may be missing.
     pub fn update(
         &mut self,
         branch: &Branch,
@@ -193,7 +192,7 @@ impl RequestLog {
         self.last_seen = past.back().cloned();
     }
 
-    /// Records consecutive moments, which led to `end`.
+    /// Records consecutive steps, which led to `end`.
     fn record_all<'a>(&mut self, steps: impl Iterator<Item = &'a Rc<RecordedStep>>, end: &Cluster) {
         let mut steps = steps.peekable();
         while let Some(step) = steps.next() {
@@ -201,7 +200,7 @@ impl RequestLog {
         }
     }
 
-    /// Records the run's next moment, which led to `after`.
+    /// Records the run's next step, which led to `after`.
     pub fn record(&mut self, step: &RecordedStep, after: &Cluster) {
         let sent = self.record_submission(step);
         for request in self.requests.iter_mut().filter(|request| request.is_pending()) {

@@ -24,9 +24,9 @@ fn narrations(script: &str, narrate: impl Fn(usize, &Rc<Cluster>) -> Narration) 
 }
 
 fn steps(script: &str) -> Vec<Narration> {
-    let (texts, moments) = (Texts::english(), marked_steps(script));
+    let (texts, marked) = (Texts::english(), marked_steps(script));
     narrations(script, |nth, after| {
-        narrate_step(&texts, &Report::new(&Rc::new(moments[nth].clone()), after))
+        narrate_step(&texts, &Report::new(&Rc::new(marked[nth].clone()), after))
     })
 }
 
@@ -295,11 +295,11 @@ fn a_cut_off_leader_is_explained_by_its_newest_request() {
 #[test]
 fn a_line_takes_about_as_long_to_read_in_every_language() {
     let script = "cluster 3\nhold\ntimeout S1!\nsettle\nrequest \"a\"!\ncrash S1!\nrestart S1!";
-    let moments = marked_steps(script);
+    let marked = marked_steps(script);
     for locale in Locale::all() {
         let texts = Texts::from_ftl(locale.code(), locale.catalog()).expect("the catalog is valid");
         let lines = narrations(script, |nth, after| {
-            narrate_step(&texts, &Report::new(&Rc::new(moments[nth].clone()), after))
+            narrate_step(&texts, &Report::new(&Rc::new(marked[nth].clone()), after))
         });
         for (line, english) in lines.iter().zip(steps(script)) {
             let percent = 100 * line.reading_ms() / english.reading_ms();

@@ -330,12 +330,12 @@ fn every_reason_is_explained_for_rejected_and_ignored_messages() {
             (request_vote(2, at(3, 2)), Effect::Rejected { from, kind, reason }),
             (rejected(2), Effect::Ignored { from, kind, reason }),
         ] {
-            let acted = raft::StepEvent { rule: Rule::LateReply, effect };
+            let step = raft::StepEvent { rule: Rule::LateReply, effect };
             let delivered =
                 EventKind::Network(NetworkEvent::Delivered(envelope(message, None).into()));
             assert_sentence(&explained(vec![
                 delivered,
-                EventKind::Server(ServerEvent::Effect(s(1), acted)),
+                EventKind::Server(ServerEvent::Effect(s(1), step)),
             ]));
         }
         let text = explain::message_label(&texts, &envelope(rejected(3), Some(reason)));

@@ -23,7 +23,7 @@ impl Server {
     }
 
     /// Extends the lease after a majority has replied to a round of `ReadIndex` requests that
-    /// started at `began_at`.
+    /// started at `started_at`.
     pub(crate) fn extend_lease(&mut self, started_at: Micros) {
         if let Some(leader) = self.volatile.role.as_leader_mut()
             && leader.lease != Lease::Released

@@ -44,7 +44,7 @@ impl Leader {
     /// Clears the record of what was sent to a follower and what it acknowledged. `next_index` is
     /// kept as the first index to probe.
     ///
-    /// The `doubted` flag, which marks a follower that has lost entries, is kept too, because
+    /// The `log_lost` flag, which marks a follower that has lost entries, is kept too, because
     /// acknowledgments that the follower sent before the loss may still be in flight.
     pub(crate) fn reset_follower(&mut self, follower: ServerId) {
         if self.in_flight_to(follower) > 0 {

@@ -140,7 +140,7 @@ impl Server {
         let may_have_confirmed = config.lease && persistent.current_term > 0;
         let mut server = Self {
             id,
-            initial_members: initial_members,
+            initial_members,
             configuration: Configuration::default(),
             configuration_index: 0,
             config,

@@ -29,7 +29,7 @@ impl Server {
         persistent.check(initial_members, servers)?;
         let mut server = Self {
             id,
-            initial_members: initial_members,
+            initial_members,
             configuration: Configuration::default(),
             configuration_index: 0,
             config,

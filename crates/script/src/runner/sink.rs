@@ -56,8 +56,8 @@ impl<T: Into<Sentence>> From<T> for EarlyExit {
 }
 
 impl EarlyExit {
-    /// Converts a line's result to the type that the public API returns. If the listener asked to
-    /// stop, the result is `Ok(Break)` rather than an error.
+    /// Converts a line's result to the type that the runner returns. If the listener asked to stop,
+    /// the result is `Ok(Break)` rather than an error.
     pub(crate) fn into_flow(result: Result<(), Self>) -> Result<ControlFlow<()>, Sentence> {
         match result {
             Ok(()) => Ok(ControlFlow::Continue(())),

@@ -299,9 +299,9 @@ fn read_countdown(bytes: &mut ByteReader<'_>) -> Option<Countdown> {
 /// Writes a candidate's state. The `forced` field is omitted, because the role's tag already
 /// encodes it.
 fn write_candidate(out: &mut ByteWriter, candidate: &Candidate) {
-    let Candidate { votes, rejections: denials, election_timer, retry_at, forced: _ } = candidate;
+    let Candidate { votes, rejections, election_timer, retry_at, forced: _ } = candidate;
     out.servers(*votes);
-    out.servers(*denials);
+    out.servers(*rejections);
     write_countdown(out, *election_timer);
     out.optional(retry_at.as_ref(), |out, at| out.number(*at));
 }
@@ -369,10 +369,10 @@ fn write_leader(out: &mut ByteWriter, leader: &Leader) {
     });
     match quorum_watch {
         None => out.byte(0),
-        Some(QuorumWatch { replied_at, check_at: next_check_at }) => {
+        Some(QuorumWatch { replied_at, check_at }) => {
             out.byte(2);
             replied_at.iter().for_each(|at| out.number(*at));
-            out.number(*next_check_at);
+            out.number(*check_at);
         }
     }
     out.number(*read_round);
@@ -387,12 +387,12 @@ fn write_leader(out: &mut ByteWriter, leader: &Leader) {
     if kind >= TAG_LOG_LOST {
         out.servers(log_lost);
     }
-    if let Lease::Since(began_at) = lease {
-        out.number(*began_at);
+    if let Lease::Since(started_at) = lease {
+        out.number(*started_at);
     }
 }
 
-/// Writes a follower's progress. The `doubted` field is omitted, because `write_leader` stores all
+/// Writes a follower's progress. The `log_lost` field is omitted, because `write_leader` stores all
 /// the followers that have lost entries as one set.
 fn write_progress(out: &mut ByteWriter, progress: &Progress) {
     let Progress { next_index, match_index, retry_at, snapshot, log_lost: _ } = progress;
@@ -459,9 +459,9 @@ fn read_quorum_watch(bytes: &mut ByteReader<'_>) -> Option<Option<QuorumWatch>> 
     let watch = match bytes.byte()? {
         0 => return Some(None),
         1 => {
-            let (answered, next_check_at) = (bytes.servers()?, read_time(bytes)?);
-            answered.iter().for_each(|server| replied_at[server.slot()] = next_check_at);
-            QuorumWatch { replied_at, check_at: next_check_at }
+            let (answered, check_at) = (bytes.servers()?, read_time(bytes)?);
+            answered.iter().for_each(|server| replied_at[server.slot()] = check_at);
+            QuorumWatch { replied_at, check_at }
         }
         2 => {
             for at in &mut replied_at {

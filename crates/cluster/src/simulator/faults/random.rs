@@ -33,7 +33,7 @@ pub fn next_fault_at(now: Micros) -> Micros {
 
 impl Cluster {
     /// Returns the fault injector's command for the current tick, if any. During the fault phase,
-    /// `percent` is the chance that the injector acts on any given tick.
+    /// `percent` is the probability that the injector acts on any given tick.
     #[must_use]
     pub fn next_fault(&self, percent: u8) -> Option<Command> {
         let tick = self.now() / TICK_US;
