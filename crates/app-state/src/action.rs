@@ -1,9 +1,9 @@
 //! The actions that change the state, grouped by concern. Each group has one handler in `update`
 //! with an exhaustive `match`, so a new action does not compile until it is handled.
 //!
-//! A *run* is one execution of a simulated cluster, and a *moment* is one recorded step of it. A
-//! *position* is the number of moments since the run began. A *story* is a lesson that advances by
-//! itself. In a *room*, the presenter's browser tab shares its run with the participants' tabs.
+//! A *run* is one execution of a simulated cluster, and a *position* is the number of steps since
+//! the run began. A *story* is a lesson that advances by itself. In a *room*, the presenter's browser
+//! tab shares its run with the participants' tabs.
 
 use std::rc::Rc;
 
@@ -14,7 +14,7 @@ use lesson::{Curriculum, Lesson};
 use raft::{BreakableRule, BrokenRules, EntryId, Micros, ServerId, ServerSet};
 use script::Script;
 use script::switches::Switch;
-use share::{Attachments, Opened, Saved, View};
+use share::{Opened, Saved, View};
 
 use crate::history::{Goal, Preset, Program};
 use crate::lesson::Records;
@@ -107,8 +107,8 @@ impl Action {
 
     /// Returns the action that opens a link or a file as a new branch.
     #[must_use]
-    pub fn open(opened: Opened, attachments: Attachments) -> Self {
-        RunAction::OpenShared(opened.into(), attachments.into()).into()
+    pub fn open(opened: Opened) -> Self {
+        RunAction::OpenShared(opened.into()).into()
     }
 
     /// Returns whether this is a background update, which must not dismiss the notice on screen.
@@ -219,7 +219,7 @@ impl Action {
 pub(crate) enum Interference {
     /// Changing the cluster.
     Command,
-    /// Moving to another moment, branch or run.
+    /// Moving to another position, branch or run.
     Navigation,
 }
 
@@ -273,9 +273,9 @@ pub enum TravelAction {
     Seek(u64),
     /// Goes to this virtual time.
     SeekTime(Micros),
-    /// Goes to the next (`true`) or previous (`false`) moment of this kind.
+    /// Goes to the next (`true`) or previous (`false`) step of this kind.
     Jump(Goal, bool),
-    /// Goes to a position, disables or restores a Raft rule, and executes the moment at that
+    /// Goes to a position, disables or restores a Raft rule, and executes the step at that
     /// position again.
     WhatIf(u64, BreakableRule),
 }
@@ -382,11 +382,11 @@ pub enum RunAction {
     /// Continues from this position with a script.
     ContinueWithScript(u64, Program),
     /// Opens a link or a file, with its scripts and its lesson.
-    OpenShared(Rc<Opened>, Rc<Attachments>),
+    OpenShared(Rc<Opened>),
     /// Discards the script and continues the run without it. From a walkthrough, returns to the
     /// user's own run instead.
     LeaveScript,
-    /// Opens a run that has no script or lesson.
+    /// Opens a run and ignores its attachments.
     Open(Rc<Saved>),
     /// Switches to a state that was restored from browser storage.
     Restore(Rc<AppState>),

@@ -7,15 +7,15 @@ use std::rc::Rc;
 use cluster::history::{BranchId, RunError};
 use lesson::seat::Score;
 use share::store::{Stored, StoredBranch, StoredSeats};
-use share::{Saved, Shown};
+use share::{Attachments, Opened, Saved, Shown};
 
 use crate::history::{Cursor, Timeline};
 use crate::state::AppState;
-use crate::update::{prompt_before, set_seats, show_saved_moment};
+use crate::update::{prompt_before, set_seats, show_saved_position};
 
 impl AppState {
-    /// Returns the data that goes into a link or a file: the current branch and the position on
-    /// screen.
+    /// Returns the current branch and the position on screen. Unlike [`shareable`](Self::shareable),
+    /// it leaves out the scripts and the lesson.
     #[must_use]
     pub fn saved(&self) -> Saved {
         self.saved_at(self.timeline.branch_id(), &self.timeline.cursor())
@@ -28,25 +28,34 @@ impl AppState {
             shown: self.shown_at(cursor),
             bookmarks: branch.bookmarks().to_vec(),
             name: branch.name().map(Rc::from),
+            attachments: Attachments::default(),
         }
     }
 
-    /// Creates a state that contains only the saved run.
+    /// Creates a state that contains only a link or a file. Warnings are reported in a notice.
     ///
     /// # Errors
     /// Fails if the run cannot be replayed.
-    pub fn opened(saved: &Saved) -> Result<Self, RunError> {
-        let Saved { run, shown, bookmarks, name } = saved.clone();
+    pub fn opened(opened: &Opened) -> Result<Self, RunError> {
+        let Saved { run, shown, bookmarks, name, attachments } = opened.saved.clone();
         let id = BranchId(1);
         let branch = StoredBranch { id, name, fork: None, run, bookmarks };
         let seats = StoredSeats::default();
-        let stored =
-            Stored { branches: vec![branch], current_branch: id, shown, seats, lesson: None };
-        Ok(Self::restored(&stored)?.0)
+        let stored = Stored {
+            branches: vec![branch],
+            current_branch: id,
+            shown,
+            seats,
+            lesson: None,
+            attachments,
+        };
+        let (mut state, _) = Self::replayed(&stored)?;
+        let outcome = state.attach_to_opened(opened);
+        Ok(state.notified(outcome))
     }
 
     /// Returns everything that survives a reload: all branches, the position on screen, the servers
-    /// that the user plays, and the lesson progress.
+    /// that the user plays, the scripts and the lesson.
     #[must_use]
     pub fn stored(&self) -> Stored {
         let (current, shown) = match self.cursor_after_reload() {
@@ -62,21 +71,29 @@ impl AppState {
             pending: prompt.map(|prompt| prompt.turn.command().clone()),
         };
         let branches = self.timeline.stored_branches();
-        let reading = self.lessons.stored_with_score();
-        Stored { branches, current_branch: current, shown, seats, lesson: reading }
+        let (lesson, attachments) = (self.lessons.stored_with_score(), self.stored_attachments());
+        Stored { branches, current_branch: current, shown, seats, lesson, attachments }
     }
 
     /// Restores a stored state. Also returns the number of branches that could not be restored.
+    /// A script that no longer parses is reported in a notice.
     ///
     /// # Errors
     /// Fails if the current branch cannot be replayed.
     pub fn restored(stored: &Stored) -> Result<(Self, usize), RunError> {
+        let (mut state, skipped) = Self::replayed(stored)?;
+        let outcome = state.attach_to_restored(&stored.attachments);
+        Ok((state.notified(outcome), skipped))
+    }
+
+    /// Restores everything except the attachments.
+    fn replayed(stored: &Stored) -> Result<(Self, usize), RunError> {
         let is_current = |branch: &&StoredBranch| branch.id == stored.current_branch;
         let current = stored.branches.iter().find(is_current).ok_or(RunError::OutOfOrder(0))?;
         let mut state = Self::new(current.run.settings).map_err(RunError::Settings)?;
         let (timeline, skipped) = Timeline::restored(current, &stored.branches)?;
         state.timeline = timeline;
-        show_saved_moment(&mut state, &stored.shown);
+        show_saved_position(&mut state, &stored.shown);
         set_seats(&mut state, stored.seats.taken);
         state.seats.restore_score(stored.seats.score.clone());
         if let Some(command) = &stored.seats.pending {

@@ -33,11 +33,11 @@ pub(super) fn handle(state: &mut AppState, action: RunAction) -> Outcome {
         RunAction::ContinueWithScript(position, program) => {
             continue_with(state, position, program)?
         }
-        RunAction::OpenShared(opened, attachments) => {
+        RunAction::OpenShared(opened) => {
             walkthrough::remember_own_run(state);
             open_saved(state, &opened.saved)?;
             state.lessons.set_closed(true);
-            state.attach_to_opened(&opened, &attachments)?;
+            state.attach_to_opened(&opened)?;
         }
         RunAction::LeaveScript if state.timeline.walkthrough().is_some() => {
             walkthrough::leave(state)?
@@ -114,12 +114,12 @@ fn open_saved(state: &mut AppState, saved: &Saved) -> Outcome {
     let cursor = state.timeline.cursor();
     state.timeline.open(saved).map_err(Notice::Run)?;
     reset(state, saved.run.settings)?;
-    show_saved_moment(state, &saved.shown);
+    show_saved_position(state, &saved.shown);
     state.undo.record_move(cursor, UndoLabel::OpenedRun);
     Ok(())
 }
 
-pub(crate) fn show_saved_moment(state: &mut AppState, shown: &Shown) {
+pub(crate) fn show_saved_position(state: &mut AppState, shown: &Shown) {
     seek(state, shown.position);
     state.timeline.idle_until(shown.at);
     state.timeline.set_mode(shown.mode);
