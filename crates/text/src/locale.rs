@@ -31,7 +31,7 @@ macro_rules! catalog {
 /// 4. Add size limits for the language's three generated files to `xtask/budget.txt`.
 /// 5. Add the code to the expected list in `crates/app-state/tests/state/url_parameters.rs`.
 /// 6. Check the quotation marks in `src/status/notice.rs`, the CSV separator in
-///    `src/ui/download.rs`, and the stop words and endings in `crates/lesson/src/course/words.rs`.
+///    `src/ui/csv.rs`, and the stop words and endings in `crates/lesson/src/course/words.rs`.
 /// 7. List the language in `README.md`, `docs/reference.md` and `docs/teaching.md`.
 ///
 /// If the language has uppercase letters that are neither ASCII nor Cyrillic, also add them to the

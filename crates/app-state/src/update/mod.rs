@@ -28,5 +28,5 @@ mod walkthrough;
 pub(crate) use self::base::{cancel_prompt, prompt_before, reset, seek, step_recorded};
 pub(crate) use self::lesson::open_lesson;
 pub(crate) use self::line::set_seats;
-pub(crate) use self::runs::show_saved_moment;
+pub(crate) use self::runs::show_saved_position;
 pub(crate) use self::step::finish_animation;

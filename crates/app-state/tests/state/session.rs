@@ -76,7 +76,7 @@ fn a_participant_cannot_post_a_cue() {
     let mut class = Class::new(Track::Workshop, 1);
     class.tabs[0].session.request(RoomStep::Play(Game::Election));
     class.settle();
-    class.ask(1, RoomAction::post(json!({ "cue": { "order": "track=15" } }).to_string()));
+    class.ask(1, RoomAction::Post(json!({ "cue": { "order": "track=15" } }).to_string()));
     assert_eq!(
         (class.tabs[1].session.rejection(), class.tabs[0].session.lesson_order()),
         (None, None)
@@ -152,7 +152,7 @@ fn a_malformed_or_oversized_lesson_is_ignored() {
         [(0, MAX_LESSON_BYTES + 1, "a"), (0, 1, "ab"), (0, 2, "a"), (2, 2, "b"), (1, 2, "b")];
     for (offset, total, text) in parts {
         let part = json!({ "offset": offset, "total": total, "text": text });
-        class.ask(0, RoomAction::post(json!({ "cue": { "lesson": part } }).to_string()));
+        class.ask(0, RoomAction::Post(json!({ "cue": { "lesson": part } }).to_string()));
         assert_eq!(class.tabs[1].source, None);
     }
 }

@@ -154,12 +154,6 @@ impl<'de> Deserialize<'de> for RoomAction {
 }
 
 impl RoomAction {
-    /// Returns a [`RoomAction::Post`].
-    #[must_use]
-    pub fn post(text: String) -> Self {
-        Self::Post(text)
-    }
-
     /// Returns whether only the conductor may perform this action.
     pub(crate) fn requires_conductor(&self) -> bool {
         matches!(
