@@ -62,7 +62,7 @@ fn RoleStrip(props: &RoleStripProps) -> Html {
                         { conditions(&|it| it == (nth, nth - 1), "←") }
                     </li>
                 }
-                <li class="role-place" data-role-place={role.name()}>
+                <li class="role-place">
                     <b><span aria-hidden="true">{ role_symbol(role) }{ " " }</span>
                         { shared.text(explain::role_key(role)) }</b>
                     <span class="role-servers">{ servers_in(cluster, role) }</span>

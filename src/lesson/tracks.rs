@@ -52,7 +52,7 @@ pub(super) fn TrackCard(props: &TrackCardProps) -> Html {
     };
     let completed = lessons.iter().filter(|lesson| done.contains(&lesson.slug)).count();
     html! {
-        <li class="track" data-track={track.id()} aria-current={(planning.track == Some(track)).then_some("true")}>
+        <li class="track" aria-current={(planning.track == Some(track)).then_some("true")}>
             <h3>{ name }</h3>
             <p class="track-topic">{ shared.text(track_topic(track)) }</p>
             { objectives(&shared.texts, track) }

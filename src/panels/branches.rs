@@ -103,7 +103,7 @@ fn row(
         Callback::from(move |_| renaming.set(Some(id)))
     };
     html! {
-        <div class="branch" data-branch={id.0.to_string()}>
+        <div class="branch">
             if **renaming == Some(id) {
                 <NameField {id} name={branch.name().unwrap_or_default().to_owned()}
                     label={with_name(key!("branches-name"))} ondone={stop_renaming(renaming)} />

@@ -216,7 +216,6 @@ pub(super) fn Marks(props: &MarksProps) -> Html {
         html! {
             <button type="button" class={classes!("timeline-sign", class(marker.mark.kind), later(marker.mark.position))}
                 style={at(marker.x)} tabindex={tab(nth)} aria-label={label.clone()}
-                data-count={(marker.count > 1).then(|| marker.count.to_string())}
                 onfocus={onfocus(nth)} onclick={shared.callback(TravelAction::Seek(marker.mark.position))}>
                 { icon(marker.mark.kind).draw() }
                 <span class="timeline-tip" aria-hidden="true">{ label }</span>
