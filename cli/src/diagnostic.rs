@@ -11,7 +11,6 @@ pub fn excerpt(
     line_number: usize,
     span: impl Fn(&str) -> Range<usize>,
 ) -> Option<String> {
-    let source = source.strip_prefix('\u{feff}').unwrap_or(source);
     let line = source.lines().nth(line_number.checked_sub(1)?)?;
     // A line that exceeds the length limit was never parsed, and may be too long to print.
     if line.trim().is_empty() || line.len() > script::MAX_LINE_BYTES {

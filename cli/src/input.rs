@@ -7,6 +7,8 @@ use std::path::Path;
 use anyhow::{Result, anyhow, bail};
 use serde_json::Value;
 use share::file::{MAX_FILE_BYTES, reason_to_reject};
+use text::Texts;
+use trace_check::{SNIFF_BYTES, decode_text};
 
 /// The file name that means standard input.
 const STDIN: &str = "-";
@@ -31,7 +33,7 @@ pub fn read(path: &Path) -> Result<String> {
             MAX_FILE_BYTES >> 20
         );
     }
-    let text = trace_check::decode_text(&bytes);
+    let text = decode(path, &bytes)?;
     match reason_to_reject(&text) {
         Some(reason) => bail!("{}: {reason}", path.display()),
         None if is_link_fragment(&text) => bail!(
@@ -41,6 +43,14 @@ pub fn read(path: &Path) -> Result<String> {
         ),
         None => Ok(text),
     }
+}
+
+/// Decodes the content of the file at `path`.
+///
+/// # Errors
+/// Fails if the file is UTF-16 without a byte order mark.
+pub fn decode(path: &Path, bytes: &[u8]) -> Result<String> {
+    decode_text(bytes).map_err(|key| anyhow!("{}: {}", path.display(), Texts::english().get(key)))
 }
 
 /// Opens a file, or standard input if `path` is `-`.
@@ -78,7 +88,6 @@ pub fn read_error(path: &Path, error: io::Error) -> anyhow::Error {
 /// Returns whether the text is a saved run. A saved run is JSON and starts with a brace, which a
 /// script or lesson never does.
 pub fn is_saved_run(text: &str) -> bool {
-    let text = text.strip_prefix('\u{feff}').unwrap_or(text);
     text.trim_start().starts_with('{')
 }
 
@@ -106,9 +115,10 @@ pub fn is_trace(text: &str) -> bool {
 /// Checks that a supposed trace does not start like a saved run, without consuming it.
 ///
 /// # Errors
-/// Fails if it does, or if it cannot be read.
+/// Fails if it does, or if it cannot be read or decoded.
 pub fn reject_saved_run(path: &Path, input: &mut impl BufRead) -> Result<()> {
-    let start = String::from_utf8_lossy(input.fill_buf().map_err(|error| read_error(path, error))?);
+    let bytes = input.fill_buf().map_err(|error| read_error(path, error))?;
+    let start = decode(path, &bytes[..bytes.len().min(SNIFF_BYTES as usize)])?;
     let after_key = start.split_once("\"format\"").map_or("", |(_, rest)| rest);
     if is_saved_run(&start) && after_key.split('"').nth(1) == Some(RUN_FORMAT) {
         bail!(
@@ -125,6 +135,6 @@ mod tests {
 
     #[test]
     fn a_saved_run_begins_with_a_brace() {
-        assert!(is_saved_run("\u{feff} {") && !is_saved_run("cluster 3 # {"));
+        assert!(is_saved_run(" {") && !is_saved_run("cluster 3 # {"));
     }
 }

@@ -1,16 +1,17 @@
 //! Opens files that the user picks or drops.
 
 use app_state::{Action, LessonAction, Notice, UiAction};
-use js_sys::{Array, Uint8Array};
+use js_sys::Array;
 use lesson::{LessonError, LessonErrorKind};
 use script::Sentence;
 use share::file::{FileError, MAX_FILE_BYTES, reason_to_reject};
 use text::key;
-use wasm_bindgen_futures::{JsFuture, spawn_local};
+use wasm_bindgen_futures::spawn_local;
 use web_sys::{File, FileList};
 
 use crate::lesson::course::load_scenario;
 use crate::lesson::custom;
+use crate::trace_viewer::files::read_file;
 use crate::trace_viewer::open as trace;
 use crate::ui::shared::Shared;
 
@@ -22,10 +23,13 @@ pub fn open(shared: &Shared, files: &FileList) {
     let (shared, files) = (shared.clone(), Array::from(files));
     spawn_local(async move {
         let name = file.name();
-        let result = if files.length() > 1 || trace::is_trace(&file).await {
-            trace::open(&files, load_scenario(&shared)).await.map(|()| UiAction::Close.into())
-        } else {
-            read(file).await
+        let is_trace = if files.length() > 1 { Ok(true) } else { trace::is_trace(&file).await };
+        let result = match is_trace {
+            Ok(true) => {
+                trace::open(&files, load_scenario(&shared)).await.map(|()| UiAction::Close.into())
+            }
+            Ok(false) => read(file).await,
+            Err(sentence) => Err((String::new(), sentence)),
         };
         shared.dispatch(result.unwrap_or_else(|(location, sentence)| {
             let location = if location.is_empty() { name } else { format!("{name}: {location}") };
@@ -46,9 +50,7 @@ async fn read(file: File) -> Result<Action, (String, Sentence)> {
             Sentence::with(key!("file-too-many-megabytes"), [("most", limit)]),
         ));
     }
-    let buffer = JsFuture::from(file.array_buffer()).await;
-    let buffer = buffer.map_err(|_| (String::new(), Sentence::of(key!("file-unreadable"))))?;
-    let text = trace_check::decode_text(&Uint8Array::new(&buffer).to_vec());
+    let text = read_file(&file).await.map_err(|key| (String::new(), Sentence::of(key)))?;
     if let Some(reason) = reason_to_reject(&text) {
         return Err((String::new(), reason));
     }
@@ -58,9 +60,8 @@ async fn read(file: File) -> Result<Action, (String, Sentence)> {
     if !text.trim_start().starts_with('{') {
         return Ok(Action::play_script(&text));
     }
-    let opened = share::file::open_with_attachments(text.as_bytes());
-    let (opened, attachments) = opened.map_err(|error| (error.path, error.message))?;
-    Ok(Action::open(opened, attachments))
+    let opened = share::file::open(text.as_bytes()).map_err(|error| (error.path, error.message))?;
+    Ok(Action::open(opened))
 }
 
 /// Returns the action that opens a lesson, provided that its script runs from start to finish.

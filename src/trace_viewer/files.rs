@@ -1,8 +1,10 @@
-//! Collects the files of a trace from drag and drop or from a file input.
+//! Collects the files of a trace from drag and drop or from a file input, and reads text files.
 
-use js_sys::Array;
+use js_sys::{Array, Uint8Array};
+use text::{Key, key};
 use wasm_bindgen::{JsCast, JsValue};
-use web_sys::{File, FileList, HtmlInputElement};
+use wasm_bindgen_futures::JsFuture;
+use web_sys::{Blob, File, FileList, HtmlInputElement};
 use yew::prelude::*;
 
 use crate::ui::file_drop::{DropHandlers, use_drop_handlers};
@@ -17,6 +19,15 @@ pub(crate) fn files_in(source: &JsValue) -> Vec<File> {
         }
         None => Vec::new(),
     }
+}
+
+/// Reads a whole file and decodes it with [`trace_check::decode_text`].
+///
+/// # Errors
+/// Returns the key of an error message if the file cannot be read or decoded.
+pub(crate) async fn read_file(file: &Blob) -> Result<String, Key> {
+    let buffer = JsFuture::from(file.array_buffer()).await.map_err(|_| key!("file-unreadable"))?;
+    trace_check::decode_text(&Uint8Array::new(&buffer).to_vec())
 }
 
 /// Returns the files chosen in the input that fired this event.

@@ -6,7 +6,7 @@
 //! a worker to read and check the file.
 
 mod course;
-mod files;
+pub(crate) mod files;
 pub(crate) mod open;
 mod overview;
 mod panels;

@@ -1,5 +1,5 @@
-//! Recognizes trace files and loads the trace viewer. This module is the only part of the viewer
-//! that is compiled into the main WebAssembly bundle.
+//! Recognizes trace files and loads the trace viewer. Only this module and `files` are compiled
+//! into the main WebAssembly bundle.
 
 use js_sys::{Function, Promise, Reflect, global};
 use lesson::is_lesson;
@@ -12,6 +12,7 @@ use wasm_bindgen_futures::JsFuture;
 use web_sys::File;
 use yew::Callback;
 
+use super::files::read_file;
 use crate::ui::entry;
 
 /// The name of the global function that the viewer registers.
@@ -24,21 +25,14 @@ pub(crate) const PARAM: &str = "trace";
 const PREFIX_BYTES: i32 = 1 << 16;
 
 /// Returns whether a file looks like a trace or like a plain-text log.
-pub(crate) async fn is_trace(file: &File) -> bool {
+///
+/// # Errors
+/// Fails if the file cannot be read or decoded.
+pub(crate) async fn is_trace(file: &File) -> Result<bool, Sentence> {
     let Ok(prefix) = file.slice_with_i32_and_i32(0, PREFIX_BYTES) else {
-        return false;
+        return Ok(false);
     };
-    let text = JsFuture::from(prefix.text()).await.ok().and_then(|text| text.as_string());
-    text.is_some_and(|mut text| {
-        // The browser always decodes the bytes as UTF-8. A UTF-16 file then starts with replacement
-        // characters (its byte order mark) and has a NUL next to each ASCII character. Removing
-        // both recovers the ASCII text.
-        if text.get(6..8).is_some_and(|start| start.contains('\0')) && text.starts_with('\u{fffd}')
-        {
-            text.retain(|it| !matches!(it, '\0' | '\u{fffd}'));
-        }
-        is_for_viewer(&text)
-    })
+    Ok(is_for_viewer(&read_file(&prefix).await.map_err(Sentence::of)?))
 }
 
 /// Returns whether the start of a file belongs in the trace viewer. A saved run or a lesson says
@@ -112,7 +106,7 @@ async fn show(source: &JsValue, onplay: Callback<String>) -> Result<(), Sentence
 mod tests {
     use app_state::{Action, AppState, ClockAction};
     use cluster::Settings;
-    use share::file::to_json_with_attachments;
+    use share::file::to_json;
 
     use super::*;
 
@@ -123,8 +117,7 @@ mod tests {
         for script in scripts {
             let mut state = fresh.clone().after(Action::play_script(script));
             for _ in 0..3 {
-                let (saved, attachments) = state.shareable(&|_| None);
-                let file = to_json_with_attachments(&saved, &attachments).expect("the run fits");
+                let file = to_json(&state.shareable()).expect("the run fits");
                 for layout in [file.clone(), file.replace('\n', ""), file.replace('\n', "\r\n")] {
                     assert!(!is_for_viewer(&layout), "{layout}");
                 }
@@ -140,7 +133,8 @@ mod tests {
                 let path = entry.expect("the folder is readable").path();
                 if path.extension().is_some_and(|it| it == "jsonl" || it == "log") {
                     let bytes = std::fs::read(&path).expect("the file is readable");
-                    assert!(is_for_viewer(&trace_check::decode_text(&bytes)), "{}", path.display());
+                    let text = trace_check::decode_text(&bytes).expect("the encoding is valid");
+                    assert!(is_for_viewer(&text), "{}", path.display());
                 }
             }
         }

@@ -5,9 +5,9 @@ use std::path::{Path, PathBuf};
 
 use anyhow::{Result, anyhow};
 use text::Texts;
-use trace_check::{PatternSet, TraceError, TraceOption, TraceOptions, TraceReader, decode_text};
+use trace_check::{PatternSet, TraceError, TraceOption, TraceOptions, TraceReader};
 
-use crate::input::read_error;
+use crate::input::{decode, read_error};
 use crate::output::Format;
 
 /// Check a trace or log from another Raft implementation against the paper
@@ -71,7 +71,7 @@ impl CheckArguments {
             reader.with_options(options).expecting_etcd(names_etcd == Some(true))
         };
         let Some(path) = &self.patterns else { return Ok(configured(TraceReader::default())) };
-        let text = decode_text(&fs::read(path).map_err(|error| read_error(path, error))?);
+        let text = decode(path, &fs::read(path).map_err(|error| read_error(path, error))?)?;
         let patterns = match self.files.len() {
             1 => PatternSet::of(&text),
             _ => PatternSet::for_server_files(&text),

@@ -42,8 +42,8 @@ fn a_lesson_with_warnings_still_plays() {
     let lesson = test_support::lessons::lesson_file(&[page]);
     let output = run_cli_with_input(&["play", "-"], lesson.as_bytes());
     assert_eq!((output.code, output.out.as_str()), (Some(0), "     0.000ms  S2 crashes\n"));
-    let places = output.err.lines().filter_map(|line| Some(line.split_once(": warning: ")?.0));
-    assert_eq!(places.collect::<Vec<_>>(), ["-:10", "-:12"], "{}", output.err);
+    let locations = output.err.lines().filter_map(|line| Some(line.split_once(": warning: ")?.0));
+    assert_eq!(locations.collect::<Vec<_>>(), ["-:10", "-:12"], "{}", output.err);
 }
 
 #[test]
@@ -112,6 +112,16 @@ fn encodings_and_line_endings_do_not_change_a_script() {
     for bytes in [script.replace('\n', "\r").into(), script.replace('\n', "\r\n").into(), utf16] {
         let output = super::binary::run_cli_with_input(&["play", "-"], &bytes);
         assert_eq!((output.code, &output.out), (Some(0), &expected));
+    }
+}
+
+#[test]
+fn utf16_without_a_byte_order_mark_is_rejected() {
+    let bytes: Vec<u8> = "cluster 3\n".encode_utf16().flat_map(u16::to_le_bytes).collect();
+    for command in ["play", "check"] {
+        let output = super::binary::run_cli_with_input(&[command, "-"], &bytes);
+        assert_eq!(output.code, Some(2), "{}", output.err);
+        assert!(output.err.contains("save it as UTF-8"), "{}", output.err);
     }
 }
 

@@ -16,9 +16,9 @@ use web_sys::{File, HtmlInputElement, HtmlSelectElement, Url};
 use yew::prelude::*;
 
 use self::preview::LogPreview;
-use crate::trace_viewer::files::use_file_drop;
+use crate::trace_viewer::files::{read_file, use_file_drop};
 use crate::trace_viewer::open::PARAM;
-use crate::trace_viewer::reader::{SharedRun, read_text};
+use crate::trace_viewer::reader::SharedRun;
 use crate::trace_viewer::view::{STYLE, TraceView, use_dialog_focus};
 use crate::ui::browser::{local_storage, query_param, set_query_param};
 use crate::ui::button::Button;
@@ -26,6 +26,9 @@ use crate::ui::clipboard::{copy, select_all};
 use crate::ui::download::save_text;
 use crate::ui::icon::Icon;
 use crate::ui::link_address::{use_link_address, warning_key};
+
+/// The size of the largest pattern file before decoding. In UTF-16, a CRLF takes four bytes.
+const MAX_PATTERN_FILE_BYTES: usize = 4 * MAX_DESCRIPTION_BYTES;
 
 /// The key under which the patterns are saved in local storage.
 const STORAGE_KEY: &str = "raft-workshop-words";
@@ -274,9 +277,10 @@ fn on_drop(
         let (rows, onopen) = (rows.clone(), onopen.clone());
         spawn_local(async move {
             let [file] = &files[..] else { return onopen.emit(files) };
-            // Read one extra byte, so that an oversized file is rejected.
-            let text =
-                read_text(file, 0..MAX_DESCRIPTION_BYTES as u64 + 1).await.unwrap_or_default();
+            if file.size() > MAX_PATTERN_FILE_BYTES as f64 {
+                return onopen.emit(files);
+            }
+            let text = read_file(file).await.unwrap_or_default();
             let loaded = rows_of(&text);
             if PatternSet::of(&text).is_ok() && !text_of(&loaded).is_empty() {
                 rows.set(loaded);

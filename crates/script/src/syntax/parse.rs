@@ -37,7 +37,7 @@ pub fn lines(text: &str) -> impl Iterator<Item = Result<Statement, Error>> {
         let limit = [("most", MAX_SCRIPT_BYTES.into())];
         Err(Error { line: 1, message: Sentence::with(key!("error-script-too-long"), limit) })
     });
-    let text = if is_too_long { "" } else { text.strip_prefix('\u{feff}').unwrap_or(text) };
+    let text = if is_too_long { "" } else { text };
     let lines = (1..).zip(text.lines()).filter_map(|(number, line)| {
         let command = if number > MAX_LINES {
             Err(Sentence::with(key!("error-too-many-lines"), [("most", MAX_LINES.into())]))

@@ -311,7 +311,7 @@ fn alternative_spellings_print_in_canonical_form() {
 #[test]
 fn blank_lines_and_comments_count_toward_line_numbers() {
     let Script { lines } =
-        parse("\u{feff}# one\r\n\r\n \t \r\nhold # four\n\nflow").expect("the script parses");
+        parse("# one\r\n\r\n \t \r\nhold # four\n\nflow").expect("the script parses");
     let lines: Vec<_> = lines.iter().map(|line| (line.number, line.command.to_string())).collect();
     assert_eq!(lines, [(4, "hold".to_string()), (6, "flow".to_string())]);
 }

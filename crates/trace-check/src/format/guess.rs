@@ -4,6 +4,7 @@
 use text::key;
 
 use super::json::keys;
+use crate::input::decode::reject_unmarked_utf16;
 use crate::model::reason::TraceReason;
 
 /// The number of lines that we look at to make the guess.
@@ -16,6 +17,9 @@ const MAX_LISTED_FIELDS: usize = 8;
 /// trace.
 #[must_use]
 pub fn guess_format(beginning: &str) -> TraceReason {
+    if let Err(key) = reject_unmarked_utf16(beginning.as_bytes()) {
+        return TraceReason::new(key);
+    }
     let lines = beginning.lines().map(str::trim).filter(|line| !line.is_empty());
     let lines: Vec<&str> = lines.take(SAMPLED_LINES).collect();
     let most_lines_match = |predicate: fn(&str) -> bool| {

@@ -1,8 +1,11 @@
-//! Decompresses gzip files and converts UTF-16 text to UTF-8.
+//! Turns the bytes of a file into UTF-8 text. Every file that a user supplies is decoded here.
 
 use std::io::{self, Cursor, Read};
 
 use flate2::read::MultiGzDecoder;
+use text::{Key, key};
+
+use super::utf16::Utf16Decoder;
 
 /// The maximum size of a decompressed file, in bytes.
 pub(crate) const MAX_DECOMPRESSED_BYTES: u64 = 8 << 30;
@@ -11,55 +14,45 @@ const GZIP_MAGIC: [u8; 2] = [0x1f, 0x8b];
 
 /// Decodes a whole text file, such as a script or a lesson.
 ///
-/// Accepts UTF-8, UTF-16LE and UTF-16BE, with or without a byte order mark. The result has no byte
-/// order mark, and its lines end in `\n` even if the file uses `\r\n` or `\r`. Invalid sequences
-/// become U+FFFD.
+/// Accepts UTF-8, and UTF-16 with a byte order mark. The result has no byte order mark, and its
+/// lines end in `\n` even if the file uses `\r\n` or `\r`. Invalid sequences become U+FFFD.
 ///
 /// ```
-/// assert_eq!(trace_check::decode_text(b"\xff\xfea\0\r\0b\0"), "a\nb");
+/// assert_eq!(trace_check::decode_text(b"\xff\xfea\0\r\0b\0").unwrap(), "a\nb");
 /// ```
-#[must_use]
-pub fn decode_text(bytes: &[u8]) -> String {
-    let text = match Utf16::detect(bytes) {
-        Some(order) => order.decode(bytes),
-        None => String::from_utf8_lossy(bytes).into_owned(),
-    };
-    text.trim_start_matches('\u{feff}').replace("\r\n", "\n").replace('\r', "\n")
+///
+/// # Errors
+/// Returns the key of an error message if the file is UTF-16 without a byte order mark.
+pub fn decode_text(bytes: &[u8]) -> Result<String, Key> {
+    reject_unmarked_utf16(bytes)?;
+    Ok(match Utf16Decoder::for_prefix(bytes) {
+        Some(mut decoder) => clean_text(&decoder.decode(bytes)),
+        None => clean_text(&String::from_utf8_lossy(bytes)),
+    })
 }
 
-/// The byte order of UTF-16 text.
-#[derive(Clone, Copy)]
-enum Utf16 {
-    Little,
-    Big,
+/// Removes the byte order mark, and converts all line endings to `\n`.
+pub(crate) fn clean_text(text: &str) -> String {
+    without_byte_order_mark(text).replace("\r\n", "\n").replace('\r', "\n")
 }
 
-impl Utf16 {
-    /// Detects UTF-16 from a byte order mark, or from the zero bytes that appear when the text
-    /// starts with two ASCII characters.
-    fn detect(bytes: &[u8]) -> Option<Self> {
-        match bytes {
-            [0xff, 0xfe, ..] | [9..=126, 0, 9..=126, 0, ..] => Some(Self::Little),
-            [0xfe, 0xff, ..] | [0, 9..=126, 0, 9..=126, ..] => Some(Self::Big),
-            _ => None,
+/// Removes the byte order mark from the start of a text. A converted file may have two.
+pub(crate) fn without_byte_order_mark(text: &str) -> &str {
+    text.trim_start_matches('\u{feff}')
+}
+
+/// Fails if a file starts with ASCII characters that alternate with NULs. A crash or a log rotation
+/// can leave NULs in a UTF-8 log too, but in one block.
+pub(crate) fn reject_unmarked_utf16(prefix: &[u8]) -> Result<(), Key> {
+    match prefix {
+        [b'\t'..=b'~', 0, b'\t'..=b'~', 0, ..] | [0, b'\t'..=b'~', 0, b'\t'..=b'~', ..] => {
+            Err(key!("file-unmarked-utf16"))
         }
-    }
-
-    fn unit(self, pair: &[u8]) -> u16 {
-        match self {
-            Self::Little => u16::from_le_bytes([pair[0], pair[1]]),
-            Self::Big => u16::from_be_bytes([pair[0], pair[1]]),
-        }
-    }
-
-    fn decode(self, bytes: &[u8]) -> String {
-        let chars =
-            char::decode_utf16(bytes.chunks(2).filter(|it| it.len() == 2).map(|it| self.unit(it)));
-        chars.map(|it| it.unwrap_or(char::REPLACEMENT_CHARACTER)).collect()
+        _ => Ok(()),
     }
 }
 
-/// A file's content as UTF-8.
+/// A file's content as UTF-8. It may start with a byte order mark, which counts in byte offsets.
 pub(crate) struct Decoded<'a> {
     pub(crate) text: Box<dyn Read + 'a>,
     /// Whether byte offsets in the text are also offsets in the file.
@@ -74,12 +67,10 @@ pub(crate) fn decode<'a>(file: Box<dyn Read + 'a>) -> io::Result<Decoded<'a>> {
         let inner = MultiGzDecoder::new(text);
         (prefix, text) = peek(Box::new(LimitedReader { inner, bytes: 0 }))?;
     }
-    let order = Utf16::detect(&prefix);
-    if let Some(order) = order {
-        text =
-            Box::new(Utf16Reader { inner: text, order, rest: Vec::new(), out: Cursor::default() });
-    }
-    Ok(Decoded { text, is_verbatim: !is_compressed && order.is_none() })
+    Ok(match Utf16Decoder::for_prefix(&prefix) {
+        Some(decoder) => Decoded { text: Box::new(decoder.reader(text)), is_verbatim: false },
+        None => Decoded { text, is_verbatim: !is_compressed },
+    })
 }
 
 /// Returns the first four bytes, and a reader that still starts with them.
@@ -104,36 +95,6 @@ impl<R: Read> Read for LimitedReader<R> {
             return Err(io::ErrorKind::FileTooLarge.into());
         }
         Ok(count)
-    }
-}
-
-struct Utf16Reader<R> {
-    inner: R,
-    order: Utf16,
-    /// The bytes of an incomplete character.
-    rest: Vec<u8>,
-    out: Cursor<Vec<u8>>,
-}
-
-impl<R: Read> Read for Utf16Reader<R> {
-    fn read(&mut self, buffer: &mut [u8]) -> io::Result<usize> {
-        const CHUNK_BYTES: u64 = 1 << 16;
-        loop {
-            let count = self.out.read(buffer)?;
-            if count > 0 || buffer.is_empty() {
-                return Ok(count);
-            }
-            if (&mut self.inner).take(CHUNK_BYTES).read_to_end(&mut self.rest)? == 0 {
-                return Ok(0);
-            }
-            let mut end = self.rest.len() & !1;
-            // Hold back a high surrogate until the low surrogate has been read.
-            if end >= 2 && (0xd800..0xdc00).contains(&self.order.unit(&self.rest[end - 2..])) {
-                end -= 2;
-            }
-            self.out = Cursor::new(self.order.decode(&self.rest[..end]).into_bytes());
-            self.rest.drain(..end);
-        }
     }
 }
 

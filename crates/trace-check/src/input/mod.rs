@@ -4,4 +4,5 @@ pub(crate) mod decode;
 pub(crate) mod go_test;
 pub(crate) mod records;
 pub(crate) mod time;
+mod utf16;
 pub(crate) mod wrappers;

@@ -116,7 +116,7 @@ impl<R: BufRead> Records<R> {
 
 /// Returns whether the text starts with an array of objects or with a pretty-printed object.
 fn is_json_document(beginning: &str) -> bool {
-    let text = beginning.trim_start_matches('\u{feff}').trim_start();
+    let text = beginning.trim_start();
     let is_pretty = ["{\n", "{\r"].iter().any(|start| text.starts_with(start));
     is_pretty || text.strip_prefix('[').is_some_and(|rest| rest.trim_start().starts_with('{'))
 }

@@ -62,7 +62,7 @@ pub(crate) fn syslog(line: &str) -> Option<(&str, &str)> {
     Some((words.next()?, program))
 }
 
-/// Returns whether a line marks the place where lines were left out, such as `[...]` in an excerpt,
+/// Returns whether a line marks a gap where lines were left out, such as `[...]` in an excerpt,
 /// the `--` that `grep` prints between matches, or journald's notice about its rate limit.
 pub(crate) fn marks_omission(line: &str) -> bool {
     const MAX_MARKER_BYTES: usize = 60;

@@ -10,7 +10,10 @@ use crate::format::{
     LineContent, LineOrigin, Notice, ParsedLine, System, TraceFormat, detect_format,
     detect_line_format, guess_format,
 };
-use crate::input::decode::{Decoded, MAX_DECOMPRESSED_BYTES, decode, decode_text};
+use crate::input::decode::{
+    Decoded, MAX_DECOMPRESSED_BYTES, clean_text, decode, reject_unmarked_utf16,
+    without_byte_order_mark,
+};
 use crate::input::go_test::TestTracker;
 use crate::input::records::{MAX_LINE_BYTES, MAX_REVERSED_BYTES, Records};
 use crate::input::time::{self, Clock};
@@ -37,7 +40,6 @@ const UNNAMED: &str = "-";
 /// contain errors.
 #[must_use]
 pub fn is_known(beginning: &str) -> bool {
-    let beginning = beginning.trim_start_matches('\u{feff}');
     !matches!(detect_format(&sample(beginning), beginning), Ok(None))
 }
 
@@ -50,7 +52,7 @@ pub fn decode_prefix(bytes: &[u8]) -> String {
         // decoded up to that point is valid.
         let _ = decoded.text.take(SNIFF_BYTES.into()).read_to_end(&mut text);
     }
-    decode_text(&text)
+    clean_text(&String::from_utf8_lossy(&text))
 }
 
 /// Splits the beginning of a file into lines, and removes their color codes and JSON wrappers.
@@ -80,6 +82,7 @@ fn is_newest_first(format: &dyn TraceFormat, lines: &[String]) -> bool {
 }
 
 fn record_text(record: &[u8]) -> Cow<'_, str> {
+    // In a concatenation of files, any record may start with a byte order mark.
     let record = record.strip_prefix("\u{feff}".as_bytes()).unwrap_or(record);
     let end = record.iter().rposition(|byte| !matches!(byte, b'\r' | b'\n')).map_or(0, |at| at + 1);
     // Strict decoding is much faster than lossy decoding.
@@ -126,7 +129,7 @@ pub(super) struct FileLines<'a> {
     /// events are merged or sorted.
     time: Option<f64>,
     is_reversed: bool,
-    /// The number of places so far at which lines were left out.
+    /// The number of gaps so far where lines were left out.
     omissions: usize,
     has_events: bool,
 }
@@ -145,7 +148,8 @@ impl<'a> FileLines<'a> {
         let Decoded { mut text, is_verbatim } = decode(content).map_err(read_error)?;
         let mut bytes = Vec::new();
         (&mut text).take(SNIFF_BYTES.into()).read_to_end(&mut bytes).map_err(read_error)?;
-        let beginning = String::from_utf8_lossy(&bytes).trim_start_matches('\u{feff}').to_owned();
+        reject_unmarked_utf16(&bytes).map_err(|key| TraceReason::new(key).at(1))?;
+        let beginning = without_byte_order_mark(&String::from_utf8_lossy(&bytes)).to_owned();
         let sample = sample(&beginning);
         let mut format = match format {
             Some(format) => Ok(format),

@@ -34,14 +34,18 @@ pub fn check(reader: TraceReader, files: &[(&str, &[u8])]) -> (TraceOutcome, Str
             warning.sentence(&texts)
         );
     }
-    if let Some((file, error)) = &outcome.error {
-        let _ = writeln!(out, "{}:{}", files[*file].0, error.sentence(&texts));
+    if let Some(error) = &outcome.error {
+        let _ = writeln!(out, "{}:{}", files[error.file].0, error.sentence(&texts));
     }
     (outcome, out)
 }
 
 pub fn case(name: &str) -> Vec<u8> {
     fs::read(format!("tests/cases/{name}")).expect("the case exists")
+}
+
+fn case_text(name: &str) -> String {
+    trace_check::decode_text(&case(name)).expect("the encoding is valid")
 }
 
 fn check_cases(reader: TraceReader, names: &[&str]) -> (TraceOutcome, String) {
@@ -141,7 +145,7 @@ fn an_outcome_can_be_returned_from_another_thread() {
 
 #[test]
 fn a_vote_that_may_be_unrecorded_is_not_shown_as_denied() {
-    let run = ObservedRun::of(&trace_check::decode_text(&case("39-vote-not-recorded.jsonl")));
+    let run = ObservedRun::of(&case_text("39-vote-not-recorded.jsonl"));
     assert_eq!(run.at(run.violations()[0].0).map(|it| it.granted), Some(None));
 }
 
@@ -229,7 +233,7 @@ fn a_pattern_next_to_a_shiviz_expression_is_reported_as_unused() {
 
 #[test]
 fn a_pattern_that_matches_nothing_is_reported() {
-    let patterns = PatternSet::of(&trace_check::decode_text(&case("24.words")));
+    let patterns = PatternSet::of(&case_text("24.words"));
     let reader = TraceReader::with_patterns(patterns.expect("the patterns are valid"));
     expect![[r#"
         unused-pattern: the pattern on line 2 of the pattern file matches nothing

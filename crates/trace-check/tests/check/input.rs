@@ -7,9 +7,10 @@ use expect_test::expect;
 use flate2::Compression;
 use flate2::write::GzEncoder;
 use serde_json::{Value, json};
+use text::Texts;
 use trace_check::{
-    MAX_FILES, ObservedRun, PatternSet, TraceReader, decode_prefix, decode_text, is_known,
-    short_names,
+    MAX_FILES, ObservedRun, PatternSet, TraceReader, decode_prefix, decode_text, guess_format,
+    is_known, short_names,
 };
 
 use super::cases::{case, check};
@@ -42,15 +43,35 @@ fn every_encoding_and_line_ending_gives_the_same_result() {
             marked.clone().into_bytes(),
             utf16(&marked, u16::to_le_bytes),
             utf16(&marked, u16::to_be_bytes),
-            utf16(&text, u16::to_le_bytes),
         ] {
-            assert_eq!(decode_text(&bytes), plain);
+            assert_eq!(decode_text(&bytes).as_ref(), Ok(&plain));
             let (first, second) = bytes.split_at(1_001);
             for file in [bytes.clone(), gzip(&bytes), [gzip(first), gzip(second)].concat()] {
                 assert_eq!(findings(&file), expected);
                 assert!(is_known(&decode_prefix(&file)));
             }
         }
+    }
+}
+
+#[test]
+fn utf16_without_a_byte_order_mark_is_an_error() {
+    let message = "the file looks like UTF-16 without a byte order mark; save it as UTF-8";
+    let texts = Texts::english();
+    for bytes in [utf16(ONE, u16::to_le_bytes), utf16(ONE, u16::to_be_bytes)] {
+        assert_eq!(decode_text(&bytes).map_err(|key| texts.get(key)), Err(message.to_owned()));
+        for file in [gzip(&bytes), bytes] {
+            assert_eq!(findings(&file), format!("f:1: {message}\n"));
+            assert_eq!(guess_format(&decode_prefix(&file)).sentence(&texts), message);
+        }
+    }
+}
+
+#[test]
+fn a_block_of_nuls_or_a_byte_order_mark_may_precede_any_line() {
+    let expected = findings(format!("{ONE}\n{TWO}\n"));
+    for prefix in ["\0", "\0\0\0\0\0", "\u{feff}"] {
+        assert_eq!(findings(format!("{prefix}{ONE}\n{prefix}{TWO}\n")), expected, "{prefix:?}");
     }
 }
 
@@ -170,7 +191,7 @@ fn files_are_merged_by_time_and_name_their_servers() {
         a/raft.log:1 election-safety: server a/raft.log becomes leader of term 8, but b/raft.log already leads that term
     "#]].assert_eq(&check(TraceReader::with_patterns(patterns), &files).1);
     let (outcome, _) = check(TraceReader::default(), &[("f", ONE.as_bytes()); MAX_FILES + 1]);
-    assert_eq!(outcome.error.map(|(file, _)| file), Some(MAX_FILES));
+    assert_eq!(outcome.error.map(|error| error.file), Some(MAX_FILES));
 }
 
 /// Without `-v`, the tester prints a test's title only after it has started the servers.
