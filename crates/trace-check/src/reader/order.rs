@@ -2,10 +2,9 @@
 //! overlap.
 
 use std::collections::{BTreeMap, BTreeSet};
-use std::hash::{Hash, Hasher};
 
 use crate::format::ParsedLine;
-use crate::model::digest::Digest;
+use crate::model::digest::digest;
 
 /// The longest backward jump that is attributed to a clock adjustment, in seconds. It allows for
 /// the end of daylight saving time.
@@ -33,9 +32,8 @@ impl TimedEvent {
     }
 
     fn digest(&self) -> u64 {
-        let (content, mut digest) = (&self.line.1, Digest::default());
-        (&content.observations, &content.metadata.group, self.time.to_bits()).hash(&mut digest);
-        digest.finish()
+        let content = &self.line.1;
+        digest((&content.observations, &content.metadata.group, self.time.to_bits()))
     }
 }
 

@@ -2,12 +2,11 @@
 //! ignored, because it varies from run to run.
 
 use std::collections::BTreeMap;
-use std::hash::{Hash, Hasher};
 use std::mem;
 
 use serde::{Deserialize, Serialize};
 
-use crate::model::digest::Digest;
+use crate::model::digest::digest;
 use crate::model::observation::{Observation, ObservedEvent};
 
 /// The maximum number of differences reported per server. Later differences are often just
@@ -56,16 +55,14 @@ impl TraceDigests {
             _ => {}
         }
         let position = position as u32;
-        let mut hasher = Digest::default();
-        observation.hash(&mut hasher);
+        let hash = digest(&observation);
         let lines = self.0.entry(mem::take(&mut observation.server)).or_default();
         match lines.last_mut() {
             // One line can produce several observations.
-            Some((last, digest)) if *last == position => {
-                digest.hash(&mut hasher);
-                *digest = hasher.finish() as u32;
+            Some((last, earlier)) if *last == position => {
+                *earlier = digest((*earlier, hash)) as u32
             }
-            _ => lines.push((position, hasher.finish() as u32)),
+            _ => lines.push((position, hash as u32)),
         }
     }
 
