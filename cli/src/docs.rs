@@ -18,7 +18,7 @@ use clap::error::ErrorKind;
 use clap::{CommandFactory, Parser};
 use room::{FromHost, ToHost};
 use test_support::docs::{CodeBlock, blocks, invocations_in, invocations_of};
-use trace_check::{PatternSet, TraceReader, check_with};
+use trace_check::{PatternSet, TraceFile, TraceReader, check_files};
 
 use super::Cli;
 use crate::check::describe_violation;
@@ -126,13 +126,12 @@ fn check_trace(location: &str, reader: TraceReader, (name, trace): (&str, &str))
         include_str!("../../docs/trace-format.md"),
         include_str!("../../docs/trace-reference.md")
     ));
-    let find_in_docs = |line, violation| {
-        let sentence = describe_violation(&violation, &text::Texts::english());
-        let quote = normalize(&format!("{name}:{line}: {sentence}"));
+    let outcome = check_files(reader, vec![TraceFile::new("", trace.as_bytes())], |finding, _| {
+        let sentence = describe_violation(&finding.violation, &text::Texts::english());
+        let quote = normalize(&format!("{name}:{}: {sentence}", finding.violation.line));
         assert!(docs.contains(&quote), "{location}: the page should quote: {quote}");
-    };
-    check_with(reader, &mut trace.as_bytes(), find_in_docs)
-        .unwrap_or_else(|it| panic!("{location}: {it:?}"));
+    });
+    assert_eq!(outcome.error, None, "{location}");
 }
 
 /// Checks that a command line parses. A request for help also passes, as does the name of the

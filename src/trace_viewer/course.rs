@@ -5,7 +5,7 @@ use std::rc::Rc;
 
 use lesson::CompletedLessons;
 use text::{Key, Texts, key};
-use trace_check::{ObservedRun, RULES, exercise_explanation};
+use trace_check::{ObservedRun, exercise_explanation, listed_rules};
 use web_sys::File;
 use yew::prelude::*;
 
@@ -29,7 +29,7 @@ pub struct CourseTrace {
     text: String,
     /// The text key for the description of the first rule that the trace violates.
     description: Key,
-    /// The violated rule's index in `RULES`, which follows the order of the Raft paper. The
+    /// The violated rule's index in `listed_rules`, which follows the order of the Raft paper. The
     /// exercises are sorted by this index.
     order: Option<usize>,
     overview: TraceOverview,
@@ -39,7 +39,7 @@ impl CourseTrace {
     fn new(name: &str, text: &str) -> Option<Self> {
         let run = ObservedRun::of(text);
         let violated = run.violations().first()?.1.rule;
-        let order = RULES.iter().position(|rule| rule.name == violated.name);
+        let order = listed_rules().position(|rule| rule.name == violated.name);
         Some(Self {
             name: name.to_owned(),
             text: text.to_owned(),

@@ -1,5 +1,5 @@
 //! The trace viewer's main screen: the cluster, the side panel and the timeline. It shows one
-//! *moment* at a time, which is a trace line together with the state of every server after it.
+//! step at a time, which is a trace line together with the state of every server after it.
 
 use std::rc::Rc;
 
@@ -15,7 +15,7 @@ use super::panels::coverage::{coverage, failures, warnings};
 use super::panels::findings::{findings, is_complete, recent_explanations, safety_properties};
 use super::panels::options::option_list;
 use super::panels::quiz::{Quiz, QuizStep, TraceExercise};
-use super::panels::step::{step, violation_details};
+use super::panels::step::{step_summary, violation_details};
 use super::playback::{Playback, use_playback};
 use super::reader::{ReadStatus, SharedRun, use_reading};
 use super::stage::diagram::{TraceDiagram, legend};
@@ -156,17 +156,17 @@ fn current_violations<'a>(
 }
 
 /// Renders the current line, its violations and the "Continue in the simulator" button.
-fn current_line(props: &TraceViewProps, moment: &Rc<ObservedStep>, playback: &Playback) -> Html {
+fn current_line(props: &TraceViewProps, step: &Rc<ObservedStep>, playback: &Playback) -> Html {
     let (texts, run) = (&props.texts, props.run.borrow());
-    let names = names_at(&run, moment);
+    let names = names_at(&run, step);
     let onplay = props.onplay.as_ref().filter(|_| !run.progress().summary.has_clocks);
     html! {
         <>
-            { step(texts, moment, &props.run) }
+            { step_summary(texts, step, &props.run) }
             if playback.violations.contains(&playback.at) {
-                { violation_details(texts, moment, current_violations(&run, playback)) }
+                { violation_details(texts, step, current_violations(&run, playback)) }
             }
-            { for onplay.map(|it| continue_button(texts, moment.to_script(&names), it)) }
+            { for onplay.map(|it| continue_button(texts, step.to_script(&names), it)) }
         </>
     }
 }

@@ -79,9 +79,8 @@ fn check(arguments: &CheckArguments, interrupt: &Interrupt) -> Result<ExitCode> 
             Format::Text => {
                 let (path, violation) =
                     (arguments.files[finding.file].display(), &finding.violation);
-                may_have_early_line |= run.may_include_next_test();
-                may_have_late_line |=
-                    violation.rule.name == "term-never-falls" && run.follows_test();
+                may_have_early_line |= run.may_include_next_test;
+                may_have_late_line |= violation.rule.name == "term-never-falls" && run.follows_test;
                 let (sentence, run) =
                     (describe_violation(violation, &texts), run_suffix(run, &texts));
                 held_back += &format!("{path}:{}: {sentence}{run}\n", violation.line);
@@ -142,10 +141,10 @@ fn explain_unchecked(arguments: &CheckArguments, outcome: &TraceOutcome) -> anyh
 /// Fails if an error prevented a trace from being read to the end. If the trace's format was not
 /// recognized, the error includes a hint about pattern files.
 fn fail_if_unreadable(arguments: &CheckArguments, outcome: &TraceOutcome) -> Result<()> {
-    let Some((file, error)) = &outcome.error else { return Ok(()) };
+    let Some(error) = &outcome.error else { return Ok(()) };
     let is_unknown_format =
         error.line == 1 && outcome.report.skipped > 0 && arguments.patterns.is_none();
-    let error = error_in_file(&arguments.files[*file], error);
+    let error = error_in_file(&arguments.files[error.file], error);
     Err(if is_unknown_format { anyhow!("{error}\n\n{PATTERNS_HINT}") } else { error })
 }
 

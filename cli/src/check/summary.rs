@@ -102,7 +102,7 @@ impl Summary<'_> {
                         (pluralize(run.events, "event"), pluralize(run.violations, "violation"));
                     format!(
                         "  {name}: {events}, {violations}{}",
-                        if run.has_failed() { ", failed" } else { "" }
+                        if run.has_failed { ", failed" } else { "" }
                     )
                 },
             ));
@@ -162,7 +162,7 @@ impl Summary<'_> {
             0 => format!("no violations of the checked rules in {events}"),
             count => format!("{} in {events}", pluralize(count, "violation")),
         };
-        if let failed @ 1.. = self.outcome.report.failed_tests() {
+        if let failed @ 1.. = self.outcome.report.failed_tests {
             line = format!("{} failed; {line}", pluralize(failed, "test"));
         }
         if warnings > 0 {
@@ -199,7 +199,7 @@ impl Summary<'_> {
                 report.rules(true).map(|rule| rule.name).filter(|name| it.has_checked(name));
             json!({
                 "name": it.name(texts), "events": it.events, "violations": it.violations,
-                "failed": it.has_failed(), "checked": checked.collect::<Vec<_>>(),
+                "failed": it.has_failed, "checked": checked.collect::<Vec<_>>(),
             })
         };
         let partly = self
@@ -219,7 +219,7 @@ impl Summary<'_> {
             "checked": report.rules(true).map(|rule| rule.name).collect::<Vec<_>>(),
             "unchecked": report.rules(false).map(unchecked).collect::<Vec<_>>(),
             "partlyChecked": partly.collect::<Vec<_>>(), "remarks": report.remarks(texts),
-            "failedTests": report.failed_tests(), "interrupted": self.was_interrupted,
+            "failedTests": report.failed_tests, "interrupted": self.was_interrupted,
             "warnings": report.warnings.iter().map(warning).collect::<Vec<_>>(),
             "runs": report.runs.iter().map(run).collect::<Vec<_>>(),
         } })

@@ -12,7 +12,7 @@ use std::io::{self, BufReader, BufWriter, Write};
 use std::path::{Path, PathBuf};
 
 use test_support::host;
-use trace_check::{ObservedRun, TraceReader, TraceReading, check};
+use trace_check::{ObservedRun, TraceFile, TraceReader, TraceReading, check};
 
 /// The number of log entries per line, which makes a line about 500 bytes long.
 const ENTRIES: u64 = 138;
@@ -33,8 +33,9 @@ fn measure(file: &Path) -> io::Result<()> {
     let summary = check(&mut open()?, |_, _| ()).expect("the file is a valid trace");
     let checked = host::cpu_seconds();
     let mut run = ObservedRun::default();
-    let piece = TraceReading::new(TraceReader::default(), &mut open()?).next_piece(&|| false);
-    run.add(piece.expect("there is a first piece"));
+    let files = vec![TraceFile::new("", open()?)];
+    let chunk = TraceReading::new(TraceReader::default(), files).next_chunk(&|| false);
+    run.add(chunk.expect("there is a first chunk"));
     let (lines, stored) = (summary.lines as f64, host::cpu_seconds());
     println!("{name}: lines: {lines}");
     println!("{name}: violations: {}", summary.violations);

@@ -25,7 +25,7 @@ use std::io::BufRead;
 
 pub use self::checker::engine::{TraceChecker, TraceSummary, TraceViolation};
 pub use self::checker::report::{TraceReport, TraceRun, TraceWarning};
-pub use self::checker::rules::{RULES, RaftRule};
+pub use self::checker::rules::{RULES, RaftRule, listed_rules};
 use self::checker::session::Session;
 pub use self::checker::session::TraceFinding;
 pub use self::checker::states::MAX_STATES;
@@ -38,7 +38,7 @@ pub use self::input::records::MAX_LINE_BYTES;
 pub use self::model::location::TraceLocation;
 pub use self::model::observation::{
     Observation, ObservedEntryId, ObservedEvent, ObservedLog, ObservedMessage, ObservedRole,
-    ObservedRpc, ObservedState,
+    ObservedRpc, ObservedSnapshot, ObservedState,
 };
 pub use self::model::options::{TraceOption, TraceOptions};
 pub use self::model::reason::{TraceError, TraceReason};
@@ -53,30 +53,19 @@ pub use self::view::request::ReadRequest;
 pub use self::view::run::ObservedRun;
 pub use self::view::step::ObservedStep;
 
-/// Checks a whole trace and calls `found` with the line number and details of each violation.
+/// Checks a single file with the default settings, and calls `found` with the line number and
+/// details of each violation.
 ///
 /// # Errors
 /// Fails if the trace cannot be read. Any violations reported before the error remain valid.
 pub fn check(
     trace: &mut impl BufRead,
-    found: impl FnMut(usize, TraceViolation),
-) -> Result<TraceSummary, TraceError> {
-    check_with(TraceReader::default(), trace, found)
-}
-
-/// Checks a trace like [`check`], with a custom reader.
-///
-/// # Errors
-/// Fails if the trace cannot be read. Any violations reported before the error remain valid.
-pub fn check_with(
-    reader: TraceReader,
-    trace: &mut impl BufRead,
     mut found: impl FnMut(usize, TraceViolation),
 ) -> Result<TraceSummary, TraceError> {
-    let files = vec![TraceFile::new("", trace)];
+    let (reader, files) = (TraceReader::default(), vec![TraceFile::new("", trace)]);
     let outcome =
         check_files(reader, files, |finding, _| found(finding.violation.line, finding.violation));
-    outcome.error.map_or(Ok(outcome.summary), |(_, error)| Err(error))
+    outcome.error.map_or(Ok(outcome.summary), Err)
 }
 
 /// The result of [`check_files`].
@@ -86,9 +75,8 @@ pub struct TraceOutcome {
     pub summary: TraceSummary,
     /// The rules that could be checked, and the warnings.
     pub report: TraceReport,
-    /// The error that stopped the reader early, if any, paired with the index of the file that
-    /// caused it.
-    pub error: Option<(usize, TraceError)>,
+    /// The error that stopped the reader early, if any.
+    pub error: Option<TraceError>,
 }
 
 /// Checks a trace that consists of one or more files, merging their lines by timestamp. Calls
@@ -101,7 +89,7 @@ pub fn check_files(
     let mut session = Session::new(files.len() > 1);
     let read = reader.open(files).and_then(|mut lines| {
         while let Some(line) = lines.next_line()? {
-            for finding in session.check_line(&line).map_err(|error| (line.0.file, error))? {
+            for finding in session.check_line(&line).map_err(|error| error.in_file(line.0.file))? {
                 found(finding, &session.report.runs[session.run]);
             }
         }

@@ -37,7 +37,7 @@ pub(crate) fn failures(texts: &Texts, run: &SharedRun, playback: &Playback) -> H
 
 /// Returns whether a test has failed although no rule was violated.
 pub(crate) fn is_failure_unexplained(run: &ObservedRun) -> bool {
-    run.report().failed_tests() > 0 && run.violations().is_empty()
+    run.report().failed_tests > 0 && run.violations().is_empty()
 }
 
 /// Renders the warnings that [`failures`] does not show.
@@ -80,7 +80,7 @@ fn warning(texts: &Texts, run: &SharedRun, playback: &Playback, warning: &TraceW
 pub(crate) fn coverage(texts: &Texts, report: &TraceReport) -> Html {
     let run = |(index, run): (usize, &TraceRun)| {
         let name = run.name(texts).unwrap_or_else(|| (index + 1).to_string());
-        html! { <li>{ (run.violations > 0 || run.has_failed()).then_some("✗ ") }{ name }</li> }
+        html! { <li>{ (run.violations > 0 || run.has_failed).then_some("✗ ") }{ name }</li> }
     };
     let rule = |rule: &'static RaftRule, is_checked: bool| {
         let lack = match is_checked {
@@ -88,7 +88,7 @@ pub(crate) fn coverage(texts: &Texts, report: &TraceReport) -> Html {
             false => Some((key!("trace-property-unchecked"), rule.needs())),
         };
         html! {
-            <li data-rule={rule.name} data-checked={is_checked.to_string()}>
+            <li data-rule={rule.name}>
                 { texts.get(rule.description_key) }
                 if let Some((extent, needs)) = lack {
                     <small>{ texts.get(extent) }

@@ -2,7 +2,7 @@
 //! recent steps.
 
 use text::{Key, Texts, key};
-use trace_check::{ObservedRun, ObservedStep, RULES, TraceViolation};
+use trace_check::{ObservedRun, ObservedStep, TraceViolation, listed_rules};
 use yew::prelude::*;
 
 use super::coverage::is_failure_unexplained;
@@ -76,8 +76,9 @@ pub(crate) fn is_complete(run: &ObservedRun) -> bool {
 /// Renders the reason why reading stopped early, if it did.
 pub(crate) fn interruption(texts: &Texts, shared: &SharedRun, status: ReadStatus) -> Html {
     let run = shared.borrow();
-    let file = run.failed_file().and_then(|file| shared.file_name(file)).map(|name| name + ": ");
-    let message = match (status, &run.progress().error) {
+    let error = run.progress().error.as_ref();
+    let file = error.and_then(|error| shared.file_name(error.file)).map(|name| name + ": ");
+    let message = match (status, error) {
         (_, Some(error)) => {
             let reason = ("reason", error.reason.sentence(texts).into());
             texts.with(key!("trace-error"), &[("line", error.line.into()), reason])
@@ -94,7 +95,7 @@ pub(crate) fn interruption(texts: &Texts, shared: &SharedRun, status: ReadStatus
 /// fails for no known reason, because the failure may be a violation that the trace does not show.
 pub(crate) fn safety_properties(texts: &Texts, run: &ObservedRun, at: usize) -> Html {
     let current = run.at(at).and_then(|step| run.report().runs.get(step.run));
-    let current = current.filter(|it| !it.has_failed() || it.violations > 0);
+    let current = current.filter(|it| !it.has_failed || it.violations > 0);
     let property = |(name, property): (&'static str, Key)| {
         let holds =
             !run.violations().iter().any(|(position, it)| *position <= at && it.rule.name == name);
@@ -105,8 +106,9 @@ pub(crate) fn safety_properties(texts: &Texts, run: &ObservedRun, at: usize) -> 
             }
             true => ("?", key!("trace-property-unchecked"), "unknown"),
         };
-        let description =
-            RULES.iter().find(|rule| rule.name == name).map(|rule| texts.get(rule.description_key));
+        let description = listed_rules()
+            .find(|rule| rule.name == name)
+            .map(|rule| texts.get(rule.description_key));
         html! {
             <li class="property" data-property={name} data-holds={holds} title={description}>
                 <span class="property-sign" aria-hidden="true">{ symbol }</span>{ texts.get(property) }

@@ -1,6 +1,5 @@
 //! The trace viewer's panel that describes the current line of the trace and any violations on that
-//! line. The functions here take a *moment*, which is a line together with the state of every
-//! server after it.
+//! line.
 
 use text::{Key, Texts, key};
 use trace_check::{ObservedState, ObservedStep, StateChange, TraceViolation};
@@ -11,23 +10,23 @@ use crate::trace_viewer::stage::message_card::answer;
 use crate::trace_viewer::stage::server_card::ServerCard;
 
 /// Renders a line's description, with the raw line in a collapsed section.
-pub(crate) fn step(texts: &Texts, moment: &ObservedStep, run: &SharedRun) -> Html {
-    let answer = answer(texts, moment);
-    let changes = moment.changes(texts);
+pub(crate) fn step_summary(texts: &Texts, step: &ObservedStep, run: &SharedRun) -> Html {
+    let answer = answer(texts, step);
+    let changes = step.changes(texts);
     let time =
-        moment.time.as_deref().map(|it| texts.with(key!("trace-time"), &[("time", it.into())]));
+        step.time.as_deref().map(|it| texts.with(key!("trace-time"), &[("time", it.into())]));
     html! {
         <div class="trace-step" role="status">
-            <small>{ run.line_label(texts, moment.file, moment.number, Some(moment.run)) }
+            <small>{ run.line_label(texts, step.file, step.number, Some(step.run)) }
                 { time.map(|time| format!(" · {time}")) }</small>
-            <h2>{ moment.sentence(texts) }</h2>
+            <h2>{ step.sentence(texts) }</h2>
             <ul class="trace-changes">
                 if let Some((class, answer)) = answer { <li {class}>{ answer }</li> }
                 { for changes.into_iter().map(|change| html! { <li>{ change }</li> }) }
             </ul>
             <details class="trace-raw">
                 <summary>{ texts.get(key!("trace-raw")) }</summary>
-                <RawLine run={run.clone()} line={LineSource::of(moment)} />
+                <RawLine run={run.clone()} line={LineSource::of(step)} />
             </details>
         </div>
     }

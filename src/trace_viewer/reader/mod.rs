@@ -1,5 +1,5 @@
-//! Reads a trace in a web worker and collects the results, which arrive in batches called *pieces*.
-//! A piece normally omits the raw text of its lines, so we read a line from the file again when we
+//! Reads a trace in a web worker and collects the results, which arrive in chunks.
+//! A chunk normally omits the raw text of its lines, so we read a line from the file again when we
 //! need to display it.
 
 pub(crate) mod worker;
@@ -123,8 +123,8 @@ impl PartialEq for SharedRun {
     }
 }
 
-/// Reads a byte range of a file as text.
-pub(crate) async fn read_text(file: &Blob, bytes: Range<u64>) -> Option<String> {
+/// Reads a byte range of a UTF-8 file.
+async fn read_text(file: &Blob, bytes: Range<u64>) -> Option<String> {
     let part = file.slice_with_f64_and_f64(bytes.start as f64, bytes.end as f64).ok()?;
     JsFuture::from(part.text()).await.ok()?.as_string()
 }
@@ -156,7 +156,7 @@ pub(crate) enum ReadStatus {
     Failed,
 }
 
-/// Reads a trace in a worker and re-renders after each piece. The returned callback cancels reading
+/// Reads a trace in a worker and re-renders after each chunk. The returned callback cancels reading
 /// and keeps the lines read so far.
 #[hook]
 pub(crate) fn use_reading(run: &SharedRun) -> (ReadStatus, Callback<MouseEvent>) {
@@ -193,9 +193,10 @@ struct TraceWorker {
 impl TraceWorker {
     fn start(run: &SharedRun, status: &Callback<ReadStatus>) -> Option<Self> {
         let patterns = run.patterns.as_deref().map(str::to_owned);
-        let request = ReadRequest { patterns, options: run.options }.pack();
+        let request =
+            ReadRequest { patterns, options: run.options, expects_etcd: run.expects_etcd };
         let files = run.files.iter().collect::<Array>();
-        let request = Array::of3(&files, &Uint8Array::from(&request[..]), &run.expects_etcd.into());
+        let request = Array::of2(&files, &Uint8Array::from(&request.pack()[..]));
         let worker = start_worker(TRACE_WORKER)?;
         let on_message = {
             let (receiver, run, status) = (worker.clone(), run.run.clone(), status.clone());
@@ -204,10 +205,10 @@ impl TraceWorker {
                 if data.is_null() && receiver.post_message(&request).is_ok() {
                     return;
                 }
-                let piece =
+                let chunk =
                     data.dyn_ref().and_then(|it| TraceChunk::unpack(&Uint8Array::to_vec(it)));
-                status.emit(piece.map_or(ReadStatus::Failed, |piece| {
-                    run.borrow_mut().add(piece);
+                status.emit(chunk.map_or(ReadStatus::Failed, |chunk| {
+                    run.borrow_mut().add(chunk);
                     status_of(&run.borrow())
                 }));
             })

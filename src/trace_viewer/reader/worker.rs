@@ -1,6 +1,5 @@
 //! The web worker that reads a trace. It reads the files in slices, checks them, and sends the
-//! results to the page in batches called *pieces*. The page terminates the worker after the last
-//! piece.
+//! results to the page in chunks. The page terminates the worker after the last one.
 
 use std::io::{self, BufReader, Read};
 
@@ -13,15 +12,14 @@ use web_sys::{Blob, DedicatedWorkerGlobalScope, DomException, File, FileReaderSy
 /// The total size of the read buffers for all files, in bytes.
 const SLICE_BYTES: usize = 4 << 20;
 
-/// The delay before the first piece is sent, in milliseconds.
-const FIRST_PIECE_MS: f64 = 20.0;
+/// The delay before the first chunk is sent, in milliseconds.
+const FIRST_CHUNK_MS: f64 = 20.0;
 
-/// The interval between later pieces, in milliseconds.
-const PIECE_MS: f64 = 250.0;
+/// The interval between later chunks, in milliseconds.
+const CHUNK_MS: f64 = 250.0;
 
 /// Runs the worker. It posts `null` to signal that it is ready, and waits for the page to send the
-/// files, a [`ReadRequest`] and whether the user has selected `etcd`. It then posts the serialized
-/// pieces, or `false` if it fails.
+/// files and a [`ReadRequest`]. It then posts the serialized chunks, or `false` if it fails.
 pub(crate) fn run(scope: &DedicatedWorkerGlobalScope) {
     let page = scope.clone();
     let listener = EventListener::new(scope, "message", move |event| {
@@ -39,7 +37,6 @@ pub(crate) fn run(scope: &DedicatedWorkerGlobalScope) {
 fn read(page: &DedicatedWorkerGlobalScope, request: &Array) -> Option<()> {
     let files = Array::from(&request.get(0));
     let reader = ReadRequest::unpack(&Uint8Array::new(&request.get(1)).to_vec())?.reader()?;
-    let reader = reader.expecting_etcd(request.get(2).is_truthy());
     let slice_bytes = SLICE_BYTES / files.length().max(1) as usize;
     let open = |file: JsValue| {
         let name = file.dyn_ref().map(File::name).unwrap_or_default();
@@ -50,12 +47,11 @@ fn read(page: &DedicatedWorkerGlobalScope, request: &Array) -> Option<()> {
         };
         Some(TraceFile::new(name, BufReader::with_capacity(slice_bytes, slices)))
     };
-    let mut reading =
-        TraceReading::of_files(reader, files.iter().map(open).collect::<Option<_>>()?);
-    let mut due = Date::now() + FIRST_PIECE_MS;
-    while let Some(piece) = reading.next_piece(&|| Date::now() >= due) {
-        page.post_message(&Uint8Array::from(&piece.pack()[..])).ok()?;
-        due = Date::now() + PIECE_MS;
+    let mut reading = TraceReading::new(reader, files.iter().map(open).collect::<Option<_>>()?);
+    let mut due = Date::now() + FIRST_CHUNK_MS;
+    while let Some(chunk) = reading.next_chunk(&|| Date::now() >= due) {
+        page.post_message(&Uint8Array::from(&chunk.pack()[..])).ok()?;
+        due = Date::now() + CHUNK_MS;
     }
     Some(())
 }

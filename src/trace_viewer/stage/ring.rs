@@ -16,7 +16,7 @@ use crate::stage::network::{arrow, links};
 use crate::ui::names::term_class;
 use crate::ui::space::use_space;
 
-/// Properties of [`TraceStage`]. `moment` holds the current line of the trace and the state of
+/// Properties of [`TraceStage`]. `step` holds the current line of the trace and the state of
 /// every server after that line.
 #[derive(Clone, PartialEq, Properties)]
 pub(crate) struct TraceStageProps {

@@ -25,7 +25,7 @@ pub(crate) struct ServerCard<'a> {
 
 impl ServerCard<'_> {
     /// Renders the card. `style` positions it.
-    pub(crate) fn render(&self, texts: &Texts, style: Option<String>, has_acted: bool) -> Html {
+    pub(crate) fn render(&self, texts: &Texts, style: Option<String>, is_focused: bool) -> Html {
         let Self { name, label, state, is_crashed } = *self;
         let alive = if is_crashed { NodeState::Crashed } else { NodeState::Up };
         let content = CardContent {
@@ -38,7 +38,7 @@ impl ServerCard<'_> {
         };
         html! {
             <div role="group" key={name.to_owned()} {style} title={name.to_owned()}
-                class={classes!("card", term_class(state.term.unwrap_or(0)), has_acted.then_some("focused"))}
+                class={classes!("card", term_class(state.term.unwrap_or(0)), is_focused.then_some("focused"))}
                 aria-label={name.to_owned()} data-trace-server={name.to_owned()}
                 data-term={number(state.term)} data-commit={number(state.commit)} data-alive={alive.name()}
                 data-role={state.role.map_or("?", |role| role_kind(role).name())}>

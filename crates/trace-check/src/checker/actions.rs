@@ -362,7 +362,7 @@ impl Stepper<'_> {
     /// Adds the states that result from handling a message. The current states remain possible,
     /// because ignoring a message is equivalent to the network losing it.
     fn receive(&mut self, message: &ObservedMessage) {
-        let Some(term) = message.term.filter(|_| message.rpc != ObservedRpc::Other) else {
+        let Some(term) = message.term.filter(|_| message.rpc.is_in_figure_2()) else {
             // Figure 2 does not define the effect of a snapshot, a pre-vote or a client command.
             return self.allow_any_step(false);
         };

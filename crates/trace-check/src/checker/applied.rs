@@ -34,7 +34,7 @@ impl AppliedEntries {
 
     /// Returns the index that the state machine has reached, just before it applies entry `next`.
     ///
-    /// Some implementations offer a snapshot to the state machine and let it refuse. We then assume
+    /// Some implementations let the state machine reject a snapshot. We then assume
     /// that a snapshot took effect only if `next` lies beyond it, or if `is_installed` says so.
     pub(crate) fn reached(&self, next: u64, is_installed: &dyn Fn(u64) -> bool) -> Option<u64> {
         let effective = self

@@ -9,7 +9,6 @@ use super::omitted::{
     VOTE,
 };
 use super::{applying, replication, requests, snapshots};
-use crate::format::SnapshotStep;
 use crate::model::observation::{ObservedEvent, ObservedRole, ObservedRpc};
 use crate::model::options::TraceOptions;
 
@@ -49,20 +48,16 @@ fn receives(step: &ObservedStep) -> bool {
     step.received().is_some()
 }
 
-fn rpc<'a>(step: &'a ObservedStep) -> Option<&'a ObservedRpc> {
-    step.event.message().map(|message| &message.rpc)
-}
-
 fn has_vote_request(step: &ObservedStep) -> bool {
-    matches!(rpc(step), Some(ObservedRpc::RequestVote { .. }))
+    matches!(step.rpc(), Some(ObservedRpc::RequestVote { .. }))
 }
 
 fn has_vote(step: &ObservedStep) -> bool {
-    matches!(rpc(step), Some(ObservedRpc::RequestVoteReply { granted: true }))
+    matches!(step.rpc(), Some(ObservedRpc::RequestVoteReply { granted: true }))
 }
 
 fn has_ack(step: &ObservedStep) -> bool {
-    matches!(rpc(step), Some(ObservedRpc::AppendEntriesReply { success: true, .. }))
+    matches!(step.rpc(), Some(ObservedRpc::AppendEntriesReply { success: true, .. }))
 }
 
 fn has_leader_request(step: &ObservedStep) -> bool {
@@ -75,7 +70,7 @@ fn ignores_leader(step: &ObservedStep) -> bool {
 }
 
 fn takes_snapshot(step: &ObservedStep) -> bool {
-    step.cluster.line.snapshot == Some(SnapshotStep::Compaction)
+    step.cluster.line.compacts_log
 }
 
 fn campaigns(step: &ObservedStep) -> bool {
@@ -339,7 +334,7 @@ pub(super) const READ: Needs = needs("read, answer, request, index", |step| {
     )
 });
 pub(super) const COMPLETE: Needs = needs("complete, receive", |step| {
-    Some(step.cluster.is_complete && step.received()?.rpc != ObservedRpc::Other)
+    Some(step.cluster.is_complete && step.received()?.rpc.is_in_figure_2())
 })
 .reading(&[(MESSAGE | RPC_TERM, always)]);
 pub(super) const OPTIONS: Needs = needs("options", |step| {

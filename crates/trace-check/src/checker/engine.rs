@@ -14,8 +14,8 @@ use super::omitted;
 use super::operators::OperatorView;
 use super::report::Coverage;
 use super::rules::{
-    ANY_ACTION, ANY_OPTION, APPLY_IN_ORDER, CANDIDATE_STEPS_DOWN, LOG_PERSISTED, MESSAGE_WAS_SENT,
-    ONLY_LEADER_SENDS, RULES, RaftRule, STATE_MACHINE_SAFETY, checks,
+    ANY_ACTION, ANY_OPTION, APPLY_IN_ORDER, LOG_PERSISTED, ONLY_LEADER_SENDS, RULES, RaftRule,
+    RuleKind, STATE_MACHINE_SAFETY,
 };
 use super::stalls::Stalls;
 use super::states::MAX_STATES;
@@ -54,23 +54,15 @@ impl TraceViolation {
     }
 }
 
-/// Returns a rule's name. A clause has the name of its rule, so its section is added.
-fn unique_name(rule: &RaftRule) -> String {
-    match is_whole_rule(rule) {
-        true => rule.name.to_owned(),
-        false => format!("{} {}", rule.name, rule.section),
-    }
-}
-
+/// Serializes a rule as its index in [`RULES`].
 fn serialize_rule<S: Serializer>(rule: &RaftRule, serializer: S) -> Result<S::Ok, S::Error> {
-    unique_name(rule).serialize(serializer)
+    RULES.iter().take_while(|other| !ptr::eq(*other, rule)).count().serialize(serializer)
 }
 
 fn deserialize_rule<'de, D: Deserializer<'de>>(
     deserializer: D,
 ) -> Result<&'static RaftRule, D::Error> {
-    let name = String::deserialize(deserializer)?;
-    checks().find(|rule| unique_name(rule) == name).ok_or_else(|| Error::custom("no such rule"))
+    RULES.get(usize::deserialize(deserializer)?).ok_or_else(|| Error::custom("no such rule"))
 }
 
 /// The totals from checking a trace, and any limits that the checker hit.
@@ -89,8 +81,6 @@ pub struct TraceSummary {
     pub out_of_bound: Option<usize>,
     /// The enabled options.
     pub options: TraceOptions,
-    /// Always `None`, because every region of a TiKV log is checked as a run of its own.
-    pub only_region: Option<u64>,
 }
 
 impl TraceSummary {
@@ -126,10 +116,10 @@ pub struct TraceChecker {
     summary: TraceSummary,
     pub(super) stalls: Stalls,
     pub(super) operator_view: OperatorView,
-    /// For each file, the number of places so far at which lines were left out.
+    /// For each file, the number of gaps so far where lines were left out.
     omissions: BTreeMap<usize, usize>,
     /// The violations already reported, identified by rule, server and term. This is used only for
-    /// the rules that would otherwise report the same violation again for every message.
+    /// the rules that are reported once.
     reported: BTreeSet<(&'static str, String, Option<u64>)>,
     pub(super) coverage: Coverage,
     /// The warning about the latest restart whose loss only the `etcd` option excuses.
@@ -216,7 +206,8 @@ impl TraceChecker {
             position,
             time: content.time.as_ref().and_then(|time| time.parse().ok()),
             applied: metadata.applied,
-            snapshot: metadata.snapshot,
+            compacts_log: metadata.compacts_log,
+            unaddressed_snapshot_rpc: metadata.unaddressed_snapshot_rpc.clone(),
             lists_entries: metadata.lists_entries,
             starts_pre_vote: metadata.starts_pre_vote,
             appends_command: metadata.appends_command,
@@ -263,10 +254,8 @@ impl TraceChecker {
             sender.track_acknowledgment(message);
         }
         let term = event.message().and_then(|it| it.term).or(observation.state.term);
-        violations.retain(|(_, it)| {
-            let is_about_request = it.rule.name == MESSAGE_WAS_SENT && !is_whole_rule(it.rule);
-            !is_about_request && ![ONLY_LEADER_SENDS, CANDIDATE_STEPS_DOWN].contains(&it.rule.name)
-                || self.reported.insert((it.rule.name, it.server.clone(), term))
+        violations.retain(|(_, TraceViolation { rule, server, .. })| {
+            !rule.is_reported_once || self.reported.insert((rule.name, server.clone(), term))
         });
         violations
     }
@@ -348,17 +337,12 @@ impl TraceChecker {
     }
 }
 
-/// Returns whether a rule is one of [`RULES`], rather than a clause of one.
-fn is_whole_rule(rule: &RaftRule) -> bool {
-    RULES.as_ptr_range().contains(&ptr::from_ref(rule))
-}
-
 /// Evaluates every rule on a step, and records in `coverage` whether the step has the data for it.
 fn evaluate_rules(step: &ObservedStep, coverage: &mut Coverage) -> Vec<(Position, TraceViolation)> {
     let mut found: Vec<(Position, TraceViolation)> = Vec::new();
     let omitted = omitted::fields(step);
-    let mut bit = 1;
-    for rule in checks() {
+    for (index, rule) in RULES.iter().enumerate() {
+        let bit = 1 << index;
         let reason = (rule.check)(step);
         coverage.record_omitted(bit, rule.inputs_among(omitted, step));
         let could_miss = coverage.missed & bit == 0 && rule.is_about(step);
@@ -369,7 +353,6 @@ fn evaluate_rules(step: &ObservedStep, coverage: &mut Coverage) -> Vec<(Position
                 coverage.missed |= bit;
             }
         }
-        bit <<= 1;
         let Some(reason) = reason else { continue };
         if found.iter().any(|(_, it)| it.rule.name == rule.name) {
             continue;
@@ -388,7 +371,7 @@ fn evaluate_rules(step: &ObservedStep, coverage: &mut Coverage) -> Vec<(Position
     for catch_all in [ANY_OPTION, ANY_ACTION] {
         if found.len() > 1 {
             found.retain(|(_, violation)| {
-                violation.rule.name != catch_all || !is_whole_rule(violation.rule)
+                violation.rule.name != catch_all || violation.rule.kind != RuleKind::CatchAll
             });
         }
     }

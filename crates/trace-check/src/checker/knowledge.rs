@@ -8,11 +8,11 @@ use std::rc::Rc;
 use super::applied::AppliedEntries;
 use super::disk::{KnownDisk, LoggedCommits};
 use super::states::PossibleStates;
-use crate::format::{Applied, SnapshotRequest, SnapshotStep, System};
+use crate::format::{Applied, System};
 use crate::model::location::Position;
 use crate::model::observation::{
     FinalState, ObservedEntryId, ObservedEvent, ObservedLog, ObservedMessage, ObservedRole,
-    ObservedRpc, ObservedState,
+    ObservedRpc, ObservedSnapshot, ObservedState,
 };
 use crate::model::options::{TraceOption, TraceOptions};
 use crate::model::reason::TraceReason;
@@ -148,7 +148,8 @@ pub(crate) struct ClusterKnowledge {
 pub(crate) struct KnownLine {
     pub(crate) position: Position,
     pub(crate) applied: Option<Applied>,
-    pub(crate) snapshot: Option<SnapshotStep>,
+    pub(crate) compacts_log: bool,
+    pub(crate) unaddressed_snapshot_rpc: Option<ObservedRpc>,
     pub(crate) lists_entries: bool,
     pub(crate) starts_pre_vote: bool,
     pub(crate) appends_command: bool,
@@ -294,10 +295,16 @@ impl ObservedStep<'_> {
         })
     }
 
+    /// Returns the RPC that the line is about.
+    pub(crate) fn rpc(&self) -> Option<&ObservedRpc> {
+        let rpc = self.event.message().map(|message| &message.rpc);
+        rpc.or(self.cluster.line.unaddressed_snapshot_rpc.as_ref())
+    }
+
     /// Returns the arguments of the line's message, if it is an `InstallSnapshot`.
-    pub(crate) fn snapshot_request(&self) -> Option<SnapshotRequest> {
-        match self.cluster.line.snapshot? {
-            SnapshotStep::Request(request) => Some(request),
+    pub(crate) fn snapshot_request(&self) -> Option<ObservedSnapshot> {
+        match self.rpc()? {
+            ObservedRpc::InstallSnapshot(request) => Some(*request),
             _ => None,
         }
     }
@@ -307,7 +314,8 @@ impl ObservedStep<'_> {
         let message = self.event.message()?;
         match message.rpc {
             ObservedRpc::AppendEntries { .. } => Some((message, "AppendEntries")),
-            _ => self.snapshot_request().map(|_| (message, "InstallSnapshot")),
+            ObservedRpc::InstallSnapshot(_) => Some((message, "InstallSnapshot")),
+            _ => None,
         }
     }
 
@@ -562,8 +570,8 @@ impl KnownServer {
         if let Some(Applied::Snapshot(index)) = line.applied {
             self.applied_entries.restore(index);
         }
-        if let (Some(SnapshotStep::Request(request)), ObservedEvent::Received(_)) =
-            (line.snapshot, event)
+        if let ObservedEvent::Received(message) = event
+            && let ObservedRpc::InstallSnapshot(request) = message.rpc
         {
             self.received_snapshots.extend(request.last_index.zip(request.last_term));
             if self.received_snapshots.len() > MAX_REMEMBERED {
@@ -583,7 +591,7 @@ impl KnownServer {
             self.applied_entries.allow_restore(index);
         }
         if after.log.is_some() {
-            let is_unexplained = line.snapshot == Some(SnapshotStep::Compaction)
+            let is_unexplained = line.compacts_log
                 && index > self.committed
                 && self.lists_entries
                 && !self.received_snapshots.contains_key(&index);
@@ -724,7 +732,7 @@ impl ClusterKnowledge {
         // A message that Figure 2 does not define may come from a client, and a client must not
         // count as a server.
         if let Some(message) = event.message()
-            && message.rpc != ObservedRpc::Other
+            && message.rpc.is_in_figure_2()
         {
             add_name(&message.from);
             add_name(&message.to);
@@ -744,11 +752,8 @@ impl ClusterKnowledge {
     pub(crate) fn register_snapshots(&mut self, event: &ObservedEvent, after: &ObservedState) {
         self.reports_restores |= matches!(self.line.applied, Some(Applied::Snapshot(_)));
         self.reports_snapshots |= self.reports_restores;
-        let (Some(SnapshotStep::Request(request)), ObservedEvent::Received(message)) =
-            (self.line.snapshot, event)
-        else {
-            return;
-        };
+        let ObservedEvent::Received(message) = event else { return };
+        let ObservedRpc::InstallSnapshot(request) = message.rpc else { return };
         self.reports_snapshots = true;
         self.reports_chunks |= request.done == Some(true) || request.offset > Some(0);
         let is_ready =

@@ -76,7 +76,7 @@ fn message_fields(step: &ObservedStep) -> FieldSet {
         | ObservedRpc::AppendEntries { entries: None, .. } => ENTRIES,
         ObservedRpc::AppendEntriesReply { success: true, match_index: None } => MATCH_INDEX,
         // No rule reads a message that the paper does not define.
-        ObservedRpc::Other if step.cluster.line.snapshot.is_none() => return 0,
+        ObservedRpc::Other => return 0,
         _ => 0,
     };
     arguments | unless(message.term.is_some(), RPC_TERM)

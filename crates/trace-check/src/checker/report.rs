@@ -7,7 +7,7 @@ use serde::{Deserialize, Serialize};
 use text::{Texts, key};
 
 use super::omitted::{self, FieldSet};
-use super::rules::{RULES, RaftRule, checks};
+use super::rules::{RULES, RaftRule, listed_rules};
 use crate::format::System;
 use crate::model::location::TraceLocation;
 use crate::model::observation::FinalState;
@@ -71,25 +71,25 @@ pub(super) const UNREADABLE_LINE: &str = "unreadable-line";
 /// The [`TraceWarning::kind`] for a line in which a test reports a failure.
 pub(super) const TEST_FAILURE: &str = "test-failure";
 
-/// The extent to which each rule and clause was checked. Every mask has one bit for each of
-/// [`checks`].
+const _: () = assert!(RULES.len() <= u64::BITS as usize, "a `Coverage` mask needs a bit per rule");
+
+/// The extent to which each rule was checked. Every mask has one bit for each of [`RULES`].
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default, Serialize, Deserialize)]
 pub(super) struct Coverage {
-    /// The checks for which some step had the data.
+    /// The rules for which some step had the data.
     pub(super) checked: u64,
-    /// The checks that were about a step that lacked the data.
+    /// The rules that were about a step that lacked the data.
     pub(super) missed: u64,
-    /// For each of [`omitted::NAMES`], the checks that needed the field in a line that omits it.
-    #[serde(default)]
+    /// For each of [`omitted::NAMES`], the rules that needed the field in a line that omits it.
     omitted: [u64; omitted::NAMES.len()],
 }
 
 impl Coverage {
-    /// Records that the check with this bit needed `fields` in a line that omits them.
-    pub(super) fn record_omitted(&mut self, check: u64, mut fields: FieldSet) {
+    /// Records that the rule with this bit needed `fields` in a line that omits them.
+    pub(super) fn record_omitted(&mut self, rule_bit: u64, mut fields: FieldSet) {
         while fields != 0 {
             let field = fields.trailing_zeros();
-            self.omitted[field as usize] |= check;
+            self.omitted[field as usize] |= rule_bit;
             fields ^= 1 << field;
         }
     }
@@ -98,8 +98,8 @@ impl Coverage {
     pub(super) fn include(&mut self, run: &Self) {
         self.checked |= run.checked;
         self.missed |= run.missed;
-        for (all, checks) in self.omitted.iter_mut().zip(run.omitted) {
-            *all |= checks;
+        for (all, rules) in self.omitted.iter_mut().zip(run.omitted) {
+            *all |= rules;
         }
     }
 
@@ -113,10 +113,12 @@ impl Coverage {
         Some(omitted::NAMES[field])
     }
 
-    /// Returns the rule called `name` and its clauses, if their bits are set in `mask`.
+    /// Returns the rule called `name` and its special cases, if their bits are set in `mask`.
     fn select(mask: u64, name: &str) -> impl Iterator<Item = &'static RaftRule> {
-        let selected =
-            checks().enumerate().filter(move |(bit, it)| mask >> bit & 1 == 1 && it.name == name);
+        let selected = RULES
+            .iter()
+            .enumerate()
+            .filter(move |(bit, it)| mask >> bit & 1 == 1 && it.name == name);
         selected.map(|(_, rule)| rule)
     }
 
@@ -137,16 +139,14 @@ pub struct TraceRun {
     pub events: usize,
     /// The number of violations.
     pub violations: usize,
-    #[serde(default)]
+    /// Whether the test reported a failure.
+    pub has_failed: bool,
+    /// Whether another test precedes this run's test in its file.
+    pub follows_test: bool,
+    /// Whether the run continues after its test's result, in a file without `=== RUN` lines.
+    pub may_include_next_test: bool,
     pub(super) coverage: Coverage,
-    #[serde(default)]
-    pub(super) has_failed: bool,
-    #[serde(default)]
-    pub(super) follows_test: bool,
-    #[serde(default)]
-    pub(super) may_include_next_test: bool,
     /// Each server's name and last known state, if the test failed without a violation.
-    #[serde(default)]
     pub(crate) final_states: Vec<(String, FinalState)>,
 }
 
@@ -155,24 +155,6 @@ impl TraceRun {
     #[must_use]
     pub fn has_checked(&self, name: &str) -> bool {
         self.coverage.has_checked(name)
-    }
-
-    /// Returns whether the test reported a failure.
-    #[must_use]
-    pub fn has_failed(&self) -> bool {
-        self.has_failed
-    }
-
-    /// Returns whether another test precedes this run's test in its file.
-    #[must_use]
-    pub fn follows_test(&self) -> bool {
-        self.follows_test
-    }
-
-    /// Returns whether the run continues after its test's result, in a file without `=== RUN` lines.
-    #[must_use]
-    pub fn may_include_next_test(&self) -> bool {
-        self.may_include_next_test
     }
 
     /// Returns the run's test and group for display, or `None` if it has neither.
@@ -203,16 +185,16 @@ pub struct TraceReport {
     pub warnings: Vec<TraceWarning>,
     /// The runs, in the order of their first events.
     pub runs: Vec<TraceRun>,
+    /// The number of tests that reported a failure.
+    pub failed_tests: usize,
     pub(super) coverage: Coverage,
     /// The system that wrote the input, if the input is an application log.
     pub(super) system: Option<System>,
     /// Whether an election started on a line that gives no term, as in an old hashicorp/raft log.
-    #[serde(default)]
     pub(super) has_election_without_term: bool,
     /// The remarks on how the input was read and on the elections in it, each with the index of
     /// the run that it is about.
     pub(super) remarks: Vec<(Option<usize>, TraceReason)>,
-    pub(super) failed_tests: usize,
 }
 
 impl TraceReport {
@@ -232,12 +214,6 @@ impl TraceReport {
         let has_lost_steps = self.warnings.iter().any(may_lose_step);
         let missing = self.coverage.missing_for(name).or(has_lost_steps.then_some("server, event"));
         missing.filter(|_| self.has_checked(name))
-    }
-
-    /// Returns the number of tests that reported a failure.
-    #[must_use]
-    pub fn failed_tests(&self) -> usize {
-        self.failed_tests
     }
 
     /// Returns the name of the system that wrote the input, such as `etcd`, if the input is an
@@ -281,7 +257,7 @@ impl TraceReport {
     /// If `checked` is true, returns the rules that were checked. Otherwise returns the ones that
     /// were not.
     pub fn rules(&self, checked: bool) -> impl Iterator<Item = &'static RaftRule> {
-        RULES.iter().filter(move |rule| self.has_checked(rule.name) == checked)
+        listed_rules().filter(move |rule| self.has_checked(rule.name) == checked)
     }
 
     /// Describes how much of the input was used, in up to three sentences.
@@ -303,10 +279,10 @@ impl TraceReport {
     /// Describes how many of the rules were checked.
     #[must_use]
     pub fn describe_rules(&self, texts: &Texts) -> String {
-        let partly = RULES.iter().filter(|rule| self.missing_for(rule.name).is_some()).count();
+        let partly = listed_rules().filter(|rule| self.missing_for(rule.name).is_some()).count();
         let counts = [
             ("count", self.rules(true).count().into()),
-            ("all", RULES.len().into()),
+            ("all", listed_rules().count().into()),
             ("partly", partly.into()),
         ];
         match partly {

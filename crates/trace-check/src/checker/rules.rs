@@ -8,6 +8,7 @@ use std::rc::Rc;
 
 use text::{Key, key};
 
+use self::RuleKind::{CatchAll, Ordinary, SpecialCase};
 use super::applying::{apply_in_order, restores_snapshot};
 use super::coverage::{self as needs, Needs};
 use super::extensions::option_is_on;
@@ -16,17 +17,16 @@ use super::leaders::election_safety;
 use super::omitted::FieldSet;
 use super::replication::{append_entries, only_leader_appends};
 use super::{requests, snapshots, voting};
-use crate::format::SnapshotStep;
 use crate::model::observation::{
     ObservedEntryId, ObservedEvent, ObservedLog, ObservedRole, ObservedRpc,
 };
 use crate::model::options::TraceOption;
 use crate::model::reason::TraceReason;
 
-/// A rule of Raft.
+/// A rule of Raft, or a special case of one.
 #[derive(Debug)]
 pub struct RaftRule {
-    /// The rule's stable identifier.
+    /// The stable identifier under which a violation is reported.
     pub name: &'static str,
     /// The section of the Raft paper that the rule comes from.
     pub section: &'static str,
@@ -34,12 +34,34 @@ pub struct RaftRule {
     pub lesson: &'static str,
     /// The key, in the text catalog, of the sentence that states the rule.
     pub description_key: Key,
+    pub(crate) kind: RuleKind,
+    /// Whether a violation is reported only once per server and term, rather than for each message.
+    pub(super) is_reported_once: bool,
     needs: Needs,
     /// Checks a step and returns the reason if it violates the rule.
     pub(super) check: fn(&ObservedStep) -> Option<TraceReason>,
 }
 
+/// How an entry of [`RULES`] relates to the others.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub(crate) enum RuleKind {
+    Ordinary,
+    /// A case that is reported and counted under the name of a more general rule. If a step
+    /// violates both, the special case is reported.
+    SpecialCase,
+    /// A rule that is reported only if the step violates no other.
+    CatchAll,
+}
+
 impl RaftRule {
+    const fn of_kind(self, kind: RuleKind) -> Self {
+        Self { kind, ..self }
+    }
+
+    const fn reported_once(self) -> Self {
+        Self { is_reported_once: true, ..self }
+    }
+
     /// Returns the events and fields that a trace must have for this rule to be checked. In the
     /// result, `(2×)` means that a field must appear in two lines, and `|` separates alternatives.
     #[must_use]
@@ -63,87 +85,90 @@ impl RaftRule {
     }
 }
 
-/// Returns every check in the order in which it is evaluated.
-pub(super) fn checks() -> impl Iterator<Item = &'static RaftRule> {
-    CLAUSES.iter().chain(&RULES)
+/// Returns the rules that a report lists and counts. There is one for each name.
+pub fn listed_rules() -> impl Iterator<Item = &'static RaftRule> {
+    RULES.iter().filter(|rule| rule.kind != SpecialCase)
 }
 
 const fn rule(
     (name, section, lesson): (&'static str, &'static str, &'static str),
-    statement: Key,
+    description_key: Key,
     needs: Needs,
     check: fn(&ObservedStep) -> Option<TraceReason>,
 ) -> RaftRule {
-    RaftRule { name, section, lesson, description_key: statement, needs, check }
+    let (kind, is_reported_once) = (Ordinary, false);
+    RaftRule { name, section, lesson, description_key, kind, is_reported_once, needs, check }
 }
 
-/// The catch-all rule for a step that uses an extension whose option is off. It is reported only if
-/// the step violates no other rule.
-pub(crate) const ANY_OPTION: &str = "option-is-on";
+/// The catch-all rule for a step that uses an extension whose option is off.
+pub(super) const ANY_OPTION: &str = "option-is-on";
 
-/// The catch-all rule for a step that no action in Figure 2 explains. It is reported only if the
-/// step violates no specific rule.
-pub(crate) const ANY_ACTION: &str = "figure-2";
+/// The catch-all rule for a step that no action in Figure 2 explains.
+pub(super) const ANY_ACTION: &str = "figure-2";
 
-// The rules that the engine treats specially.
+// The names that special cases share, or that the engine refers to.
 pub(super) const ONLY_LEADER_SENDS: &str = "only-leader-sends";
-pub(super) const CANDIDATE_STEPS_DOWN: &str = "candidate-steps-down";
 pub(super) const APPLY_IN_ORDER: &str = "apply-in-order";
-pub(super) const MESSAGE_WAS_SENT: &str = "message-was-sent";
 pub(super) const LOG_PERSISTED: &str = "log-persisted";
 pub(super) const STATE_MACHINE_SAFETY: &str = "state-machine-safety";
+const MESSAGE_WAS_SENT: &str = "message-was-sent";
 const APPEND_ENTRIES: &str = "append-entries";
 
-/// The parts of a rule that belong to another section of the paper or another lesson. A clause has
-/// the name of its rule in [`RULES`], and takes precedence over that rule. The clauses are
-/// evaluated first, because they find the cause of what the rules would report.
-static CLAUSES: [RaftRule; 7] = [
+/// Every rule, in the order of evaluation. The special cases come first, because they find the
+/// cause of what the other rules would report. The ordinary rules follow the order of the paper.
+pub static RULES: &[RaftRule] = &[
     rule(
         (MESSAGE_WAS_SENT, "§5.4.1", "leader-completeness"),
-        key!("trace-rule-request-matches"),
+        key!("trace-rule-vote-request-matches"),
         needs::CANDIDATE_LOG,
         requests::vote_request_matches,
-    ),
+    )
+    .of_kind(SpecialCase)
+    .reported_once(),
     rule(
         (MESSAGE_WAS_SENT, "§5.3", "log-matching"),
-        key!("trace-rule-request-matches"),
+        key!("trace-rule-append-matches"),
         needs::LEADER_LOG,
         requests::append_matches,
-    ),
+    )
+    .of_kind(SpecialCase)
+    .reported_once(),
     rule(
         (MESSAGE_WAS_SENT, "§7", "snapshots"),
-        key!("trace-rule-request-matches"),
+        key!("trace-rule-snapshot-matches"),
         needs::LEADER_SNAPSHOT,
         requests::snapshot_matches,
-    ),
+    )
+    .of_kind(SpecialCase)
+    .reported_once(),
     rule(
         (APPEND_ENTRIES, "§7", "snapshots"),
         key!("trace-rule-install-snapshot"),
         needs::SNAPSHOT_LOG,
         snapshots::install_snapshot,
-    ),
+    )
+    .of_kind(SpecialCase),
     rule(
         (APPLY_IN_ORDER, "§7", "snapshots"),
         key!("trace-rule-restore"),
         needs::APPLY,
         restores_snapshot,
-    ),
+    )
+    .of_kind(SpecialCase),
     rule(
         (ANY_ACTION, "§5.2", "candidate"),
         key!("trace-rule-vote-in-term"),
         needs::TWO_STATES,
         voting::vote_belongs_to_term,
-    ),
+    )
+    .of_kind(SpecialCase),
     rule(
         (ANY_ACTION, "§5.3", "log-matching"),
         key!("trace-rule-only-leader-appends"),
         needs::TWO_STATES,
         only_leader_appends,
-    ),
-];
-
-/// All rules in the order of the paper, followed by the catch-all rules.
-pub static RULES: [RaftRule; 32] = [
+    )
+    .of_kind(SpecialCase),
     rule(
         ("term-never-falls", "§5.1", "terms"),
         key!("trace-rule-term-never-decreases"),
@@ -185,13 +210,15 @@ pub static RULES: [RaftRule; 32] = [
         key!("trace-rule-only-leader-sends"),
         needs::APPEND_SENDER,
         only_leader_sends,
-    ),
+    )
+    .reported_once(),
     rule(
-        (CANDIDATE_STEPS_DOWN, "§5.2", "candidate"),
+        ("candidate-steps-down", "§5.2", "candidate"),
         key!("trace-rule-candidate-steps-down"),
         needs::APPEND_ROLE,
         candidate_steps_down,
-    ),
+    )
+    .reported_once(),
     rule(
         ("timer-restarts", "§5.2", "candidate"),
         key!("trace-rule-timer-restarts"),
@@ -329,13 +356,15 @@ pub static RULES: [RaftRule; 32] = [
         key!("trace-rule-option-is-on"),
         needs::OPTIONS,
         option_is_on,
-    ),
+    )
+    .of_kind(CatchAll),
     rule(
         (ANY_ACTION, "§5", "your-sheet"),
         key!("trace-rule-figure-2"),
         needs::TWO_STATES,
         |step| step.unexplained.clone(),
-    ),
+    )
+    .of_kind(CatchAll),
 ];
 
 /// Checks that the term never decreases, even across a crash (Figure 2: currentTerm is persistent).
@@ -488,15 +517,14 @@ fn timer_restarts(step: &ObservedStep) -> Option<TraceReason> {
         step.received().filter(|_| step.after.new_timeout.is_some() && !step.is_leader())?;
     let is_current = message.term? == step.term()?;
     let has_cause = match message.rpc {
-        ObservedRpc::AppendEntries { .. } => is_current,
+        ObservedRpc::AppendEntries { .. } | ObservedRpc::InstallSnapshot(_) => is_current,
         ObservedRpc::RequestVote { .. } => {
             is_current && step.after.voted_for.as_ref()?.as_ref() == Some(&message.from)
         }
-        ObservedRpc::RequestVoteReply { .. } | ObservedRpc::AppendEntriesReply { .. } => false,
-        ObservedRpc::Other => match step.cluster.line.snapshot {
-            Some(SnapshotStep::Request(_)) => is_current,
-            snapshot => snapshot.is_none(),
-        },
+        ObservedRpc::RequestVoteReply { .. }
+        | ObservedRpc::AppendEntriesReply { .. }
+        | ObservedRpc::InstallSnapshotReply => false,
+        ObservedRpc::Other => true,
     };
     let has_other_cause = step.before.previous_line.role? != step.after.role?
         || !step.is_same_term() && step.cluster.options.has(TraceOption::Etcd);
@@ -582,7 +610,7 @@ fn follower_commit(step: &ObservedStep) -> Option<TraceReason> {
 }
 
 /// Checks that a leader commits only entries that are stored on a majority of servers. We use the
-/// `matchIndex` in each follower's replies to tell what it stores. If the replies have no
+/// `matchIndex` in each follower's replies to learn what it stores. If the replies have no
 /// `matchIndex`, we look at the follower's log.
 fn majority_commits(step: &ObservedStep) -> Option<TraceReason> {
     let commit = step.after.commit.filter(|_| step.is_still_leader())?;
@@ -713,7 +741,7 @@ fn up_to_date_vote(step: &ObservedStep) -> Option<TraceReason> {
     let is_stale = is_new && term.is_some() && *term == step.term() && *theirs < own;
     is_stale.then(|| {
         let vote = TraceReason::new(key!("trace-vote-behind")).with("other", candidate.as_str());
-        let reason = vote.with("theirs", theirs.term).with("place", theirs.index);
+        let reason = vote.with("theirs", theirs.term).with("index", theirs.index);
         reason.with("own", own.term).with("last", own.index)
     })
 }
@@ -822,7 +850,7 @@ fn linearizability(step: &ObservedStep) -> Option<TraceReason> {
 /// If the trace has `send` lines for this RPC type, the message must match one of them. Otherwise
 /// the message must be consistent with the sender's state.
 fn message_was_sent(step: &ObservedStep) -> Option<TraceReason> {
-    let message = step.event.message().filter(|it| it.rpc != ObservedRpc::Other)?;
+    let message = step.event.message().filter(|message| message.rpc.is_in_figure_2())?;
     if !step.cluster.is_complete {
         return None;
     }

@@ -3,8 +3,9 @@
 use text::{Key, key};
 
 use super::knowledge::ObservedStep;
-use crate::format::{SnapshotRequest, SnapshotStep};
-use crate::model::observation::{ObservedLog, ObservedRole, ObservedState};
+use crate::model::observation::{
+    ObservedLog, ObservedRole, ObservedRpc, ObservedSnapshot, ObservedState,
+};
 use crate::model::reason::TraceReason;
 
 /// Returns the server's state before the snapshot and its log afterwards, if the trace lists both
@@ -29,7 +30,14 @@ pub(super) fn is_decidable(step: &ObservedStep) -> Option<bool> {
 
 /// Checks that a snapshot either changes the log as Figure 13 prescribes or leaves it unchanged.
 pub(super) fn install_snapshot(step: &ObservedStep) -> Option<TraceReason> {
-    let snapshot = step.cluster.line.snapshot?;
+    let compacts_log = step.cluster.line.compacts_log;
+    let has_snapshot_rpc = matches!(
+        step.rpc(),
+        Some(ObservedRpc::InstallSnapshot(_) | ObservedRpc::InstallSnapshotReply)
+    );
+    if !compacts_log && !has_snapshot_rpc {
+        return None;
+    }
     let (before, after) = logs(step)?;
     let (log, index) = (before.log.as_deref().filter(|log| *log != after)?, after.first - 1);
     if after.first < log.first {
@@ -37,7 +45,7 @@ pub(super) fn install_snapshot(step: &ObservedStep) -> Option<TraceReason> {
         return Some(reason.with("other", log.first - 1));
     }
     let own_term = || log.term_at(index).filter(|_| index <= step.before.committed);
-    if snapshot == SnapshotStep::Compaction {
+    if compacts_log {
         // The server either compacts its own log or installs a snapshot that it received earlier.
         let received = step.before.received_snapshots.get(&index).copied();
         let term = own_term().or(received).filter(|_| step.cluster.reports_appends)?;
@@ -67,7 +75,7 @@ pub(super) fn install_snapshot(step: &ObservedStep) -> Option<TraceReason> {
 
 /// Returns whether more chunks follow. An implementation that sends whole snapshots may still have
 /// a `done` field that it never sets, so the field counts only once the trace has used chunks.
-fn is_partial(step: &ObservedStep, request: SnapshotRequest) -> bool {
+fn is_partial(step: &ObservedStep, request: ObservedSnapshot) -> bool {
     request.done == Some(false) && step.cluster.reports_chunks
 }
 

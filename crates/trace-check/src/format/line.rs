@@ -8,7 +8,7 @@ use std::rc::Rc;
 use serde::{Deserialize, Serialize};
 
 use crate::input::go_test::{TestId, TestResult};
-use crate::model::observation::{Observation, ObservedMessage};
+use crate::model::observation::{Observation, ObservedMessage, ObservedRpc};
 use crate::model::options::{TraceOption, TraceOptions};
 use crate::model::reason::TraceReason;
 
@@ -63,7 +63,7 @@ pub(crate) struct LineMetadata {
     pub(crate) is_group_implied: bool,
     /// The system whose application log the line comes from.
     pub(crate) system: Option<System>,
-    /// The number of places in the file before this line at which lines were left out.
+    /// The number of gaps in the file before this line where lines were left out.
     pub(crate) omissions: usize,
     /// The servers whose next line, in another file, has the same time as this one. Their lines may
     /// have been written first.
@@ -79,8 +79,10 @@ pub(crate) struct LineMetadata {
     /// The entry or snapshot that the state machine applied, if the line reports one without a
     /// request ID.
     pub(crate) applied: Option<Applied>,
-    /// The snapshot that the line is about.
-    pub(crate) snapshot: Option<SnapshotStep>,
+    /// Whether the server replaces the start of its log with a snapshot (§7).
+    pub(crate) compacts_log: bool,
+    /// The `InstallSnapshot` or its reply, if the line omits the other server and so has no message.
+    pub(crate) unaddressed_snapshot_rpc: Option<ObservedRpc>,
     /// Whether the line lists the log's entries, rather than only its last index and term.
     pub(crate) lists_entries: bool,
     /// Whether the server starts a round of pre-vote.
@@ -121,26 +123,6 @@ impl System {
             Self::RaftRs => "tikv/raft-rs",
         }
     }
-}
-
-/// A step that involves a snapshot (§7).
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub(crate) enum SnapshotStep {
-    /// The line's message is an `InstallSnapshot`.
-    Request(SnapshotRequest),
-    /// The line's message is the reply to an `InstallSnapshot`.
-    Reply,
-    /// The server replaced the start of its log with a snapshot.
-    Compaction,
-}
-
-/// The arguments of `InstallSnapshot` (Figure 13).
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub(crate) struct SnapshotRequest {
-    pub(crate) last_index: Option<u64>,
-    pub(crate) last_term: Option<u64>,
-    pub(crate) offset: Option<u64>,
-    pub(crate) done: Option<bool>,
 }
 
 /// A step of the state machine.

@@ -24,8 +24,7 @@ pub use self::guess::guess_format;
 use self::json::has_keys;
 pub use self::line::MAX_NAMES;
 pub(crate) use self::line::{
-    Applied, LineContent, LineMetadata, LineOrigin, Notice, ParsedLine, SnapshotRequest,
-    SnapshotStep, System, TraceFormat,
+    Applied, LineContent, LineMetadata, LineOrigin, Notice, ParsedLine, System, TraceFormat,
 };
 pub use self::patterns::{MAX_DESCRIPTION_BYTES, PatternSet, RecognizedFields, pattern_for};
 use self::shiviz::ShiVizFormat;

@@ -9,13 +9,10 @@ use text::{Key, key};
 
 use super::fields::{Fields, KeyKind, NormalizedName, Parsed, integer, line_key};
 use super::json::{keys, object_starts, unquoted};
-use super::line::{
-    Applied, LineContent, LineMetadata, LineOrigin, Notice, SnapshotRequest, SnapshotStep,
-    TraceFormat,
-};
+use super::line::{Applied, LineContent, LineMetadata, LineOrigin, Notice, TraceFormat};
 use crate::model::observation::{
     MAX_INDEX, Observation, ObservedEntryId, ObservedEvent, ObservedLog, ObservedMessage,
-    ObservedRole, ObservedRpc, ObservedState,
+    ObservedRole, ObservedRpc, ObservedSnapshot, ObservedState,
 };
 use crate::model::options::{TraceOption, TraceOptions};
 use crate::model::reason::TraceReason;
@@ -192,8 +189,8 @@ impl NativeFormat {
         self.default_server.take_if(|default| *default != name);
         let kind = event_kind(event);
         let mut step =
-            Step { fields, server: &name, kind, snapshot: None, notices: RefCell::default() };
-        step.snapshot = step.snapshot_step();
+            Step { fields, server: &name, kind, snapshot_rpc: None, notices: RefCell::default() };
+        step.snapshot_rpc = step.parse_snapshot_rpc();
         if server.is_none() && self.has_other_servers {
             step.notice(Notice::GuessedServer(name.clone()));
             metadata.is_server_unconfirmed = !self.is_default_named;
@@ -203,6 +200,9 @@ impl NativeFormat {
         }
         let observation = step.observation(self.role(&step));
         step.fill_metadata(&mut metadata);
+        if observation.as_ref().is_some_and(|observation| observation.event.message().is_none()) {
+            metadata.unaddressed_snapshot_rpc = step.snapshot_rpc;
+        }
         metadata.notices = step.notices.into_inner();
         let time = fields.json("time").map(unquoted);
         Ok(Some(LineContent { observations: observation.into_iter().collect(), time, metadata }))
@@ -315,7 +315,7 @@ struct Step<'a> {
     fields: &'a Fields,
     server: &'a str,
     kind: &'static str,
-    snapshot: Option<SnapshotStep>,
+    snapshot_rpc: Option<ObservedRpc>,
     notices: RefCell<Vec<Notice>>,
 }
 
@@ -406,11 +406,8 @@ impl Step<'_> {
         }
     }
 
-    /// Returns the line's part in taking or installing a snapshot.
-    fn snapshot_step(&self) -> Option<SnapshotStep> {
-        if self.kind == "snapshot" {
-            return Some(SnapshotStep::Compaction);
-        }
+    /// Returns the `InstallSnapshot` or its reply, if the line sends or receives one.
+    fn parse_snapshot_rpc(&self) -> Option<ObservedRpc> {
         let fields = self.message_fields().filter(|_| matches!(self.kind, "send" | "receive"))?;
         let kind = NormalizedName::new(fields.json("type")?.as_str()?);
         match kind.bytes().strip_prefix(b"installsnapshot")? {
@@ -419,9 +416,10 @@ impl Step<'_> {
                     self.entry(fields, ["lastIncludedIndex", "lastIncludedTerm"]);
                 let offset = fields.json("offset").and_then(integer);
                 let done = fields.json("done").and_then(|_| self.flag(fields, "done"));
-                Some(SnapshotStep::Request(SnapshotRequest { last_index, last_term, offset, done }))
+                let snapshot = ObservedSnapshot { last_index, last_term, offset, done };
+                Some(ObservedRpc::InstallSnapshot(snapshot))
             }
-            b"reply" | b"response" => Some(SnapshotStep::Reply),
+            b"reply" | b"response" => Some(ObservedRpc::InstallSnapshotReply),
             _ => None,
         }
     }
@@ -445,7 +443,7 @@ impl Step<'_> {
                 TraceReason::new(key!("trace-fields-not-found")).with("names", names.as_str());
             self.notice(Notice::FieldsNotFound(names, reason));
         }
-        metadata.snapshot = self.snapshot;
+        metadata.compacts_log = self.kind == "snapshot";
         metadata.lists_entries = self.fields.get("log").is_some();
         metadata.appends_command = self.kind == "append";
         metadata.starts_pre_vote = self.kind == "pre-candidate";
@@ -507,10 +505,11 @@ impl Step<'_> {
             _ => (sender().or_else(this_server), self.name("to").or_else(this_server)),
         };
         let (from, to) = (self.require("from", from)?, self.require("to", to)?);
-        let rpc = self.rpc(fields).unwrap_or(ObservedRpc::Other);
+        let rpc =
+            self.rpc(fields).or_else(|| self.snapshot_rpc.clone()).unwrap_or(ObservedRpc::Other);
         // Ignore the term of a message that the paper does not define, such as a pre-vote, because
         // the receiver need not adopt it.
-        let is_defined = rpc != ObservedRpc::Other || self.snapshot.is_some();
+        let is_defined = rpc != ObservedRpc::Other;
         let mut term = self.number(fields, "term").filter(|_| is_defined);
         let is_success = matches!(
             rpc,
@@ -524,8 +523,10 @@ impl Step<'_> {
         }
         let is_reply = matches!(
             rpc,
-            ObservedRpc::RequestVoteReply { .. } | ObservedRpc::AppendEntriesReply { .. }
-        ) || self.snapshot == Some(SnapshotStep::Reply);
+            ObservedRpc::RequestVoteReply { .. }
+                | ObservedRpc::AppendEntriesReply { .. }
+                | ObservedRpc::InstallSnapshotReply
+        );
         if is_reply && term == Some(0) {
             let reason = TraceReason::new(key!("trace-rejection-term-zero"));
             self.notice(Notice::Unusable("reply.term", reason));

@@ -9,7 +9,7 @@ use std::rc::Rc;
 
 use serde::{Deserialize, Serialize};
 
-use super::digest::Digest;
+use super::digest::digest;
 
 /// The maximum number of entries per log that are stored for the viewer. If a log is longer, only
 /// its end is stored. The checker still sees all entries.
@@ -175,7 +175,7 @@ impl ObservedEntryId {
 }
 
 /// A message between two servers.
-#[derive(Clone, PartialEq, Eq, Hash, Debug, Serialize, Deserialize)]
+#[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
 pub struct ObservedMessage {
     /// An optional ID that distinguishes messages with equal content.
     pub id: Option<String>,
@@ -190,7 +190,15 @@ pub struct ObservedMessage {
     pub rpc: ObservedRpc,
 }
 
-/// The RPCs of Figure 2.
+/// Pairing and `--compare` identify a message outside Figure 2 by its ID, servers and term alone.
+impl Hash for ObservedMessage {
+    fn hash<H: Hasher>(&self, hasher: &mut H) {
+        let rpc = self.rpc.is_in_figure_2().then_some(&self.rpc);
+        (&self.id, &self.from, &self.to, self.term, rpc).hash(hasher);
+    }
+}
+
+/// The RPCs of Figures 2 and 13.
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Serialize, Deserialize)]
 pub enum ObservedRpc {
     /// RequestVote.
@@ -219,8 +227,32 @@ pub enum ObservedRpc {
         /// The index up to which the logs are known to match.
         match_index: Option<u64>,
     },
-    /// A message that Figure 2 does not define, such as InstallSnapshot.
+    /// InstallSnapshot.
+    InstallSnapshot(ObservedSnapshot),
+    /// The reply to InstallSnapshot.
+    InstallSnapshotReply,
+    /// Any other message, such as a pre-vote.
     Other,
+}
+
+/// The arguments of InstallSnapshot (Figure 13).
+#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug, Serialize, Deserialize)]
+pub struct ObservedSnapshot {
+    /// lastIncludedIndex.
+    pub last_index: Option<u64>,
+    /// lastIncludedTerm.
+    pub last_term: Option<u64>,
+    /// The byte offset of this chunk in the snapshot.
+    pub offset: Option<u64>,
+    /// Whether this is the last chunk.
+    pub done: Option<bool>,
+}
+
+impl ObservedRpc {
+    /// Returns whether this is RequestVote, AppendEntries or a reply to one of them.
+    pub(crate) fn is_in_figure_2(&self) -> bool {
+        !matches!(self, Self::InstallSnapshot(_) | Self::InstallSnapshotReply | Self::Other)
+    }
 }
 
 impl Observation {
@@ -270,14 +302,12 @@ impl ObservedEvent {
 impl ObservedMessage {
     /// Returns a hash for pairing the event that sends a message with the event that receives it.
     /// If the message has an ID, the hash covers the sender, the receiver and the ID. Otherwise it
-    /// covers the whole message.
+    /// covers the message's content.
     pub(crate) fn digest(&self) -> u64 {
-        let mut hasher = Digest::default();
         match &self.id {
-            Some(id) => (id, &self.from, &self.to).hash(&mut hasher),
-            None => self.hash(&mut hasher),
+            Some(id) => digest((id, &self.from, &self.to)),
+            None => digest(self),
         }
-        hasher.finish()
     }
 }
 

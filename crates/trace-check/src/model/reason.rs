@@ -27,6 +27,8 @@ enum PackedArg {
 /// A fatal error in a trace or a pattern file.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
 pub struct TraceError {
+    /// The index of the file among the files of the trace.
+    pub file: usize,
     /// The line number, starting at 1.
     pub line: usize,
     /// The error in that line.
@@ -66,9 +68,9 @@ impl TraceReason {
         })
     }
 
-    /// Turns the reason into a [`TraceError`] at this line number.
+    /// Turns the reason into a [`TraceError`] at this line of the first file.
     pub(crate) fn at(self, line: usize) -> TraceError {
-        TraceError { line, reason: self }
+        TraceError { file: 0, line, reason: self }
     }
 
     /// Returns the translated sentence.
@@ -80,6 +82,11 @@ impl TraceReason {
 }
 
 impl TraceError {
+    /// Attributes the error to the file with this index.
+    pub(crate) fn in_file(self, file: usize) -> Self {
+        Self { file, ..self }
+    }
+
     /// Formats the error as `line: sentence`.
     #[must_use]
     pub fn sentence(&self, texts: &Texts) -> String {

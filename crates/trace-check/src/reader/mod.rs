@@ -39,13 +39,10 @@ impl<'a> TraceFile<'a> {
     }
 }
 
-/// The index of a file, and the error that stopped the reader in that file.
-pub(crate) type FileError = (usize, TraceError);
-
 /// The settings for reading a trace. By default, the format is detected automatically.
 #[derive(Debug, Default)]
 pub struct TraceReader {
-    description: Option<PatternSet>,
+    patterns: Option<PatternSet>,
     options: Option<TraceOptions>,
     expects_etcd: bool,
 }
@@ -53,8 +50,8 @@ pub struct TraceReader {
 impl TraceReader {
     /// Creates a reader that parses a plain-text log with these patterns.
     #[must_use]
-    pub fn with_patterns(description: PatternSet) -> Self {
-        Self { description: Some(description), ..Self::default() }
+    pub fn with_patterns(patterns: PatternSet) -> Self {
+        Self { patterns: Some(patterns), ..Self::default() }
     }
 
     /// Overrides the options that the trace declares, unless `options` is `None`.
@@ -70,20 +67,20 @@ impl TraceReader {
     }
 
     /// Starts reading the files of a trace.
-    pub(crate) fn open(self, files: Vec<TraceFile<'_>>) -> Result<TraceLines<'_>, FileError> {
+    pub(crate) fn open(self, files: Vec<TraceFile<'_>>) -> Result<TraceLines<'_>, TraceError> {
         if files.len() > MAX_FILES {
             let reason = TraceReason::new(key!("trace-files-many")).with("max", MAX_FILES);
-            return Err((MAX_FILES, reason.at(1)));
+            return Err(reason.at(1).in_file(MAX_FILES));
         }
         let (names, bytes) = (server_names(&files), Rc::new(Cell::new(0)));
         let is_merged = files.len() > 1;
-        let description = self.description.map(Rc::new);
+        let patterns = self.patterns.map(Rc::new);
         let mut sources = Vec::new();
         for (index, (file, name)) in files.into_iter().zip(names).enumerate() {
             let content = Box::new(CountingReader { inner: file.content, bytes: bytes.clone() });
-            let format = description.clone().map(PatternSet::into_format);
+            let format = patterns.clone().map(PatternSet::into_format);
             let lines = FileLines::open(content, index, name, format, is_merged);
-            let lines = lines.map_err(|error| (index, error))?;
+            let lines = lines.map_err(|error| error.in_file(index))?;
             sources.push(Source::new(lines));
         }
         // A timestamp without a year or a date takes them from one that has them, if there is one.
@@ -94,7 +91,7 @@ impl TraceReader {
         }
         let duplicates = Duplicates::default();
         let Self { options, expects_etcd, .. } = self;
-        Ok(TraceLines { sources, duplicates, bytes, options, expects_etcd, description })
+        Ok(TraceLines { sources, duplicates, bytes, options, expects_etcd, patterns })
     }
 }
 
@@ -197,7 +194,7 @@ pub(crate) struct TraceLines<'a> {
     expects_etcd: bool,
     /// The user's patterns. At the end of the trace, we report the ones that never matched and set
     /// this to `None`.
-    description: Option<Rc<PatternSet>>,
+    patterns: Option<Rc<PatternSet>>,
 }
 
 impl TraceLines<'_> {
@@ -209,7 +206,7 @@ impl TraceLines<'_> {
 
     /// Returns the next line, whether or not it reports an event. Returns `None` at the end of the
     /// trace.
-    pub(crate) fn next_line(&mut self) -> Result<Option<ParsedLine>, FileError> {
+    pub(crate) fn next_line(&mut self) -> Result<Option<ParsedLine>, TraceError> {
         let mut line = self.earliest()?.or_else(|| self.unused_patterns());
         if let Some((_, content)) = &mut line {
             content.metadata.options = self.options.or(content.metadata.options);
@@ -218,14 +215,14 @@ impl TraceLines<'_> {
         Ok(line)
     }
 
-    fn earliest(&mut self) -> Result<Option<ParsedLine>, FileError> {
+    fn earliest(&mut self) -> Result<Option<ParsedLine>, TraceError> {
         if let [only] = &mut self.sources[..]
             && only.lines.system().is_none()
         {
-            return only.lines.next_line().map_err(|error| (0, error));
+            return only.lines.next_line();
         }
         for (index, source) in self.sources.iter_mut().enumerate() {
-            if let Some(line) = source.fill().map_err(|error| (index, error))? {
+            if let Some(line) = source.fill().map_err(|error| error.in_file(index))? {
                 return Ok(Some(line));
             }
         }
@@ -252,7 +249,7 @@ impl TraceLines<'_> {
     fn unused_patterns(&mut self) -> Option<ParsedLine> {
         let mut content = LineContent::default();
         content.metadata.notices =
-            self.description.take()?.unused().map(Notice::UnusedPattern).collect();
+            self.patterns.take()?.unused().map(Notice::UnusedPattern).collect();
         Some((LineOrigin::default(), content))
     }
 }

@@ -1,5 +1,5 @@
 //! Compact storage for the trace viewer. Trace lines are serialized in blocks. When the viewer
-//! needs a line, it is decoded into a *moment*, which is the line together with the state of every
+//! needs a line, it is decoded into a step, which is the line together with the state of every
 //! server after that line.
 
 use std::ops::Range;

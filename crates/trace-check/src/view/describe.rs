@@ -1,5 +1,5 @@
 //! Localized descriptions of a trace's events, state changes and messages. Most of the functions
-//! describe a *moment*, which is a trace line together with the state of every server after that
+//! describe a step, which is a trace line together with the state of every server after that
 //! line.
 
 use std::ops::RangeInclusive;
@@ -143,7 +143,7 @@ impl ObservedStep {
         parts.into_iter().flatten().collect()
     }
 
-    /// Compares this moment with the same server's moment in another trace, and describes each
+    /// Compares this step with the same server's step in another trace, and describes each
     /// difference in a few words.
     fn differences(&self, other: &Self, texts: &Texts) -> Vec<String> {
         let states = self.state(&self.server).zip(other.state(&self.server));
@@ -171,8 +171,8 @@ impl ObservedStep {
 
 impl ObservedRun {
     /// Describes a difference between two traces. Returns two pairs, one for this trace and one for
-    /// `other`. Each pair holds the moment at which the traces differ and a description of that
-    /// moment. The two descriptions can be identical, because they do not mention every detail.
+    /// `other`. Each pair holds the step at which the traces differ and a description of that
+    /// step. The two descriptions can be identical, because they do not mention every detail.
     #[must_use]
     pub fn describe_difference(
         &self,
@@ -272,7 +272,9 @@ impl ObservedMessage {
                 (key!("message-accepted"), Some(true))
             }
             ObservedRpc::AppendEntriesReply { .. } => (key!("message-rejected"), Some(false)),
-            ObservedRpc::Other => (key!("trace-message"), None),
+            ObservedRpc::InstallSnapshot(_)
+            | ObservedRpc::InstallSnapshotReply
+            | ObservedRpc::Other => (key!("trace-message"), None),
         }
     }
 
@@ -330,7 +332,9 @@ fn message_arg(message: &ObservedMessage, texts: &Texts) -> (&'static str, Arg) 
         ObservedRpc::RequestVoteReply { .. } | ObservedRpc::AppendEntriesReply { .. } => {
             texts.get(key!("trace-rejection"))
         }
-        ObservedRpc::Other => texts.get(key!("trace-message")),
+        ObservedRpc::InstallSnapshot(_)
+        | ObservedRpc::InstallSnapshotReply
+        | ObservedRpc::Other => texts.get(key!("trace-message")),
     };
     let Some(term) = message.term else {
         return ("message", name.into());

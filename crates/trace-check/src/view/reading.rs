@@ -1,9 +1,8 @@
-//! Reads and checks a trace incrementally, and delivers the result in *pieces* that a web worker
-//! can send to the main thread. A piece holds a batch of parsed lines in compact form, without
+//! Reads and checks a trace incrementally, and delivers the result in chunks that a web worker
+//! can send to the main thread. A chunk holds a batch of parsed lines in compact form, without
 //! their text.
 
 use std::collections::{BTreeMap, BTreeSet};
-use std::io::BufRead;
 
 use serde::{Deserialize, Serialize};
 use text::key;
@@ -17,7 +16,7 @@ use crate::checker::report::TraceReport;
 use crate::checker::session::{Session, TraceFinding};
 use crate::format::ParsedLine;
 use crate::model::reason::{TraceError, TraceReason};
-use crate::reader::{FileError, TraceFile, TraceLines, TraceReader};
+use crate::reader::{TraceFile, TraceLines, TraceReader};
 
 /// The memory limit for a trace's stored lines, in bytes.
 const MAX_STORED_BYTES: usize = 1 << 30;
@@ -30,7 +29,7 @@ const BYTES_PER_LINE: usize = 12;
 /// violation of each rule.
 const MAX_STORED_VIOLATIONS: usize = 1_000;
 
-/// The number of lines read between two calls to `is_due` in [`TraceReading::next_piece`].
+/// The number of lines read between two calls to `is_due` in [`TraceReading::next_chunk`].
 const POLL_INTERVAL: usize = 64;
 
 /// The progress made so far in reading a trace.
@@ -52,7 +51,7 @@ pub struct TraceProgress {
     pub error: Option<TraceError>,
 }
 
-/// The part of a trace read since the previous piece.
+/// The part of a trace read since the previous chunk.
 #[derive(Debug, Default, Serialize, Deserialize)]
 pub struct TraceChunk {
     pub(crate) blocks: Vec<LineBlock>,
@@ -65,12 +64,10 @@ pub struct TraceChunk {
     pub(crate) names: Vec<String>,
     pub(crate) progress: TraceProgress,
     pub(crate) report: TraceReport,
-    /// The index of the file in which reading failed.
-    pub(crate) failed_file: Option<usize>,
 }
 
 impl TraceChunk {
-    /// Serializes the piece. Only the same build of the program can deserialize it.
+    /// Serializes the chunk. Only the same build of the program can deserialize it.
     #[must_use]
     pub fn pack(&self) -> Vec<u8> {
         postcard::to_extend(self, Vec::new()).unwrap_or_default()
@@ -85,7 +82,7 @@ impl TraceChunk {
 
 /// A trace that is being read.
 pub struct TraceReading<'a> {
-    lines: Result<TraceLines<'a>, FileError>,
+    lines: Result<TraceLines<'a>, TraceError>,
     session: Session,
     /// The last reported state of each server, by run (test or Raft group).
     servers: BTreeMap<usize, ObservedServers>,
@@ -96,14 +93,9 @@ pub struct TraceReading<'a> {
 }
 
 impl<'a> TraceReading<'a> {
-    /// Starts reading a trace.
-    pub fn new(reader: TraceReader, trace: &'a mut dyn BufRead) -> Self {
-        Self::of_files(reader, vec![TraceFile::new("", trace)])
-    }
-
     /// Starts reading a trace that consists of one or more files.
     #[must_use]
-    pub fn of_files(reader: TraceReader, files: Vec<TraceFile<'a>>) -> Self {
+    pub fn new(reader: TraceReader, files: Vec<TraceFile<'a>>) -> Self {
         Self {
             session: Session::new(files.len() > 1),
             lines: reader.open(files),
@@ -114,16 +106,16 @@ impl<'a> TraceReading<'a> {
         }
     }
 
-    /// Reads until `is_due` returns true or the trace ends. Returns `None` after the last piece.
-    pub fn next_piece(&mut self, is_due: &dyn Fn() -> bool) -> Option<TraceChunk> {
+    /// Reads until `is_due` returns true or the trace ends. Returns `None` after the last chunk.
+    pub fn next_chunk(&mut self, is_due: &dyn Fn() -> bool) -> Option<TraceChunk> {
         if self.progress.is_over {
             return None;
         }
-        let mut piece = TraceChunk::default();
+        let mut chunk = TraceChunk::default();
         for count in 1.. {
-            let read = self.read_line(&mut piece);
+            let read = self.read_line(&mut chunk);
             self.progress.is_over = read != Ok(true);
-            (piece.failed_file, self.progress.error) = read.err().unzip();
+            self.progress.error = read.err();
             if self.progress.is_over || count % POLL_INTERVAL == 0 && is_due() {
                 break;
             }
@@ -134,12 +126,12 @@ impl<'a> TraceReading<'a> {
         self.progress.summary = self.session.summary;
         let (names, report) =
             (self.session.names.iter().cloned().collect(), self.session.report.clone());
-        Some(TraceChunk { names, report, progress: self.progress.clone(), ..piece })
+        Some(TraceChunk { names, report, progress: self.progress.clone(), ..chunk })
     }
 
-    /// Reads and checks the next line, and adds it to `piece`. Returns false at the end of the
+    /// Reads and checks the next line, and adds it to `chunk`. Returns false at the end of the
     /// trace.
-    fn read_line(&mut self, piece: &mut TraceChunk) -> Result<bool, FileError> {
+    fn read_line(&mut self, chunk: &mut TraceChunk) -> Result<bool, TraceError> {
         let lines = self.lines.as_mut().map_err(|error| error.clone())?;
         let Some(line) = lines.next_line()? else {
             return Ok(false);
@@ -148,39 +140,39 @@ impl<'a> TraceReading<'a> {
         self.progress.last_line = self.progress.last_line.max(line.0.number);
         if self.progress.memory > MAX_STORED_BYTES {
             let reason = TraceReason::new(key!("trace-full")).with("max", MAX_STORED_BYTES >> 20);
-            return Err((line.0.file, reason.at(line.0.number)));
+            return Err(reason.at(line.0.number).in_file(line.0.file));
         }
         let TraceSummary { lines: position, violations, .. } = self.session.summary;
-        let found = self.session.check_line(&line).map_err(|error| (line.0.file, error))?;
+        let found = self.session.check_line(&line).map_err(|error| error.in_file(line.0.file))?;
         for TraceFinding { position, violation, .. } in found {
             if self.violated_rules.insert(violation.rule.name) || violations < MAX_STORED_VIOLATIONS
             {
-                piece.violations.push((position, violation));
+                chunk.violations.push((position, violation));
             }
         }
         if !line.1.observations.is_empty() {
-            self.store_line(position, line, piece);
+            self.store_line(position, line, chunk);
         }
         Ok(true)
     }
 
-    fn store_line(&mut self, position: usize, line: ParsedLine, piece: &mut TraceChunk) {
+    fn store_line(&mut self, position: usize, line: ParsedLine, chunk: &mut TraceChunk) {
         let run = self.session.run;
         let servers = self.servers.entry(run).or_default();
-        let open = piece.blocks.pop_if(|block| block.has_room_for(position, run));
+        let open = chunk.blocks.pop_if(|block| block.has_room_for(position, run));
         let before = open.as_ref().map_or(0, LineBlock::memory);
         let mut block = open.unwrap_or_else(|| LineBlock::new(position, run, servers));
         block.push(&line);
         self.progress.memory += block.memory() - before + BYTES_PER_LINE;
-        piece.blocks.push(block);
+        chunk.blocks.push(block);
         for observation in line.1.observations {
             servers.learn(&observation);
             if let Some(sender) = self.in_flight.sender(position, run, &observation.event) {
                 let has_id = observation.event.message().is_some_and(|it| it.id.is_some());
                 self.progress.joins_by_content |= !has_id;
-                piece.message_pairs.push((sender, position));
+                chunk.message_pairs.push((sender, position));
             }
-            piece.digests.record(position, observation);
+            chunk.digests.record(position, observation);
         }
     }
 }

@@ -13,6 +13,8 @@ pub struct ReadRequest {
     pub patterns: Option<String>,
     /// The options to use instead of those that the trace declares.
     pub options: Option<TraceOptions>,
+    /// Whether the user has selected the `etcd` option, as opposed to leaving it selected.
+    pub expects_etcd: bool,
 }
 
 impl ReadRequest {
@@ -32,8 +34,7 @@ impl ReadRequest {
     #[must_use]
     pub fn reader(&self) -> Option<TraceReader> {
         let patterns = self.patterns.as_deref().map(PatternSet::of).transpose().ok()?;
-        Some(
-            patterns.map(TraceReader::with_patterns).unwrap_or_default().with_options(self.options),
-        )
+        let reader = patterns.map(TraceReader::with_patterns).unwrap_or_default();
+        Some(reader.with_options(self.options).expecting_etcd(self.expects_etcd))
     }
 }

@@ -1,7 +1,7 @@
 //! Stores a checked trace for the viewer and provides random access to its lines.
 //!
 //! Only lines that report an event are stored. A line's *position* is its zero-based index among
-//! them. Looking up a position returns a *moment*: the line together with the state of every server
+//! them. Looking up a position returns a step: the line together with the state of every server
 //! after that line.
 
 use std::ops::Range;
@@ -12,8 +12,8 @@ use super::reading::{TraceChunk, TraceProgress, TraceReading};
 use super::step::ObservedStep;
 use crate::checker::engine::TraceViolation;
 use crate::checker::report::TraceReport;
-use crate::checker::rules::{ANY_ACTION, ANY_OPTION, RULES, RaftRule};
-use crate::reader::TraceReader;
+use crate::checker::rules::{RaftRule, RuleKind, listed_rules};
+use crate::reader::{TraceFile, TraceReader};
 
 /// The part of a trace that has been read so far.
 #[derive(Debug, Default)]
@@ -28,7 +28,6 @@ pub struct ObservedRun {
     names: Vec<String>,
     progress: TraceProgress,
     report: TraceReport,
-    failed_file: Option<usize>,
 }
 
 impl ObservedRun {
@@ -40,24 +39,25 @@ impl ObservedRun {
 
     /// Reads a whole trace with a custom reader.
     #[must_use]
-    pub fn read_with(reader: TraceReader, mut trace: &[u8]) -> Self {
+    pub fn read_with(reader: TraceReader, trace: &[u8]) -> Self {
         let mut run = Self::default();
-        run.add(TraceReading::new(reader, &mut trace).next_piece(&|| false).unwrap_or_default());
+        let mut reading = TraceReading::new(reader, vec![TraceFile::new("", trace)]);
+        run.add(reading.next_chunk(&|| false).unwrap_or_default());
         run
     }
 
     /// Appends the next batch of lines from the reader.
-    pub fn add(&mut self, piece: TraceChunk) {
-        (self.progress, self.names) = (piece.progress, piece.names);
+    pub fn add(&mut self, chunk: TraceChunk) {
+        (self.progress, self.names) = (chunk.progress, chunk.names);
         self.names.sort_by(|one, other| (one.len(), one).cmp(&(other.len(), other)));
-        self.blocks.extend(piece.blocks);
-        (self.report, self.failed_file) = (piece.report, piece.failed_file);
-        self.violations.extend(piece.violations);
+        self.blocks.extend(chunk.blocks);
+        self.report = chunk.report;
+        self.violations.extend(chunk.violations);
         // A later line can reveal a violation in an earlier one.
         self.violations.sort_by_key(|(position, _)| *position);
-        self.digests.append(piece.digests);
+        self.digests.append(chunk.digests);
         self.other_ends.extend(self.other_ends.len() as u32..self.len() as u32);
-        for (sender, receiver) in piece.message_pairs {
+        for (sender, receiver) in chunk.message_pairs {
             self.other_ends.swap(sender, receiver);
         }
     }
@@ -73,12 +73,6 @@ impl ObservedRun {
     #[must_use]
     pub fn report(&self) -> &TraceReport {
         &self.report
-    }
-
-    /// Returns the index of the file that could not be read, if any.
-    #[must_use]
-    pub fn failed_file(&self) -> Option<usize> {
-        self.failed_file
     }
 
     /// Returns the differences from another trace, in trace order. Both traces must have been read
@@ -118,23 +112,24 @@ impl ObservedRun {
     /// paper covers them.
     #[must_use]
     pub fn rules_to_choose_from(&self, count: usize) -> Vec<&'static RaftRule> {
-        /// How far apart the choices are in [`RULES`].
+        /// How far apart the choices are in [`listed_rules`].
         const STRIDE: usize = 5;
         let Some((position, first)) = self.violations.first() else {
             return Vec::new();
         };
         let on_same_line = || self.violations.iter().filter(|(other, _)| other == position);
         let is_violated = |rule: &RaftRule| {
-            [ANY_ACTION, ANY_OPTION].contains(&rule.name)
+            rule.kind == RuleKind::CatchAll
                 || on_same_line().any(|(_, violation)| violation.rule.name == rule.name)
         };
+        let rules: Vec<_> = listed_rules().collect();
         let correct =
-            RULES.iter().position(|rule| rule.name == first.rule.name).unwrap_or_default();
-        let others = (1..RULES.len()).map(|nth| (correct + nth * STRIDE) % RULES.len());
-        let others = others.filter(|nth| !is_violated(&RULES[*nth])).take(count.saturating_sub(1));
+            rules.iter().position(|rule| rule.name == first.rule.name).unwrap_or_default();
+        let others = (1..rules.len()).map(|nth| (correct + nth * STRIDE) % rules.len());
+        let others = others.filter(|nth| !is_violated(rules[*nth])).take(count.saturating_sub(1));
         let mut chosen: Vec<usize> = others.chain([correct]).collect();
         chosen.sort_unstable();
-        chosen.into_iter().map(|nth| &RULES[nth]).collect()
+        chosen.into_iter().map(|nth| rules[nth]).collect()
     }
 
     /// Returns all server names, sorted by length and then alphabetically, so `S2` comes before
@@ -144,13 +139,13 @@ impl ObservedRun {
         &self.names
     }
 
-    /// Returns the moment at this position.
+    /// Returns the step at this position.
     #[must_use]
     pub fn at(&self, position: usize) -> Option<ObservedStep> {
         self.between(position..position.saturating_add(1)).pop()
     }
 
-    /// Returns the moments at these positions. Positions past the end are ignored.
+    /// Returns the steps at these positions. Positions past the end are ignored.
     #[must_use]
     pub fn between(&self, positions: Range<usize>) -> Vec<ObservedStep> {
         let after = self.blocks.partition_point(|block| block.first <= positions.start);

@@ -1,5 +1,5 @@
-//! A *moment* is a trace line together with the state of every server after that line. The trace
-//! viewer shows one moment at a time.
+//! A step is a trace line together with the state of every server after that line. The trace
+//! viewer shows one step at a time.
 
 use std::collections::BTreeMap;
 use std::ops::Range;
@@ -60,7 +60,7 @@ pub struct ObservedStep {
     pub run: usize,
     /// The timestamp, exactly as it appears in the line.
     pub time: Option<String>,
-    /// The name of the server that acted.
+    /// The name of the line's server.
     pub server: String,
     /// The event that the line reports.
     pub event: ObservedEvent,
@@ -77,7 +77,7 @@ pub struct ObservedStep {
 }
 
 impl ObservedStep {
-    /// Applies a line to `servers` and returns the resulting moment.
+    /// Applies a line to `servers` and returns the resulting step.
     pub(crate) fn after(
         position: usize,
         run: usize,
@@ -142,7 +142,7 @@ impl ObservedStep {
         self.event.message()
     }
 
-    /// Returns the changes to the state of the server that acted.
+    /// Returns the changes to the state of the line's server.
     #[must_use]
     pub fn change(&self) -> StateChange {
         let change = |after| StateChange::between(&self.before, after);

@@ -2,7 +2,7 @@
 
 use expect_test::expect;
 use text::Texts;
-use trace_check::{MAX_LINE_BYTES, PatternSet, TraceReader, check, check_with};
+use trace_check::{MAX_LINE_BYTES, PatternSet, TraceFile, TraceReader, check, check_files};
 
 /// Returns the error message for an unreadable trace.
 pub fn error_message(trace: &str) -> String {
@@ -118,11 +118,11 @@ fn a_plain_text_log_is_read_with_its_patterns() {
     let reader =
         TraceReader::with_patterns(PatternSet::of(description).expect("the input is valid"));
     let mut found = Vec::new();
-    let on_violation =
-        |line, violation: trace_check::TraceViolation| found.push((line, violation.rule.name));
-    let lines =
-        check_with(reader, &mut log.as_bytes(), on_violation).expect("the input is readable").lines;
-    assert_eq!((lines, found), (4, vec![(4, "majority-elects")]));
+    let outcome = check_files(reader, vec![TraceFile::new("", log.as_bytes())], |finding, _| {
+        found.push((finding.violation.line, finding.violation.rule.name));
+    });
+    assert_eq!(outcome.error, None);
+    assert_eq!((outcome.summary.lines, found), (4, vec![(4, "majority-elects")]));
 }
 
 #[test]
@@ -147,9 +147,10 @@ fn an_invalid_pattern_is_reported_with_its_line() {
         1: unknown field `who`; the fields are server, event, group, term, role, votedFor, log, logFrom, commit, applied, lastIndex, lastTerm, time, newTimeout, request, index, from, to, type, id, messageTerm, lastLogIndex, lastLogTerm, prevLogIndex, prevLogTerm, entries, leaderCommit, matchIndex, lastIncludedIndex, lastIncludedTerm, voteGranted, success
         1: `term` must be a number, but it is “x”"#]].assert_eq(&files.map(super::patterns::pattern_error).join("\n"));
     let patterns = PatternSet::of("state (?<server>S1) (?<term>.*)").expect("the input is valid");
-    let read = check_with(TraceReader::with_patterns(patterns), &mut "S1 x".as_bytes(), |_, _| ());
+    let files = vec![TraceFile::new("", "S1 x".as_bytes())];
+    let outcome = check_files(TraceReader::with_patterns(patterns), files, |_, _| ());
     expect!["1: `term` must be a number, but it is “x”"]
-        .assert_eq(&read.expect_err("the trace is invalid").sentence(&Texts::english()));
+        .assert_eq(&outcome.error.expect("the trace is invalid").sentence(&Texts::english()));
 }
 
 #[test]

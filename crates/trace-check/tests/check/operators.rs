@@ -155,7 +155,7 @@ fn a_journal_of_several_hosts_names_the_servers_after_them() {
 }
 
 #[test]
-fn a_restore_is_told_apart_from_one_wiped_member() {
+fn a_restore_is_distinguished_from_one_wiped_member() {
     let restarts = |servers: &[&str]| {
         let follow = |servers: &[&str], term: u8| -> Vec<String> {
             servers.iter().map(|it| format!("{it} became follower at term {term}")).collect()

@@ -3,7 +3,7 @@
 
 use std::path::Path;
 
-use trace_check::{RULES, check};
+use trace_check::{RULES, check, listed_rules};
 
 /// Returns the line and rule of each violation in a trace.
 pub fn violations(trace: &str) -> Vec<(usize, &'static str)> {
@@ -183,15 +183,24 @@ const CASES: [(&str, &str); 32] = [
 
 #[test]
 fn each_minimal_trace_violates_only_its_rule_at_its_last_line() {
-    assert_eq!(RULES.each_ref().map(|rule| rule.name), CASES.map(|(rule, _)| rule));
+    let names: Vec<_> = listed_rules().map(|rule| rule.name).collect();
+    assert_eq!(names, CASES.map(|(rule, _)| rule));
     for (rule, trace) in CASES {
         assert_eq!(violations(trace), [(trace.lines().count(), rule)], "{trace}");
     }
 }
 
 #[test]
+fn each_rule_has_its_own_description_and_a_listed_name() {
+    for (index, rule) in RULES.iter().enumerate() {
+        assert!(RULES[..index].iter().all(|other| other.description_key != rule.description_key));
+        assert!(listed_rules().any(|listed| listed.name == rule.name), "{}", rule.name);
+    }
+}
+
+#[test]
 fn there_is_a_lesson_about_each_rule() {
-    for rule in &RULES {
+    for rule in RULES {
         let lesson = format!("../../static/lessons/en/{}.md", rule.lesson);
         assert!(Path::new(&lesson).is_file(), "{lesson}");
     }

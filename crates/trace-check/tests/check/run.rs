@@ -3,7 +3,7 @@
 use std::fs;
 
 use trace_check::{
-    MAX_LINE_BYTES, ObservedRole, ObservedRun, TraceChunk, TraceReader, TraceReading,
+    MAX_LINE_BYTES, ObservedRole, ObservedRun, TraceChunk, TraceFile, TraceReader, TraceReading,
 };
 
 /// Builds a trace with one leader per term. The last leader loses an entry.
@@ -102,14 +102,14 @@ fn messages_are_paired_by_id_or_else_in_order() {
 }
 
 #[test]
-fn serialized_pieces_add_up_to_the_same_run() {
+fn serialized_chunks_add_up_to_the_same_run() {
     let text = trace(300);
     let (whole, mut run, mut read) = (ObservedRun::of(&text), ObservedRun::default(), Vec::new());
-    let mut source = text.as_bytes();
-    let mut reading = TraceReading::new(TraceReader::default(), &mut source);
-    while let Some(piece) = reading.next_piece(&|| true) {
+    let files = vec![TraceFile::new("", text.as_bytes())];
+    let mut reading = TraceReading::new(TraceReader::default(), files);
+    while let Some(chunk) = reading.next_chunk(&|| true) {
         assert!(!run.progress().is_over);
-        run.add(TraceChunk::unpack(&piece.pack()).expect("the piece deserializes"));
+        run.add(TraceChunk::unpack(&chunk.pack()).expect("the chunk deserializes"));
         read.push(run.progress().bytes as usize);
     }
     assert!(read.len() > 5 && read.is_sorted() && read.ends_with(&[text.len()]), "{read:?}");

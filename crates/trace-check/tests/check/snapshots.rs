@@ -96,12 +96,11 @@ fn a_rule_that_some_steps_escape_is_checked_only_in_part() {
 #[test]
 fn the_viewer_keeps_the_section_of_a_snapshot_violation() {
     let trace = [start(&[1, 2, 2]), receive(2, state("receive", 2, &[], 2))].join("\n");
-    let mut bytes = trace.as_bytes();
-    let piece =
-        trace_check::TraceReading::new(TraceReader::default(), &mut bytes).next_piece(&|| false);
+    let files = vec![trace_check::TraceFile::new("", trace.as_bytes())];
+    let chunk = trace_check::TraceReading::new(TraceReader::default(), files).next_chunk(&|| false);
     let mut run = ObservedRun::default();
     run.add(
-        piece.and_then(|it| trace_check::TraceChunk::unpack(&it.pack())).expect("there is a piece"),
+        chunk.and_then(|it| trace_check::TraceChunk::unpack(&it.pack())).expect("there is a chunk"),
     );
     let rule = run.violations()[0].1.rule;
     assert_eq!((rule.name, rule.section, rule.lesson), ("append-entries", "§7", "snapshots"));

@@ -44,9 +44,9 @@ fn a_tester_that_dies_has_failed_at_its_last_event() {
         let trace = leaderless(output) + &leaderless("--- PASS: TestOne (2.1s)");
         let run = ObservedRun::of(&trace);
         let (report, failure) = (run.report(), &run.report().warnings[0]);
-        assert!(report.runs.iter().map(|run| run.has_failed()).eq([true, false]), "{output}");
+        assert!(report.runs.iter().map(|run| run.has_failed).eq([true, false]), "{output}");
         assert_eq!(
-            (report.failed_tests(), failure.is_test_failure(), failure.position),
+            (report.failed_tests, failure.is_test_failure(), failure.position),
             (1, true, Some(11))
         );
         assert!(findings(&trace).contains(output.lines().next().unwrap_or_default()));
@@ -64,7 +64,7 @@ fn a_test_without_a_result_fails_with_its_package_whatever_ended_it() {
                 let run = ObservedRun::of(&trace);
                 let warnings = run.report().warnings.iter().filter(|it| it.is_test_failure());
                 assert_eq!(warnings.count(), failures, "{trace}");
-                assert_eq!(run.report().failed_tests(), failures, "{trace}");
+                assert_eq!(run.report().failed_tests, failures, "{trace}");
             }
         }
     }
@@ -72,7 +72,7 @@ fn a_test_without_a_result_fails_with_its_package_whatever_ended_it() {
 
 #[test]
 fn a_failed_package_blames_a_finished_test_only_if_no_other_failed() {
-    let failed = |trace: String| ObservedRun::of(&trace).report().failed_tests();
+    let failed = |trace: String| ObservedRun::of(&trace).report().failed_tests;
     assert_eq!(failed(leaderless("  ... Passed\nsignal: interrupt\nFAIL\traft\t1s")), 1);
     for result in ["", "--- PASS: TestOne\n"] {
         let last = leaderless(&format!("{result}FAIL\nexit status 1\nFAIL\traft\t1s"));
