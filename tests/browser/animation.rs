@@ -10,7 +10,7 @@ use crate::catalog::t;
 use crate::page::{LAPTOP, Page, State};
 use crate::pictures::pixels;
 
-const OUTPUT: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/static/demo.gif");
+const OUTPUT: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../../static/demo.gif");
 
 /// How far the page's clock advances between two frames, in milliseconds.
 const FRAME_MS: u16 = 100;

@@ -120,7 +120,7 @@ pub fn lesson(slug: &str) -> Lesson {
     read_lesson(&Path::new(LESSONS).join(format!("en/{slug}.md")))
 }
 
-const LESSONS: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/static/lessons");
+const LESSONS: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../../static/lessons");
 
 fn read_lesson(path: &Path) -> Lesson {
     let slug = path.file_stem().expect("the file has a name").to_string_lossy();

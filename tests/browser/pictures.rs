@@ -47,7 +47,7 @@ fn save(name: &str, pages: &[&Page]) {
     let pixels: Vec<u8> = (0..height).flat_map(row).collect();
     let colors = NeuQuant::new(1, 256, &pixels);
     let indexes: Vec<u8> = pixels.chunks(4).map(|pixel| colors.index_of(pixel) as u8).collect();
-    let path = format!("{}/docs/images/{name}.png", env!("CARGO_MANIFEST_DIR"));
+    let path = format!("{}/../../docs/images/{name}.png", env!("CARGO_MANIFEST_DIR"));
     let file = File::create(path).expect("the file can be created");
     let mut encoder = png::Encoder::new(file, (indexes.len() / height) as u32, height as u32);
     encoder.set_color(png::ColorType::Indexed);

@@ -19,7 +19,7 @@ pub struct SiteCopy {
 impl SiteCopy {
     /// Copies the page for the named test.
     pub fn new(test: &str) -> Self {
-        let dist = Path::new(env!("CARGO_MANIFEST_DIR")).join("dist");
+        let dist = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../dist");
         let copy = Self { dir: TempDir::new(test) };
         for dir in DIRS {
             fs::create_dir_all(copy.dir.0.join(dir)).expect("the directory is writable");

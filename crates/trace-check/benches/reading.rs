@@ -2,7 +2,7 @@
 //! states that it has to track for one server.
 //!
 //! `cargo xtask bench trace` runs it on two generated traces, of 10 MB and of 500 MB (a million
-//! lines), which `benches/trace.rs` then opens in Chromium. `cargo bench -p trace-check --bench
+//! lines), which `tests/browser/benches/trace.rs` then opens in Chromium. `cargo bench -p trace-check --bench
 //! reading -- FILE…` measures other files. Each figure is printed as `name: value`. Times are CPU
 //! time.
 

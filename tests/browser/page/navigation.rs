@@ -111,7 +111,7 @@ impl Page {
     /// Opens the single-file build from disk, with `suffix` appended to its URL.
     pub fn open_file(screen: Screen, suffix: &str) -> Self {
         let page = Self::empty(Tab::dedicated(), screen);
-        let file = Path::new(env!("CARGO_MANIFEST_DIR")).join("dist/raft-workshop.html");
+        let file = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../dist/raft-workshop.html");
         let address = format!("file://{}{suffix}", file.display());
         let opened = page.browser.post("url", &json!({ "url": address }));
         opened.unwrap_or_else(|error| panic!("cannot open the file: {error}"));

@@ -9,8 +9,8 @@ use pulldown_cmark::{Event, Options, Parser, Tag, TagEnd};
 const OTHER_DOCUMENTS: [&str; 3] = ["README.md", "ARCHITECTURE.md", "tests/CLAIMS.md"];
 
 /// The prefixes that mark inline code as a repository path.
-const DIRS: [&str; 9] =
-    ["crates/", "src/", "cli/", "xtask/", "tests/", "static/", "docs/", "benches/", "examples/"];
+const DIRS: [&str; 8] =
+    ["crates/", "src/", "cli/", "xtask/", "tests/", "static/", "docs/", "examples/"];
 
 fn root() -> &'static Path {
     Path::new(concat!(env!("CARGO_MANIFEST_DIR"), "/../.."))

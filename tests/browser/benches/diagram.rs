@@ -4,7 +4,7 @@
 //! result is printed as a `name: value` line. Frame times depend on the machine, so a plain list
 //! with the same number of rows is measured as a baseline.
 
-#[path = "../tests/browser/driver.rs"]
+#[path = "../driver.rs"]
 #[allow(dead_code, reason = "shared with the browser tests, which use the rest")]
 mod driver;
 

@@ -5,7 +5,7 @@
 //! result is printed as a `name: value` line, followed by its target if it has one. Timings depend
 //! on the machine, so an empty page is measured in the same browser as a baseline.
 
-#[path = "../tests/browser/driver.rs"]
+#[path = "../driver.rs"]
 #[allow(dead_code, reason = "shared with the browser tests, which use the rest")]
 mod driver;
 #[path = "page/interaction.rs"]

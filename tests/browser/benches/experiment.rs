@@ -5,7 +5,7 @@
 //! Each result is printed as a `name: value` line. The time is measured from the click on Run until
 //! the last trial is shown, so it includes starting the worker.
 
-#[path = "../tests/browser/driver.rs"]
+#[path = "../driver.rs"]
 #[allow(dead_code, reason = "shared with the browser tests, which use the rest")]
 mod driver;
 

@@ -5,7 +5,7 @@
 //! and serves the page, and runs this benchmark in Chromium. Each result is printed as
 //! `name: value`.
 
-#[path = "../tests/browser/driver.rs"]
+#[path = "../driver.rs"]
 #[allow(dead_code, reason = "the browser tests use the rest")]
 mod driver;
 

@@ -6,7 +6,7 @@
 //! JavaScript heap is measured after garbage collection, at the start and at the end. WebAssembly
 //! memory is separate from that heap and never shrinks.
 
-#[path = "../tests/browser/driver.rs"]
+#[path = "../driver.rs"]
 #[allow(dead_code, reason = "shared with the browser tests, which use the rest")]
 mod driver;
 
