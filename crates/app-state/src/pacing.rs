@@ -24,7 +24,7 @@ impl AppState {
     /// If the Auto speed would have to wait for a caption to be read (see
     /// [`Self::readable_until`]), it spreads the wait over the time before, so that messages fly
     /// more slowly instead of stopping at their receivers.
-    pub fn frame_span_us(&self, timer: &mut ReadingTimer, now: f64, elapsed_ms: f64) -> f64 {
+    pub(crate) fn frame_span_us(&self, timer: &mut ReadingTimer, now: f64, elapsed_ms: f64) -> f64 {
         let pace = self.pace();
         let full_speed = 1_000.0 / f64::from(pace.slowdown);
         let span = self.readable_speed(timer, now, full_speed) * elapsed_ms;
@@ -50,7 +50,7 @@ impl AppState {
 
     /// Adds the real time of one frame to `timer`. Returns whether the caller should now dispatch
     /// [`ClockAction::FinishReading`](crate::ClockAction::FinishReading).
-    pub fn finishes_reading(&self, timer: &mut ReadingTimer, elapsed_ms: f64) -> bool {
+    pub(crate) fn finishes_reading(&self, timer: &mut ReadingTimer, elapsed_ms: f64) -> bool {
         timer.add(self, elapsed_ms)
     }
 }

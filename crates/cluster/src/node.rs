@@ -150,8 +150,7 @@ impl Node {
     }
 
     /// Returns the next timer to expire. Timers only fire on a running server.
-    #[must_use]
-    pub fn next_timer(&self) -> Option<(Micros, Timer)> {
+    pub(crate) fn next_timer(&self) -> Option<(Micros, Timer)> {
         self.up().and_then(Server::next_timer)
     }
 

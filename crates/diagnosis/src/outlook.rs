@@ -186,7 +186,7 @@ impl Obstacle {
     /// Returns what keeps the cluster from making progress, or `None` if a leader can commit or a
     /// server can be elected.
     #[must_use]
-    pub fn of(cluster: &Cluster) -> Option<Self> {
+    pub(crate) fn of(cluster: &Cluster) -> Option<Self> {
         let configuration = |id| cluster.node(id).map(Node::configuration);
         let asks_for_entries = |message: &&Rc<Envelope>| {
             matches!(message.message, Message::AppendEntriesReply(_))

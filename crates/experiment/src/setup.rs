@@ -121,7 +121,7 @@ impl Setup {
     ///
     /// # Errors
     /// Returns the first invalid parameter.
-    pub fn validate(&self) -> Result<(), Error> {
+    pub(crate) fn validate(&self) -> Result<(), Error> {
         let (servers, trials) = (self.servers as u64, u64::from(self.trials));
         let ranges = [
             (Parameter::Timeout, self.timeout.min_us, self.timeout.max_us),

@@ -51,8 +51,7 @@ impl<T> List<T> {
     }
 
     /// Returns whether the list has no items.
-    #[must_use]
-    pub fn is_empty(&self) -> bool {
+    pub(crate) fn is_empty(&self) -> bool {
         self.len() == 0
     }
 

@@ -31,7 +31,7 @@ pub(crate) struct FullSnapshot {
 
 impl FullSnapshot {
     /// The start of the serialized message, which distinguishes it from a [`FromHost`].
-    pub const PREFIX: &str = r#"{"journal":"#;
+    pub(crate) const PREFIX: &str = r#"{"journal":"#;
 }
 
 /// The heartbeat message. Browsers hide WebSocket pings from scripts, so a page needs a text

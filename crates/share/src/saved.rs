@@ -70,8 +70,7 @@ impl View {
     pub const ALL: [Self; 3] = [Self::Cluster, Self::Diagram, Self::Logs];
 
     /// Returns the view's name in run files.
-    #[must_use]
-    pub fn name(self) -> &'static str {
+    pub(crate) fn name(self) -> &'static str {
         match self {
             Self::Cluster => "table",
             Self::Diagram => "diagram",

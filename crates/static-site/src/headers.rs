@@ -16,7 +16,7 @@ const REVALIDATE: (&str, &str) = ("Cache-Control", "no-cache");
 impl SiteHeaders {
     /// Parses the contents of a `_headers` file. Each rule consists of a path, such as
     /// `/index.html`, followed by indented `Name: value` lines.
-    pub fn read(text: &str) -> Self {
+    pub(crate) fn read(text: &str) -> Self {
         let mut headers: BTreeMap<String, Vec<(String, String)>> = BTreeMap::new();
         let mut file = String::new();
         for line in text.lines() {
@@ -32,7 +32,7 @@ impl SiteHeaders {
     }
 
     /// Returns the response headers for a file.
-    pub fn for_file(&self, name: &str) -> Vec<(&str, &str)> {
+    pub(crate) fn for_file(&self, name: &str) -> Vec<(&str, &str)> {
         let configured = ["*", name].into_iter().filter_map(|name| self.0.get(name)).flatten();
         let mut headers: Vec<_> = configured.map(|(name, value)| (&**name, &**value)).collect();
         if !headers.iter().any(|(name, _)| *name == REVALIDATE.0) {

@@ -251,8 +251,7 @@ impl Program {
 
     /// Returns the message that the next line delivers, if it delivers exactly one. In a walkthrough,
     /// the lines that drop messages do not count.
-    #[must_use]
-    pub fn next_delivery(&self, cluster: &Cluster) -> Option<EnvelopeId> {
+    pub(crate) fn next_delivery(&self, cluster: &Cluster) -> Option<EnvelopeId> {
         let is_cleanup = |line: &&Statement| {
             self.is_walkthrough()
                 && matches!(line.command, Instruction::Messages(MessageOp::Drop, _))

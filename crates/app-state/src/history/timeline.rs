@@ -111,26 +111,22 @@ pub struct Timeline {
 // Queries.
 impl Timeline {
     /// Returns the cluster on screen.
-    #[must_use]
-    pub fn cluster(&self) -> &Rc<Cluster> {
+    pub(crate) fn cluster(&self) -> &Rc<Cluster> {
         &self.cluster
     }
 
     /// Returns all branches.
-    #[must_use]
-    pub fn history(&self) -> &Rc<History> {
+    pub(crate) fn history(&self) -> &Rc<History> {
         &self.history
     }
 
     /// Returns the current position: the number of steps that led to the cluster on screen.
-    #[must_use]
-    pub fn position(&self) -> u64 {
+    pub(crate) fn position(&self) -> u64 {
         self.position
     }
 
     /// Returns up to [`RECENT_STEPS`] steps before the current position, oldest first.
-    #[must_use]
-    pub fn past(&self) -> &Rc<VecDeque<Rc<RecordedStep>>> {
+    pub(crate) fn past(&self) -> &Rc<VecDeque<Rc<RecordedStep>>> {
         &self.past
     }
 

@@ -25,8 +25,7 @@ impl Panel {
     }
 
     /// Returns whether a task can be done in this panel.
-    #[must_use]
-    pub fn serves_tasks(self) -> bool {
+    pub(crate) fn serves_tasks(self) -> bool {
         matches!(self, Self::Split | Self::Members | Self::Rules | Self::Settings | Self::Server(_))
     }
 }

@@ -29,7 +29,7 @@ impl Pace {
     /// Returns the pace that the Auto setting uses from now until the cluster's next event. It
     /// fast-forwards only if `may_skip` is set.
     #[must_use]
-    pub fn auto(cluster: &Cluster, may_skip: bool) -> Self {
+    pub(crate) fn auto(cluster: &Cluster, may_skip: bool) -> Self {
         let settings = cluster.settings();
         let normal = flight_slowdown(settings);
         let during_election =

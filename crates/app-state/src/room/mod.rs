@@ -90,8 +90,7 @@ impl<S: Clone> RoomRole<S> {
 
     /// Returns whether this tab is on standby, which means that another of the presenter's tabs
     /// conducts the room.
-    #[must_use]
-    pub fn is_standby(&self) -> bool {
+    pub(crate) fn is_standby(&self) -> bool {
         self.standby.is_some()
     }
 

@@ -79,8 +79,7 @@ impl Conductor {
 
     /// Returns the reason why the run cannot be published, if there is one. Until that is resolved,
     /// the participants keep seeing the last successful update.
-    #[must_use]
-    pub fn publish_error(&self) -> Option<PublishError> {
+    pub(crate) fn publish_error(&self) -> Option<PublishError> {
         self.publish_error
     }
 

@@ -10,7 +10,7 @@ impl AppState {
     /// Returns the state of a tab that has joined a room but has not received the room's state yet.
     /// While it waits, a presenter's tab is on standby and a participant's tab shows no prompt.
     #[must_use]
-    pub fn joining_room(mut self, is_presenter: bool) -> Self {
+    pub(crate) fn joining_room(mut self, is_presenter: bool) -> Self {
         if is_presenter {
             self.room.enter_standby();
         } else {
@@ -32,7 +32,7 @@ impl AppState {
 
     /// Returns this state without the actions that were queued on standby.
     #[must_use]
-    pub fn without_queued_actions(mut self) -> Self {
+    pub(crate) fn without_queued_actions(mut self) -> Self {
         self.room.clear_queue();
         self
     }
@@ -48,7 +48,7 @@ impl AppState {
     /// Takes this tab off standby and applies the queued actions. The undo history is cleared
     /// first, because changes made in other tabs cannot be undone.
     #[must_use]
-    pub fn into_conductor(mut self) -> Self {
+    pub(crate) fn into_conductor(mut self) -> Self {
         let queued = self.room.leave_standby();
         self.room.stop_following();
         self.undo = UndoStack::default();

@@ -142,8 +142,7 @@ impl PropKind {
     ];
 
     /// Returns the kind of message that this prop represents, if any.
-    #[must_use]
-    pub fn message(self) -> Option<MessageKind> {
+    pub(crate) fn message(self) -> Option<MessageKind> {
         match self {
             Self::RequestVote => Some(MessageKind::RequestVote),
             Self::RequestVoteReply => Some(MessageKind::RequestVoteReply),
@@ -161,8 +160,7 @@ impl PropKind {
     }
 
     /// Returns the number of columns and rows on a page.
-    #[must_use]
-    pub fn grid(self) -> (usize, usize) {
+    pub(crate) fn grid(self) -> (usize, usize) {
         match self {
             Self::Rules => (1, 1),
             Self::Lots => (3, 3),
@@ -201,8 +199,7 @@ impl PropKind {
     }
 
     /// Returns the number of pages needed for this many players.
-    #[must_use]
-    pub fn pages_needed(self, players: usize) -> usize {
+    pub(crate) fn pages_needed(self, players: usize) -> usize {
         self.needed(players).div_ceil(self.per_page())
     }
 

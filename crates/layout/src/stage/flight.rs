@@ -144,8 +144,7 @@ impl Flight {
     }
 
     /// Returns the message's width and height in this form.
-    #[must_use]
-    pub fn size(&self, form: Form) -> Size {
+    pub(crate) fn size(&self, form: Form) -> Size {
         self.sizes[form as usize]
     }
 

@@ -87,8 +87,7 @@ impl Traffic {
     }
 
     /// Returns the number of resting messages for which the stage has no room.
-    #[must_use]
-    pub fn overflow(&self) -> usize {
+    pub(crate) fn overflow(&self) -> usize {
         self.flights.iter().filter(|flight| flight.is_hidden()).map(|flight| flight.count).sum()
     }
 

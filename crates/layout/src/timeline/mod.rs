@@ -111,7 +111,7 @@ impl TimelineWindow {
 
     /// Moves the window, if necessary, so that it contains `at`.
     #[must_use]
-    pub fn showing(self, at: Micros) -> Self {
+    pub(crate) fn showing(self, at: Micros) -> Self {
         if self.contains(at) {
             return self;
         }

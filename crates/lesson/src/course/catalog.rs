@@ -73,7 +73,7 @@ impl Catalog {
     /// # Errors
     ///
     /// Returns an error if the text is truncated, malformed or from another version.
-    pub fn unpack_for_display(packed: &str) -> Result<Self, PackError> {
+    pub(crate) fn unpack_for_display(packed: &str) -> Result<Self, PackError> {
         packed::unpack_course(packed, Statement::for_display).map(Self::from_unpacked)
     }
 
@@ -118,8 +118,7 @@ impl Catalog {
     }
 
     /// Returns the lesson before this one.
-    #[must_use]
-    pub fn before(&self, slug: &str) -> Option<&Rc<Lesson>> {
+    pub(crate) fn before(&self, slug: &str) -> Option<&Rc<Lesson>> {
         let index = self.lessons.iter().position(|lesson| lesson.slug == slug)?;
         self.lessons.get(index.checked_sub(1)?)
     }

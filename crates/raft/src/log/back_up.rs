@@ -36,8 +36,7 @@ impl BackUpHint {
     /// conflict, it is the index after the leader's last entry of the conflicting term. If the
     /// leader has no entry of that term, it is the index at which the term begins in the follower's
     /// log.
-    #[must_use]
-    pub fn next_index_to_try(self, log: &Log, rejected_index: Index) -> Index {
+    pub(crate) fn next_index_to_try(self, log: &Log, rejected_index: Index) -> Index {
         match self {
             Self::End(last) => last.saturating_add(1),
             Self::Conflict(first) => {

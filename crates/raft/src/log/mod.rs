@@ -79,8 +79,7 @@ impl Log {
     }
 
     /// Returns up to `max_entries` entries, starting at `index`.
-    #[must_use]
-    pub fn entries_from(&self, index: Index, max_entries: usize) -> Entries {
+    pub(crate) fn entries_from(&self, index: Index, max_entries: usize) -> Entries {
         let start = (index.max(1) - 1).saturating_sub(self.start.index);
         let start =
             usize::try_from(start).map_or(self.entries.len(), |at| at.min(self.entries.len()));

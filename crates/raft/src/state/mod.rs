@@ -104,8 +104,7 @@ pub struct Countdown {
 
 impl Candidate {
     /// Returns the peers that have not replied.
-    #[must_use]
-    pub fn pending_voters(&self, peers: ServerSet) -> ServerSet {
+    pub(crate) fn pending_voters(&self, peers: ServerSet) -> ServerSet {
         let answered = |peer| self.votes.contains(peer) || self.rejections.contains(peer);
         peers.iter().filter(|&peer| !answered(peer)).collect()
     }

@@ -14,7 +14,7 @@ pub enum Cue {
 
 impl Cue {
     /// Parses a post. Returns `None` if it is not one of these cues.
-    pub fn parse(post: &str) -> Option<Self> {
+    pub(crate) fn parse(post: &str) -> Option<Self> {
         #[derive(Deserialize)]
         struct CuePost {
             cue: Cue,

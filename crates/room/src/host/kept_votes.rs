@@ -40,12 +40,12 @@ fn is_custom(question: &RoomQuestion) -> bool {
 }
 
 impl KeptVotes {
-    pub fn is_empty(&self) -> bool {
+    pub(crate) fn is_empty(&self) -> bool {
         *self == Self::default()
     }
 
     /// Records the next entry of the log. `room` and `journal` are the state before that entry.
-    pub fn record(&mut self, room: &Room, journal: &Journal, entry: &RoomEntry) {
+    pub(crate) fn record(&mut self, room: &Room, journal: &Journal, entry: &RoomEntry) {
         let cue = match &entry.action {
             RoomAction::Post(text) if room.is_presenter(entry.by) => Cue::parse(text),
             _ => None,
@@ -89,7 +89,7 @@ impl KeptVotes {
     ///
     /// A poll starts with its question's earlier votes. A reveal scores every vote that the room
     /// holds, so the votes of those who already have a score are moved behind it.
-    pub fn around(
+    pub(crate) fn around(
         &self,
         room: &Room,
         journal: &Journal,

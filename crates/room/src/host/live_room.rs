@@ -54,7 +54,7 @@ pub struct LiveRoom {
 }
 
 impl LiveRoom {
-    pub fn new(stored: StoredRoom, last_occupied_ms: u64) -> Self {
+    pub(crate) fn new(stored: StoredRoom, last_occupied_ms: u64) -> Self {
         Self {
             stored: Arc::new(stored),
             pages: BTreeMap::new(),
@@ -65,17 +65,17 @@ impl LiveRoom {
         }
     }
 
-    pub fn stored(&self) -> &StoredRoom {
+    pub(crate) fn stored(&self) -> &StoredRoom {
         &self.stored
     }
 
-    pub fn stored_mut(&mut self) -> &mut StoredRoom {
+    pub(crate) fn stored_mut(&mut self) -> &mut StoredRoom {
         Arc::make_mut(&mut self.stored)
     }
 
     /// Adopts a snapshot that another host wrote, if it is newer than the local state. `bytes` is
     /// the snapshot's serialized size. Pages stay connected.
-    pub fn catch_up(&mut self, stored: StoredRoom, bytes: usize) {
+    pub(crate) fn catch_up(&mut self, stored: StoredRoom, bytes: usize) {
         if stored.room().number > self.stored.room().number {
             self.stored = Arc::new(stored);
             self.has_updates = true;
@@ -87,7 +87,7 @@ impl LiveRoom {
     /// Returns whether the room can be deleted: nobody is connected, and the room has either ended
     /// or expired. A room expires once it has been unoccupied for `retention_ms`, or for one hour
     /// if its log is empty.
-    pub fn has_ended(&self, now_ms: u64, retention_ms: u64) -> bool {
+    pub(crate) fn has_ended(&self, now_ms: u64, retention_ms: u64) -> bool {
         let room = self.stored.room();
         let retention_ms = if room.number == 0 { HOUR_MS } else { retention_ms };
         let is_empty = self.pages.is_empty() && self.remote.is_empty();
@@ -95,7 +95,7 @@ impl LiveRoom {
     }
 
     /// Returns the members who are connected to any host.
-    pub fn connected_members(&self) -> BTreeSet<Member> {
+    pub(crate) fn connected_members(&self) -> BTreeSet<Member> {
         let local = self.pages.values().map(|page| &page.member);
         local.chain(self.remote.values().flat_map(|report| report.pages.keys())).copied().collect()
     }
@@ -103,7 +103,7 @@ impl LiveRoom {
     /// Records which members are connected to another host. If a member connected to that host more
     /// recently than to this one, the member's page on this host is removed from the room. Returns
     /// the removed pages.
-    pub fn record_remote_pages(
+    pub(crate) fn record_remote_pages(
         &mut self,
         now_ms: u64,
         host: u64,
@@ -125,13 +125,13 @@ impl LiveRoom {
     }
 
     /// Drops the reports of hosts that have gone silent.
-    pub fn expire_hosts(&mut self, now_ms: u64) {
+    pub(crate) fn expire_hosts(&mut self, now_ms: u64) {
         let count = self.remote.len();
         self.remote.retain(|_, report| now_ms <= report.at_ms + HOST_TIMEOUT_MS);
         self.presence_changed |= self.remote.len() < count;
     }
 
-    pub fn broadcast(&mut self, queues: &mut impl PageQueues) {
+    pub(crate) fn broadcast(&mut self, queues: &mut impl PageQueues) {
         let pages: Vec<PageId> = self.pages.keys().copied().collect();
         pages.into_iter().for_each(|page| self.send_update(page, queues, SPACE_FOR_UPDATE));
         let number = self.stored.room().number;
@@ -140,7 +140,7 @@ impl LiveRoom {
     }
 
     /// Sends a page the entries it is missing, if its queue has at least `space` free slots.
-    pub fn send_update(&mut self, page: PageId, queues: &mut impl PageQueues, space: usize) {
+    pub(crate) fn send_update(&mut self, page: PageId, queues: &mut impl PageQueues, space: usize) {
         let number = self.stored.room().number;
         let target = self.pages.get_mut(&page).filter(|target| target.seen != number);
         if let Some(target) = target.filter(|_| queues.space(page) >= space) {

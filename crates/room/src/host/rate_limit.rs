@@ -9,7 +9,7 @@ pub struct RateLimit {
 
 impl RateLimit {
     /// Spends `cost_ms` from a budget of `capacity_ms`. Returns `false` if too little is left.
-    pub fn spend(&mut self, now_ms: u64, cost_ms: u64, capacity_ms: u64) -> bool {
+    pub(crate) fn spend(&mut self, now_ms: u64, cost_ms: u64, capacity_ms: u64) -> bool {
         let full_at_ms = self.full_at_ms.max(now_ms) + cost_ms;
         let is_available = full_at_ms - now_ms <= capacity_ms;
         if is_available {
@@ -19,12 +19,12 @@ impl RateLimit {
     }
 
     /// Refunds an earlier charge.
-    pub fn refund(&mut self, cost_ms: u64) {
+    pub(crate) fn refund(&mut self, cost_ms: u64) {
         self.full_at_ms = self.full_at_ms.saturating_sub(cost_ms);
     }
 
     /// Returns whether the whole budget is available.
-    pub fn is_full(&self, now_ms: u64) -> bool {
+    pub(crate) fn is_full(&self, now_ms: u64) -> bool {
         self.full_at_ms <= now_ms
     }
 }

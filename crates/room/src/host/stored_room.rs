@@ -103,7 +103,7 @@ impl MemberRecord {
 
 impl StoredRoom {
     /// Creates an empty room for the presenter with this token.
-    pub fn new(now_ms: u64, presenter: RoomToken) -> Self {
+    pub(crate) fn new(now_ms: u64, presenter: RoomToken) -> Self {
         Self {
             opened_ms: now_ms,
             last_ms: now_ms,
@@ -122,7 +122,7 @@ impl StoredRoom {
     }
 
     /// Applies a stored entry.
-    pub fn restore(&mut self, record: StoredEntry, bytes: usize) {
+    pub(crate) fn restore(&mut self, record: StoredEntry, bytes: usize) {
         let StoredEntry { entry, id, token } = record;
         self.record_token(&entry, token);
         if id > 0
@@ -150,17 +150,17 @@ impl StoredRoom {
     }
 
     /// Returns the state that all pages share.
-    pub fn room(&self) -> &Room {
+    pub(crate) fn room(&self) -> &Room {
         &self.room
     }
 
     /// Returns the Unix time in milliseconds of the last entry.
-    pub fn last_ms(&self) -> u64 {
+    pub(crate) fn last_ms(&self) -> u64 {
         self.last_ms
     }
 
     /// Returns the member that a token identifies, or `None` if the token is unknown.
-    pub fn member_with(&self, token: RoomToken) -> Option<Member> {
+    pub(crate) fn member_with(&self, token: RoomToken) -> Option<Member> {
         if self.presenter.token == token {
             return Some(None);
         }
@@ -168,7 +168,7 @@ impl StoredRoom {
     }
 
     /// Returns the id of a member's last processed action.
-    pub fn last_id(&self, member: Member) -> u64 {
+    pub(crate) fn last_id(&self, member: Member) -> u64 {
         member
             .map_or(Some(&self.presenter), |id| self.members.get(&id))
             .map_or(0, |record| record.last_id)
@@ -183,7 +183,7 @@ impl StoredRoom {
     ///
     /// # Errors
     /// Returns the reason why the page may not join.
-    pub fn admit(
+    pub(crate) fn admit(
         &mut self,
         now_ms: u64,
         token: RoomToken,
@@ -264,7 +264,7 @@ impl StoredRoom {
     }
 
     /// Appends an entry whose stored size is `bytes`.
-    pub fn push(&mut self, entry: RoomEntry, bytes: usize) {
+    pub(crate) fn push(&mut self, entry: RoomEntry, bytes: usize) {
         self.kept_votes.record(&self.room, &self.journal, &entry);
         self.journal.record(&self.room, &entry);
         self.room.apply(&entry);
@@ -277,12 +277,12 @@ impl StoredRoom {
 
     /// Returns whether the log should be compacted. That is the case once the entries since the
     /// last snapshot take up more space than both the snapshot itself and [`MIN_SNAPSHOT_BYTES`].
-    pub fn needs_snapshot(&self) -> bool {
+    pub(crate) fn needs_snapshot(&self) -> bool {
         self.bytes_since_snapshot > self.snapshot_bytes.max(MIN_SNAPSHOT_BYTES)
     }
 
     /// Records that a snapshot of this size was taken.
-    pub fn record_snapshot(&mut self, bytes: usize) {
+    pub(crate) fn record_snapshot(&mut self, bytes: usize) {
         (self.snapshot_bytes, self.bytes_since_snapshot) = (bytes, 0);
         let limit = bytes.max(MIN_SNAPSHOT_BYTES);
         while self.recent_bytes > limit
@@ -294,14 +294,14 @@ impl StoredRoom {
 
     /// Clears the cache of serialized updates, which could otherwise grow to hold one update per
     /// page.
-    pub fn clear_updates(&mut self) {
+    pub(crate) fn clear_updates(&mut self) {
         self.updates.clear();
     }
 
     /// Returns the serialized update for a page whose last entry is number `seen`. The update
     /// contains the entries that the page is missing, or a snapshot if the page has no entries yet
     /// or the missing ones are no longer cached.
-    pub fn update_after(&mut self, seen: u64, recipient: Recipient) -> Arc<str> {
+    pub(crate) fn update_after(&mut self, seen: u64, recipient: Recipient) -> Arc<str> {
         let (room, journal, recent) = (&self.room, &self.journal, &self.recent);
         let updates = self.updates.entry((seen, recipient)).or_insert_with(|| {
             let missed = room.number.checked_sub(seen).map_or(usize::MAX, |count| count as usize);

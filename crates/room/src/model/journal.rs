@@ -55,8 +55,7 @@ impl Journal {
     }
 
     /// Returns whether the journal holds nothing.
-    #[must_use]
-    pub fn is_empty(&self) -> bool {
+    pub(crate) fn is_empty(&self) -> bool {
         self.posts.is_empty() && self.scored.is_empty()
     }
 

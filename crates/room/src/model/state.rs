@@ -158,8 +158,7 @@ impl Room {
     }
 
     /// Returns whether `member` is a presenter page.
-    #[must_use]
-    pub fn is_presenter(&self, member: Option<ParticipantId>) -> bool {
+    pub(crate) fn is_presenter(&self, member: Option<ParticipantId>) -> bool {
         member.is_none_or(|id| self.presenters.contains(&id))
     }
 

@@ -111,8 +111,7 @@ impl Conditions {
 
     /// Finds the first condition that does not hold and describes the relevant part of the
     /// cluster's actual state.
-    #[must_use]
-    pub fn actual(&self, cluster: &Cluster) -> Sentence {
+    pub(crate) fn actual(&self, cluster: &Cluster) -> Sentence {
         let fails = |condition: &&Condition| !condition.holds(cluster);
         let failing = self.0.iter().find(fails).or(self.0.first());
         failing
@@ -121,15 +120,13 @@ impl Conditions {
 
     /// Returns the next time at which a condition could become true just because the clock has
     /// advanced.
-    #[must_use]
-    pub fn next_deadline(&self, cluster: &Cluster) -> Option<Micros> {
+    pub(crate) fn next_deadline(&self, cluster: &Cluster) -> Option<Micros> {
         self.0.iter().filter_map(|condition| condition.next_change_at(cluster)).min()
     }
 
     /// Returns the cost of evaluating the conditions, as the number of entries, terms or messages
     /// to examine.
-    #[must_use]
-    pub fn weight(&self, cluster: &Cluster) -> usize {
+    pub(crate) fn weight(&self, cluster: &Cluster) -> usize {
         self.0.iter().map(|condition| condition.weight(cluster)).sum()
     }
 

@@ -205,8 +205,7 @@ impl Field {
     }
 
     /// Returns the keywords of the fields that this kind of message has.
-    #[must_use]
-    pub fn names_of(kind: MessageKind) -> &'static [&'static str] {
+    pub(crate) fn names_of(kind: MessageKind) -> &'static [&'static str] {
         match kind {
             MessageKind::RequestVote => &["term", "last", "forced"],
             MessageKind::PreVote => &["term", "last"],

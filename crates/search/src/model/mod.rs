@@ -109,7 +109,7 @@ pub struct Bounds {
 impl Bounds {
     /// Returns the larger value of each bound.
     #[must_use]
-    pub fn max(self, other: Self) -> Self {
+    pub(crate) fn max(self, other: Self) -> Self {
         Self {
             terms: self.terms.max(other.terms),
             requests: self.requests.max(other.requests),

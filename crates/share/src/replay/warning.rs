@@ -64,8 +64,7 @@ pub struct SkippedCommand {
 
 impl ReplayWarning {
     /// Returns the warning as a translatable sentence.
-    #[must_use]
-    pub fn sentence(&self) -> Sentence {
+    pub(crate) fn sentence(&self) -> Sentence {
         self.sentence_with_cause(match self.cause {
             Cause::EarlierRules => key!("replay-earlier-rules"),
             Cause::LaterRules => key!("replay-later-rules"),

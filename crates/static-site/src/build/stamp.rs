@@ -60,7 +60,7 @@ impl Stamp {
     }
 
     /// Returns whether the build used the sources that are now in the workspace at `root`.
-    pub fn is_current(&self, root: &Path) -> bool {
+    pub(crate) fn is_current(&self, root: &Path) -> bool {
         sources(root).and_then(|paths| hash(&paths)).is_ok_and(|hash| hash == self.sources)
     }
 

@@ -372,12 +372,12 @@ impl ObservedLog {
     }
 
     /// Returns the index and term of each entry.
-    pub fn entries(&self) -> impl Iterator<Item = (u64, u64)> {
+    pub(crate) fn entries(&self) -> impl Iterator<Item = (u64, u64)> {
         (self.first..).zip(self.terms.iter().copied())
     }
 
     /// Returns the index and term of each entry from `index` on.
-    pub fn entries_from(&self, index: u64) -> impl Iterator<Item = (u64, u64)> {
+    pub(crate) fn entries_from(&self, index: u64) -> impl Iterator<Item = (u64, u64)> {
         (index.max(self.first)..).zip(self.terms_from(index).iter().copied())
     }
 

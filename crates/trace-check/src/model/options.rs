@@ -94,7 +94,7 @@ impl Default for TraceOptions {
 
 impl TraceOptions {
     /// The empty set.
-    pub const NONE: Self = Self(0);
+    pub(crate) const NONE: Self = Self(0);
 
     /// Parses a comma-separated list of option names. Also accepts `all` and `none`.
     ///

@@ -45,8 +45,7 @@ impl StateChange {
     }
 
     /// Returns whether nothing changed.
-    #[must_use]
-    pub fn is_empty(&self) -> bool {
+    pub(crate) fn is_empty(&self) -> bool {
         *self == Self::default()
     }
 }
