@@ -52,8 +52,8 @@ pub use self::action::{
 };
 pub use self::frame_clock::{Frame, FrameClock};
 pub use self::history::{
-    DeviatingReply, Goal, MAX_NAME_CHARS, MAX_RESTORED_STEPS, Preset, Program, RECENT_STEPS,
-    Timeline, decides, decisive_rules, elects_unopposed, goal_from, overwriting_commands,
+    DeviatingReply, Goal, MAX_NAME_CHARS, Preset, Program, RECENT_STEPS, Timeline, decides,
+    decisive_rules, elects_unopposed, goal_from, overwriting_commands,
 };
 pub use self::lesson::{
     Completion, Forward, Lessons, Reading, Record, Records, parse_track_parameter,

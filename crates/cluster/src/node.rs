@@ -1,8 +1,6 @@
 //! A server together with its process state: running, paused or crashed.
 
-use raft::{
-    Config, Configuration, Index, Micros, Persistent, Role, Server, ServerId, ServerSet, Timer,
-};
+use raft::{Config, Configuration, Index, Micros, Persistent, Role, Server, ServerId, ServerSet};
 use rand_pcg::Pcg32;
 
 /// A server that is running, paused or crashed. A crashed node holds no volatile state.
@@ -147,11 +145,6 @@ impl Node {
                 persistent.configuration_at(*initial_members, Index::MAX).0
             }
         }
-    }
-
-    /// Returns the next timer to expire. Timers only fire on a running server.
-    pub(crate) fn next_timer(&self) -> Option<(Micros, Timer)> {
-        self.up().and_then(Server::next_timer)
     }
 
     /// Returns a mutable reference to the server if it is running.

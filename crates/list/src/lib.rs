@@ -51,7 +51,8 @@ impl<T> List<T> {
     }
 
     /// Returns whether the list has no items.
-    pub(crate) fn is_empty(&self) -> bool {
+    #[must_use]
+    pub fn is_empty(&self) -> bool {
         self.len() == 0
     }
 

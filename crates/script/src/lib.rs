@@ -41,7 +41,7 @@ pub use language::instruction::{ClockRates, Honesty, Instruction, MessageOp, Sel
 pub use language::notation::{Comparison, Field, MessageFilter, MessageText, Number, Span};
 pub use limits::{
     MAX_EVENTS_PER_SCRIPT, MAX_LINE_BYTES, MAX_LINES, MAX_RUN_US, MAX_SCRIPT_BYTES,
-    MAX_STEPS_PER_LINE, MAX_UNTIL_US,
+    MAX_STEPS_PER_LINE,
 };
 pub use runner::execute::{AppliedChange, Runner, work_cost};
 pub use runner::sink::Listener;

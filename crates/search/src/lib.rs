@@ -63,8 +63,8 @@ pub use goal::preset::GoalPreset;
 pub use model::extras::Extras;
 pub use model::omissions::Omission;
 pub use model::{
-    Bounds, DEFAULT_MAX_BYTES, DEFAULT_MAX_STATES, DEFAULT_SERVERS, Granularity, LeaseClocks,
-    MAX_BOUND, MAX_SEARCH_SERVERS, MIN_SEARCH_SERVERS, Model, ModelError, servers_for,
+    Bounds, DEFAULT_SERVERS, Granularity, LeaseClocks, MAX_BOUND, MAX_SEARCH_SERVERS,
+    MIN_SEARCH_SERVERS, Model, ModelError, servers_for,
 };
 pub use replay::flush_disks;
 pub use replay::shrink::{PlayedSchedule, play};

@@ -7,7 +7,6 @@
 error-script-too-long = the script exceeds the limit of { $most } bytes
 error-too-many-lines = the script exceeds the limit of { $most } lines
 error-line-too-long = the line exceeds the limit of { $most } bytes
-error-display-only = This script was loaded for display only, so it cannot run.
 error-surplus = unexpected { $found }; the line should end here
 # $what is one of the texts error-what-…, $found and $word quote the user's input, and $known lists
 # script keywords.

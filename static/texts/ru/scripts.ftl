@@ -12,7 +12,6 @@ error-line-too-long = { $most ->
     [one] в строке не больше { $most } байта
    *[other] в строке не больше { $most } байт
 }
-error-display-only = Этот сценарий загружен только для показа, запустить его нельзя.
 error-surplus = лишнее { $found }: здесь строка должна закончиться
 # $what is one of the texts error-what-…, $found and $word quote the user's input, and $known lists
 # script keywords.

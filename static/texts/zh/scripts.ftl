@@ -3,7 +3,6 @@
 error-script-too-long = 脚本最长 { $most } 字节
 error-too-many-lines = 脚本最多 { $most } 行
 error-line-too-long = 一行最长 { $most } 字节
-error-display-only = 此脚本仅为显示而加载，无法运行。
 error-surplus = 这里多了 { $found }
 # $what 是 error-what-… 中的一条，$found 和 $word 是读者写的词，$known 列出脚本语言的词。
 error-expected = 应为{ $what }，却是 { $found }

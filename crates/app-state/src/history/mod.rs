@@ -19,9 +19,8 @@ pub use self::partition::{Preset, elects_unopposed};
 pub(crate) use self::played::PlayedScript;
 pub use self::program::Program;
 pub(crate) use self::time::time_of;
+pub(crate) use self::timeline::MAX_RESTORED_STEPS;
 pub(crate) use self::timeline::{Cursor, clean_name};
-pub use self::timeline::{
-    DeviatingReply, Goal, MAX_NAME_CHARS, MAX_RESTORED_STEPS, RECENT_STEPS, Timeline, goal_from,
-};
+pub use self::timeline::{DeviatingReply, Goal, MAX_NAME_CHARS, RECENT_STEPS, Timeline, goal_from};
 pub(crate) use self::what_if::toggle_command;
 pub use self::what_if::{decides, decisive_rules};

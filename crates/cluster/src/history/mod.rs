@@ -12,7 +12,7 @@
 //! Memory use is bounded. Once there are [`MAX_BRANCHES`] branches, a new one evicts an old one.
 //! Each branch has at most [`MAX_STEPS`] steps and [`MAX_COMMANDS`] commands. Only the
 //! [`MAX_CACHED_BRANCHES`] most recently used branches keep their keyframes, and each of them keeps
-//! at most [`MAX_KEYFRAMES`].
+//! at most [`MAX_KEYFRAMES`](branch::MAX_KEYFRAMES).
 
 mod branch;
 mod mark;
@@ -21,7 +21,7 @@ mod run;
 use std::rc::Rc;
 
 use super::{Cluster, Command, Event, Settings, StartingState};
-pub use branch::{Bookmark, Branch, BranchId, Fork, MAX_KEYFRAMES, RecordedStep};
+pub use branch::{Bookmark, Branch, BranchId, Fork, RecordedStep};
 pub use mark::{Mark, MarkKind, servers_involved};
 use run::InitialConditions;
 pub use run::{MAX_COMMANDS, MAX_STEPS, Run, RunError, TimedCommand};

@@ -25,7 +25,7 @@ mod trace;
 
 pub use arrow::{Arrow, End, arrows};
 pub use cache::{BLOCK_ROWS, RowCache};
-pub use compare::{Difference, MAX_COMPARED, first_difference, shared_rows};
+pub use compare::{Difference, first_difference, shared_rows};
 pub use draw::{Drawing, draw};
 pub use geometry::{Extent, Geometry, MAX_CONTENT_PX};
 pub use legend::{Sample, sample};

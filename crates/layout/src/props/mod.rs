@@ -6,7 +6,7 @@
 
 mod seats;
 
-use raft::{MAX_SERVERS, MessageKind, ServerSet};
+use raft::{MAX_SERVERS, ServerSet};
 
 pub use self::seats::{PICTURE, Picture, PictureArrow, SEAT, Seat, picture};
 
@@ -140,17 +140,6 @@ impl PropKind {
         Self::AppendEntries,
         Self::AppendEntriesReply,
     ];
-
-    /// Returns the kind of message that this prop represents, if any.
-    pub(crate) fn message(self) -> Option<MessageKind> {
-        match self {
-            Self::RequestVote => Some(MessageKind::RequestVote),
-            Self::RequestVoteReply => Some(MessageKind::RequestVoteReply),
-            Self::AppendEntries => Some(MessageKind::AppendEntries),
-            Self::AppendEntriesReply => Some(MessageKind::AppendEntriesReply),
-            Self::Rules | Self::Lots | Self::Signs | Self::StateSheets | Self::Help => None,
-        }
-    }
 
     /// Returns whether spare copies are useful. This is true for every kind except the ID cards and
     /// the rules.

@@ -3,8 +3,6 @@
 
 use std::rc::Rc;
 
-use script::Statement;
-
 use crate::format::glossary::Glossary;
 use crate::format::packed::{self, PackError, Unpacked};
 use crate::format::redirects::Redirects;
@@ -65,16 +63,7 @@ impl Catalog {
     ///
     /// Returns an error if the text is truncated, malformed or from another version.
     pub fn unpack(packed: &str) -> Result<Self, PackError> {
-        packed::unpack_course(packed, Statement::new).map(Self::from_unpacked)
-    }
-
-    /// Reads a catalog like [`Self::unpack`], but for display only: its scripts cannot be run.
-    ///
-    /// # Errors
-    ///
-    /// Returns an error if the text is truncated, malformed or from another version.
-    pub(crate) fn unpack_for_display(packed: &str) -> Result<Self, PackError> {
-        packed::unpack_course(packed, Statement::for_display).map(Self::from_unpacked)
+        packed::unpack_course(packed).map(Self::from_unpacked)
     }
 
     /// Returns the lessons in course order.

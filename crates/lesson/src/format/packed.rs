@@ -12,7 +12,7 @@
 use std::fmt::{self, Write};
 use std::rc::Rc;
 
-use script::{Instruction, Statement};
+use script::Statement;
 
 use super::glossary::{Glossary, GlossaryEntry};
 use super::parse::split_list;
@@ -139,21 +139,8 @@ pub(crate) fn pack_course<'a>(
 /// Returns an error if the input is truncated, is malformed or uses a different version of the
 /// format.
 pub fn unpack(packed: &str) -> Result<Vec<Lesson>, PackError> {
-    unpack_course(packed, Statement::new).map(|course| course.lessons)
+    unpack_course(packed).map(|course| course.lessons)
 }
-
-/// Unpacks lessons for display only: their scripts return an error when run.
-///
-/// # Errors
-///
-/// Returns an error if the input is truncated, is malformed or uses a different version of the
-/// format.
-pub fn unpack_for_display(packed: &str) -> Result<Vec<Lesson>, PackError> {
-    unpack_course(packed, Statement::for_display).map(|course| course.lessons)
-}
-
-/// A function that builds a statement from its line number and instruction.
-type StatementConstructor = fn(usize, Instruction) -> Statement;
 
 /// The content of a packed course.
 pub(crate) struct Unpacked {
@@ -162,14 +149,11 @@ pub(crate) struct Unpacked {
     pub(crate) redirects: Redirects,
 }
 
-pub(crate) fn unpack_course(
-    packed: &str,
-    make_statement: StatementConstructor,
-) -> Result<Unpacked, PackError> {
+pub(crate) fn unpack_course(packed: &str) -> Result<Unpacked, PackError> {
     let mut lines = Lines::new(packed, LESSONS_FORMAT)?;
     let mut lessons = Vec::new();
     while let Some(slug) = lines.take(LESSON) {
-        lessons.push(unpack_lesson(slug, &mut lines, make_statement)?);
+        lessons.push(unpack_lesson(slug, &mut lines)?);
     }
     let mut entries = Vec::new();
     while let Some(id) = lines.take(GLOSSARY_ENTRY) {
@@ -533,11 +517,7 @@ fn unpack_lesson_link(to: String) -> Link {
 }
 
 /// Reads the rest of a lesson after its `LESSON` line.
-fn unpack_lesson(
-    slug: &str,
-    lines: &mut Lines<'_>,
-    make_statement: StatementConstructor,
-) -> Result<Lesson, PackError> {
+fn unpack_lesson(slug: &str, lines: &mut Lines<'_>) -> Result<Lesson, PackError> {
     let mut lesson = Lesson {
         slug: lines.unescape(slug)?,
         title: lines.require_text(TITLE)?,
@@ -561,7 +541,7 @@ fn unpack_lesson(
         let body = lines.blocks(0)?;
         lines.require(NOTES)?;
         let notes = lines.blocks(0)?;
-        lesson.pages.push(Page { body, notes, lines: unpack_statements(lines, make_statement)? });
+        lesson.pages.push(Page { body, notes, lines: unpack_statements(lines)? });
     }
     // The app assumes that a lesson has at least one page and that every question refers to an
     // existing page.
@@ -572,16 +552,13 @@ fn unpack_lesson(
     Ok(lesson)
 }
 
-fn unpack_statements(
-    lines: &mut Lines<'_>,
-    make_statement: StatementConstructor,
-) -> Result<Rc<[Statement]>, PackError> {
+fn unpack_statements(lines: &mut Lines<'_>) -> Result<Rc<[Statement]>, PackError> {
     let mut statements = Vec::new();
     while let Some(line) = lines.take(STATEMENT) {
         let (number, command) = line.split_once(' ').ok_or(lines.error())?;
         let number = number.parse().map_err(|_| lines.error())?;
         let command = script::parse_line(&lines.unescape(command)?).ok().flatten();
-        statements.push(make_statement(number, command.ok_or(lines.error())?));
+        statements.push(Statement::new(number, command.ok_or(lines.error())?));
     }
     Ok(statements.into())
 }

@@ -128,7 +128,7 @@ impl Runner {
     /// Fails if the line cannot be executed or an expectation does not hold. The events before the
     /// failure are still appended.
     pub fn run_line(&mut self, line: &Statement, events: &mut Vec<Event>) -> Result<(), Error> {
-        let result = line.check_runnable().and_then(|()| self.run(&line.command, events));
+        let result = self.run(&line.command, events);
         result.map_err(|sentence| line.error(sentence))
     }
 
@@ -666,20 +666,6 @@ impl Statement {
     /// # Errors
     /// Fails if that state is unreachable. The error names the Raft invariant that it violates.
     pub fn check_reachable(&self, runner: &Runner) -> Result<(), Error> {
-        let result = self.check_runnable().and_then(|()| runner.check_reachable());
-        result.map_err(|message| Error { line: self.number, message })
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn a_statement_for_display_fails_instead_of_passing() {
-        let run = |line: Statement| Runner::default().run_line(&line, &mut Vec::new());
-        assert_eq!(run(Statement::new(3, Instruction::Step(1))), Ok(()));
-        let error = Error { line: 3, message: Sentence::of(key!("error-display-only")) };
-        assert_eq!(run(Statement::for_display(3, Instruction::Step(1))), Err(error));
+        runner.check_reachable().map_err(|message| Error { line: self.number, message })
     }
 }

@@ -3,7 +3,7 @@
 #[cfg(feature = "english")]
 use std::fmt;
 
-use text::{Arg, key};
+use text::Arg;
 
 use crate::language::instruction::Instruction;
 use crate::language::spelling::Spelling;
@@ -23,7 +23,6 @@ pub struct Statement {
     pub number: usize,
     /// The instruction on the line.
     pub command: Instruction,
-    is_runnable: bool,
     spelling: Spelling,
 }
 
@@ -37,14 +36,7 @@ impl Statement {
     /// Creates a statement for line `number`.
     #[must_use]
     pub fn new(number: usize, command: Instruction) -> Self {
-        Self { number, command, is_runnable: true, spelling: Spelling::default() }
-    }
-
-    /// Creates a statement that can be inspected but returns an error when it is run. It equals the
-    /// statement that [`Self::new`] creates.
-    #[must_use]
-    pub fn for_display(number: usize, command: Instruction) -> Self {
-        Self { number, command, is_runnable: false, spelling: Spelling::default() }
+        Self { number, command, spelling: Spelling::default() }
     }
 
     pub(crate) fn spelled_as(self, source: &str) -> Self {
@@ -61,10 +53,6 @@ impl Statement {
             }
         }
         Error { line: self.number, message: sentence }
-    }
-
-    pub(crate) fn check_runnable(&self) -> Result<(), Sentence> {
-        if self.is_runnable { Ok(()) } else { Err(Sentence::of(key!("error-display-only"))) }
     }
 }
 

@@ -43,11 +43,6 @@ impl StateChange {
             commit: differs(&before.commit, &after.commit),
         }
     }
-
-    /// Returns whether nothing changed.
-    pub(crate) fn is_empty(&self) -> bool {
-        *self == Self::default()
-    }
 }
 
 type Indexes = Option<RangeInclusive<u64>>;
