@@ -104,11 +104,8 @@ fn operator(narrator: &Narrator<'_>, event: &OperatorEvent, step: &[Event]) -> O
         OperatorEvent::DiskSet(server, Some((min, max))) => {
             let args =
                 [("server", (*server).into()), ("min", ms(texts, *min)), ("max", ms(texts, *max))];
-            Some(
-                Explanation::new(texts.with(key!("event-disk-set"), &args))
-                    .about(*server)
-                    .notable(),
-            )
+            let text = texts.with(key!("event-disk-set"), &args);
+            Some(Explanation::new(text).about(*server).notable())
         }
         OperatorEvent::DiskSet(server, None) => {
             Some(about_server(key!("event-disk-reset"), *server))
