@@ -9,18 +9,12 @@ use super::paths::Segments;
 type Graph = BTreeMap<Segments, BTreeSet<Segments>>;
 
 /// Returns the cycles between files, each as a list of module paths.
-///
-/// A cycle is allowed if one of its files justifies it with a comment `// Cycle of 2 files: …`. The
-/// number in the comment must equal the number of files in the cycle, so that no file can join the
-/// cycle unnoticed.
 #[must_use]
 pub fn file_cycles(files: &Files) -> Vec<Vec<String>> {
     let edges = |module: &Segments| {
         (module.clone(), files.dependencies(module).into_iter().cloned().collect())
     };
-    let mut cycles = cycles(&files.modules().map(edges).collect());
-    cycles.retain(|cycle| !cycle.iter().any(|module| files.justifies_cycle(module, cycle.len())));
-    names(&cycles)
+    names(&cycles(&files.modules().map(edges).collect()))
 }
 
 /// Returns the cycles that involve a directory. We treat each directory as a single node, and look

@@ -14,15 +14,7 @@ const MAX_HOPS: usize = 16;
 
 /// The files of one crate, by module path. `["log"]` is `src/log.rs` or `src/log/mod.rs`.
 #[derive(Default, Debug)]
-pub struct Files(BTreeMap<Segments, File>);
-
-#[derive(Default, Debug)]
-struct File {
-    mentions: Mentions,
-    /// The `N` in this file's `// Cycle of N files: …` comment, if it has one. The comment allows
-    /// the file to be part of a cycle of that size.
-    justified_cycle_size: Option<usize>,
-}
+pub struct Files(BTreeMap<Segments, Mentions>);
 
 impl Files {
     /// Reads all source files under a crate's `src` directory.
@@ -54,12 +46,10 @@ impl Files {
         // `lib.rs` and `main.rs` both have the empty module path, so merge with any existing entry.
         let file = self.0.entry(module).or_default();
         let mentions = Mentions::in_tokens(tokens);
-        file.mentions.used.extend(mentions.used);
-        file.mentions.reexports.extend(mentions.reexports);
-        file.mentions.identifiers.extend(mentions.identifiers);
-        file.mentions.inline_modules.extend(mentions.inline_modules);
-        file.justified_cycle_size =
-            file.justified_cycle_size.or(code.lines().find_map(parse_cycle_comment));
+        file.used.extend(mentions.used);
+        file.reexports.extend(mentions.reexports);
+        file.identifiers.extend(mentions.identifiers);
+        file.inline_modules.extend(mentions.inline_modules);
         Ok(())
     }
 
@@ -68,16 +58,11 @@ impl Files {
         self.0.keys()
     }
 
-    /// Returns whether a comment in this module's file justifies a cycle of this size.
-    pub(crate) fn justifies_cycle(&self, module: &Segments, size: usize) -> bool {
-        self.0.get(module).is_some_and(|file| file.justified_cycle_size == Some(size))
-    }
-
     /// Returns the files that this module's file depends on.
     pub(crate) fn dependencies(&self, module: &Segments) -> BTreeSet<&Segments> {
         let mut used = BTreeSet::new();
         if let Some(file) = self.0.get(module) {
-            self.collect(module, &file.mentions, &mut used);
+            self.collect(module, file, &mut used);
         }
         used.remove(module);
         used
@@ -127,7 +112,7 @@ impl Files {
         let (module, file) =
             (0..=path.len()).rev().find_map(|length| self.0.get_key_value(&path[..length]))?;
         let rest = &path[module.len()..];
-        let reexports = rest.first().and_then(|name| file.mentions.reexports.get(name));
+        let reexports = rest.first().and_then(|name| file.reexports.get(name));
         let reexport_target = reexports.and_then(|target| self.absolute(module, target));
         match reexport_target {
             Some(target) if hops < MAX_HOPS => {
@@ -136,11 +121,6 @@ impl Files {
             _ => Some(module),
         }
     }
-}
-
-/// Parses the number in a line such as `// Cycle of 2 files: …`.
-fn parse_cycle_comment(line: &str) -> Option<usize> {
-    line.trim_start().strip_prefix("// Cycle of ")?.split_once(" files: ")?.0.parse().ok()
 }
 
 /// Returns all Rust files under a directory.

@@ -1,4 +1,4 @@
-//! Checks that no crate has an unjustified dependency cycle between its files or directories.
+//! Checks that no crate has a dependency cycle between its files or directories.
 
 use std::path::PathBuf;
 
@@ -52,27 +52,6 @@ fn macros_and_inline_modules_are_scanned() {
 }
 
 #[test]
-fn a_comment_can_justify_a_cycle() {
-    let files = build_crate(&[
-        ("", "mod a; mod b;"),
-        ("a", "// Cycle of 2 files: a tree and its leaves.\nuse super::b::B; pub struct A(B);"),
-        ("b", "use super::a::A; pub struct B(Box<A>);"),
-    ]);
-    assert!(file_cycles(&files).is_empty());
-}
-
-#[test]
-fn a_justification_does_not_cover_a_larger_cycle() {
-    let files = build_crate(&[
-        ("", "mod a; mod b; mod c;"),
-        ("a", "// Cycle of 2 files: a tree and its leaves.\nuse super::b::B; pub struct A(B);"),
-        ("b", "use super::{a::A, c::C}; pub struct B(Box<A>, C);"),
-        ("c", "use super::a::A; pub struct C(Box<A>);"),
-    ]);
-    assert_eq!(file_cycles(&files), [["a", "b", "c"]]);
-}
-
-#[test]
 fn directories_form_a_cycle_even_if_their_files_do_not() {
     let mut modules = vec![
         ("", "mod app; mod room;"),
@@ -107,8 +86,7 @@ fn no_crate_has_a_cycle_of_files() {
     let found = cycles_in_workspace(file_cycles);
     assert!(
         found.is_empty(),
-        "these files form a cycle; move the shared code to a new file, or justify the cycle with \
-         `// Cycle of N files: …` in one of them\n{found}"
+        "these files form a cycle; move the shared code to a new file\n{found}"
     );
 }
 
