@@ -82,7 +82,7 @@ impl Setup {
                 }
                 _ => {}
             }
-            script += &text(copy::lines_with_settings(command, settings, 0));
+            script += &text(copy::lines(command, settings, 0));
         }
         let wait = Instruction::Run(trial.downtime_us.unwrap_or(self.limit_us()));
         Ok(match cluster.leader().filter(|_| trial.downtime_us.is_some()) {

@@ -1,7 +1,7 @@
 //! Converts the commands of a recorded simulation (a *run*) into a script that replays it. The web
 //! app uses this for "copy as script".
 
-use cluster::{Cluster, Command, EnvelopeId, Settings};
+use cluster::{Command, EnvelopeId, Settings};
 use raft::Micros;
 
 use crate::language::instruction::{Instruction, MessageOp, Selector, Setting};
@@ -16,23 +16,16 @@ pub fn preamble(settings: &Settings) -> Vec<Instruction> {
     first.into_iter().chain(changes(&Settings::default(), settings)).chain(disabled_rules).collect()
 }
 
-/// Returns the script lines for one command. `before` is the cluster's state just before the
-/// command was applied. To reproduce a run, execute the [`preamble`] and then the lines for each
+/// Returns the script lines for one command. `before` and `now` are the settings and the time
+/// just before the command was applied. To reproduce a run, execute the [`preamble`] and then the lines for each
 /// command in order.
 ///
 /// If a setting or rule changes before the first event, put `run 0ms` before the change. Until the
-/// clock has started, the script commands `set`, `break` and `mend` choose new random election
+/// clock has started, the script commands `set`, `break` and `restore` choose new random election
 /// timeouts. [`Command::Set`] does not, so without the extra line the replay would differ from the
 /// run.
 #[must_use]
-pub fn lines(command: &Command, before: &Cluster) -> Vec<Instruction> {
-    lines_with_settings(command, before.settings(), before.now())
-}
-
-/// Returns the same result as [`lines`], but takes only the cluster's settings and current time
-/// instead of the whole cluster. Both must be from just before the command.
-#[must_use]
-pub fn lines_with_settings(command: &Command, before: &Settings, now: Micros) -> Vec<Instruction> {
+pub fn lines(command: &Command, before: &Settings, now: Micros) -> Vec<Instruction> {
     let envelope = |command, envelope: &EnvelopeId| {
         Instruction::Messages(command, Selector::Number(*envelope))
     };

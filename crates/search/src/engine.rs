@@ -277,18 +277,6 @@ impl Search {
         self
     }
 
-    /// Returns the goal of the search.
-    #[must_use]
-    pub fn goal(&self) -> &SearchGoal {
-        &self.goal
-    }
-
-    /// Returns the model being searched.
-    #[must_use]
-    pub fn model(&self) -> &Model {
-        &self.cache.model
-    }
-
     /// Returns the progress of the current pass. A search has several passes only if its model
     /// [delays reads](Model::delays_reads).
     #[must_use]

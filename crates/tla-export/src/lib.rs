@@ -95,23 +95,6 @@ impl Tracer {
         }
     }
 
-    /// Converts the events of one script command into records and passes them to `emit`. `cluster`
-    /// is the state after the command.
-    ///
-    /// # Errors
-    /// Fails if the run cannot be traced. The records emitted so far are then unusable.
-    pub fn follow_command(
-        &mut self,
-        command: &Instruction,
-        cluster: &Cluster,
-        events: &[Event],
-        emit: &mut impl FnMut(Record),
-    ) -> Result<(), Untraceable> {
-        self.begin_command(command)?;
-        self.follow(events, emit)?;
-        self.end_command(cluster)
-    }
-
     /// Starts a script command. Pass its events to [`Tracer::follow`], and then call
     /// [`Tracer::end_command`]. The events may be split into batches, but all events from one
     /// simulator step must be in the same batch.

@@ -119,7 +119,7 @@ proptest! {
             };
             let before = cluster.clone();
             if cluster.apply(&command, &mut original).is_ok() {
-                script.extend(copy::lines(&command, &before));
+                script.extend(copy::lines(&command, before.settings(), before.now()));
             }
         }
         let text: String = script.iter().map(|command| format!("{command}\n")).collect();

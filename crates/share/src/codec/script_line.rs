@@ -11,7 +11,7 @@ use super::settings::settings_after;
 /// holds the settings that were in effect before the command. The result is normally a single line,
 /// but a command that changes several settings gets one `set` line per setting.
 pub(crate) fn to_lines(command: &Command, before: &Settings) -> Option<Vec<script::Instruction>> {
-    let lines = copy::lines_with_settings(command, before, 0);
+    let lines = copy::lines(command, before, 0);
     let printed: Vec<String> = lines.iter().map(script::Instruction::to_string).collect();
     let expected = match command {
         Command::Set(_) => Command::Set(settings_after(*before, command)),

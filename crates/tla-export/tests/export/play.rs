@@ -23,7 +23,9 @@ pub fn traced_by_line(script: &str) -> Result<Vec<(usize, String)>, String> {
         runner.run_line(&line, &mut events).map_err(|error| error.to_string())?;
         let mut emit = |record: Record| trace.push((line.number, record.to_string()));
         tracer
-            .follow_command(&line.command, runner.cluster(), &events, &mut emit)
+            .begin_command(&line.command)
+            .and_then(|()| tracer.follow(&events, &mut emit))
+            .and_then(|()| tracer.end_command(runner.cluster()))
             .map_err(|error| format!("{}: {error}", line.number))?;
     }
     Ok(trace)
