@@ -1,9 +1,5 @@
 //! The actions that change the state, grouped by concern. Each group has one handler in `update`
 //! with an exhaustive `match`, so a new action does not compile until it is handled.
-//!
-//! A *run* is one execution of a simulated cluster, and a *position* is the number of steps since
-//! the run began. A *story* is a lesson that advances by itself. In a *room*, the presenter's browser
-//! tab shares its run with the participants' tabs.
 
 use std::rc::Rc;
 

@@ -17,6 +17,10 @@
 //!
 //! The functions in `update` route each action and coordinate the parts. [`sync`] synchronizes the
 //! browser tabs that share a simulation in a *room*.
+//!
+//! A *position* in a run is the number of steps before it. A *seat* is a server that the user
+//! plays: a [`Prompt`] asks what it does, and a [`Verdict`] grades the answers. A *story* is a lesson
+//! that advances by itself, and a lesson's *path* is the run that its script produces.
 
 mod action;
 mod attachments;

@@ -1,8 +1,4 @@
 //! Defines [`AppState`] and the queries that involve more than one of its parts.
-//!
-//! A *prompt* asks the user to predict what a server does, and a *verdict* grades the answers. A
-//! *story* is a lesson that advances by itself, and the *plan* is the list of lessons for a
-//! workshop.
 
 use std::collections::VecDeque;
 use std::rc::Rc;

@@ -210,7 +210,7 @@ pub use breakable::{BreakableRule, BrokenRules};
 pub use config::{Config, ConfigError, MAX_PIPELINE, MAX_TIMER_US, MIN_PERIOD_US};
 pub use election::{TransferRejection, is_up_to_date};
 pub use event::{CatchUpEnd, Effect, Reason, Rule, StepEvent};
-pub use log::{BackUpHint, Entries, Entry, Log, Payload, rejections_until_logs_meet};
+pub use log::{BackUpHint, Entries, Entry, Log, Payload};
 pub use membership::ChangeRejection;
 pub use message::{
     AppendEntries, AppendEntriesReply, InstallSnapshot, InstallSnapshotReply, Message, MessageKind,

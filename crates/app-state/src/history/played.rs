@@ -1,6 +1,4 @@
 //! Remembers which part of the history each line of a script produced.
-//!
-//! A *position* is an index into one branch of the recorded history.
 
 use std::rc::Rc;
 

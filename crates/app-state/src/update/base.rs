@@ -1,8 +1,5 @@
 //! The basic operations that the action handlers share: executing a command, seeking, starting a
 //! run, and opening a prompt or starting an animation.
-//!
-//! A *seat* is a server that the user plays, and a *prompt* asks the user how that server handles
-//! an input.
 
 use std::rc::Rc;
 

@@ -1,8 +1,4 @@
 //! Opens, closes and resumes lessons, and steps through them.
-//!
-//! A *story* is a lesson that advances by itself. A lesson's *path* is the run that its script
-//! produces. A *seat* is a server that the user plays. A *prompt* asks the user what that server
-//! does, and a *verdict* grades the answers.
 
 use std::rc::Rc;
 

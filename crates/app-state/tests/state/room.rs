@@ -1,8 +1,4 @@
 //! Tests of *rooms*, in which the participants' tabs mirror the presenter's tab.
-//!
-//! A *group* is a set of participants who share one cluster, and the *conductor* drives it. A
-//! *seat* is a server that a participant plays, and a *prompt* asks how that server handles an
-//! input.
 
 use std::rc::Rc;
 

@@ -1,6 +1,4 @@
 //! Marks: the notable events of a run, such as elections and crashes, which the timeline shows.
-//!
-//! A *position* identifies a point in the run by the number of steps before it.
 
 use raft::{Effect, Index, Micros, Rule, ServerId, ServerSet, Term, Timer};
 

@@ -8,8 +8,9 @@ use super::words::Stems;
 use crate::markdown::{Block, plain_text};
 
 impl LessonIndex {
-    /// Returns the sentence that shows why a page was found, like [`FoundPage::excerpt`], but also
-    /// counts synonyms of the query's words.
+    /// Returns the sentence that contains the most words of the query, or their synonyms. The
+    /// candidates, in order of preference, are the lesson's summary and the found page's questions,
+    /// text and explanation. Choices are left out, because most of them are false statements.
     #[must_use]
     pub fn excerpt(&self, found: &FoundPage, query: &str) -> String {
         found.best_sentence(&Query::parse(query, &self.names))
@@ -17,14 +18,6 @@ impl LessonIndex {
 }
 
 impl FoundPage {
-    /// Returns the sentence that contains the most words of the query. The candidates, in order of
-    /// preference, are the lesson's summary and the found page's questions, text and explanation.
-    /// Choices are left out, because most of them are false statements.
-    #[must_use]
-    pub fn excerpt(&self, query: &str) -> String {
-        self.best_sentence(&Query::parse(query, &[]))
-    }
-
     fn best_sentence(&self, query: &Query) -> String {
         let lesson = &self.lesson;
         let questions = lesson.questions.iter().filter(|question| question.page == self.page);

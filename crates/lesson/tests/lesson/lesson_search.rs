@@ -319,6 +319,7 @@ fn a_result_shows_the_sentence_that_matches() {
         > [!EXPLANATION]\n> Seals vote. A walrus commits too.\n";
     let lesson = lesson::read("t", &test_support::lessons::lesson_file(&[page]));
     let found = lesson::FoundPage { lesson: lesson.expect("the lesson is valid").into(), page: 0 };
+    let index = index_of(&[]);
     for (query, sentence) in [
         ("walrus", "A walrus votes."),
         ("When does a walrus commit?", "A walrus commits too."),
@@ -326,6 +327,6 @@ fn a_result_shows_the_sentence_that_matches() {
         ("海象", "海象投票。"),
         ("narwhal", &found.lesson.summary),
     ] {
-        assert_eq!(found.excerpt(query), sentence, "{query}");
+        assert_eq!(index.excerpt(&found, query), sentence, "{query}");
     }
 }

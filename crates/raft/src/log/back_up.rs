@@ -47,24 +47,3 @@ impl BackUpHint {
         }
     }
 }
-
-/// Counts the rejections that a leader receives while it backs up from `next_index` to a point
-/// where the two logs match. Returns two counts: the first for backing up one term at a time, and
-/// the second for backing up one entry at a time.
-#[must_use]
-pub fn rejections_until_logs_meet(leader: &Log, follower: &Log, next_index: Index) -> (u64, u64) {
-    let agrees = |next: Index| {
-        let prev_index = next.saturating_sub(1);
-        prev_index <= leader.start().index.max(follower.start().index)
-            || follower.term_at(prev_index) == leader.term_at(prev_index)
-    };
-    let (mut next, mut by_terms) = (next_index, 0);
-    while !agrees(next) {
-        let rejected_index = next - 1;
-        next = BackUpHint::of(follower, rejected_index)
-            .next_index_to_try(leader, rejected_index)
-            .clamp(1, rejected_index);
-        by_terms += 1;
-    }
-    (by_terms, next_index - next)
-}

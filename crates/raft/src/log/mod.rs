@@ -3,7 +3,7 @@
 mod back_up;
 mod entry;
 
-pub use back_up::{BackUpHint, rejections_until_logs_meet};
+pub use back_up::BackUpHint;
 pub use entry::{Entries, Entry, Payload};
 use list::List;
 

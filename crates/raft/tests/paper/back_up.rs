@@ -1,7 +1,8 @@
 //! The optimization at the end of §5.3: after a rejection, the leader backs up `nextIndex` by a
 //! whole term.
 
-use raft::{AppendEntriesReply, BackUpHint, Config, Message, rejections_until_logs_meet};
+use cluster::{Event, EventKind, NetworkEvent};
+use raft::{AppendEntriesReply, BackUpHint, Config, Message};
 use test_support::harness::TestCluster;
 use test_support::single::TestServer;
 use test_support::{append_entries, at, persistent_state, request};
@@ -64,16 +65,18 @@ fn backing_up_takes_one_rejection_per_term() {
         let mut settings = *sim.cluster.settings();
         settings.raft.back_up_by_terms = back_up_by_terms;
         sim.apply(cluster::Command::Set(settings));
-        let [leader, follower] = [1, 2].map(|n| sim.node(n).persistent().log.clone());
         sim.elect_manually(1);
         sim.apply(request("x"));
         sim.settle();
         assert_eq!(sim.log(1), sim.log(2));
-        let (by_terms, by_entries) = rejections_until_logs_meet(&leader, &follower, 11);
-        let predicted = if back_up_by_terms { by_terms } else { by_entries };
-        (predicted, sim.cluster.steps())
+        let is_rejection = |event: &&Event| match &event.kind {
+            EventKind::Network(NetworkEvent::Sent(envelope)) => matches!(
+                &envelope.message,
+                Message::AppendEntriesReply(reply) if !reply.accepted
+            ),
+            _ => false,
+        };
+        sim.events.iter().filter(is_rejection).count()
     });
-    assert_eq!(rejections.map(|(rejections, _)| rejections), [2, 7]);
-    // Each rejection costs two deliveries: the request and the reply.
-    assert_eq!(rejections[1].1 - rejections[0].1, 2 * (7 - 2));
+    assert_eq!(rejections, [2, 7]);
 }

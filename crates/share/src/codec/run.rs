@@ -1,8 +1,5 @@
 //! The binary encoding of a *run*: the settings and timed commands that define a simulation. This
 //! module also encodes the run's display state, bookmarks and name.
-//!
-//! A *position* identifies a point in the run: position 10 is the point after the first ten
-//! steps.
 
 use std::rc::Rc;
 

@@ -1,7 +1,5 @@
 //! Replays a saved run exactly as it was recorded, within a work limit, and checks the replay
 //! against the recorded times.
-//!
-//! A *position* identifies a point in a run by the number of simulation steps that came before it.
 
 use cluster::history::{Bookmark, Run, RunError};
 use cluster::{Cluster, Command, Mode};

@@ -1,8 +1,5 @@
 //! Tests of stepping through a lesson, performing its tasks, and going back to exactly the same
 //! state.
-//!
-//! A lesson's *path* is the run that its script produces. A *seat* is a server that the user plays:
-//! a *prompt* asks the user what the server does, and a *verdict* grades the answers.
 
 mod leftovers;
 
