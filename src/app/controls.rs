@@ -55,7 +55,7 @@ pub fn RevealToggle(props: &RevealToggleProps) -> Html {
 
 /// Renders the smaller set of controls for an embedded page: just the playback buttons and the
 /// notice line.
-pub fn embedded_action_bar(state: &AppState) -> Html {
+pub(crate) fn embedded_action_bar(state: &AppState) -> Html {
     html! {
         <>
             <NoticeLine class="embedded-notice" notice={state.ui().notice().cloned()}

@@ -60,7 +60,7 @@ pub struct LogsProps {
 impl LogsProps {
     /// Collects the properties from the app state.
     #[must_use]
-    pub fn of(state: &AppState, is_large: bool) -> Self {
+    pub(crate) fn of(state: &AppState, is_large: bool) -> Self {
         let (cluster, past) = (state.cluster().clone(), state.past().clone());
         let reading = state.lessons().open_reading();
         let about_progress = reading.filter(|reading| reading.is_about_follower_progress());

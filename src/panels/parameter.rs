@@ -53,8 +53,7 @@ impl Parameter {
     }
 
     /// Returns the smallest and the largest value that the simulator accepts.
-    #[must_use]
-    pub fn range(self) -> (u64, u64) {
+    pub(crate) fn range(self) -> (u64, u64) {
         match self {
             Self::TimeoutMin | Self::TimeoutMax | Self::Heartbeat => {
                 (MIN_PERIOD_US / US_PER_MS, MAX_TIMER_US / US_PER_MS)

@@ -63,8 +63,7 @@ impl SearchRequest {
     }
 
     /// Returns whether the goal is any safety violation.
-    #[must_use]
-    pub fn seeks_any_violation(&self) -> bool {
+    pub(crate) fn seeks_any_violation(&self) -> bool {
         self.until.trim().is_empty()
     }
 
@@ -72,7 +71,7 @@ impl SearchRequest {
     ///
     /// # Errors
     /// Returns an explanation if the conditions are invalid.
-    pub fn goal(&self) -> Result<SearchGoal, Sentence> {
+    pub(crate) fn goal(&self) -> Result<SearchGoal, Sentence> {
         if self.seeks_any_violation() {
             Ok(SearchGoal::default())
         } else {
@@ -93,7 +92,7 @@ impl SearchRequest {
     /// Returns a request to search for any violation that is reachable from `cluster`. Returns
     /// `None` if the cluster's state cannot be encoded as a share link.
     #[must_use]
-    pub fn from_cluster(cluster: &Cluster) -> Option<Self> {
+    pub(crate) fn from_cluster(cluster: &Cluster) -> Option<Self> {
         let (settings, start) = search::flush_disks(cluster).0.starting_state().ok()?;
         let shown = Shown { position: 0, at: start.now, mode: start.mode, view: View::default() };
         let run = Run { settings, start: Some(start.into()), commands: Vec::new(), steps: 0 };

@@ -36,7 +36,7 @@ pub struct CardContent<'a> {
 
 impl CardContent<'_> {
     /// Renders the inside of a card.
-    pub fn render(self, texts: &Texts) -> Html {
+    pub(crate) fn render(self, texts: &Texts) -> Html {
         let term = self.term.map_or_else(|| "?".to_owned(), |term| term.to_string());
         let is_long = self.status.chars().count() > 10;
         let is_next = self.timer == Some(TimerLabel::Next);

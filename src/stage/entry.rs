@@ -9,7 +9,12 @@ use crate::ui::names::term_class;
 
 /// Renders an entry whose payload is known, cut to `max_length` as by [`CellText::new`]. A
 /// configuration looks different from any command.
-pub fn payload_entry(payload: &Payload, term: Term, max_length: usize, mut class: Classes) -> Html {
+pub(crate) fn payload_entry(
+    payload: &Payload,
+    term: Term,
+    max_length: usize,
+    mut class: Classes,
+) -> Html {
     let cell = CellText::new(payload, max_length);
     class.push(payload.members().map(|_| "configuration"));
     class.push(cell.has_term_badge.then_some("term-badge"));

@@ -18,8 +18,7 @@ use crate::ui::names::term_class;
 use crate::ui::shared::use_shared;
 
 /// Returns the CSS classes for a request, a positive reply or a negative reply.
-#[must_use]
-pub fn outcome_class(outcome: Option<bool>) -> Option<&'static str> {
+pub(crate) fn outcome_class(outcome: Option<bool>) -> Option<&'static str> {
     outcome.map(|is_positive| if is_positive { "reply positive" } else { "reply negative" })
 }
 
@@ -38,7 +37,7 @@ pub fn emphasis(state: &AppState) -> Emphasis {
 
 /// Renders the inside of a card: the RPC's name and, below it, the log entries that the message
 /// carries. If the message has no entries, `detail` is shown instead.
-pub fn card_content(
+pub(crate) fn card_content(
     title: &str,
     detail: &str,
     entries: impl ExactSizeIterator<Item = Html>,

@@ -34,7 +34,7 @@ pub struct NetworkProps {
 impl NetworkProps {
     /// Collects the state of a cluster's network.
     #[must_use]
-    pub fn of(cluster: &Cluster, layout: &Rc<Layout>) -> Self {
+    pub(crate) fn of(cluster: &Cluster, layout: &Rc<Layout>) -> Self {
         let votes = layout.groups.iter().map(|it| Side::new(cluster, it.servers)).collect();
         Self {
             layout: layout.clone(),

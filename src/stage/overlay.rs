@@ -36,7 +36,7 @@ pub struct OverlayProps {
 impl OverlayProps {
     /// Collects the properties from the app state.
     #[must_use]
-    pub fn of(state: &AppState, is_read_only: bool) -> Self {
+    pub(crate) fn of(state: &AppState, is_read_only: bool) -> Self {
         let is_following = state.lessons().is_open() && !state.has_diverged();
         Self {
             cluster: state.cluster().clone(),
@@ -62,8 +62,7 @@ impl OverlayProps {
     }
 
     /// Returns the servers that have shortcut buttons below their cards.
-    #[must_use]
-    pub fn servers_with_buttons(&self) -> ServerSet {
+    pub(crate) fn servers_with_buttons(&self) -> ServerSet {
         let targets = self.targets();
         let has_buttons =
             |node: &&Node| !self.is_read_only && !shortcuts(node, &targets).is_empty();

@@ -34,7 +34,7 @@ pub fn broken_assumptions(texts: &Texts, state: &AppState, shown: &Config) -> Op
 }
 
 /// Renders the [`broken_assumptions`] alone, for a view that has no [`Banner`].
-pub fn assumptions_banner(texts: &Texts, state: &AppState, shown: &Config) -> Option<Html> {
+pub(crate) fn assumptions_banner(texts: &Texts, state: &AppState, shown: &Config) -> Option<Html> {
     let text = broken_assumptions(texts, state, shown)?;
     Some(html! { <p class="banner-violation assumptions" role="alert">{ text }</p> })
 }

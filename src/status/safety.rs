@@ -43,7 +43,7 @@ impl SafetyProps {
 
     /// Returns these properties with the rules listed too.
     #[must_use]
-    pub fn with_rules(self, rules: Option<RuleRenderer>) -> Self {
+    pub(crate) fn with_rules(self, rules: Option<RuleRenderer>) -> Self {
         Self { rules, ..self }
     }
 }

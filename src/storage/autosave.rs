@@ -48,8 +48,7 @@ fn tab_session_text() -> Option<String> {
 }
 
 /// Returns this tab's state after a reload, or a notice if it cannot be restored.
-#[must_use]
-pub fn restore_tab_session() -> Option<Result<AppState, Notice>> {
+pub(crate) fn restore_tab_session() -> Option<Result<AppState, Notice>> {
     Some(restore(&tab_session_text()?))
 }
 
@@ -67,7 +66,7 @@ pub(crate) fn tab_skips_routine() -> Option<bool> {
 
 /// Copies the most recently saved state to the key that [`restore_previous`] reads. Call this
 /// before the next autosave overwrites that state.
-pub fn save_as_previous() {
+pub(crate) fn save_as_previous() {
     if let (Some(text), Some(storage)) = (read(local_storage(), SESSION_KEY), local_storage()) {
         // If storage is full, the previous state cannot be restored later.
         let _ = storage.set_item(PREVIOUS_KEY, &text);
@@ -111,7 +110,7 @@ fn restore(text: &str) -> Result<AppState, Notice> {
 
 /// Restores the previous visit's state, and keeps the current state as the new previous state. Undo
 /// swaps the two back.
-pub fn restore_previous(shared: &Shared) {
+pub(crate) fn restore_previous(shared: &Shared) {
     if let Some(text) = previous_text() {
         shared.dispatch(match restore(&text) {
             Ok(state) => Action::Run(RunAction::Restore(state.into())),

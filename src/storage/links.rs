@@ -27,7 +27,7 @@ fn fragment() -> Option<String> {
 ///
 /// # Errors
 /// Returns a notice that explains why the link is invalid.
-pub fn linked_run() -> Option<Result<Opened, Notice>> {
+pub(crate) fn linked_run() -> Option<Result<Opened, Notice>> {
     Some(link::open(&fragment()?).map_err(Notice::Link))
 }
 

@@ -38,14 +38,12 @@ pub(crate) fn property(object: &JsValue, name: &str) -> Option<JsValue> {
 }
 
 /// Returns whether the URL has the `embed` parameter.
-#[must_use]
-pub fn is_embedded() -> bool {
+pub(crate) fn is_embedded() -> bool {
     query().is_some_and(|query| query.has("embed"))
 }
 
 /// Returns whether the user's locale suggests Letter paper.
-#[must_use]
-pub fn prefers_letter() -> bool {
+pub(crate) fn prefers_letter() -> bool {
     let language = web_sys::window().and_then(|window| window.navigator().language());
     language.is_some_and(|language| LETTER_REGIONS.iter().any(|end| language.ends_with(end)))
 }
@@ -59,7 +57,7 @@ pub fn print() {
 }
 
 /// Enters or leaves full screen, if the browser allows it.
-pub fn set_full_screen(is_on: bool) {
+pub(crate) fn set_full_screen(is_on: bool) {
     // `web_sys` discards the promise, whose rejection would then be logged as an error.
     let call = |object: &JsValue, name: &str, argument: &JsValue| {
         property(object, name)?.dyn_into::<js_sys::Function>().ok()?.call1(object, argument).ok()
@@ -79,8 +77,7 @@ pub fn set_full_screen(is_on: bool) {
 }
 
 /// Returns the value of a query parameter.
-#[must_use]
-pub fn query_param(name: &str) -> Option<String> {
+pub(crate) fn query_param(name: &str) -> Option<String> {
     query()?.get(name)
 }
 
@@ -98,7 +95,7 @@ pub fn set_fragment(fragment: &str) {
 }
 
 /// Sets or removes a query parameter without adding a history entry.
-pub fn set_query_param(name: &str, value: Option<String>) {
+pub(crate) fn set_query_param(name: &str, value: Option<String>) {
     let rewrite = || {
         let window = web_sys::window().ok_or(JsValue::NULL)?;
         let address = web_sys::Url::new(&window.location().href()?)?;
@@ -121,8 +118,7 @@ pub fn set_query_param(name: &str, value: Option<String>) {
 /// Returns the URL for a presenter's window. `stage` is the name of the window that it will
 /// control, which is the one that the audience sees. The URL inherits this page's language and
 /// theme.
-#[must_use]
-pub fn presenter_address(stage: &str) -> String {
+pub(crate) fn presenter_address(stage: &str) -> String {
     let is_plain =
         |value: &String| value.bytes().all(|it| it.is_ascii_alphanumeric() || it == b'-');
     let param = |name: &str| query_param(name).filter(is_plain).map(|it| format!("&{name}={it}"));
@@ -133,15 +129,13 @@ pub fn presenter_address(stage: &str) -> String {
 
 /// Opens a pop-up window, or reuses the window with this name if there is one. Returns `None` if
 /// the browser blocks the pop-up.
-#[must_use]
-pub fn open_window(address: &str, name: &str) -> Option<web_sys::Window> {
+pub(crate) fn open_window(address: &str, name: &str) -> Option<web_sys::Window> {
     let size = "popup,width=1280,height=720";
     web_sys::window()?.open_with_url_and_target_and_features(address, name, size).ok()?
 }
 
 /// Returns a random name for a window.
-#[must_use]
-pub fn random_name() -> String {
+pub(crate) fn random_name() -> String {
     format!("{:x}", (js_sys::Math::random() * (1_u64 << 53) as f64) as u64)
 }
 
@@ -151,8 +145,7 @@ pub(crate) fn query() -> Option<web_sys::UrlSearchParams> {
 }
 
 /// Returns a random seed that is short enough to be read aloud.
-#[must_use]
-pub fn fresh_seed() -> u64 {
+pub(crate) fn fresh_seed() -> u64 {
     getrandom::u32().map_or(1, |random| u64::from(random % 1_000_000))
 }
 
@@ -178,7 +171,7 @@ pub fn is_dark() -> bool {
 }
 
 /// Toggles between the light and the dark theme and saves the choice.
-pub fn toggle_theme() {
+pub(crate) fn toggle_theme() {
     let window = web_sys::window();
     let Some(root) = window.and_then(|window| window.document()?.document_element()) else {
         return;
@@ -192,14 +185,12 @@ pub fn toggle_theme() {
 }
 
 /// Returns the storage that lasts across visits, if the browser provides it.
-#[must_use]
-pub fn local_storage() -> Option<Storage> {
+pub(crate) fn local_storage() -> Option<Storage> {
     web_sys::window()?.local_storage().ok()?
 }
 
 /// Returns this tab's storage, which survives a reload.
-#[must_use]
-pub fn session_storage() -> Option<Storage> {
+pub(crate) fn session_storage() -> Option<Storage> {
     web_sys::window()?.session_storage().ok()?
 }
 
@@ -212,8 +203,7 @@ pub fn focused() -> Option<web_sys::HtmlElement> {
 
 /// Returns whether the primary input device is a touch screen. The stylesheets use the same media
 /// query.
-#[must_use]
-pub fn has_touch_screen() -> bool {
+pub(crate) fn has_touch_screen() -> bool {
     matches_media("(pointer: coarse)")
 }
 

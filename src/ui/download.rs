@@ -11,7 +11,7 @@ const RETAIN_MS: u32 = 60_000;
 ///
 /// # Errors
 /// Fails if the browser rejects the download.
-pub fn save_text(text: &str, kind: &str, name: &str) -> Result<(), JsValue> {
+pub(crate) fn save_text(text: &str, kind: &str, name: &str) -> Result<(), JsValue> {
     let bag = BlobPropertyBag::new();
     bag.set_type(kind);
     let parts = Array::of1(&JsValue::from_str(text));

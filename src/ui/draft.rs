@@ -45,7 +45,7 @@ impl Draft {
     }
 
     /// Sets the field's text.
-    pub fn set(&self, text: String) {
+    pub(crate) fn set(&self, text: String) {
         self.0.borrow_mut().text = Some(text);
         self.redraw();
     }

@@ -44,7 +44,7 @@ pub struct InitialTexts {
 
 /// Loads the texts for the first paint. If even the English fallback fails to load, shows the error
 /// on the loading screen and returns `None`.
-pub async fn load_initial_texts() -> Option<InitialTexts> {
+pub(crate) async fn load_initial_texts() -> Option<InitialTexts> {
     let root = web_sys::window().and_then(|window| window.document()?.document_element());
     let tag = root.and_then(|root| root.get_attribute("lang")).unwrap_or_default();
     let language = Locale::from_tag(&tag).unwrap_or(Locale::English);
@@ -68,7 +68,7 @@ pub async fn load_initial_texts() -> Option<InitialTexts> {
 /// Loads the texts for the first paint and then all the remaining ones. The presenter's window and
 /// the trace viewer use this, because they do not load in stages. Failures are handled as in
 /// [`load_initial_texts`].
-pub async fn load_all_texts() -> Option<InitialTexts> {
+pub(crate) async fn load_all_texts() -> Option<InitialTexts> {
     let initial = load_initial_texts().await?;
     if let Err(failure) = complete(&initial.texts).await {
         loading_screen::show_error(failure, &deferred_file(Locale::of(&initial.texts)));

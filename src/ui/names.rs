@@ -18,8 +18,7 @@ pub fn term_class(term: Term) -> &'static str {
 }
 
 /// Returns a role's symbol, so that color is not the only cue.
-#[must_use]
-pub fn role_symbol(role: RoleKind) -> &'static str {
+pub(crate) fn role_symbol(role: RoleKind) -> &'static str {
     match role {
         RoleKind::Follower => "○",
         RoleKind::PreCandidate => "◇",
@@ -36,8 +35,7 @@ pub fn side_name(side: usize) -> char {
 
 /// Returns the `data-action` of a panel's button that executes a command, which is the command as a
 /// script line.
-#[must_use]
-pub fn command_action(command: Command) -> String {
+pub(crate) fn command_action(command: Command) -> String {
     Instruction::apply(command).to_string()
 }
 

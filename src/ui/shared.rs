@@ -58,22 +58,19 @@ impl Store {
     }
 
     /// Returns how many actions since the page loaded were the user's [work](Action::is_work).
-    #[must_use]
-    pub fn work_count(&self) -> u64 {
+    pub(crate) fn work_count(&self) -> u64 {
         self.work_count
     }
 
     /// Returns the state for the parts of the page that do not show routine events, such as
     /// heartbeats. While those go by too fast to be read, it ignores them, which saves most of the
     /// rendering. Any other event or action brings it up to date.
-    #[must_use]
-    pub fn calm(&self) -> &AppState {
+    pub(crate) fn calm(&self) -> &AppState {
         &self.calm
     }
 
     /// Returns whether the components get this state. If not, only the painter shows it.
-    #[must_use]
-    pub fn is_rendered(&self) -> bool {
+    pub(crate) fn is_rendered(&self) -> bool {
         self.rendered_at == self.cluster().now()
     }
 
@@ -164,7 +161,7 @@ impl Shared {
 
     /// Dispatches an action. Between actions, the app state lags behind the screen, so we first
     /// update it with the current virtual time and any text that the user is typing.
-    pub fn dispatch(&self, action: impl Into<Action>) {
+    pub(crate) fn dispatch(&self, action: impl Into<Action>) {
         self.dispatcher.dispatch(Action::Clock(ClockAction::Tick(self.clock.get() as Micros)));
         if let Some(text) = self.draft.take() {
             self.dispatcher.dispatch(Action::Ui(UiAction::SetRequestValue(text)));
@@ -173,39 +170,34 @@ impl Shared {
     }
 
     /// Returns the text that the user is typing for the next client request.
-    #[must_use]
-    pub fn draft(&self) -> &Draft {
+    pub(crate) fn draft(&self) -> &Draft {
         &self.draft
     }
 
     /// Returns the virtual time that the screen currently shows.
-    #[must_use]
-    pub fn now(&self) -> Micros {
+    pub(crate) fn now(&self) -> Micros {
         self.clock.get() as Micros
     }
 
     /// Dispatches an action of the frame loop, which keeps the virtual time itself.
-    pub fn advance(&self, action: ClockAction) {
+    pub(crate) fn advance(&self, action: ClockAction) {
         self.dispatcher.dispatch(action.into());
     }
 
     /// Returns a callback that dispatches an action.
-    #[must_use]
-    pub fn callback<E: 'static>(&self, action: impl Into<Action>) -> Callback<E> {
+    pub(crate) fn callback<E: 'static>(&self, action: impl Into<Action>) -> Callback<E> {
         let (shared, action) = (self.clone(), action.into());
         Callback::from(move |_| shared.dispatch(action.clone()))
     }
 
     /// Returns the localized string for `key`. The string must not take any arguments.
-    #[must_use]
-    pub fn text(&self, key: Key) -> AttrValue {
+    pub(crate) fn text(&self, key: Key) -> AttrValue {
         self.texts.get(key).into()
     }
 
     /// Returns the label for a command's button, or an empty string if the command has no button
     /// label.
-    #[must_use]
-    pub fn command_label(&self, command: &Command) -> AttrValue {
+    pub(crate) fn command_label(&self, command: &Command) -> AttrValue {
         let label = script::commands::button_label(command);
         label.map(|label| explain::sentence(&self.texts, &label)).unwrap_or_default().into()
     }

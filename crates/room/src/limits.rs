@@ -17,7 +17,7 @@ pub const MAX_ACTIONS_PER_SECOND: u32 = 20;
 
 /// The maximum number of actions per second from a presenter page. This limit is higher because the
 /// presenter also publishes playback progress.
-pub const MAX_PRESENTER_ACTIONS_PER_SECOND: u32 = 100;
+pub(crate) const MAX_PRESENTER_ACTIONS_PER_SECOND: u32 = 100;
 
 /// The number of wrong room codes that one IP address may send in a burst.
 pub const WRONG_CODE_BURST: u64 = 100;
@@ -40,7 +40,7 @@ pub const MAX_ACTIONS_PER_PARTICIPANT: u64 = 5_000;
 pub(crate) const RESERVED_ACTIONS_PER_PARTICIPANT: u64 = 500;
 
 /// The maximum number of servers in a cluster.
-pub const MAX_SEATS: u8 = 9;
+pub(crate) const MAX_SEATS: u8 = 9;
 
 /// The maximum length of a name, in characters.
 pub const MAX_NAME_CHARS: usize = 40;
@@ -56,7 +56,7 @@ pub const MAX_ANSWER_BYTES: usize = 400;
 
 /// The maximum number of pending requests from all the seated participants in a cluster. An answer
 /// is accepted even beyond this limit, because each participant has at most one pending answer.
-pub const MAX_SEAT_REQUESTS: usize = 500;
+pub(crate) const MAX_SEAT_REQUESTS: usize = 500;
 
 /// The maximum number of pending requests from one seated participant.
 pub const MAX_SEAT_REQUESTS_PER_PARTICIPANT: usize = 20;
@@ -76,7 +76,7 @@ pub const MAX_JOURNAL_BYTES: usize = 2 << 20;
 
 /// The slightly higher limit that applies instead of [`MAX_JOURNAL_BYTES`] when the presenter
 /// posts.
-pub const MAX_PRESENTER_JOURNAL_BYTES: usize = MAX_JOURNAL_BYTES + (256 << 10);
+pub(crate) const MAX_PRESENTER_JOURNAL_BYTES: usize = MAX_JOURNAL_BYTES + (256 << 10);
 
 /// The maximum total size of the participants' posts in one round of a game.
 pub(crate) const MAX_ROUND_BYTES: usize = 1 << 20;
@@ -87,4 +87,4 @@ pub(crate) const MAX_RESERVED_ROUNDS: usize = 8;
 /// The maximum number of scored answers that a journal keeps, including both poll votes and answers
 /// given on behalf of a server. Answers that do not fit still count toward the participants'
 /// scores.
-pub const MAX_SCORED_ANSWERS: usize = 100_000;
+pub(crate) const MAX_SCORED_ANSWERS: usize = 100_000;

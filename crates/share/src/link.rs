@@ -60,7 +60,7 @@ pub const MAX_LINK_STEPS: u64 = 200_000;
 
 /// The maximum cost of replaying a link's run. Most events cost 1, but an event that uses a lot of
 /// memory costs more.
-pub const MAX_LINK_WORK: usize = 2_000_000;
+pub(crate) const MAX_LINK_WORK: usize = 2_000_000;
 
 /// The reason why a link cannot be created or opened.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
