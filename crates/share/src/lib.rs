@@ -34,6 +34,7 @@
 //! assert_eq!(share::link::open(&fragment), Ok(opened));
 //! ```
 
+mod attachment_bytes;
 mod attachments;
 mod codec;
 mod export;

@@ -5,6 +5,7 @@
 pub(crate) mod action;
 pub(crate) mod bytes;
 mod message;
+mod progress;
 pub(crate) mod run;
 pub(crate) mod script_line;
 pub(crate) mod settings;
