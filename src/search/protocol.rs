@@ -106,7 +106,7 @@ impl SearchRequest {
         if self.start.is_empty() {
             return Search::until(self.goal().ok()?, self.model()).ok().map(|search| vec![search]);
         }
-        let run = link::from_fragment(&self.start).ok()?.run;
+        let run = link::run_of(&self.start).ok()?;
         Search::from_cluster(&run.play(|_, _| {}).ok()?)
     }
 }

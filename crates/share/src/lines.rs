@@ -12,7 +12,7 @@ use text::key;
 
 use crate::codec::script_line;
 use crate::codec::settings::settings_after;
-use crate::link::{LinkError, from_fragment, to_unstamped_fragment};
+use crate::link::{LinkError, run_of, to_unstamped_fragment};
 use crate::saved::{Saved, Shown, View};
 
 /// The separator between the `set` lines of an action that changes several settings. No `set` line
@@ -34,7 +34,7 @@ pub fn write_header(run: &Run) -> Result<String, LinkError> {
 /// # Errors
 /// Fails if the header is not a valid link.
 pub fn read_header(text: &str) -> Result<Run, LinkError> {
-    Ok(from_fragment(text)?.run.emptied())
+    Ok(run_of(text)?.emptied())
 }
 
 /// An encoder and decoder for a sequence of actions. It tracks the settings, because a `set` line

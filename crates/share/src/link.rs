@@ -201,6 +201,25 @@ fn frame(version: u64, body: ByteWriter) -> Result<String, LinkError> {
 /// Fails if the link is damaged, exceeds a limit, or holds a run that no release could have
 /// recorded.
 pub fn open(fragment: &str) -> Result<Opened, LinkError> {
+    let (mut opened, compressed) = replay_run(fragment)?;
+    if let Some(compressed) = compressed {
+        opened.saved.attachments = read_attachments(&compressed)?;
+    }
+    Ok(opened)
+}
+
+/// Returns only the run of a link. A caller that needs no more stays smaller, because it does not
+/// link the code that reads scripts and lessons.
+///
+/// # Errors
+/// Fails like [`from_fragment`].
+pub fn run_of(fragment: &str) -> Result<Run, LinkError> {
+    let (opened, _) = replay_run(fragment)?;
+    Ok(opened.into_complete().map_err(LinkError::Run)?.run)
+}
+
+/// Replays a link's run, and returns it with the compressed attachments.
+fn replay_run(fragment: &str) -> Result<(Opened, Option<Vec<u8>>), LinkError> {
     let fragment = fragment.trim();
     if fragment.len() > MAX_LINK_CHARS {
         return Err(LinkError::TooLong);
@@ -214,11 +233,7 @@ pub fn open(fragment: &str) -> Result<Opened, LinkError> {
     let compressed = compressed.transpose()?;
     bytes.end().ok_or(LinkError::Altered)?;
     check_length(&saved.run)?;
-    let mut opened = replay::open(saved, stamp, MAX_LINK_WORK)?;
-    if let Some(compressed) = compressed {
-        opened.saved.attachments = read_attachments(compressed)?;
-    }
-    Ok(opened)
+    Ok((replay::open(saved, stamp, MAX_LINK_WORK)?, compressed.map(<[u8]>::to_vec)))
 }
 
 fn read_attachments(compressed: &[u8]) -> Result<Attachments, LinkError> {
