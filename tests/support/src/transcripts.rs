@@ -13,21 +13,21 @@ type Scenario = (&'static str, fn() -> Vec<Event>, u64);
 /// The scenarios. A digest changes only if the algorithm, the simulator or the wording of a
 /// transcript changes.
 const SCENARIOS: [Scenario; 11] = [
-    ("five servers under load", five_under_load, 0x4629_ed1a_364d_1a77),
-    ("nine servers on a bad network", nine_on_a_bad_network, 0xec86_2294_0774_dd8b),
-    ("crashes, pauses and partitions", crashes_pauses_and_partitions, 0x8120_6bab_2be8_2a99),
-    ("split votes", split_votes, 0x3971_7446_a9d2_d266),
-    ("manual delivery in hold mode", manual_delivery, 0x6bff_4445_51ed_4033),
+    ("five servers under load", five_under_load, 0x4787_8edb_2294_2d88),
+    ("nine servers on a bad network", nine_on_a_bad_network, 0xf4d0_7c66_015f_f802),
+    ("crashes, pauses and partitions", crashes_pauses_and_partitions, 0xbf34_5ee0_75cc_3e0d),
+    ("split votes", split_votes, 0x17b0_b6bf_2466_0815),
+    ("manual delivery in hold mode", manual_delivery, 0xd078_0516_59b6_660a),
     (
         "initial states and forged messages",
         initial_states_and_forged_messages,
-        0x5725_1f2a_1fa7_29c5,
+        0xdaf1_021d_2f37_2e6b,
     ),
-    ("membership changes", membership_changes, 0x9d70_9dab_ce53_39f9),
-    ("snapshots on a bad network", snapshots_on_a_bad_network, 0x5dd2_fd9b_91b5_9d22),
-    ("pre-vote and check quorum", pre_vote_and_check_quorum, 0x4462_6ae2_0524_fb45),
-    ("leadership transfers", leadership_transfers, 0x9430_9565_0d99_d3aa),
-    ("client retries", client_retries, 0xf197_01cc_0c8a_f6b8),
+    ("membership changes", membership_changes, 0xad7c_147f_1240_0325),
+    ("snapshots on a bad network", snapshots_on_a_bad_network, 0x40e1_42c8_fe04_b6df),
+    ("pre-vote and check quorum", pre_vote_and_check_quorum, 0xb3ad_591b_89e8_bec4),
+    ("leadership transfers", leadership_transfers, 0x8b0f_a59a_f8d5_0f01),
+    ("client retries", client_retries, 0xf419_8173_48a5_d5e9),
 ];
 
 /// Runs every scenario and panics if a digest does not match.
