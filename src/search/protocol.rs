@@ -10,7 +10,7 @@ use script::Sentence;
 use search::{LeaseClocks, Limit, Model, Outcome, Search, SearchGoal, SearchProgress};
 use serde::de::DeserializeOwned;
 use serde::{Deserialize, Serialize};
-use share::{Saved, Shown, View, link};
+use share::lines::{read_header, write_header};
 use wasm_bindgen::{JsCast, JsValue};
 
 /// A job for a worker. Each worker runs exactly one.
@@ -94,10 +94,8 @@ impl SearchRequest {
     #[must_use]
     pub(crate) fn from_cluster(cluster: &Cluster) -> Option<Self> {
         let (settings, start) = search::flush_disks(cluster).0.starting_state().ok()?;
-        let shown = Shown { position: 0, at: start.now, mode: start.mode, view: View::default() };
         let run = Run { settings, start: Some(start.into()), commands: Vec::new(), steps: 0 };
-        let saved = Saved::new(run, shown);
-        Some(Self { start: link::to_fragment(&saved).ok()?, ..Self::default() })
+        Some(Self { start: write_header(&run).ok()?, ..Self::default() })
     }
 
     /// Returns the searches for this request, or `None` if the request is invalid. The caller
@@ -106,7 +104,7 @@ impl SearchRequest {
         if self.start.is_empty() {
             return Search::until(self.goal().ok()?, self.model()).ok().map(|search| vec![search]);
         }
-        let run = link::run_of(&self.start).ok()?;
+        let run = read_header(&self.start).ok()?;
         Search::from_cluster(&run.play(|_, _| {}).ok()?)
     }
 }

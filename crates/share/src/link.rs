@@ -213,7 +213,7 @@ pub fn open(fragment: &str) -> Result<Opened, LinkError> {
 ///
 /// # Errors
 /// Fails like [`from_fragment`].
-pub fn run_of(fragment: &str) -> Result<Run, LinkError> {
+pub(crate) fn run_of(fragment: &str) -> Result<Run, LinkError> {
     let (opened, _) = replay_run(fragment)?;
     Ok(opened.into_complete().map_err(LinkError::Run)?.run)
 }
