@@ -149,7 +149,7 @@ impl FrameClock {
     /// slows it so much that the picture seems to stand still.
     fn play(&mut self, state: &AppState, clock: f64, paced_ms: f64, frame: &mut Frame) -> bool {
         let now = frame.clock;
-        let due = state.timeline.due().map_or(f64::MAX, |at| at as f64);
+        let due = state.due().map_or(f64::MAX, |at| at as f64);
         // An overdue event means that the previous frame could not run all of its events. In that
         // case, continue from the cluster's time, so that the clock on screen does not get ahead of
         // the simulation.

@@ -1,11 +1,27 @@
 //! Queries about how fast the virtual clock runs. Pacing never changes a run.
 
+use raft::Micros;
+
 use crate::lesson::story_pace;
 use crate::playback::Pace;
 use crate::reading_timer::ReadingTimer;
 use crate::state::AppState;
 
 impl AppState {
+    /// Returns whether faults may be injected. They never are during a lesson, while a script plays
+    /// or while recorded history is replayed.
+    pub(crate) fn allows_faults(&self) -> bool {
+        self.timeline.is_at_end() && !self.lessons.is_open() && !self.has_script_to_play()
+    }
+
+    /// Returns the virtual time at which the running clock next has work to do. That includes the
+    /// fault injector's ticks, which go on even if every server is down.
+    pub(crate) fn due(&self) -> Option<Micros> {
+        let tick = self.playback.faults().next_tick(self.cluster().now());
+        let tick = tick.filter(|_| self.allows_faults());
+        self.timeline.due().into_iter().chain(tick).min()
+    }
+
     /// Returns the speed at which the clock runs until the next event.
     #[must_use]
     pub fn pace(&self) -> Pace {
@@ -32,7 +48,7 @@ impl AppState {
             return span;
         }
         // Do not fast-forward past the next event, which may be worth watching.
-        let Some(next_event_at) = self.timeline.due() else { return span };
+        let Some(next_event_at) = self.due() else { return span };
         let until_next_event = (next_event_at as f64 - now).max(1.0);
         span.min(until_next_event)
     }

@@ -98,6 +98,7 @@ pub use node::{Node, NodeState};
 pub use rejection::Rejection;
 pub use settings::{CLOCK_PERCENT, ClockDrifts, MAX_LATENCY_US, Settings, SettingsError};
 pub use simulator::{
-    Cluster, DEFAULT_FAULT_PERCENT, MAX_START_ID, MAX_START_US, Mode, Next, ProcessState,
-    SplitVote, StartError, StartingNode, StartingState, next_fault_at, overrides_stickiness,
+    ClockMove, Cluster, DEFAULT_FAULT_PERCENT, FaultInjector, MAX_START_ID, MAX_START_US, Mode,
+    Next, ProcessState, SplitVote, StartError, StartingNode, StartingState, next_fault_at,
+    overrides_stickiness,
 };

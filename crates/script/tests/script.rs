@@ -7,6 +7,7 @@ mod script {
     mod compacted;
     mod copy;
     mod errors;
+    mod faults;
     mod forms;
     mod golden;
     mod limits;

@@ -6,6 +6,7 @@
 pub mod cases;
 #[cfg(not(target_arch = "wasm32"))]
 pub mod docs;
+pub mod faults;
 #[cfg(not(target_arch = "wasm32"))]
 pub mod golden;
 pub mod harness;

@@ -11,7 +11,7 @@ mod speed;
 
 use std::rc::Rc;
 
-use cluster::{Cluster, Command, EnvelopeId, Mode};
+use cluster::{Cluster, Command, EnvelopeId, FaultInjector, Mode};
 use lesson::seat::Answer;
 use raft::Micros;
 
@@ -35,7 +35,7 @@ pub struct Playback {
     animates: bool,
     /// The number of animations started so far.
     animation_count: u64,
-    fault_percent: Option<u8>,
+    faults: FaultInjector,
     skips_routine: bool,
 }
 
@@ -122,7 +122,7 @@ impl Default for Playback {
             speed: Speed::AUTO,
             animates: true,
             animation_count: 0,
-            fault_percent: None,
+            faults: FaultInjector::default(),
             skips_routine: true,
         }
     }
@@ -158,7 +158,15 @@ impl Playback {
     /// off.
     #[must_use]
     pub fn fault_percent(&self) -> Option<u8> {
-        self.fault_percent
+        self.faults.percent()
+    }
+
+    pub(crate) fn faults(&self) -> &FaultInjector {
+        &self.faults
+    }
+
+    pub(crate) fn faults_mut(&mut self) -> &mut FaultInjector {
+        &mut self.faults
     }
 
     /// Returns whether Step and Back pass over routine traffic.
@@ -341,12 +349,12 @@ impl Playback {
 
     /// Sets the probability of random faults and returns the previous setting.
     pub(crate) fn set_fault_percent(&mut self, percent: Option<u8>) -> Option<u8> {
-        std::mem::replace(&mut self.fault_percent, percent)
+        self.faults.set_percent(percent)
     }
 
     /// Prepares for a new run by starting the clock and turning off fault injection.
     pub(crate) fn reset(&mut self) {
-        (self.activity, self.fault_percent) = (Activity::Playing, None);
+        (self.activity, self.faults) = (Activity::Playing, FaultInjector::default());
     }
 
     /// Copies the speed and the settings for stepping.

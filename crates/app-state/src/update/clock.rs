@@ -1,6 +1,6 @@
 //! Handles [`ClockAction`]: ticks, play and pause, holding messages, and fault injection.
 
-use cluster::{Command, Mode, next_fault_at};
+use cluster::{ClockMove, Command, FaultInjector, Mode};
 use raft::Micros;
 
 use super::base::{MAX_EVENTS_PER_FRAME, Outcome, advance, execute, execute_undoable, resume_if};
@@ -62,19 +62,17 @@ fn catch_up(state: &mut AppState, now: Micros) -> Outcome {
         if beat::start_if_needed(state) {
             break;
         }
-        let due = state.timeline.next_event_at();
-        let fault = next_fault(state).filter(|at| due.is_none_or(|due| due > *at));
-        if let Some(at) = fault.filter(|at| *at <= now) {
-            inject_fault(state, at)?;
-        } else if due.is_none_or(|at| at > now) {
-            return state.timeline.run_to(now);
-        } else if state.room.presenter_position() == Some(state.position())
-            && state.history().branch().is_command(state.position())
-        {
+        match next_move(state, now) {
+            ClockMove::Tick(at) => inject_fault(state, at)?,
+            ClockMove::Finish => return state.timeline.run_to(now),
             // A replayed command takes no time, so the presenter's clock does not hold it back.
-            break;
-        } else {
-            advance(state)?;
+            ClockMove::Step
+                if state.room.presenter_position() == Some(state.position())
+                    && state.history().branch().is_command(state.position()) =>
+            {
+                break;
+            }
+            ClockMove::Step => advance(state)?,
         }
         if !state.is_playing() {
             break;
@@ -176,19 +174,19 @@ fn toggle_hold(state: &mut AppState) -> Outcome {
     Ok(())
 }
 
-/// Returns the next time at which a fault may be injected. We never inject faults during a lesson,
-/// while a script plays or while replaying recorded history.
-fn next_fault(state: &AppState) -> Option<Micros> {
-    let is_enabled = state.playback.fault_percent().is_some()
-        && state.timeline.is_at_end()
-        && !state.lessons.is_open();
-    is_enabled.then(|| next_fault_at(state.cluster().now()))
+/// Returns the clock's next move on its way to `end`.
+fn next_move(state: &mut AppState, end: Micros) -> ClockMove {
+    let (now, event_at) = (state.cluster().now(), state.timeline.next_event_at());
+    if state.allows_faults() {
+        state.playback.faults_mut().next_move(now, event_at, end)
+    } else {
+        FaultInjector::default().next_move(now, event_at, end)
+    }
 }
 
 fn inject_fault(state: &mut AppState, at: Micros) -> Outcome {
     state.timeline.run_to(at)?;
-    let fault =
-        state.playback.fault_percent().and_then(|percent| state.cluster().next_fault(percent));
+    let fault = state.playback.faults().fault(state.cluster());
     fault.map_or(Ok(()), |command| execute(state, &command))
 }
 

@@ -65,7 +65,7 @@ impl AppState {
         let unread = |state: &Self| state.spotlight.unread();
         let mut ahead = Cow::Borrowed(self);
         while self.playback.is_auto()
-            && let Some(due) = ahead.timeline.due()
+            && let Some(due) = ahead.due()
             && let (from, at) = (ahead.cluster().now(), due.max(ahead.cluster().now() + 1))
             && at <= now
         {

@@ -273,3 +273,37 @@ fn fault_injection_runs_with_the_clock_and_repairs_when_turned_off() {
         "no more faults are injected"
     );
 }
+
+/// The frames drive the clock as they do in the page, which acts only when something is due.
+#[test]
+fn the_playing_page_offers_every_tick_to_the_fault_injector() {
+    for seed in test_support::cases::seeds(0..12_u64) {
+        // A small cluster soon has no running server, and therefore no events.
+        let servers = 1 + seed as usize % 4;
+        let settings = cluster::Settings { seed, servers, ..cluster::Settings::default() };
+        let mut app = TestApp::with_settings(settings);
+        // A leader that is elected on a tick sends every second heartbeat on a tick too.
+        let election_at = cluster::next_fault_at(app.cluster().now());
+        app.apply(ClockAction::Tick(election_at));
+        if app.cluster().leader().is_none() {
+            app.apply(ClusterAction::Execute(Command::Timeout(test_support::s(1))));
+        }
+        while let Some(&message) = app.in_flight().first() {
+            app.apply(ClusterAction::Execute(Command::Deliver(message)));
+        }
+        app.apply(ClockAction::InjectFaults(Some(100)));
+        app.apply(ClockAction::SetPlaying(true));
+        app.0 = app.0.with_slowdown(1);
+        let start = app.cluster().clone();
+        let (mut frames, mut clock) = (app_state::FrameClock::default(), 0.0);
+        for nth in 0..400 {
+            let frame = frames.frame(&app.0, clock, f64::from(nth) * 16.0);
+            clock = frame.clock;
+            frame.actions.into_iter().for_each(|action| app.apply(action));
+        }
+        let end = app.cluster().now();
+        assert!(end > start.now() + 6_000_000, "seed {seed}: the run stopped at {end}");
+        let expected = test_support::faults::run_tick_by_tick(start, 100, end);
+        assert!(*app.cluster() == expected, "seed {seed}");
+    }
+}

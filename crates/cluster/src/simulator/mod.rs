@@ -16,7 +16,7 @@ mod writes;
 use std::hash::{BuildHasher, Hash, Hasher};
 use std::rc::Rc;
 
-pub use faults::{DEFAULT_FAULT_PERCENT, SplitVote, next_fault_at};
+pub use faults::{ClockMove, DEFAULT_FAULT_PERCENT, FaultInjector, SplitVote, next_fault_at};
 use foldhash::quality::FixedState;
 use raft::{
     BrokenRules, Configuration, Micros, Persistent, Server, ServerId, ServerSet, Term, Timer,

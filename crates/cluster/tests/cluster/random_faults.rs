@@ -2,9 +2,10 @@
 
 use std::collections::BTreeSet;
 
-use cluster::{Cluster, Command, Node, Settings, next_fault_at};
+use cluster::{ClockMove, Cluster, Command, FaultInjector, Node, Settings, next_fault_at};
+use proptest::prelude::*;
 use raft::Micros;
-use test_support::cases::seeds;
+use test_support::cases::{cases, seeds};
 
 /// Returns the injected commands up to this time, and whether the cluster was healthy at the end of
 /// each second.
@@ -54,5 +55,39 @@ fn the_cluster_recovers_at_any_fault_rate() {
         let (_, is_healthy) = run_with_faults(seed, percent, 60_000_000);
         let longest = is_healthy.split(|healthy| *healthy).map(<[bool]>::len).max();
         assert!(longest <= Some(8), "seed {seed}, {percent} %: {is_healthy:?}");
+    }
+}
+
+/// Generates ascending times, half of which fall on a tick.
+fn times() -> impl Strategy<Value = Vec<Micros>> {
+    prop::collection::vec(1..40_u64, 1..40).prop_map(|mut times| {
+        times.sort_unstable();
+        times.into_iter().map(|time| time * 50_000).collect()
+    })
+}
+
+proptest! {
+    #![proptest_config(cases(500))]
+
+    #[test]
+    fn every_tick_is_offered_once_after_the_events_at_its_time(events in times(), ends in times()) {
+        let mut injector = FaultInjector::default();
+        injector.set_percent(Some(50));
+        let (mut now, mut events, mut offered) = (0, events.into_iter().peekable(), Vec::new());
+        for &end in &ends {
+            while now < end || injector.next_tick(now) == Some(now) {
+                match injector.next_move(now, events.peek().copied(), end) {
+                    ClockMove::Step => now = events.next().expect("an event is due"),
+                    ClockMove::Tick(at) => {
+                        prop_assert!(now <= at && events.peek().is_none_or(|next| *next > at));
+                        offered.push(at);
+                        now = at;
+                    }
+                    ClockMove::Finish => now = end,
+                }
+            }
+        }
+        let ticks: Vec<Micros> = (1..=now / 100_000).map(|tick| tick * 100_000).collect();
+        prop_assert_eq!(offered, ticks);
     }
 }

@@ -8,8 +8,8 @@ use std::ops::ControlFlow;
 use std::rc::Rc;
 
 use cluster::{
-    self, ClientEvent, Cluster, Envelope, EnvelopeId, Event, EventKind, MAX_TIME_US, Mode,
-    NetworkEvent, Node, ReadEvent, Rejection, Settings, SettingsError, next_fault_at,
+    self, ClientEvent, ClockMove, Cluster, Envelope, EnvelopeId, Event, EventKind, FaultInjector,
+    MAX_TIME_US, Mode, NetworkEvent, Node, ReadEvent, Rejection, Settings, SettingsError,
 };
 use raft::{
     AppendEntries, InstallSnapshot, LearnerChange, Message, Micros, Persistent, ServerId, ServerSet,
@@ -44,8 +44,7 @@ pub struct Runner {
     skips_reachability_check: bool,
     /// Whether a `run` line has started the clock. Even `run 0ms` counts.
     started: bool,
-    /// The fault injection rate, in percent.
-    fault_percent: Option<u8>,
+    faults: FaultInjector,
     /// The work done so far, measured in events.
     work_done: usize,
     /// The work limit, measured in events.
@@ -87,7 +86,7 @@ impl Runner {
             boots: Vec::new(),
             skips_reachability_check: false,
             started: false,
-            fault_percent: None,
+            faults: FaultInjector::default(),
             work_done: 0,
             limit,
             record: None,
@@ -171,7 +170,7 @@ impl Runner {
             Instruction::Cluster(servers) => {
                 let settings = Settings { servers: *servers, ..*self.cluster.settings() };
                 self.boots.clear();
-                self.fault_percent = None;
+                self.faults = FaultInjector::default();
                 self.skips_reachability_check = false;
                 self.started = false;
                 Ok(self.rebuild(settings)?)
@@ -445,20 +444,15 @@ impl Runner {
         events: &mut EventSink<'_>,
     ) -> Result<(), EarlyExit> {
         while !self.is_stopped() && !self.is_reached(goal)? {
-            let next = self.cluster.next().map(|(at, _)| at).filter(|at| *at <= end);
+            let next = self.cluster.next().map(|(at, _)| at);
             let goal_at = goal.and_then(|goal| goal.next_deadline(&self.cluster));
             let stop_at = goal_at.filter(|goal_at| *goal_at <= end).unwrap_or(end);
-            let next_fault_at = self.fault_percent.map(|_| next_fault_at(self.cluster.now()));
-            let stop_at = next_fault_at.map_or(stop_at, |at| at.min(stop_at));
-            if next.is_some_and(|at| at <= stop_at) {
-                self.apply(&cluster::Command::Step, events)?;
-            } else if self.cluster.now() < stop_at {
-                self.apply(&cluster::Command::Run(stop_at), events)?;
-                if next_fault_at == Some(stop_at) {
-                    self.inject_fault(events)?;
-                }
-            } else {
-                break;
+            let now = self.cluster.now();
+            match self.faults.next_move(now, next, stop_at) {
+                ClockMove::Step => self.apply(&cluster::Command::Step, events)?,
+                ClockMove::Tick(at) => self.inject_fault(at, events)?,
+                ClockMove::Finish if now >= stop_at => break,
+                ClockMove::Finish => self.apply(&cluster::Command::Run(stop_at), events)?,
             }
         }
         Ok(())
@@ -474,7 +468,7 @@ impl Runner {
         if percent.is_some_and(|percent| percent > 100) {
             return Err(Sentence::from(SettingsError::Percent).into());
         }
-        let was_on = std::mem::replace(&mut self.fault_percent, percent).is_some();
+        let was_on = self.faults.set_percent(percent).is_some();
         while was_on
             && percent.is_none()
             && !self.is_stopped()
@@ -485,8 +479,9 @@ impl Runner {
         Ok(())
     }
 
-    fn inject_fault(&mut self, events: &mut EventSink<'_>) -> Result<(), EarlyExit> {
-        let command = self.fault_percent.and_then(|percent| self.cluster.next_fault(percent));
+    fn inject_fault(&mut self, at: Micros, events: &mut EventSink<'_>) -> Result<(), EarlyExit> {
+        self.apply(&cluster::Command::Run(at), events)?;
+        let command = self.faults.fault(&self.cluster);
         command.map_or(Ok(()), |command| self.apply(&command, events))
     }
 

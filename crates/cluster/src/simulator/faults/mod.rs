@@ -7,5 +7,5 @@ mod random;
 mod split_vote;
 mod wipe;
 
-pub use random::{DEFAULT_FAULT_PERCENT, next_fault_at};
+pub use random::{ClockMove, DEFAULT_FAULT_PERCENT, FaultInjector, next_fault_at};
 pub use split_vote::SplitVote;

@@ -1,8 +1,8 @@
 //! Random fault injection. Every fault is an ordinary command, so a run with random faults can be
 //! replayed like any other.
 //!
-//! The injector is stateless: its next command depends only on the seed, the fault rate, the time
-//! and the cluster's state. The injector alternates between a fault phase and a recovery phase.
+//! The command for a tick depends only on the seed, the fault rate, the time and the cluster's
+//! state. The injector alternates between a fault phase and a recovery phase.
 //! During recovery, servers come back, partitions heal and the cluster has time to elect a leader.
 
 use raft::{MAX_SERVERS, Micros, ServerId, ServerSet};
@@ -29,6 +29,66 @@ const STREAM: u64 = MAX_SERVERS as u64 + 3;
 #[must_use]
 pub fn next_fault_at(now: Micros) -> Micros {
     (now / TICK_US + 1) * TICK_US
+}
+
+/// The next move of a running clock.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum ClockMove {
+    /// Process the next event.
+    Step,
+    /// Advance the clock to this tick, and execute [`FaultInjector::fault`]. No event is due by then.
+    Tick(Micros),
+    /// Advance the clock to the end. No event or tick is due by then.
+    Finish,
+}
+
+/// The fault rate, and the order of events and ticks while the clock runs. Every tick that the
+/// clock runs into is offered once, after the events at the same time. By default, injection is off.
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
+pub struct FaultInjector {
+    percent: Option<u8>,
+    /// A tick that an event has taken the clock to, and that has not been offered yet.
+    reached_tick: Option<Micros>,
+}
+
+impl FaultInjector {
+    /// Returns the fault rate in percent, or `None` if injection is off.
+    #[must_use]
+    pub fn percent(&self) -> Option<u8> {
+        self.percent
+    }
+
+    /// Sets the fault rate and returns the previous one.
+    pub fn set_percent(&mut self, percent: Option<u8>) -> Option<u8> {
+        self.reached_tick = percent.and(self.reached_tick);
+        std::mem::replace(&mut self.percent, percent)
+    }
+
+    /// Returns the next tick to offer when the clock is at `now`, or `None` if injection is off.
+    #[must_use]
+    pub fn next_tick(&self, now: Micros) -> Option<Micros> {
+        let is_reached = self.reached_tick == Some(now);
+        self.percent.map(|_| if is_reached { now } else { next_fault_at(now) })
+    }
+
+    /// Returns the next move of a clock that runs from `now` to `end`, given the time of the next
+    /// event. A tick counts as offered once it has been returned.
+    pub fn next_move(&mut self, now: Micros, event_at: Option<Micros>, end: Micros) -> ClockMove {
+        let tick = self.next_tick(now).filter(|tick| *tick <= end);
+        let event_at = event_at.filter(|at| *at <= tick.unwrap_or(end));
+        self.reached_tick = tick.filter(|tick| event_at == Some(*tick));
+        match (event_at, tick) {
+            (Some(_), _) => ClockMove::Step,
+            (None, Some(tick)) => ClockMove::Tick(tick),
+            (None, None) => ClockMove::Finish,
+        }
+    }
+
+    /// Returns the command to execute on the tick that the cluster's clock has reached, if any.
+    #[must_use]
+    pub fn fault(&self, cluster: &Cluster) -> Option<Command> {
+        cluster.next_fault(self.percent?)
+    }
 }
 
 impl Cluster {
