@@ -1,7 +1,8 @@
 //! The `raft-workshop` command-line tool.
 //!
 //! Each subcommand is a module with its arguments, its help examples and a `run` function. The
-//! subcommands share [`input`] and [`output`] for I/O, [`player`] to run scripts, [`json`] to
+//! subcommands share [`input`], [`output`] and [`output_file`] for I/O,
+//! [`player`] to run scripts, [`json`] to
 //! format events and [`diagnostic`] to show errors in scripts.
 
 mod check;
@@ -14,6 +15,7 @@ mod input;
 mod json;
 mod lesson_warnings;
 mod output;
+mod output_file;
 mod play;
 mod player;
 mod search;

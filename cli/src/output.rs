@@ -1,12 +1,9 @@
-//! Writes to standard output, standard error and files.
+//! Writes to standard output and standard error.
 
 use std::fmt;
-use std::fs::File;
 use std::io::{self, BufWriter, ErrorKind, Write};
-use std::path::Path;
 use std::process::ExitCode;
 
-use anyhow::{Result, anyhow};
 use clap::ValueEnum;
 
 /// An output format.
@@ -17,24 +14,6 @@ pub enum Format {
     Text,
     /// Machine-readable JSON.
     Json,
-}
-
-/// Creates or truncates a file.
-///
-/// # Errors
-/// Fails if the file cannot be opened for writing.
-pub fn create(path: &Path) -> Result<File> {
-    File::create(path).map_err(|error| {
-        // Windows reports a directory as a permission error.
-        let kind = if path.is_dir() { ErrorKind::IsADirectory } else { error.kind() };
-        let path = path.display();
-        match kind {
-            ErrorKind::NotFound => anyhow!("cannot write {path}: its directory does not exist"),
-            ErrorKind::IsADirectory => anyhow!("cannot write {path}: it is a directory"),
-            ErrorKind::PermissionDenied => anyhow!("cannot write {path}: permission denied"),
-            _ => anyhow!(error).context(format!("cannot write {path}")),
-        }
-    })
 }
 
 /// Returns buffered standard output. The caller must flush it.

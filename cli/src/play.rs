@@ -7,12 +7,13 @@ use std::ops::Range;
 use std::path::{Path, PathBuf};
 use std::process::ExitCode;
 
-use anyhow::{Context, Result, bail};
+use anyhow::{Result, bail};
 
 use crate::diagnostic::{excerpt, trimmed_span};
 use crate::input::{is_saved_run, is_trace, read};
 use crate::lesson_warnings::lesson_warnings;
-use crate::output::{Format, IgnoreBrokenPipe, create, print_diagnostic, report_error, stdout};
+use crate::output::{Format, print_diagnostic, report_error, stdout};
+use crate::output_file::OutputFile;
 use crate::player::{Outputs, StopReason, TraceWriter, TranscriptWriter, play, play_saved};
 
 /// Run a script, lesson or saved run and print its transcript
@@ -44,7 +45,7 @@ Examples:
   raft-workshop play first.raft --trace first.jsonl
 
 Exit codes: 0 on success, 1 if the input has an error or an expectation fails, 2 for a usage or
-I/O error. If the reader closes the pipe, a run without --trace stops there and exits with 0.";
+I/O error. If the reader closes the pipe, the run still goes on to its end.";
 
 /// A script, lesson or saved run, with the file name to use in errors.
 pub struct PlaySource<'a> {
@@ -52,7 +53,7 @@ pub struct PlaySource<'a> {
     pub text: String,
 }
 
-/// Runs the `play` command. If the run fails, no trace file is left behind.
+/// Runs the `play` command. If the run fails, the trace file is left as it was.
 ///
 /// # Errors
 /// Fails if the input cannot be read or the output cannot be written.
@@ -72,7 +73,7 @@ fn play_source(source: &PlaySource<'_>, arguments: &PlayArguments) -> Result<Exi
     if let Some(path) = &arguments.trace {
         return source.trace_to_file(path, Some(format));
     }
-    let mut transcript = TranscriptWriter { format, out: &mut out };
+    let mut transcript = TranscriptWriter::new(format, &mut out);
     source.finish(if is_saved_run(&source.text) {
         play_saved(&source.text, &mut transcript)
     } else {
@@ -89,27 +90,29 @@ impl<'a> PlaySource<'a> {
         Ok(Self { name, text: read(name)? })
     }
 
-    /// Runs the script and writes its trace to `path`, removing the file if the run fails. Also
-    /// prints the transcript if a format is given.
+    /// Runs the script and writes its trace to `path`, unless the run fails. Also prints
+    /// the transcript if a format is given.
     ///
     /// # Errors
     /// Fails if the input is a saved run or the file cannot be created.
     pub fn trace_to_file(&self, path: &Path, transcript: Option<Format>) -> Result<ExitCode> {
         self.check_traceable()?;
         check_not_same_file(self.name, path)?;
-        let mut trace = BufWriter::new(create(path)?);
-        // Finish the trace even if the transcript is piped to a program that exits early.
-        let mut out = IgnoreBrokenPipe(stdout());
-        let transcript = transcript.map(|format| TranscriptWriter { format, out: &mut out });
+        let (mut file, mut out) = (OutputFile::create(path)?, stdout());
+        let mut trace = BufWriter::new(&mut file);
+        let transcript = transcript.map(|format| TranscriptWriter::new(format, &mut out));
         let trace_writer = Some(TraceWriter::new(&mut trace));
         let result = play(&self.text, Outputs { transcript, trace_writer });
-        let failed = result.is_err();
+        // A successful run has flushed the buffer, and a failed one must not.
+        drop(trace.into_parts());
+        if result.is_ok() {
+            return file.commit().map(|()| ExitCode::SUCCESS);
+        }
         let exit_code = self.finish(result).unwrap_or_else(|error| report_error(&error));
-        if failed {
-            // Discard the buffer instead of flushing it to a file that is about to be removed.
-            drop(trace.into_parts());
-            remove_partial_trace(path)?;
-            print_diagnostic(format_args!("{}", describe_leftover(path)));
+        if file.is_direct() {
+            print_diagnostic(format_args!("the trace written to {} is incomplete", path.display()));
+        } else {
+            print_diagnostic(format_args!("no trace was written"));
         }
         Ok(exit_code)
     }
@@ -142,7 +145,6 @@ impl<'a> PlaySource<'a> {
     pub fn finish(&self, result: Result<(), StopReason>) -> Result<ExitCode> {
         match result {
             Ok(()) => Ok(ExitCode::SUCCESS),
-            Err(StopReason::PipeClosed) => Ok(ExitCode::SUCCESS),
             Err(StopReason::WriteFailed(error)) => Err(error),
             Err(StopReason::SavedRunError(_)) if is_trace(&self.text) => {
                 let name = self.name.display();
@@ -174,22 +176,5 @@ fn check_not_same_file(file: &Path, trace: &Path) -> Result<()> {
             bail!("cannot write the trace to {}: that would overwrite the script", trace.display())
         }
         _ => Ok(()),
-    }
-}
-
-/// Removes a partial trace, unless the path is a pipe, a device or a symbolic link.
-fn remove_partial_trace(path: &Path) -> Result<()> {
-    if path.is_file() && !path.is_symlink() {
-        fs::remove_file(path).with_context(|| format!("cannot remove {}", path.display()))?;
-    }
-    Ok(())
-}
-
-/// Describes the state of the trace file after a failure.
-fn describe_leftover(path: &Path) -> String {
-    if path.exists() {
-        format!("the trace written to {} is incomplete", path.display())
-    } else {
-        "no trace was written".to_owned()
     }
 }

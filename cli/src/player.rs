@@ -31,22 +31,11 @@ pub enum StopReason {
     /// A line of the script does something that `raft.tla` does not model. The fields are the line
     /// number and the reason.
     Untraceable(usize, String),
-    /// The program that was reading the transcript closed the pipe.
-    PipeClosed,
     /// The transcript or the trace cannot be written.
     WriteFailed(anyhow::Error),
 }
 
 impl StopReason {
-    /// Converts an error that occurred while writing the transcript. A closed pipe, as with `|
-    /// head`, ends the run but does not count as a failure.
-    fn from_transcript_error(error: io::Error) -> Self {
-        match error.kind() {
-            ErrorKind::BrokenPipe => Self::PipeClosed,
-            _ => Self::WriteFailed(anyhow!(error).context("cannot write the transcript")),
-        }
-    }
-
     /// Converts an error that occurred while writing the trace.
     fn from_trace_error(error: io::Error) -> Self {
         Self::WriteFailed(anyhow!(error).context("cannot write the trace"))
@@ -55,23 +44,38 @@ impl StopReason {
 
 /// The destination and format of a transcript.
 pub struct TranscriptWriter<'a> {
-    pub format: Format,
-    pub out: &'a mut dyn Write,
+    format: Format,
+    /// The destination, or `None` once its reader has closed the pipe, as `head` does. The run then
+    /// goes on without a transcript, because the exit code is its result.
+    out: Option<&'a mut dyn Write>,
 }
 
-impl TranscriptWriter<'_> {
+impl<'a> TranscriptWriter<'a> {
+    /// Creates a writer that prints a transcript to `out`.
+    pub fn new(format: Format, out: &'a mut dyn Write) -> Self {
+        Self { format, out: Some(out) }
+    }
+
     fn write(&mut self, events: &[Event]) -> Result<(), StopReason> {
-        events
-            .iter()
-            .try_for_each(|event| match self.format {
-                Format::Text => writeln!(self.out, "{}", transcript::line(event)),
-                Format::Json => writeln!(self.out, "{}", json::event(event)),
-            })
-            .map_err(StopReason::from_transcript_error)
+        let Some(out) = &mut self.out else { return Ok(()) };
+        let result = events.iter().try_for_each(|event| match self.format {
+            Format::Text => writeln!(out, "{}", transcript::line(event)),
+            Format::Json => writeln!(out, "{}", json::event(event)),
+        });
+        result.or_else(|error| self.handle_error(error))
     }
 
     fn flush(&mut self) -> Result<(), StopReason> {
-        self.out.flush().map_err(StopReason::from_transcript_error)
+        let Some(out) = &mut self.out else { return Ok(()) };
+        out.flush().or_else(|error| self.handle_error(error))
+    }
+
+    fn handle_error(&mut self, error: io::Error) -> Result<(), StopReason> {
+        if error.kind() == ErrorKind::BrokenPipe {
+            self.out = None;
+            return Ok(());
+        }
+        Err(StopReason::WriteFailed(anyhow!(error).context("cannot write the transcript")))
     }
 }
 
@@ -241,7 +245,7 @@ mod tests {
     use super::*;
 
     fn text_transcript(out: &mut dyn Write) -> TranscriptWriter<'_> {
-        TranscriptWriter { format: Format::Text, out }
+        TranscriptWriter::new(Format::Text, out)
     }
 
     /// Returns the transcript, along with the error message if the input had an error.

@@ -16,7 +16,8 @@ use search::{
 };
 use serde_json::{Value, json};
 
-use crate::output::{Format, IgnoreBrokenPipe, create, print_diagnostic, stdout};
+use crate::output::{Format, IgnoreBrokenPipe, print_diagnostic, stdout};
+use crate::output_file::OutputFile;
 
 /// The number of states that the search generates between progress reports.
 const STATES_PER_REPORT: u64 = 250_000;
@@ -208,21 +209,22 @@ pub fn run(arguments: &SearchArguments) -> Result<ExitCode> {
         print_diagnostic(format_args!("{progress}, {} queued", progress.waiting));
     };
     print_diagnostic(format_args!("{}", outcome.describe(&model, &goal)));
-    let mut write_result = Ok(());
-    if let Outcome::Found(found) = &outcome {
-        if model.granularity == Granularity::Actions {
-            found.actions.iter().for_each(|action| print_diagnostic(format_args!("  {action}")));
-        }
-        write_result = arguments.out.as_ref().map_or(Ok(()), |file| write(file, &found.script));
-        // If the file cannot be written, print the script: it may have taken an hour to find.
-        if arguments.format == Format::Text && (arguments.out.is_none() || write_result.is_err()) {
-            print(&found.script)?;
-        }
+    let found = if let Outcome::Found(found) = &outcome { Some(found) } else { None };
+    if let Some(found) = found.filter(|_| model.granularity == Granularity::Actions) {
+        found.actions.iter().for_each(|action| print_diagnostic(format_args!("  {action}")));
     }
     if arguments.format == Format::Json {
         print(&format!("{}\n", to_json(&outcome, &model, &goal)))?;
     }
-    write_result?;
+    // The file comes last, so that no failure follows its replacement.
+    if let Some(found) = found {
+        let result = arguments.out.as_ref().map_or(Ok(()), |file| write(file, &found.script));
+        // If the file cannot be written, print the script: it may have taken an hour to find.
+        if arguments.format == Format::Text && (arguments.out.is_none() || result.is_err()) {
+            print(&found.script)?;
+        }
+        result?;
+    }
     Ok(match outcome {
         Outcome::Found(_) => ExitCode::SUCCESS,
         Outcome::Exhausted(_) | Outcome::GaveUp(..) => ExitCode::FAILURE,
@@ -288,9 +290,11 @@ impl BoundArguments {
     }
 }
 
-fn write(file: &Path, script: &str) -> Result<()> {
-    let write_result = create(file)?.write_all(script.as_bytes());
-    write_result.with_context(|| format!("cannot write {}", file.display()))
+fn write(path: &Path, script: &str) -> Result<()> {
+    let mut file = OutputFile::create(path)?;
+    file.write_all(script.as_bytes())
+        .with_context(|| format!("cannot write {}", path.display()))?;
+    file.commit()
 }
 
 /// Prints the result. A closed pipe is not an error.

@@ -21,7 +21,7 @@ use crate::player::{Outputs, TraceWriter, play};
 pub struct TraceArguments {
     /// The script or lesson, or - for standard input
     file: PathBuf,
-    /// Write to this file instead of standard output; the file is removed on error
+    /// Write to this file instead of standard output; on error, the file is left as it was
     #[arg(long, value_name = "OUT")]
     out: Option<PathBuf>,
 }

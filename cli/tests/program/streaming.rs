@@ -9,17 +9,16 @@ use super::binary::{file, program, run_cli};
 const LONG: &[u8] = b"cluster 9\nset heartbeat 1ms\nrun 3600s\nrun 3600s\n";
 
 /// Starts playing the long script.
-fn start(name: &str, arguments: &[&str]) -> Child {
+fn start(name: &str) -> Child {
     let script = file(name, LONG);
     let mut command = program(&["play", &script]);
-    command.args(arguments).stdout(Stdio::piped()).stderr(Stdio::piped());
+    command.stdout(Stdio::piped()).stderr(Stdio::piped());
     command.spawn().expect("the program starts")
 }
 
 #[test]
 fn output_starts_before_the_run_ends() {
-    let mut child = start("first-lines.raft", &[]);
-    // The pipe stays open until the end of the test, because closing it would end the run.
+    let mut child = start("first-lines.raft");
     let mut out = BufReader::new(child.stdout.take().expect("standard output is a pipe"));
     assert_eq!(out.by_ref().lines().take(50).map_while(Result::ok).count(), 50);
     assert!(child.try_wait().is_ok_and(|ended| ended.is_none()), "the run should still be going");
@@ -27,34 +26,19 @@ fn output_starts_before_the_run_ends() {
 }
 
 #[test]
-fn a_closed_pipe_ends_the_run_silently() {
-    for arguments in [&[][..], &["--format", "json"]] {
-        let mut child = start("unread.raft", arguments);
-        let mut out = BufReader::new(child.stdout.take().expect("standard output is a pipe"));
-        let mut line = String::new();
-        out.read_line(&mut line).expect("the program prints a line");
-        drop(out);
-        // The full run would take hours, so exiting at all shows that it noticed the closed pipe.
-        let status = child.wait().expect("the program exits");
-        let mut stderr = String::new();
-        let mut err = child.stderr.take().expect("standard error is a pipe");
-        err.read_to_string(&mut stderr).expect("standard error is UTF-8");
-        assert_eq!((status.code(), stderr.as_str()), (Some(0), ""));
-    }
-}
-
-#[test]
-fn a_closed_pipe_does_not_change_the_result_of_a_trace() {
+fn a_closed_pipe_does_not_change_the_result() {
     for (condition, code) in [("leader", 0), ("S1 term 99", 1)] {
         let script = format!("cluster 3\nset max-entries 1\nrun 20s\nexpect {condition}\n");
-        let script = file("unread-trace.raft", script.as_bytes());
-        let (reader, writer) = std::io::pipe().expect("a pipe can be created");
-        drop(reader);
-        let unread =
-            program(&["trace", &script]).stdout(writer).output().expect("the program runs");
-        let read = run_cli(&["trace", &script]);
-        assert_eq!((unread.status.code(), read.code), (Some(code), Some(code)));
-        assert_eq!(String::from_utf8_lossy(&unread.stderr), read.err);
+        let script = file("unread.raft", script.as_bytes());
+        for command in [&["trace"][..], &["play"], &["play", "--format", "json"]] {
+            let arguments = [command, &[&script]].concat();
+            let (reader, writer) = std::io::pipe().expect("a pipe can be created");
+            drop(reader);
+            let unread = program(&arguments).stdout(writer).output().expect("the program runs");
+            let read = run_cli(&arguments);
+            assert_eq!((unread.status.code(), read.code), (Some(code), Some(code)), "{command:?}");
+            assert_eq!(String::from_utf8_lossy(&unread.stderr), read.err);
+        }
     }
 }
 
@@ -91,7 +75,7 @@ fn an_interrupted_check_reports_what_it_has_read() {
 #[cfg(target_os = "linux")]
 #[test]
 fn memory_does_not_grow_over_a_million_events() {
-    let mut child = start("memory.raft", &[]);
+    let mut child = start("memory.raft");
     let out = BufReader::new(child.stdout.take().expect("standard output is a pipe"));
     let mut lines = out.lines();
     let mut peak_after = |count: usize| {

@@ -1,7 +1,6 @@
 //! Tests `raft-workshop trace` and `play --trace`.
 
 use std::fs;
-use std::path::Path;
 
 use expect_test::expect;
 use serde_json::Value;
@@ -39,16 +38,62 @@ fn play_and_trace_write_the_same_trace() {
     assert_eq!(read(&played), run_cli(&["trace", &script]).out);
 }
 
+/// Creates an empty directory.
+fn empty_dir(name: &str) -> std::path::PathBuf {
+    let dir = temp_dir().join(name);
+    let _ = fs::remove_dir_all(&dir);
+    fs::create_dir(&dir).expect("the temporary directory is writable");
+    dir
+}
+
 #[test]
-fn a_partial_trace_file_is_removed() {
-    let out = file("half.jsonl", b"");
-    let script = file("half.raft", &[SCRIPT, b"expect leader\n"].concat());
-    for arguments in [["play", &script, "--trace", &out], ["trace", &script, "--out", &out]] {
-        let output = run_cli(&arguments);
-        assert_eq!(output.code, Some(1));
-        assert!(output.err.starts_with(&format!("{script}:4: ")), "{}", output.err);
-        assert!(!Path::new(&out).exists());
+fn a_command_that_fails_leaves_its_output_file_as_it_was() {
+    let dir = empty_dir("failed-output");
+    let path = dir.join("out");
+    let out = path.to_str().expect("the path is UTF-8");
+    let mut commands = vec![vec!["search", "--max-states", "1", "--out", out]];
+    let scripts = ["rnu 1s", "run 20s\nexpect S1 term 99", "run 20s\nread"].iter().enumerate();
+    let scripts: Vec<String> = scripts
+        .map(|(nth, end)| file(&format!("fails-{nth}.raft"), &[SCRIPT, end.as_bytes()].concat()))
+        .collect();
+    for script in &scripts {
+        commands
+            .extend([vec!["play", script, "--trace", out], vec!["trace", script, "--out", out]]);
     }
+    for existing in [None, Some("precious")] {
+        if let Some(content) = existing {
+            fs::write(&path, content).expect("the directory is writable");
+        }
+        for arguments in &commands {
+            let output = run_cli(arguments);
+            assert_eq!(output.code, Some(1), "{arguments:?}: {}", output.err);
+            assert_eq!(fs::read_to_string(&path).ok().as_deref(), existing, "{arguments:?}");
+            let files = fs::read_dir(&dir).expect("the directory exists").count();
+            assert_eq!(files, usize::from(existing.is_some()), "{arguments:?}");
+        }
+    }
+}
+
+#[cfg(unix)]
+#[test]
+fn a_replaced_file_keeps_its_permissions_and_its_symbolic_link() {
+    use std::os::unix::fs::{PermissionsExt, symlink};
+
+    let (dir, script) = (empty_dir("linked-output"), file("linked.raft", SCRIPT));
+    let (link, target) = (dir.join("link"), dir.join("target"));
+    symlink("target", &link).expect("the directory is writable");
+    let trace = || {
+        let output = program(&["trace", &script, "--out", "link"]).current_dir(&dir).output();
+        assert!(output.expect("the program starts").status.success());
+        assert!(link.is_symlink());
+        assert_eq!(fs::read_to_string(&target).ok(), Some(run_cli(&["trace", &script]).out));
+    };
+    trace();
+    fs::write(&target, "old").expect("the file is writable");
+    fs::set_permissions(&target, fs::Permissions::from_mode(0o640)).expect("the file is ours");
+    trace();
+    let permissions = fs::metadata(&target).expect("the file exists").permissions();
+    assert_eq!(permissions.mode() & 0o777, 0o640);
 }
 
 #[test]
