@@ -29,7 +29,11 @@ fn describe(kind: &EventKind) -> (&'static str, Value) {
         EventKind::Network(event) => network(event),
         EventKind::Server(event) => server(event),
         EventKind::Operator(event) => operator(event),
-        EventKind::Client(event) => client(event),
+        EventKind::Client(event) => {
+            let (name, mut fields) = client(event);
+            fields["request"] = event.request().0.into();
+            (name, fields)
+        }
         EventKind::Violated(violation) => {
             ("violated", json!({ "property": violation.property().name() }))
         }
@@ -142,20 +146,21 @@ fn operator(event: &OperatorEvent) -> (&'static str, Value) {
 
 fn client(event: &ClientEvent) -> (&'static str, Value) {
     match event {
-        ClientEvent::Requested(server, value) => ("asked", request_fields(*server, value)),
-        ClientEvent::Redirected(server, leader, value) => {
+        ClientEvent::Requested(_, server, value) => ("asked", request_fields(*server, value)),
+        ClientEvent::Redirected(_, server, leader, value) => {
             let mut fields = request_fields(*server, value);
             fields["leader"] = id(*leader);
             ("sent-on", fields)
         }
-        ClientEvent::NoLeaderKnown(server, value) => {
+        ClientEvent::NoLeaderKnown(_, server, value)
+        | ClientEvent::Transferring(_, server, value) => {
             ("no-leader-known", request_fields(*server, value))
         }
-        ClientEvent::Answered(server, value) => ("answered", request_fields(*server, value)),
-        ClientEvent::Unanswered(server, value) => ("unanswered", request_fields(*server, value)),
-        ClientEvent::Retried(server, session, value) => {
+        ClientEvent::Answered(_, server, value) => ("answered", request_fields(*server, value)),
+        ClientEvent::Unanswered(_, server, value) => ("unanswered", request_fields(*server, value)),
+        ClientEvent::Retried(_, server, value, retry) => {
             let mut fields = request_fields(*server, value);
-            fields["session"] = session.to_string().into();
+            fields["session"] = retry.session.to_string().into();
             ("asked-again", fields)
         }
         ClientEvent::Read(read, server, update) => self::read(*read, *server, update),

@@ -1,67 +1,62 @@
 //! The inspector tab that lists the clients' requests and their states.
 
-use std::collections::VecDeque;
 use std::rc::Rc;
 
-use cluster::Cluster;
-use cluster::history::{Branch, RecordedStep};
-use explain::{Request, RequestLog, RequestState};
-use text::key;
+use cluster::{Cluster, Request, RequestState, WriteFate};
+use text::{Texts, key};
 use yew::prelude::*;
 
-use crate::ui::shared::{Shared, use_shared};
+use crate::ui::shared::use_shared;
 
 /// Properties of [`Clients`].
 #[derive(Clone, Properties)]
 pub struct ClientsProps {
-    /// The current branch of the simulation's history.
-    pub branch: Rc<Branch>,
-    /// The most recent simulation steps, oldest first.
-    pub past: Rc<VecDeque<Rc<RecordedStep>>>,
-    /// The cluster after those steps.
+    /// The cluster on screen.
     pub cluster: Rc<Cluster>,
 }
 
 impl PartialEq for ClientsProps {
+    /// Compares only what the list shows, so that most steps do not render it again.
     fn eq(&self, other: &Self) -> bool {
-        Rc::ptr_eq(&self.past, &other.past) && self.cluster.clients() == other.cluster.clients()
+        let (ours, theirs) = (&self.cluster, &other.cluster);
+        let has_same_fate = |request| ours.write_fate(&request) == theirs.write_fate(&request);
+        ours.clients() == theirs.clients() && ours.clients().requests().all(has_same_fate)
     }
 }
 
-/// Renders the requests, pending ones first.
+/// Renders every request of the run, pending ones first.
 #[component]
-pub fn Clients(props: &ClientsProps) -> Html {
+pub fn Clients(ClientsProps { cluster }: &ClientsProps) -> Html {
     let shared = use_shared();
-    let log = use_mut_ref(RequestLog::default);
-    let mut log = log.borrow_mut();
-    log.update(&props.branch, &props.past, &props.cluster);
-    let listed = log.requests().filter(|request| request.is_pending()).count();
-    let earlier = props.cluster.clients().waiting().saturating_sub(listed);
+    let requests = || cluster.clients().requests();
+    let row = |request| row(&shared.texts, &request, cluster.write_fate(&request));
     html! {
         <>
-            if earlier > 0 {
-                <p class="step-remark">
-                    { shared.texts.with(key!("step-clients-earlier"), &[("count", earlier.into())]) }
-                </p>
-            } else if log.requests().next().is_none() {
+            if requests().next().is_none() {
                 <p class="step-remark">{ shared.text(key!("step-clients-empty")) }</p>
             }
-            <ol class="step-requests">{ for log.requests().map(|it| request(&shared, it)) }</ol>
+            <ol class="step-requests">{ for requests().map(row) }</ol>
         </>
     }
 }
 
-fn request(shared: &Shared, request: &Request) -> Html {
+fn row(texts: &Texts, request: &Request, fate: Option<WriteFate>) -> Html {
     let class = match request.state {
         RequestState::Pending(_) | RequestState::AwaitsRetry => "pending",
         RequestState::Committed | RequestState::Returned(_) => "passed",
-        RequestState::Stale(_) | RequestState::Rejected | RequestState::Unanswered => "failed",
+        RequestState::Stale(_) | RequestState::Rejected | RequestState::Unanswered(_) => "failed",
     };
+    let operation = explain::request_operation(texts, request);
     html! {
         <li class={classes!("step-request", class)}>
-            <small>{ explain::time(&shared.texts, request.at) }</small>
-            <span>{ format!("{} → {}", request.operation_text(&shared.texts), request.server) }</span>
-            <b>{ request.state_text(&shared.texts) }</b>
+            <small>{ explain::time(texts, request.at) }</small>
+            <span>{ format!("#{} {operation} → {}", request.id, request.server) }</span>
+            <b>
+                { explain::request_state(texts, &request.state) }
+                if let Some(fate) = fate {
+                    <span class="step-fate">{ explain::write_fate(texts, fate) }</span>
+                }
+            </b>
         </li>
     }
 }

@@ -86,7 +86,7 @@ fn Inspector(InspectorProps { state, history }: &InspectorProps) -> Html {
                 { match open_tab {
                     Tab::Step => step(state),
                     Tab::History => history.emit(HistoryProps { branch, past, position: state.position(), readable: state.is_readable() }),
-                    Tab::Clients => html! { <Clients {branch} {past} cluster={state.cluster().clone()} /> },
+                    Tab::Clients => html! { <Clients cluster={state.cluster().clone()} /> },
                 } }
             </div>
         </section>

@@ -85,11 +85,7 @@ impl PanelContent {
                 now: cluster.now(),
             }),
             part @ (OpenPanel::Keys | OpenPanel::Legend) => Self::Help(part),
-            OpenPanel::Requests => Self::Requests(ClientsProps {
-                branch: state.history().branch().clone(),
-                past: state.past().clone(),
-                cluster: cluster.clone(),
-            }),
+            OpenPanel::Requests => Self::Requests(ClientsProps { cluster: cluster.clone() }),
             OpenPanel::Members => Self::Members(MembersProps {
                 cluster: cluster.clone(),
                 target: state.ui().proposed_members(state.cluster()),

@@ -109,6 +109,7 @@ fn describe(texts: &Texts, event: &ClientActivity) -> String {
         }
         ClientRpc::StaleRead(result) => (key!("client-read-stale"), ending(result)),
         ClientRpc::Lost(value) => (key!("client-lost"), value.clone()),
+        ClientRpc::LostRequest(id) => (key!("client-request-lost"), id.to_string()),
         ClientRpc::Unanswered => (key!("client-unanswered"), String::new()),
     };
     let args = [

@@ -239,13 +239,44 @@ fn the_paused_narration_describes_the_step_on_screen() {
 fn a_request_is_listed_as_pending() {
     let (state, _) = with_leader(3);
     let state = apply(state, [ClusterAction::Execute(test_support::request("a"))]);
-    let (branch, past) = (state.history().branch().clone(), state.past().clone());
-    let rendered = render::fragment(
-        &state,
-        html! { <Clients {branch} {past} cluster={state.cluster().clone()} /> },
-    );
+    let rendered = clients(&state);
     assert_eq!(rendered.all("li.pending").len(), 1);
     assert!(!rendered.has(".step-remark"));
+}
+
+fn clients(state: &AppState) -> Rendered {
+    render::fragment(state, html! { <Clients cluster={state.cluster().clone()} /> })
+}
+
+/// Plays the run for this many seconds.
+fn play(state: AppState, seconds: u64) -> AppState {
+    (0..seconds).fold(apply(state, [ClockAction::SetPlaying(true)]), |state, _| {
+        let until = state.cluster().now() + 1_000_000;
+        apply(state, [ClockAction::Tick(until)])
+    })
+}
+
+#[test]
+fn every_request_is_still_listed_after_a_minute() {
+    let (state, _) = with_leader(3);
+    let requests = (0..40).map(|nth| test_support::request(&format!("v{nth}")));
+    let state = play(apply(state, requests.map(ClusterAction::Execute)), 60);
+    assert!(state.cluster().now() > 59_000_000);
+    let rendered = clients(&state);
+    assert_eq!(rendered.all("li.passed").len(), 40);
+    assert!(rendered.plain_text("li:last-child").contains("#1 Write “v0”"));
+}
+
+#[test]
+fn an_unanswered_write_shows_its_fate_apart_from_what_its_client_knows() {
+    let (state, leader) = with_leader(3);
+    let commands = [test_support::request("a"), Command::Crash(leader)];
+    let state = play(apply(state, commands.map(ClusterAction::Execute)), 2);
+    assert_eq!(clients(&state).plain_text(".step-fate"), en!("step-fate-undecided"));
+    let later = play(apply(state.clone(), [ClusterAction::Execute(test_support::request("b"))]), 1);
+    let rendered = clients(&later);
+    assert!(rendered.plain_text("li.failed").contains(en!("step-client-unanswered")));
+    assert_eq!(rendered.plain_text(".step-fate"), en!("step-fate-committed", index = 1));
 }
 
 fn no_history() -> Callback<HistoryProps, Html> {

@@ -1,24 +1,22 @@
-//! Simulated clients: their pending requests, retries and responses (§8).
+//! Simulated clients: their requests, retries and responses (§8).
 //!
 //! By default a client sends its request once, and every request is a distinct command. With
 //! [`Settings::client_retry_us`](crate::Settings::client_retry_us), clients retry and use sessions,
 //! so a command is applied only once even if it is appended to the log twice.
 
+use list::List;
 use raft::{
     ClientId, ClientSession, Effect, EntryId, Index, Input, Micros, Server, ServerId, ServerSet,
     Value,
 };
 
 use crate::check::{ClientAnswer, Safety, Violation};
-use crate::event::{ClientEvent, EventKind, ReadEvent};
+use crate::event::{ClientEvent, EventKind, ReadEvent, Retry};
+use crate::request::{Request, RequestId, RequestState};
 
 /// The maximum number of pending client requests. A request that stays with one server, because its
 /// client does not retry, counts only against later requests to that server.
 pub const MAX_CLIENTS: usize = 1_000;
-
-/// The ID of a client request. IDs increase over time.
-#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
-pub struct RequestId(pub u64);
 
 /// An operation that a client requests.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -33,17 +31,23 @@ pub(crate) enum Operation {
 
 /// A request that has not been answered yet.
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub struct PendingRequest {
-    pub(crate) id: RequestId,
+pub(crate) struct PendingRequest {
+    id: RequestId,
+    /// The time of the first attempt.
+    at: Micros,
     pub(crate) operation: Operation,
     /// The server that the client last sent the request to, not counting redirects. A retry goes to
     /// the next server after this one. If redirects updated this field, servers with stale
     /// information could trap the client in a loop.
     pub(crate) sent_to: ServerId,
+    /// The server that the request last reached, or that last abandoned it.
+    last_server: ServerId,
+    /// Whether the last attempt was rejected.
+    was_rejected: bool,
     /// The servers that accepted the request, each with the entry it appended, if any.
     pub(crate) accepted_by: Vec<(ServerId, Option<EntryId>)>,
-    /// The entries of the servers that have abandoned the request. They may still be committed.
-    abandoned: Vec<EntryId>,
+    /// The servers that have abandoned the request, with their entries, which may still be committed.
+    abandoned: Vec<(ServerId, EntryId)>,
     /// The time at which the client tries another server.
     pub(crate) retry_at: Option<Micros>,
     /// The response with the highest log index that any client had received when this request
@@ -55,6 +59,8 @@ pub struct PendingRequest {
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub struct Clients {
     pub(crate) pending: Vec<PendingRequest>,
+    /// The requests whose clients no longer wait, sorted by ID.
+    pub(crate) finished: List<Request>,
     pub(crate) requests: u64,
     /// Each client's latest serial number. The first element belongs to client `C1`.
     pub(crate) serials: Vec<u32>,
@@ -93,27 +99,18 @@ impl Clients {
         self.pending.iter().map(|request| (request.holder().map(|(id, _)| id), request.value()))
     }
 
-    /// Returns the pending requests in the order of their IDs.
-    #[must_use]
-    pub fn requests(&self) -> &[PendingRequest] {
-        &self.pending
+    /// Iterates over every request of the run: first the pending ones and then the finished ones,
+    /// each newest first.
+    pub fn requests(&self) -> impl Iterator<Item = Request> {
+        let pending = self.pending.iter().rev().map(PendingRequest::to_request);
+        pending.chain(self.finished.iter().rev().cloned())
     }
 
-    /// Returns a request if it is pending.
+    /// Returns a request if its client no longer waits.
     #[must_use]
-    pub fn request(&self, id: RequestId) -> Option<&PendingRequest> {
-        self.pending.get(self.pending.binary_search_by_key(&id, PendingRequest::id).ok()?)
-    }
-
-    /// Returns the request that the next step sends, given that step's first client event.
-    #[must_use]
-    pub fn sent_by(&self, event: &ClientEvent) -> Option<RequestId> {
-        match event {
-            ClientEvent::Requested(..) => Some(RequestId(self.requests + 1)),
-            ClientEvent::Retried(..) => self.next_retry().map(|(_, id)| id),
-            ClientEvent::Read(id, _, ReadEvent::Requested) => Some(RequestId(*id)),
-            _ => None,
-        }
+    pub fn finished(&self, id: RequestId) -> Option<&Request> {
+        let nth = self.finished.partition_point(|request| request.id < id);
+        self.finished.get(nth).filter(|request| request.id == id)
     }
 
     /// Returns the result of the last read, as the concatenation of its values.
@@ -154,14 +151,22 @@ impl Clients {
         ClientSession { client: ClientId(client as u16), serial: self.serials[client - 1] }
     }
 
-    pub(crate) fn register(&mut self, operation: Operation, sent_to: ServerId) -> RequestId {
+    pub(crate) fn register(
+        &mut self,
+        operation: Operation,
+        sent_to: ServerId,
+        at: Micros,
+    ) -> RequestId {
         self.requests += 1;
         let id = RequestId(self.requests);
         let prior_answer = self.furthest_answer;
         self.pending.push(PendingRequest {
             id,
+            at,
             operation,
             sent_to,
+            last_server: sent_to,
+            was_rejected: false,
             accepted_by: Vec::new(),
             abandoned: Vec::new(),
             retry_at: None,
@@ -174,8 +179,31 @@ impl Clients {
         self.pending.iter_mut().find(|request| request.id == id)
     }
 
-    pub(crate) fn remove(&mut self, id: RequestId) {
-        self.pending.retain(|request| request.id != id);
+    /// Records that a request has reached a server, and whether the server has rejected it.
+    pub(crate) fn record_attempt(&mut self, id: RequestId, server: ServerId, was_rejected: bool) {
+        if let Some(request) = self.request_mut(id) {
+            (request.last_server, request.was_rejected) = (server, was_rejected);
+        }
+    }
+
+    /// Finishes a request with a server's answer.
+    pub(crate) fn answer(&mut self, id: RequestId, server: ServerId, state: RequestState) {
+        self.finish(id, |request| Request { server, state, ..request.to_request() });
+    }
+
+    /// Finishes a request that has no answer and will not be retried.
+    pub(crate) fn give_up(&mut self, id: RequestId) {
+        self.finish(id, PendingRequest::given_up);
+    }
+
+    fn finish(&mut self, id: RequestId, record: impl FnOnce(&PendingRequest) -> Request) {
+        let Some(nth) = self.pending.iter().position(|request| request.id == id) else { return };
+        let request = record(&self.pending.remove(nth));
+        let place = self.finished.partition_point(|other| other.id < id);
+        let later: Vec<Request> = self.finished.iter_from(place).cloned().collect();
+        self.finished.truncate(place);
+        self.finished.push(request);
+        self.finished.extend(later);
     }
 
     /// Completes the requests that a server answered or abandoned during one step. Returns the
@@ -225,9 +253,9 @@ impl Clients {
         else {
             return None;
         };
-        self.remove(id);
+        self.answer(id, server, RequestState::Committed);
         self.record_write(server, session, Some(entry.index), context);
-        Some(EventKind::Client(ClientEvent::Answered(server, value)))
+        Some(EventKind::Client(ClientEvent::Answered(id, server, value)))
     }
 
     /// Records that a write was acknowledged. If the command is in the log more than once, the
@@ -259,15 +287,19 @@ impl Clients {
         CheckContext { now, safety }: CheckContext<'_>,
     ) -> Option<(EventKind, Result<(), Violation>)> {
         let prior_answer = self.request_mut(RequestId(read))?.prior_answer;
-        self.remove(RequestId(read));
-        let contents = server.volatile().state_machine.text();
+        let state = server.volatile().state_machine.clone();
+        let contents = state.text();
         self.last_read = Some(contents.clone());
         let (server, index) = (server.id(), server.volatile().last_applied);
         let answer = ClientAnswer { server, at: now, is_read: true, index };
         self.record_answer(answer);
         let verdict = safety.map_or(Ok(()), |safety| safety.check_read(answer, prior_answer));
-        let outcome = if verdict.is_ok() { ReadEvent::Answered } else { ReadEvent::Stale };
-        Some((EventKind::Client(ClientEvent::Read(read, server, outcome(contents))), verdict))
+        let (outcome, state) = match verdict {
+            Ok(()) => (ReadEvent::Answered(contents), RequestState::Returned(state)),
+            Err(_) => (ReadEvent::Stale(contents), RequestState::Stale(state)),
+        };
+        self.answer(RequestId(read), server, state);
+        Some((EventKind::Client(ClientEvent::Read(read, server, outcome)), verdict))
     }
 
     /// Abandons all requests pending on a server that crashed or stepped down. If clients retry,
@@ -286,27 +318,29 @@ impl Clients {
         for request in self.pending.iter_mut().filter(|request| matches(request)) {
             let before = request.accepted_by.len();
             let dropped = request.accepted_by.extract_if(.., |(acceptor, _)| *acceptor == server);
-            request.abandoned.extend(dropped.filter_map(|(_, entry)| entry));
-            if request.accepted_by.len() < before && request.retry_at.is_none() {
+            request.abandoned.extend(dropped.filter_map(|(_, entry)| Some((server, entry?))));
+            if request.accepted_by.len() == before {
+                continue;
+            }
+            request.last_server = server;
+            if request.retry_at.is_none() {
+                request.was_rejected = false;
                 client_events.push(request.unanswered_event(server));
             }
         }
-        self.pending
-            .retain(|request| !request.accepted_by.is_empty() || request.retry_at.is_some());
+        let is_over = |request: &&PendingRequest| {
+            request.accepted_by.is_empty() && request.retry_at.is_none()
+        };
+        let over: Vec<RequestId> =
+            self.pending.iter().filter(is_over).map(|request| request.id).collect();
+        over.into_iter().for_each(|id| self.give_up(id));
         client_events
     }
 }
 
 impl PendingRequest {
-    /// Returns the request's ID.
-    #[must_use]
-    pub fn id(&self) -> RequestId {
-        self.id
-    }
-
     /// Returns the value to write, or `None` for a read.
-    #[must_use]
-    pub fn value(&self) -> Option<Value> {
+    fn value(&self) -> Option<Value> {
         match self.operation {
             Operation::Write(_, value) => Some(value),
             Operation::Read | Operation::FollowerRead => None,
@@ -314,63 +348,71 @@ impl PendingRequest {
     }
 
     /// Returns the latest server that accepted the request and may still answer it, with its entry.
-    #[must_use]
-    pub fn holder(&self) -> Option<(ServerId, Option<EntryId>)> {
+    fn holder(&self) -> Option<(ServerId, Option<EntryId>)> {
         self.accepted_by.last().copied()
     }
 
-    /// Returns every entry that a leader has appended for the request.
-    pub fn entries(&self) -> impl Iterator<Item = EntryId> {
-        let held = self.accepted_by.iter().filter_map(|(_, entry)| *entry);
-        held.chain(self.abandoned.iter().copied())
+    fn to_request(&self) -> Request {
+        let (server, state) = match self.holder() {
+            Some((server, entry)) => (server, RequestState::Pending(entry.map(|id| id.index))),
+            None => (self.last_server, RequestState::AwaitsRetry),
+        };
+        Request { id: self.id, at: self.at, server, value: self.value(), state }
+    }
+
+    /// Iterates over every entry that has been appended for the request, with the leader that did so.
+    fn entries(&self) -> impl Iterator<Item = (ServerId, EntryId)> {
+        let held = self.accepted_by.iter().filter_map(|&(server, entry)| Some((server, entry?)));
+        self.abandoned.iter().copied().chain(held)
+    }
+
+    /// Returns the record of a request whose client gives up.
+    fn given_up(&self) -> Request {
+        let unanswered = RequestState::Unanswered(self.entries().map(|(_, id)| id).collect());
+        let (server, state) = match self.entries().max_by_key(|(_, id)| id.term) {
+            _ if !self.was_rejected => (self.last_server, unanswered),
+            // An earlier attempt was appended, so that is the one that got no reply.
+            Some((leader, _)) => (leader, unanswered),
+            None => (self.last_server, RequestState::Rejected),
+        };
+        Request { server, state, ..self.to_request() }
+    }
+
+    /// Returns the event that `of_write` creates for a write, or else `of_read`.
+    fn event(
+        &self,
+        server: ServerId,
+        of_write: impl FnOnce(RequestId, ServerId, Value) -> ClientEvent,
+        of_read: ReadEvent,
+    ) -> EventKind {
+        EventKind::Client(match self.value() {
+            Some(value) => of_write(self.id, server, value),
+            None => ClientEvent::Read(self.id.0, server, of_read),
+        })
     }
 
     pub(crate) fn unanswered_event(&self, server: ServerId) -> EventKind {
-        match self.operation {
-            Operation::Write(_, value) => EventKind::Client(ClientEvent::Unanswered(server, value)),
-            Operation::Read | Operation::FollowerRead => {
-                EventKind::Client(ClientEvent::Read(self.id.0, server, ReadEvent::Unanswered))
-            }
-        }
+        self.event(server, ClientEvent::Unanswered, ReadEvent::Unanswered)
     }
 
     pub(crate) fn redirect_event(&self, server: ServerId, leader: ServerId) -> EventKind {
-        match self.operation {
-            Operation::Write(_, value) => {
-                EventKind::Client(ClientEvent::Redirected(server, leader, value))
-            }
-            Operation::Read | Operation::FollowerRead => EventKind::Client(ClientEvent::Read(
-                self.id.0,
-                server,
-                ReadEvent::Redirected(leader),
-            )),
-        }
+        let of_write = |id, server, value| ClientEvent::Redirected(id, server, leader, value);
+        self.event(server, of_write, ReadEvent::Redirected(leader))
     }
 
     pub(crate) fn no_leader_event(&self, server: ServerId) -> EventKind {
-        match self.operation {
-            Operation::Write(_, value) => {
-                EventKind::Client(ClientEvent::NoLeaderKnown(server, value))
-            }
-            Operation::Read | Operation::FollowerRead => {
-                EventKind::Client(ClientEvent::Read(self.id.0, server, ReadEvent::NoLeaderKnown))
-            }
-        }
+        self.event(server, ClientEvent::NoLeaderKnown, ReadEvent::NoLeaderKnown)
     }
 
     pub(crate) fn request_event(&self, server: ServerId) -> EventKind {
-        match self.operation {
-            Operation::Write(_, value) => EventKind::Client(ClientEvent::Requested(server, value)),
-            Operation::Read | Operation::FollowerRead => {
-                EventKind::Client(ClientEvent::Read(self.id.0, server, ReadEvent::Requested))
-            }
-        }
+        self.event(server, ClientEvent::Requested, ReadEvent::Requested)
     }
 
     pub(crate) fn retry_event(&self, server: ServerId) -> EventKind {
         match self.operation {
             Operation::Write(Some(session), value) => {
-                EventKind::Client(ClientEvent::Retried(server, session, value))
+                let retry = Retry { session, follows_rejection: self.was_rejected };
+                EventKind::Client(ClientEvent::Retried(self.id, server, value, retry))
             }
             _ => self.request_event(server),
         }

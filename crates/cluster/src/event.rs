@@ -10,6 +10,7 @@ use crate::check::Violation;
 use crate::command::Deviation;
 use crate::disk::PendingWrite;
 use crate::network::{Envelope, EnvelopeId};
+use crate::request::RequestId;
 use crate::settings::Settings;
 
 /// One entry in the event log of a run.
@@ -95,23 +96,52 @@ pub enum Queue {
     Disk,
 }
 
-/// An exchange between a client and a server (§8).
+/// An exchange between a client and a server (§8). The events of a write begin with the request's
+/// ID and the server, and include the value.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum ClientEvent {
     /// A client submitted a command to a server.
-    Requested(ServerId, Value),
+    Requested(RequestId, ServerId, Value),
     /// The first server redirected the client to the second.
-    Redirected(ServerId, ServerId, Value),
+    Redirected(RequestId, ServerId, ServerId, Value),
     /// The server could not redirect the client because it does not know who the leader is.
-    NoLeaderKnown(ServerId, Value),
+    NoLeaderKnown(RequestId, ServerId, Value),
+    /// The leader rejected the command because it is transferring leadership (dissertation §3.10).
+    Transferring(RequestId, ServerId, Value),
     /// The server acknowledged that the command is committed and applied.
-    Answered(ServerId, Value),
+    Answered(RequestId, ServerId, Value),
     /// The server can no longer respond. The command may or may not be committed eventually.
-    Unanswered(ServerId, Value),
-    /// A client timed out and retried its command on this server (§8).
-    Retried(ServerId, ClientSession, Value),
+    Unanswered(RequestId, ServerId, Value),
+    /// A client retried its command on this server (§8).
+    Retried(RequestId, ServerId, Value, Retry),
     /// A read made progress. The fields are the read's ID, the server involved and what happened.
     Read(u64, ServerId, ReadEvent),
+}
+
+impl ClientEvent {
+    /// Returns the request that the event belongs to.
+    #[must_use]
+    pub fn request(&self) -> RequestId {
+        match *self {
+            Self::Requested(id, ..)
+            | Self::Redirected(id, ..)
+            | Self::NoLeaderKnown(id, ..)
+            | Self::Transferring(id, ..)
+            | Self::Answered(id, ..)
+            | Self::Unanswered(id, ..)
+            | Self::Retried(id, ..) => id,
+            Self::Read(id, ..) => RequestId(id),
+        }
+    }
+}
+
+/// The circumstances of a client's retry.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub struct Retry {
+    /// The command's client and serial number, which are the same in every attempt.
+    pub session: ClientSession,
+    /// Whether the previous attempt was rejected. If not, it timed out.
+    pub follows_rejection: bool,
 }
 
 /// An external change to the cluster.

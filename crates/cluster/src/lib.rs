@@ -77,6 +77,7 @@ pub mod history;
 mod network;
 mod node;
 mod rejection;
+mod request;
 mod settings;
 mod simulator;
 
@@ -84,18 +85,19 @@ pub use check::{
     ClientAnswer, DigestedEntry, LogPrefix, MAX_ELECTED, Property, Safety, SafetySummary,
     Unreachable, Violation,
 };
-pub use client::{Clients, MAX_CLIENTS, PendingRequest, RequestId};
+pub use client::{Clients, MAX_CLIENTS};
 pub use command::{
     Command, Deviation, MAX_EVENTS_PER_RUN, MAX_INDEX, MAX_LOG_ENTRIES, MAX_TERM, MAX_TIME_US,
 };
 pub use disk::PendingWrite;
 pub use event::{
     ClientEvent, DiskEvent, Event, EventKind, Loss, NetworkEvent, OperatorEvent, Queue, ReadEvent,
-    ServerEvent,
+    Retry, ServerEvent,
 };
 pub use network::{Envelope, EnvelopeId, Fate, MAX_ENVELOPES, Network, Origin};
 pub use node::{Node, NodeState};
 pub use rejection::Rejection;
+pub use request::{Request, RequestId, RequestState, WriteFate};
 pub use settings::{CLOCK_PERCENT, ClockDrifts, MAX_LATENCY_US, Settings, SettingsError};
 pub use simulator::{
     ClockMove, Cluster, DEFAULT_FAULT_PERCENT, FaultInjector, MAX_START_ID, MAX_START_US, Mode,

@@ -94,9 +94,11 @@ pub enum Rejection {
     NextServer(ServerId),
     /// The server rejected the leadership transfer.
     Transfer(ServerId, TransferRejection),
-    /// The server cannot take a snapshot. Either it has applied no entries since its last snapshot,
-    /// or it does not know the cluster's configuration yet.
+    /// The server cannot take a snapshot, because it has applied no entries since its last one.
     NothingToCompact(ServerId),
+    /// The server cannot take a snapshot, because it does not know the configuration that was in
+    /// effect at its last applied entry. A snapshot must include it.
+    NoConfiguration(ServerId),
     /// The rule is already disabled.
     IsBroken(BreakableRule),
     /// The rule is not disabled.
@@ -197,6 +199,10 @@ impl fmt::Display for Rejection {
             Self::NothingToCompact(server) => {
                 write!(f, "{server} has no applied entries to compact")
             }
+            Self::NoConfiguration(server) => write!(
+                f,
+                "{server} cannot take a snapshot: it knows no configuration for its applied entries yet"
+            ),
             Self::IsBroken(rule) => write!(f, "the rule {} is already disabled", rule.name()),
             Self::IsNotBroken(rule) => write!(f, "the rule {} is not disabled", rule.name()),
             Self::TooManyClients => {

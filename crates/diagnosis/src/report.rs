@@ -382,7 +382,7 @@ fn consequence(step: &RecordedStep, after: &Cluster) -> Option<Outlook> {
     for event in step.events.iter() {
         match event.kind {
             EventKind::Client(
-                ClientEvent::Requested(id, _) | ClientEvent::Read(_, id, ReadEvent::Requested),
+                ClientEvent::Requested(_, id, _) | ClientEvent::Read(_, id, ReadEvent::Requested),
             ) => asked = after.node(id),
             EventKind::Client(ClientEvent::Read(_, _, ReadEvent::Answered(_))) => asked = None,
             EventKind::Operator(

@@ -1,6 +1,6 @@
 //! Formatting of lists, values, numbers and times for use inside sentences.
 
-use cluster::Envelope;
+use cluster::{Envelope, Queue};
 use raft::{
     AppendEntries, AppendEntriesReply, EntryId, Message, Micros, Payload, PreVoteReply,
     RequestVoteReply, ServerId, ServerSet, Tallies, Tally,
@@ -136,4 +136,14 @@ pub(super) fn message_args(envelope: &Envelope) -> [(&'static str, Arg); 3] {
         ("to", envelope.to.into()),
         ("kind", kind(&envelope.message).into()),
     ]
+}
+
+/// Returns the `queue` argument of a text.
+pub(crate) fn queue_arg(queue: Queue) -> (&'static str, Arg) {
+    let name = match queue {
+        Queue::Network => "network",
+        Queue::Receiver => "receiver",
+        Queue::Disk => "disk",
+    };
+    ("queue", name.into())
 }

@@ -49,7 +49,7 @@ pub use panels::history::{
     HistoryCache, HistoryEntry, HistoryItem, HistoryQuery, HistoryTopic, Tense,
 };
 pub use panels::received::{MessageOutcome, Received, received};
-pub use panels::requests::{Request, RequestLog, RequestState};
+pub use panels::requests::{request_operation, request_state, write_fate};
 pub use panels::server_state::{
     StateVariable, VariableChange, changes as state_changes, role_key, state_variables,
     transition_key,

@@ -121,7 +121,12 @@ impl Values {
                 Self { labels, separator: Some(""), ..Self::default() }
             }
         };
-        result.ending(|text| text.trim_start_matches('…').chars().count() <= MAX_RESULT_CHARS)
+        result.shortened_as_result()
+    }
+
+    /// Keeps as many of the last values as fit in the result of a read.
+    pub(crate) fn shortened_as_result(self) -> Self {
+        self.ending(|text| text.trim_start_matches('…').chars().count() <= MAX_RESULT_CHARS)
     }
 
     /// Leaves out the earliest values until the [plain text](Self::plain) `fits`. The last value

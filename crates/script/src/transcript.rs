@@ -175,23 +175,24 @@ fn operator(event: &OperatorEvent) -> String {
 
 fn client(event: &ClientEvent) -> String {
     match event {
-        ClientEvent::Requested(server, value) => {
+        ClientEvent::Requested(_, server, value) => {
             format!("a client asks {server} for \"{value}\"")
         }
-        ClientEvent::Redirected(server, leader, value) => {
+        ClientEvent::Redirected(_, server, leader, value) => {
             format!("{server} sends the client with \"{value}\" on to {leader}")
         }
-        ClientEvent::NoLeaderKnown(server, value) => {
+        ClientEvent::NoLeaderKnown(_, server, value)
+        | ClientEvent::Transferring(_, server, value) => {
             format!("{server} knows no leader for the client with \"{value}\"")
         }
-        ClientEvent::Answered(server, value) => {
+        ClientEvent::Answered(_, server, value) => {
             format!("{server} answers the client: \"{value}\" is done")
         }
-        ClientEvent::Unanswered(server, value) => {
+        ClientEvent::Unanswered(_, server, value) => {
             format!("{server} can't answer the client with \"{value}\"")
         }
-        ClientEvent::Retried(server, session, value) => {
-            format!("a client asks {server} for {session} \"{value}\" again")
+        ClientEvent::Retried(_, server, value, retry) => {
+            format!("a client asks {server} for {} \"{value}\" again", retry.session)
         }
         ClientEvent::Read(id, server, read) => read_event(*id, *server, read),
     }

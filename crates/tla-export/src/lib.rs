@@ -208,6 +208,7 @@ impl Tracer {
                 ClientEvent::Requested(..)
                 | ClientEvent::Redirected(..)
                 | ClientEvent::NoLeaderKnown(..)
+                | ClientEvent::Transferring(..)
                 | ClientEvent::Answered(..)
                 | ClientEvent::Unanswered(..),
             )

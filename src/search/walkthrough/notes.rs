@@ -94,7 +94,7 @@ pub(super) fn before_overwrite(texts: &Texts, state: &AppState, frame: Frame) ->
         EventKind::Operator(OperatorEvent::Restarted(server) | OperatorEvent::Resumed(server)) => {
             Some(texts.with(key!("walkthrough-returns"), &[("server", (*server).into())]))
         }
-        EventKind::Client(ClientEvent::Requested(_, value)) => {
+        EventKind::Client(ClientEvent::Requested(_, _, value)) => {
             Some(texts.with(key!("walkthrough-writes"), &[("value", Arg::of(value))]))
         }
         _ => None,

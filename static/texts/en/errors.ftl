@@ -75,6 +75,7 @@ rejection-transfer-to-itself = { $server } is already the leader.
 rejection-transfer-not-a-voter = { $target } is not a voting member, so it cannot become leader.
 rejection-transfer-under-way = { $server } is already transferring leadership to { $target }.
 rejection-nothing-to-compact = { $server } has applied no entries since its last snapshot.
+rejection-no-configuration = { $server } cannot take a snapshot: it knows no configuration for its applied entries yet.
 rejection-is-broken = The rule “{ $rule }” is already disabled.
 rejection-is-not-broken = The rule “{ $rule }” is not disabled.
 rejection-too-many-clients = At most { $most } client { $most ->

@@ -239,7 +239,10 @@ event-knows-no-leader = { $server } rejects the request “{ $values }”: it kn
 event-is-handing-over = { $server } rejects the request “{ $values }”: it is transferring leadership, so the client must retry.
 event-asks-known = { $server } replies to “{ $values }” immediately: it has already applied the command with this client ID and request number.
 event-asks-unanswered = { $server } does not respond to the request “{ $values }”.
-event-asks-again = The client retries “{ $values }” at { $server }: the request timed out. It keeps its ID, { $session }.
+event-asks-again = The client retries “{ $values }” at { $server }: { $cause ->
+        [rejected] its last attempt was rejected
+       *[timeout] the request timed out
+    }. It keeps its ID, { $session }.
 event-takes-again = { $server } appends “{ $values }” at index { $index }: the client got no successful reply and retried its command.
 event-client-sent-on = { $server } redirects the client’s retry to { $leader }: only the leader accepts commands.
 event-client-known = { $server } answers the retry without applying it: it has already applied the command with this client ID and request number.
@@ -545,7 +548,11 @@ event-cluster-full =
     { $server } cannot send { $count ->
         [1] a message
        *[other] { $count } messages
-    }: too many are in flight.
+    }: { $queue ->
+        [receiver] too many are waiting for a paused server
+        [disk] too many are waiting for its disk
+       *[network] too many are in flight
+    }.
 
 ## Faults and other interventions
 
@@ -742,7 +749,11 @@ caption-follows = follows { $leader } · leader of term { $term }
 caption-hears = heartbeat from { $leader } · timer reset
 caption-heartbeat = sends heartbeats
 caption-heartbeat-nobody = no heartbeats · no followers
-caption-network-full = nothing sent · too many messages in flight
+caption-network-full = nothing sent · { $queue ->
+        [receiver] receiver’s queue is full
+        [disk] disk queue is full
+       *[network] too many messages in flight
+    }
 caption-takes = appends “{ $values }” at index { $index } · client request
 caption-sends-on = redirects the client to { $leader }
 caption-knows-no-leader = rejects the client · no known leader

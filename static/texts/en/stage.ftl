@@ -197,6 +197,7 @@ client-read-stale = ✕ { $server } returns stale { $value }
 client-read-stale-nothing = ✕ { $server } returns an empty state
 client-unanswered = ✕ no reply from { $server }
 client-lost = ✕ no reply, “{ $value }” is lost
+client-request-lost = ✕ no reply, request #{ $value } is lost
 
 ## The safety properties: the five of Figure 3, and two for clients
 

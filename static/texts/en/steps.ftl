@@ -306,7 +306,6 @@ step-result-nothing = Nothing is sent
 ## Client requests
 
 step-clients-empty = No client requests yet.
-step-clients-earlier = Earlier requests still pending: { $count }
 step-client-write = Write “{ $value }”
 step-client-read = Read
 step-client-pending =
@@ -324,6 +323,11 @@ step-client-returned =
 step-client-stale = { step-client-returned } (stale)
 step-client-rejected = rejected
 step-client-unanswered = no reply, outcome unknown
+step-fate-committed = in fact committed at index { $index }
+step-fate-never-appended = in fact never appended to a log
+step-fate-lost = in fact lost: it can never be committed
+step-fate-superseded = in fact a conflicting entry was committed instead
+step-fate-undecided = in fact not committed so far
 
 ## Whether a log entry is safe
 

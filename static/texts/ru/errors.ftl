@@ -58,6 +58,7 @@ rejection-transfer-to-itself = { $server } уже лидер.
 rejection-transfer-not-a-voter = { $target } не голосующий сервер и не может стать лидером.
 rejection-transfer-under-way = { $server } уже передаёт лидерство серверу { $target }.
 rejection-nothing-to-compact = { $server } не применил ни одной записи после последнего снапшота.
+rejection-no-configuration = { $server } не может сделать снапшот: он ещё не знает конфигурацию для применённых записей.
 rejection-is-broken = Правило «{ $rule }» уже отключено.
 rejection-is-not-broken = Правило «{ $rule }» не отключено.
 rejection-too-many-clients = Достигнут предел числа незавершённых запросов: { $most }.

@@ -220,7 +220,10 @@ event-knows-no-leader = { $server } отклоняет запрос «{ $values 
 event-is-handing-over = { $server } отклоняет запрос «{ $values }»: он передаёт лидерство, клиенту нужно повторить запрос.
 event-asks-known = { $server } сразу отвечает на «{ $values }»: команду с тем же ID клиента и номером запроса он уже применил.
 event-asks-unanswered = { $server } не отвечает на запрос «{ $values }».
-event-asks-again = Клиент повторяет запрос «{ $values }» к { $server }: истёк таймаут. Идентификатор прежний, { $session }.
+event-asks-again = Клиент повторяет запрос «{ $values }» к { $server }: { $cause ->
+        [rejected] прошлую попытку отклонили
+       *[timeout] истёк таймаут
+    }. Идентификатор прежний, { $session }.
 event-takes-again = { $server } добавляет «{ $values }» по индексу { $index }: клиент не получил успешного ответа и повторил команду.
 event-client-sent-on = { $server } перенаправляет повторный запрос к { $leader }: команды принимает только лидер.
 event-client-known = { $server } отвечает на повтор, не применяя его: команду с тем же ID клиента и номером запроса он уже применил.
@@ -517,7 +520,11 @@ event-cluster-full =
     { $server } не может отправить { $count ->
         [1] сообщение
        *[other] сообщения ({ $count })
-    }: слишком много сообщений в пути.
+    }: { $queue ->
+        [receiver] слишком много сообщений ждут приостановленный сервер
+        [disk] слишком много сообщений ждут записи на его диск
+       *[network] слишком много сообщений в пути
+    }.
 
 ## Faults and other interventions
 
@@ -695,7 +702,11 @@ caption-follows = признаёт { $leader } · лидер терма { $term 
 caption-hears = heartbeat от { $leader } · таймер сброшен
 caption-heartbeat = рассылает heartbeat
 caption-heartbeat-nobody = без heartbeat · нет фолловеров
-caption-network-full = не отправлено · слишком много сообщений
+caption-network-full = не отправлено · { $queue ->
+        [receiver] очередь получателя полна
+        [disk] очередь диска полна
+       *[network] слишком много сообщений
+    }
 caption-takes = добавляет «{ $values }» по индексу { $index } · запрос
 caption-sends-on = перенаправляет клиента к { $leader }
 caption-knows-no-leader = отказ клиенту · лидер неизвестен

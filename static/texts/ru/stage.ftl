@@ -193,6 +193,7 @@ client-read-stale = ✕ { $server } вернул устаревшее { $value }
 client-read-stale-nothing = ✕ { $server }: состояние пусто
 client-unanswered = ✕ нет ответа от { $server }
 client-lost = ✕ ответа нет, «{ $value }» пропало
+client-request-lost = ✕ ответа нет, запрос #{ $value } пропал
 
 ## The safety properties: the five of Figure 3, and two for clients
 

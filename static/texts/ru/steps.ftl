@@ -295,7 +295,6 @@ step-result-nothing = Ничего не отправляется
 ## Client requests
 
 step-clients-empty = Запросов клиентов пока нет.
-step-clients-earlier = Более ранних запросов без ответа: { $count }
 step-client-write = Запись «{ $value }»
 step-client-read = Чтение
 step-client-pending =
@@ -313,6 +312,11 @@ step-client-returned =
 step-client-stale = { step-client-returned } (устарел)
 step-client-rejected = отказ
 step-client-unanswered = нет ответа, исход неизвестен
+step-fate-committed = на деле зафиксирована по индексу { $index }
+step-fate-never-appended = на деле не попала ни в один журнал
+step-fate-lost = на деле потеряна и уже не будет зафиксирована
+step-fate-superseded = на деле зафиксирована не она, а конфликтующая запись
+step-fate-undecided = на деле пока не зафиксирована
 
 ## Whether a log entry is safe
 

@@ -58,6 +58,7 @@ rejection-transfer-to-itself = { $server } 已经是领导者。
 rejection-transfer-not-a-voter = { $target } 不是投票成员，不能成为领导者。
 rejection-transfer-under-way = { $server } 已在把领导权转移给 { $target }。
 rejection-nothing-to-compact = { $server } 自上次快照以来没有应用任何条目。
+rejection-no-configuration = { $server } 无法创建快照：它还不知道已应用条目对应的配置。
 rejection-is-broken = 规则“{ $rule }”已经关闭。
 rejection-is-not-broken = 规则“{ $rule }”没有关闭。
 rejection-too-many-clients = 等待中的客户端请求最多 { $most } 个。

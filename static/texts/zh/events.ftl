@@ -189,7 +189,10 @@ event-knows-no-leader = { $server } 拒绝请求“{ $values }”：它不知道
 event-is-handing-over = { $server } 拒绝请求“{ $values }”：它正在转移领导权，客户端需要重试。
 event-asks-known = { $server } 立即回复“{ $values }”：客户端 ID 和请求编号相同的命令已经应用过。
 event-asks-unanswered = { $server } 没有回复请求“{ $values }”。
-event-asks-again = 客户端向 { $server } 重试“{ $values }”：请求已超时。请求编号仍是 { $session }。
+event-asks-again = 客户端向 { $server } 重试“{ $values }”：{ $cause ->
+        [rejected] 上一次尝试被拒绝
+       *[timeout] 请求已超时
+    }。请求编号仍是 { $session }。
 event-takes-again = { $server } 在索引 { $index } 追加“{ $values }”：客户端没有收到成功的回复，于是重试了该命令。
 event-client-sent-on = { $server } 把客户端的重试重定向到 { $leader }：只有领导者接受命令。
 event-client-known = { $server } 直接回复重试而不再应用：客户端 ID 和请求编号相同的命令已经应用过。
@@ -432,7 +435,11 @@ event-cluster-full =
     { $server } 无法发送{ $count ->
         [1] 消息
        *[other] 这 { $count } 条消息
-    }：传输中的消息太多。
+    }：{ $queue ->
+        [receiver] 等待已暂停服务器的消息太多
+        [disk] 等待其磁盘写入的消息太多
+       *[network] 传输中的消息太多
+    }。
 
 ## Faults and other interventions
 
@@ -610,7 +617,11 @@ caption-follows = 跟随 { $leader } · 任期 { $term } 的领导者
 caption-hears = 收到 { $leader } 的心跳 · 重置计时器
 caption-heartbeat = 发送心跳
 caption-heartbeat-nobody = 不发送心跳 · 没有跟随者
-caption-network-full = 未发送 · 传输中的消息太多
+caption-network-full = 未发送 · { $queue ->
+        [receiver] 接收方队列已满
+        [disk] 磁盘队列已满
+       *[network] 传输中的消息太多
+    }
 caption-takes = 在索引 { $index } 追加“{ $values }” · 客户端请求
 caption-sends-on = 把客户端重定向到 { $leader }
 caption-knows-no-leader = 拒绝客户端 · 不知谁是领导者

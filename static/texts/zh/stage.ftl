@@ -184,6 +184,7 @@ client-read-stale = ✕ { $server } 返回过期的{ $value }
 client-read-stale-nothing = ✕ { $server } 返回空状态
 client-unanswered = ✕ { $server } 没有回复
 client-lost = ✕ 无回复，“{ $value }”已丢失
+client-request-lost = ✕ 无回复，请求 #{ $value } 已丢失
 
 ## The safety properties: the five of Figure 3, and two for clients
 

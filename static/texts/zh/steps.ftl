@@ -271,7 +271,6 @@ step-result-nothing = 不发送任何消息
 ## Client requests
 
 step-clients-empty = 暂无客户端请求。
-step-clients-earlier = 另有 { $count } 个较早的请求仍在等待
 step-client-write = 写入“{ $value }”
 step-client-read = 读取
 step-client-pending =
@@ -289,6 +288,11 @@ step-client-returned =
 step-client-stale = { step-client-returned }（已过期）
 step-client-rejected = 被拒绝
 step-client-unanswered = 没有回复，结果未知
+step-fate-committed = 实际已在索引 { $index } 提交
+step-fate-never-appended = 实际从未追加到任何日志
+step-fate-lost = 实际已丢失，不会再被提交
+step-fate-superseded = 实际未提交：已提交的是与之冲突的条目
+step-fate-undecided = 实际尚未提交
 
 ## Whether a log entry is safe
 

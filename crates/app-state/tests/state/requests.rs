@@ -12,7 +12,7 @@ use super::page::TestApp;
 fn last_request(app: &TestApp) -> String {
     let events = &app.0.timeline().latest().expect("at least one step is recorded").events;
     let last_request = events.iter().find_map(|event| match event.kind {
-        EventKind::Client(ClientEvent::Requested(_, value)) => Some(value.to_string()),
+        EventKind::Client(ClientEvent::Requested(_, _, value)) => Some(value.to_string()),
         _ => None,
     });
     last_request.expect("a client sent a request")
@@ -52,7 +52,12 @@ fn a_request_to_a_follower_is_redirected() {
     app.step_until(|app| app.in_flight().is_empty());
     app.apply(ClusterAction::Request(Some(other)));
     let events = &app.0.timeline().latest().expect("at least one step is recorded").events;
-    let redirect = EventKind::Client(ClientEvent::Redirected(other, leader, value("a")));
+    let redirect = EventKind::Client(ClientEvent::Redirected(
+        cluster::RequestId(1),
+        other,
+        leader,
+        value("a"),
+    ));
     assert!(events.iter().any(|event| event.kind == redirect), "{events:?}");
 }
 

@@ -303,6 +303,12 @@ impl Safety {
         self.committed.len()
     }
 
+    /// Returns the committed entry at an index, unless its content is unknown.
+    pub(crate) fn committed_entry(&self, index: Index) -> Option<&DigestedEntry> {
+        let at = index.checked_sub(1)? as usize;
+        Some(&self.committed.get(at)?.link).filter(|link| !link.is_placeholder(at))
+    }
+
     /// Iterates over the committed entries in log order.
     pub fn committed(&self) -> impl Iterator<Item = &Payload> {
         self.committed.iter().map(|committed| &committed.link.payload)

@@ -122,7 +122,7 @@ fn mark_kind(event: &Event) -> Option<MarkKind> {
         EventKind::Operator(OperatorEvent::LinkHealed(from, to)) => {
             MarkKind::LinkHealed(*from, *to)
         }
-        EventKind::Client(ClientEvent::Requested(server, _)) => MarkKind::Requested(*server),
+        EventKind::Client(ClientEvent::Requested(_, server, _)) => MarkKind::Requested(*server),
         EventKind::Operator(
             OperatorEvent::MembersRequested(server, _)
             | OperatorEvent::LearnerRequested(server, ..),
@@ -186,12 +186,13 @@ pub fn servers_involved(event: &Event) -> ServerSet {
             | OperatorEvent::WriteWillFail(server),
         )
         | EventKind::Client(
-            ClientEvent::Requested(server, _)
-            | ClientEvent::Redirected(server, _, _)
-            | ClientEvent::NoLeaderKnown(server, _)
-            | ClientEvent::Answered(server, _)
-            | ClientEvent::Unanswered(server, _)
-            | ClientEvent::Retried(server, _, _)
+            ClientEvent::Requested(_, server, _)
+            | ClientEvent::Redirected(_, server, _, _)
+            | ClientEvent::NoLeaderKnown(_, server, _)
+            | ClientEvent::Transferring(_, server, _)
+            | ClientEvent::Answered(_, server, _)
+            | ClientEvent::Unanswered(_, server, _)
+            | ClientEvent::Retried(_, server, _, _)
             | ClientEvent::Read(_, server, _),
         ) => &[*server],
         EventKind::Operator(

@@ -170,8 +170,12 @@ impl Cluster {
         id: ServerId,
         events: &mut Vec<Event>,
     ) -> Result<(), Rejection> {
-        if self.running_server(id)?.last_to_compact().is_none() {
+        let server = self.running_server(id)?;
+        if server.volatile().last_applied <= server.persistent().log.start().index {
             return Err(Rejection::NothingToCompact(id));
+        }
+        if server.last_to_compact().is_none() {
+            return Err(Rejection::NoConfiguration(id));
         }
         self.log_step(events, EventKind::Operator(OperatorEvent::SnapshotRequested(id)));
         self.step_server(id, Input::TakeSnapshot, events);

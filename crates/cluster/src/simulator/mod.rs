@@ -11,6 +11,7 @@ mod routine;
 mod starting_state;
 mod timers;
 mod validate;
+mod write_fate;
 mod writes;
 
 use std::hash::{BuildHasher, Hash, Hasher};
@@ -27,13 +28,14 @@ pub use starting_state::{
 };
 
 use crate::check::{Corrections, Safety, Unreachable, Violation, reason_unreachable};
-use crate::client::{Clients, Operation, RequestId};
+use crate::client::{Clients, Operation};
 use crate::command::{Command, Deviation};
 use crate::disk::Disks;
 use crate::event::Event;
 use crate::network::{Envelope, EnvelopeId, Fate, Network};
 use crate::node::Node;
 use crate::rejection::Rejection;
+use crate::request::RequestId;
 use crate::settings::{Settings, SettingsError};
 
 /// The clock mode, which determines what a step does.

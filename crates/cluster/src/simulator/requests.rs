@@ -1,13 +1,14 @@
 //! Sends client requests to servers, follows redirects, and retries requests that time out (§8).
 
-use raft::{Effect, EntryId, Input, ServerId, ServerSet, Value};
+use raft::{Effect, EntryId, Input, Rule, ServerId, ServerSet, Value};
 
 use super::Cluster;
-use crate::client::{CheckContext, MAX_CLIENTS, Operation, PendingRequest, RequestId};
+use crate::client::{CheckContext, MAX_CLIENTS, Operation, PendingRequest};
 use crate::command::MAX_LOG_ENTRIES;
 use crate::event::{ClientEvent, Event, EventKind};
 use crate::node::Node;
 use crate::rejection::Rejection;
+use crate::request::{RequestId, RequestState};
 
 /// A server's immediate response to a client request.
 enum Response {
@@ -18,6 +19,8 @@ enum Response {
     AlreadyApplied(Value),
     /// The server redirected the client, naming the leader if it knows one.
     Redirected(Option<ServerId>),
+    /// The leader rejected the command because it is transferring leadership.
+    Transferring(Value),
     /// The server did not respond, because it is crashed or paused, or because its log is full.
     Unavailable,
 }
@@ -85,11 +88,11 @@ impl Cluster {
 
     fn begin_request(&mut self, operation: Operation, first: ServerId, events: &mut Vec<Event>) {
         self.steps += 1;
-        let id = self.clients.register(operation, first);
+        let id = self.clients.register(operation, first, self.now);
         self.submit(id, first, PendingRequest::request_event, events);
     }
 
-    /// Retries a request that has timed out. The client sends it to the next server in ID order
+    /// Retries a request that has no answer in time. The client sends it to the next server in ID order
     /// (§8).
     pub(crate) fn retry_request(&mut self, id: RequestId, events: &mut Vec<Event>) {
         let count = self.nodes.len();
@@ -128,34 +131,47 @@ impl Cluster {
                 events,
                 std::mem::replace(&mut next_event, PendingRequest::request_event)(&request, server),
             );
+            self.clients.record_attempt(id, server, false);
             match self.respond(id, server, input, events) {
                 Response::Accepted(_) => return,
                 Response::AlreadyApplied(value) => {
-                    self.clients.remove(id);
+                    self.clients.answer(id, server, RequestState::Committed);
                     if let Operation::Write(session, _) = request.operation {
                         let context = CheckContext { now: self.now, safety: self.safety.as_ref() };
                         self.clients.record_write(server, session, None, context);
                     }
                     return self
-                        .log(events, EventKind::Client(ClientEvent::Answered(server, value)));
+                        .log(events, EventKind::Client(ClientEvent::Answered(id, server, value)));
                 }
                 Response::Unavailable if retry_at.is_none() => {
                     self.log(events, request.unanswered_event(server));
                 }
                 Response::Unavailable => {}
-                Response::Redirected(None) => self.log(events, request.no_leader_event(server)),
+                Response::Transferring(value) => {
+                    self.clients.record_attempt(id, server, true);
+                    self.log(
+                        events,
+                        EventKind::Client(ClientEvent::Transferring(id, server, value)),
+                    );
+                }
+                Response::Redirected(None) => {
+                    self.clients.record_attempt(id, server, true);
+                    self.log(events, request.no_leader_event(server));
+                }
                 Response::Redirected(Some(leader)) => {
                     self.log(events, request.redirect_event(server, leader));
                     if self.nodes[leader.slot()].is_up() {
+                        self.clients.record_attempt(id, server, true);
                         next = (!contacted.contains(leader)).then_some(leader);
                     } else if retry_at.is_none() {
+                        self.clients.record_attempt(id, leader, false);
                         self.log(events, request.unanswered_event(leader));
                     }
                 }
             }
         }
         if retry_at.is_none() {
-            self.clients.remove(id);
+            self.clients.give_up(id);
         }
     }
 
@@ -192,6 +208,9 @@ fn to_response(event: &raft::StepEvent) -> Option<Response> {
     Some(match event.effect {
         Effect::Appended { id, .. } => Response::Accepted(Some(id)),
         Effect::ReadAccepted { .. } | Effect::ReadIndexRequested { .. } => Response::Accepted(None),
+        Effect::Redirected { value, .. } if event.rule == Rule::TransferLeadership => {
+            Response::Transferring(value)
+        }
         Effect::Redirected { leader, .. } | Effect::ReadRedirected { leader, .. } => {
             Response::Redirected(leader)
         }

@@ -196,7 +196,8 @@ impl Cluster {
             now,
             nodes,
             network,
-            clients: Clients { requests, serials, pending: _, last_read: _, furthest_answer: _ },
+            clients:
+                Clients { requests, serials, pending: _, finished: _, last_read: _, furthest_answer: _ },
             split_vote,
             deviations: Deviations { past: deviators, next: _ },
             safety,

@@ -1,7 +1,7 @@
 //! Client requests: responses, redirects and requests that go unanswered.
 
 use cluster::{
-    ClientEvent, Command, EventKind, NetworkEvent, OperatorEvent, Rejection, ServerEvent,
+    ClientEvent, Command, EventKind, NetworkEvent, OperatorEvent, Rejection, RequestId, ServerEvent,
 };
 use raft::{Effect, ServerId};
 use test_support::harness::TestCluster;
@@ -27,12 +27,15 @@ fn the_leader_answers_when_the_entry_is_committed() {
     sim.elect_manually(1);
     assert_eq!(
         submit(&mut sim, s(1), "x"),
-        [EventKind::Client(ClientEvent::Requested(s(1), value("x")))]
+        [EventKind::Client(ClientEvent::Requested(RequestId(1), s(1), value("x")))]
     );
     assert_eq!(sim.cluster.clients().waiting(), 1);
     sim.deliver(1, 2);
     let events = sim.deliver(2, 1);
-    assert_eq!(events.last(), Some(&EventKind::Client(ClientEvent::Answered(s(1), value("x")))));
+    assert_eq!(
+        events.last(),
+        Some(&EventKind::Client(ClientEvent::Answered(RequestId(1), s(1), value("x"))))
+    );
     assert_eq!(sim.cluster.clients().waiting(), 0);
 }
 
@@ -46,7 +49,7 @@ fn a_request_without_a_server_goes_to_the_leader_of_the_newest_term() {
     assert_eq!(sim.cluster.leaders().map(|server| server.id()).collect::<Vec<_>>(), [s(2), s(1)]);
     assert_eq!(
         sim.apply(request("x"))[0],
-        EventKind::Client(ClientEvent::Requested(s(2), value("x")))
+        EventKind::Client(ClientEvent::Requested(RequestId(1), s(2), value("x")))
     );
 }
 
@@ -56,17 +59,14 @@ fn a_follower_redirects_the_client_to_the_leader() {
     sim.elect_manually(1);
     let events = submit(&mut sim, s(3), "x");
     let expected = [
-        EventKind::Client(ClientEvent::Requested(s(3), value("x"))),
-        EventKind::Client(ClientEvent::Redirected(s(3), s(1), value("x"))),
-        EventKind::Client(ClientEvent::Requested(s(1), value("x"))),
+        EventKind::Client(ClientEvent::Requested(RequestId(1), s(3), value("x"))),
+        EventKind::Client(ClientEvent::Redirected(RequestId(1), s(3), s(1), value("x"))),
+        EventKind::Client(ClientEvent::Requested(RequestId(1), s(1), value("x"))),
     ];
     assert_eq!(events, expected);
     sim.settle();
-    assert!(
-        sim.events
-            .iter()
-            .any(|event| event.kind == EventKind::Client(ClientEvent::Answered(s(1), value("x"))))
-    );
+    assert!(sim.events.iter().any(|event| event.kind
+        == EventKind::Client(ClientEvent::Answered(RequestId(1), s(1), value("x")))));
     assert_eq!(sim.log(1), [1]);
 }
 
@@ -76,16 +76,16 @@ fn a_server_reports_that_it_knows_no_leader() {
     assert_eq!(
         submit(&mut sim, s(3), "x"),
         [
-            EventKind::Client(ClientEvent::Requested(s(3), value("x"))),
-            EventKind::Client(ClientEvent::NoLeaderKnown(s(3), value("x")))
+            EventKind::Client(ClientEvent::Requested(RequestId(1), s(3), value("x"))),
+            EventKind::Client(ClientEvent::NoLeaderKnown(RequestId(1), s(3), value("x")))
         ]
     );
     sim.apply(Command::Timeout(s(2)));
     assert_eq!(
         submit(&mut sim, s(2), "x"),
         [
-            EventKind::Client(ClientEvent::Requested(s(2), value("x"))),
-            EventKind::Client(ClientEvent::NoLeaderKnown(s(2), value("x")))
+            EventKind::Client(ClientEvent::Requested(RequestId(2), s(2), value("x"))),
+            EventKind::Client(ClientEvent::NoLeaderKnown(RequestId(2), s(2), value("x")))
         ]
     );
     sim.assert_rejected(request("x"), Rejection::NoLeader);
@@ -99,9 +99,9 @@ fn a_redirect_to_an_unavailable_leader_goes_unanswered() {
         sim.apply(fault);
         let events = submit(&mut sim, s(2), "x");
         let expected = [
-            EventKind::Client(ClientEvent::Requested(s(2), value("x"))),
-            EventKind::Client(ClientEvent::Redirected(s(2), s(1), value("x"))),
-            EventKind::Client(ClientEvent::Unanswered(s(1), value("x"))),
+            EventKind::Client(ClientEvent::Requested(RequestId(1), s(2), value("x"))),
+            EventKind::Client(ClientEvent::Redirected(RequestId(1), s(2), s(1), value("x"))),
+            EventKind::Client(ClientEvent::Unanswered(RequestId(1), s(1), value("x"))),
         ];
         assert_eq!(events, expected);
         assert_eq!(sim.cluster.clients().waiting(), 0);
@@ -130,8 +130,8 @@ fn a_crash_leaves_the_clients_without_an_answer() {
     sim.apply(request("y"));
     let expected = [
         EventKind::Operator(OperatorEvent::Crashed(s(1))),
-        EventKind::Client(ClientEvent::Unanswered(s(1), value("x"))),
-        EventKind::Client(ClientEvent::Unanswered(s(1), value("y"))),
+        EventKind::Client(ClientEvent::Unanswered(RequestId(1), s(1), value("x"))),
+        EventKind::Client(ClientEvent::Unanswered(RequestId(2), s(1), value("y"))),
     ];
     assert_eq!(sim.apply(Command::Crash(s(1))), expected);
 }
@@ -144,7 +144,11 @@ fn a_leader_that_steps_down_leaves_its_clients_without_an_answer() {
     sim.clear();
     sim.apply(Command::Timeout(s(2)));
     let events = sim.deliver(2, 1);
-    assert!(events.contains(&EventKind::Client(ClientEvent::Unanswered(s(1), value("x")))));
+    assert!(events.contains(&EventKind::Client(ClientEvent::Unanswered(
+        RequestId(1),
+        s(1),
+        value("x")
+    ))));
     sim.settle();
     assert!(
         !sim.events
@@ -171,7 +175,10 @@ fn an_unanswered_command_may_still_be_committed() {
         .filter(|event| matches!(event.kind, EventKind::Client(ClientEvent::Answered(..))))
         .map(|event| event.kind.clone())
         .collect();
-    assert_eq!(answered, [EventKind::Client(ClientEvent::Answered(s(2), value("y")))]);
+    assert_eq!(
+        answered,
+        [EventKind::Client(ClientEvent::Answered(RequestId(2), s(2), value("y")))]
+    );
 }
 
 #[test]
@@ -190,8 +197,8 @@ fn every_request_has_exactly_one_outcome() {
     assert_eq!(sim.cluster.clients().waiting(), 0);
     let outcomes = |text: &str| {
         let outcomes = sim.events.iter().filter(|event| match event.kind {
-            EventKind::Client(ClientEvent::Answered(_, command))
-            | EventKind::Client(ClientEvent::Unanswered(_, command)) => command == value(text),
+            EventKind::Client(ClientEvent::Answered(_, _, command))
+            | EventKind::Client(ClientEvent::Unanswered(_, _, command)) => command == value(text),
             _ => false,
         });
         outcomes.count()

@@ -336,7 +336,11 @@ fn a_minority_commits_nothing_and_catches_up_after_healing() {
     for server in 1..=5 {
         assert_eq!(applied(server), ["before", "kept"]);
     }
-    let unanswered = EventKind::Client(ClientEvent::Unanswered(old, test_support::value("lost")));
+    let unanswered = EventKind::Client(ClientEvent::Unanswered(
+        cluster::RequestId(2),
+        old,
+        test_support::value("lost"),
+    ));
     assert!(sim.events.iter().any(|event| event.kind == unanswered));
 }
 

@@ -300,6 +300,7 @@ fn rejections_have_readable_messages() {
         the next new server must be S8
         S1 cannot transfer leadership: a transfer to S9 is already in progress
         S1 has no applied entries to compact
+        S4 cannot take a snapshot: it knows no configuration for its applied entries yet
         the rule vote-once is already disabled
         the rule vote-once is not disabled
         at most 1000 client requests can be pending

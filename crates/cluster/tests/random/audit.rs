@@ -394,7 +394,7 @@ impl Audit {
     fn check_clients(&mut self, events: &[Event]) {
         for event in events {
             match &event.kind {
-                EventKind::Client(ClientEvent::Answered(_, value)) => {
+                EventKind::Client(ClientEvent::Answered(_, _, value)) => {
                     assert!(
                         self.machine.values.contains(value),
                         "{value} is acknowledged but not committed"

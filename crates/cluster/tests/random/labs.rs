@@ -57,7 +57,7 @@ impl Lab {
         let _ = self.cluster.apply(command, &mut events);
         self.audit.check(&self.cluster, &events);
         self.acknowledged.extend(events.iter().filter_map(|event| match event.kind {
-            EventKind::Client(ClientEvent::Answered(_, value)) => Some(value),
+            EventKind::Client(ClientEvent::Answered(_, _, value)) => Some(value),
             _ => None,
         }));
     }

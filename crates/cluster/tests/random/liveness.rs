@@ -129,7 +129,7 @@ fn check_recovery(schedule: &Schedule) {
     assert!(has_caught_up(&cluster), "a server lags behind: {}", describe(&cluster));
     assert_eq!(cluster.clients().waiting(), 0, "a client is still waiting: {}", describe(&cluster));
     let answers_last = |kind: &EventKind| match kind {
-        EventKind::Client(ClientEvent::Answered(_, value)) => value.as_str() == "last",
+        EventKind::Client(ClientEvent::Answered(_, _, value)) => value.as_str() == "last",
         _ => false,
     };
     assert!(kinds.iter().any(answers_last));

@@ -71,7 +71,7 @@ pub fn commits_unless(
             }
         }
         let is_answer = |event: &cluster::Event| match event.kind {
-            EventKind::Client(ClientEvent::Answered(by, value)) => {
+            EventKind::Client(ClientEvent::Answered(_, by, value)) => {
                 value == probe && servers.contains(by)
             }
             _ => false,

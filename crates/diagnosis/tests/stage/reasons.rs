@@ -186,7 +186,7 @@ fn a_rejection_that_is_the_only_news_is_narrated_with_its_reason() {
 fn a_retry_that_reaches_the_leader_through_a_follower_is_said_to_be_redirected() {
     let mut retries = 0;
     narrations(|steps, line| {
-        let EventKind::Client(ClientEvent::Retried(asked, ..)) = steps[0].events[0].kind else {
+        let EventKind::Client(ClientEvent::Retried(_, asked, ..)) = steps[0].events[0].kind else {
             return true;
         };
         let is_redirected = effects(&steps[0])

@@ -3,7 +3,7 @@
 
 use cluster::{
     ClientEvent, DiskEvent, Envelope, EnvelopeId, Event, EventKind, NetworkEvent, OperatorEvent,
-    PendingWrite, ReadEvent, ServerEvent,
+    PendingWrite, Queue, ReadEvent, Retry, ServerEvent,
 };
 use raft::{
     self, CatchUpEnd, ClientSession, Configuration, Effect, EntryId, Index, InstallSnapshot,
@@ -35,8 +35,8 @@ pub(crate) enum Cause<'a> {
     Envelope(&'a Envelope),
     Timer(Timer),
     Client(Value),
-    /// A client retries a request after a timeout.
-    ClientRetry(ClientSession, Value),
+    /// A client retries a request.
+    ClientRetry(Retry, Value),
     Read,
     Members(ServerSet),
     Learner(LearnerChange, ServerId),
@@ -85,8 +85,8 @@ pub(crate) struct Effects<'a> {
     /// Whether the server rejected a request because it is transferring leadership.
     pub(crate) is_transferring: bool,
     pub(crate) sent: Vec<&'a Envelope>,
-    /// The number of messages that were not sent because the network was full.
-    pub(crate) unsent: usize,
+    /// For each message that was not sent, the queue that was full.
+    pub(crate) unsent: Vec<Queue>,
     /// The messages that the network duplicated.
     pub(crate) duplicated: Vec<EnvelopeId>,
     pub(crate) answered: Vec<Value>,
@@ -200,11 +200,11 @@ fn start_part(event: &Event) -> StepPart<'_> {
         EventKind::Server(ServerEvent::TimedOut(server, timer)) => {
             reaction(*server, Cause::Timer(*timer))
         }
-        EventKind::Client(ClientEvent::Requested(server, value)) => {
+        EventKind::Client(ClientEvent::Requested(_, server, value)) => {
             reaction(*server, Cause::Client(*value))
         }
-        EventKind::Client(ClientEvent::Retried(server, session, value)) => {
-            reaction(*server, Cause::ClientRetry(*session, *value))
+        EventKind::Client(ClientEvent::Retried(_, server, value, retry)) => {
+            reaction(*server, Cause::ClientRetry(*retry, *value))
         }
         EventKind::Client(ClientEvent::Read(_, server, ReadEvent::Requested)) => {
             reaction(*server, Cause::Read)
@@ -242,16 +242,17 @@ impl<'a> Effects<'a> {
                 self.record_effect(server, event);
             }
             EventKind::Network(NetworkEvent::Sent(envelope)) => self.sent.push(envelope),
-            EventKind::Network(NetworkEvent::Overflow(..)) => self.unsent += 1,
+            EventKind::Network(NetworkEvent::Overflow(_, queue)) => self.unsent.push(*queue),
             EventKind::Network(NetworkEvent::Duplicated(envelope, _)) => {
                 self.duplicated.push(*envelope)
             }
-            EventKind::Client(ClientEvent::Redirected(_, leader, _)) => {
+            EventKind::Client(ClientEvent::Redirected(_, _, leader, _)) => {
                 self.redirected_to = Some(*leader)
             }
             EventKind::Client(ClientEvent::NoLeaderKnown(..)) => self.knows_no_leader = true,
-            EventKind::Client(ClientEvent::Answered(_, value)) => self.answered.push(*value),
-            EventKind::Client(ClientEvent::Unanswered(server, value)) => {
+            EventKind::Client(ClientEvent::Transferring(..)) => self.is_transferring = true,
+            EventKind::Client(ClientEvent::Answered(_, _, value)) => self.answered.push(*value),
+            EventKind::Client(ClientEvent::Unanswered(_, server, value)) => {
                 self.unanswered.push((*server, *value))
             }
             EventKind::Client(ClientEvent::Read(_, server, read_event)) => {
@@ -335,16 +336,15 @@ impl<'a> Effects<'a> {
             Effect::TransferEnded { target } => self.transfer_ended = Some(target),
             Effect::ReadAccepted { index, .. } => self.read_accepted = Some(index),
             Effect::ReadIndexRequested { leader, .. } => self.read_index_source = Some(leader),
-            // The cluster reports what happened to the client in a separate event.
-            Effect::Redirected { .. } => {
-                self.is_transferring = *rule == Rule::TransferLeadership;
-            }
             Effect::ReadByLease { until, .. } => {
                 self.read_ready = true;
                 self.lease_ends_at = Some(until);
             }
             Effect::ReadReady { .. } | Effect::ReadFromApplied { .. } => self.read_ready = true,
-            Effect::ReadRedirected { .. } | Effect::ReadAborted { .. } => {}
+            // The cluster reports what happened to the client in a separate event.
+            Effect::Redirected { .. }
+            | Effect::ReadRedirected { .. }
+            | Effect::ReadAborted { .. } => {}
             // The network reports the message in a separate event.
             Effect::Sent { .. } => {}
         }
@@ -358,12 +358,12 @@ impl<'a> Effects<'a> {
 
     /// Returns the cluster size, assuming that the server has just sent a message to every peer.
     pub(crate) fn cluster_size(&self) -> usize {
-        1 + self.receivers().len() + self.unsent
+        1 + self.receivers().len() + self.unsent.len()
     }
 
-    /// Returns whether the network was too full to accept any of the server's messages.
-    pub(crate) fn is_network_full(&self) -> bool {
-        self.sent.is_empty() && self.unsent > 0
+    /// Returns the queue that was full, if the server could not send any of its messages.
+    pub(crate) fn blocking_queue(&self) -> Option<Queue> {
+        self.unsent.first().copied().filter(|_| self.sent.is_empty())
     }
 
     /// Returns the last configuration change, if there was one.

@@ -104,6 +104,9 @@ pub fn rejection(texts: &Texts, rejection: &Rejection) -> String {
         Rejection::NothingToCompact(server) => {
             texts.with(key!("rejection-nothing-to-compact"), &[("server", server.into())])
         }
+        Rejection::NoConfiguration(server) => {
+            texts.with(key!("rejection-no-configuration"), &[("server", server.into())])
+        }
         Rejection::IsBroken(rule) => {
             texts.with(key!("rejection-is-broken"), &[("rule", rule_name(texts, rule).into())])
         }

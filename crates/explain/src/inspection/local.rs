@@ -24,7 +24,7 @@ impl Checklist<'_> {
                     true => String::new(),
                     false => self.text(key!("step-value-missing"), &args),
                 };
-                let has_resent = !unresponsive.is_empty() || self.effects.unsent > 0;
+                let has_resent = !unresponsive.is_empty() || !self.effects.unsent.is_empty();
                 self.add(Condition::AllReplied, Verdict::met_if(!has_resent), values);
             }
             Timer::CheckQuorum => {

@@ -73,7 +73,10 @@ fn client_result(texts: &Texts, reaction: &Reaction<'_>) -> Option<String> {
         Some(texts.with(key!("step-result-redirects"), &[("leader", leader.into())]))
     } else if !effects.answered.is_empty() || !effects.reads_answered.is_empty() {
         Some(texts.get(key!("step-result-client")))
-    } else if effects.knows_no_leader || (is_request && !effects.has_acted) {
+    } else if effects.knows_no_leader
+        || effects.is_transferring
+        || (is_request && !effects.has_acted)
+    {
         Some(texts.get(key!("step-result-retry")))
     } else {
         None

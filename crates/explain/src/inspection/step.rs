@@ -205,9 +205,10 @@ fn cause_inspection(texts: &Texts, reaction: &Reaction<'_>) -> Option<Inspection
         Cause::Timer(Timer::CheckQuorum) => (key!("step-quorum-timer"), Vec::new()),
         Cause::Timer(Timer::Transfer) => (key!("step-transfer-timer"), Vec::new()),
         Cause::Client(value) => (key!("step-request"), vec![Field::new("command", value)]),
-        Cause::ClientRetry(session, value) => {
-            (key!("step-request"), vec![Field::new("command", value), Field::new("id", session)])
-        }
+        Cause::ClientRetry(retry, value) => (
+            key!("step-request"),
+            vec![Field::new("command", value), Field::new("id", retry.session)],
+        ),
         Cause::Read => (key!("step-read"), Vec::new()),
         Cause::Disk(_) => (key!("step-disk"), Vec::new()),
         Cause::Members(_) | Cause::Learner(..) | Cause::Transfer(_) | Cause::Snapshot => {

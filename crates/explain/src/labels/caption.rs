@@ -258,8 +258,10 @@ fn timer_caption(texts: &Texts, reaction: &Reaction<'_>, timer: Timer) -> Captio
             let text = texts.with(key!("caption-campaigns"), &[("term", term.into())]);
             Caption::for_rule(Rule::ElectionTimeout, text)
         }),
-        Timer::Heartbeat | Timer::Retry if reaction.effects.is_network_full() => {
-            Caption::new(texts.get(key!("caption-network-full")))
+        Timer::Heartbeat | Timer::Retry if let Some(queue) = reaction.effects.blocking_queue() => {
+            Caption::new(
+                texts.with(key!("caption-network-full"), &[crate::format::queue_arg(queue)]),
+            )
         }
         Timer::Heartbeat if reaction.effects.sent.is_empty() => {
             Caption::for_rule(Rule::Heartbeat, texts.get(key!("caption-heartbeat-nobody")))

@@ -1,10 +1,8 @@
 //! Explanations of how a server handles client requests and reads (§8). The functions here work on
 //! a [`Reaction`], which is everything that one server did in response to one input.
 
-use cluster::Envelope;
-use raft::{
-    ClientSession, EntryId, Message, Payload, ReadIndex, ReadIndexReply, Rule, Term, Value,
-};
+use cluster::{Envelope, Retry};
+use raft::{EntryId, Message, Payload, ReadIndex, ReadIndexReply, Rule, Term, Value};
 use text::{Key, key};
 
 use super::{commit, replication};
@@ -59,17 +57,18 @@ pub(crate) fn request(
     lines
 }
 
-/// Explains how a server handled a request that the client retried after a timeout.
+/// Explains how a server handled a request that the client retried.
 pub(crate) fn retried_request(
     narrator: &Narrator<'_>,
     reaction: &Reaction<'_>,
-    session: ClientSession,
+    retry: Retry,
     value: Value,
 ) -> Vec<Explanation> {
     let args = [
         ("server", reaction.server.into()),
         ("values", value.to_string().into()),
-        ("session", session.to_string().into()),
+        ("session", retry.session.to_string().into()),
+        ("cause", if retry.follows_rejection { "rejected" } else { "timeout" }.into()),
     ];
     let retry_text = narrator.texts.with(key!("event-asks-again"), &args);
     let mut lines = vec![Explanation::for_rule(Rule::Deduplicate, retry_text).notable()];

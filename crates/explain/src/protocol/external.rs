@@ -134,7 +134,7 @@ fn is_wiped(server: ServerId, step: &[Event]) -> bool {
 fn client(narrator: &Narrator<'_>, event: &ClientEvent) -> Option<Explanation> {
     let texts = narrator.texts;
     match event {
-        ClientEvent::Unanswered(server, value) => {
+        ClientEvent::Unanswered(_, server, value) => {
             let args = [("server", (*server).into()), values(&[*value]).arg(texts)];
             Some(
                 Explanation::new(texts.with(key!("event-unanswered"), &args))

@@ -58,8 +58,8 @@ impl Narrator<'_> {
         let mut lines = match reaction.cause {
             Cause::Timer(timer) => self.explain_timer(reaction, timer),
             Cause::Client(value) => client::request(self, reaction, value),
-            Cause::ClientRetry(session, value) => {
-                client::retried_request(self, reaction, session, value)
+            Cause::ClientRetry(retry, value) => {
+                client::retried_request(self, reaction, retry, value)
             }
             Cause::Read => client::read(self, reaction),
             Cause::Members(target) => side_effects::membership_request(self, reaction, target),
@@ -91,8 +91,10 @@ impl Narrator<'_> {
             Timer::Retry if let Some((term, _)) = reaction.effects.won => {
                 election::won_alone(self, reaction, term)
             }
-            // A separate sentence reports that the network is full.
-            Timer::Heartbeat | Timer::Retry if reaction.effects.is_network_full() => Vec::new(),
+            // A separate sentence reports that a queue is full.
+            Timer::Heartbeat | Timer::Retry if reaction.effects.blocking_queue().is_some() => {
+                Vec::new()
+            }
             Timer::Heartbeat => vec![replication::heartbeat(self, reaction)],
             Timer::CheckQuorum => vec![side_effects::quorum_checked(self, reaction)],
             Timer::Transfer => side_effects::transfer_ended(self, reaction),
@@ -158,7 +160,7 @@ impl Narrator<'_> {
     }
 
     /// Explains a reaction's effects on clients and the network: unanswered requests, duplicated
-    /// messages and messages that were not sent because the network was full.
+    /// messages and messages that were not sent because a queue was full.
     fn explain_network_effects(&self, reaction: &Reaction<'_>) -> Vec<Explanation> {
         let effects = &reaction.effects;
         let mut lines = Vec::new();
@@ -178,8 +180,9 @@ impl Narrator<'_> {
             let args = [("notes", messages.into()), ("count", effects.duplicated.len().into())];
             lines.push(Explanation::new(self.texts.with(key!("event-doubled"), &args)));
         }
-        if effects.unsent > 0 {
-            let args = [("server", reaction.server.into()), ("count", effects.unsent.into())];
+        for unsent in effects.unsent.chunk_by(PartialEq::eq) {
+            let server = ("server", reaction.server.into());
+            let args = [server, ("count", unsent.len().into()), format::queue_arg(unsent[0])];
             lines.push(
                 Explanation::new(self.texts.with(key!("event-cluster-full"), &args)).notable(),
             );

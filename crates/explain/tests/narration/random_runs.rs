@@ -98,6 +98,7 @@ fn is_part_of_reaction(kind: &EventKind) -> bool {
             | EventKind::Network(NetworkEvent::Overflow(..))
             | EventKind::Client(ClientEvent::Redirected(..))
             | EventKind::Client(ClientEvent::NoLeaderKnown(..))
+            | EventKind::Client(ClientEvent::Transferring(..))
             | EventKind::Client(ClientEvent::Answered(..))
             | EventKind::Client(ClientEvent::Retried(..))
             | EventKind::Client(ClientEvent::Read(..))

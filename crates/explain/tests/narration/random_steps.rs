@@ -6,7 +6,7 @@ use std::rc::Rc;
 use cluster::history::RecordedStep;
 use cluster::{Cluster, Command, Envelope, Event, EventKind, NetworkEvent, ServerEvent};
 use diagnosis::Report;
-use explain::{Check, Condition, Inspection, RequestLog, Verdict};
+use explain::{Check, Condition, Inspection, Verdict};
 use proptest::strategy::{BoxedStrategy, Strategy, ValueTree};
 use proptest::test_runner::TestRunner;
 use raft::{BreakableRule, Effect, Message, MessageKind, Persistent, Rule};
@@ -153,7 +153,7 @@ fn check_texts(texts: &Texts, step: &RecordedStep, after: &Cluster, inspection: 
 
 fn check_schedule(schedule: &Schedule, texts: &Texts, coverage: &mut Coverage) {
     let mut cluster = schedule.cluster();
-    let (mut before, mut requests) = (Rc::new(cluster.clone()), RequestLog::default());
+    let mut before = Rc::new(cluster.clone());
     for action in &schedule.actions {
         action.apply(&mut cluster, &mut Vec::new(), &mut |after, events| {
             let before = std::mem::replace(&mut before, Rc::new(after.clone()));
@@ -164,9 +164,6 @@ fn check_schedule(schedule: &Schedule, texts: &Texts, coverage: &mut Coverage) {
             let inspection = explain::inspect_step(texts, &step.before, events);
             check_inspection(&step, &inspection, coverage);
             check_texts(texts, &step, after, &inspection);
-            requests.record(&step, after);
-            let pending = requests.requests().filter(|request| request.is_pending()).count();
-            assert_eq!(pending, after.clients().waiting(), "{events:#?}");
         });
     }
 }

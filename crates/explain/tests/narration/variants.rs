@@ -68,6 +68,7 @@ fn rejections() -> Vec<Rejection> {
         Rejection::Transfer(_, TransferRejection::NotAVoter(_)) => 42,
         Rejection::Transfer(_, TransferRejection::InProgress(_)) => 43,
         Rejection::NothingToCompact(_) => 44,
+        Rejection::NoConfiguration(_) => 58,
         Rejection::IsBroken(_) => 45,
         Rejection::IsNotBroken(_) => 46,
         Rejection::TooManyClients => 47,
@@ -141,8 +142,9 @@ fn rejections() -> Vec<Rejection> {
         Rejection::Change(ChangeRejection::NotLearner(s(2))),
         Rejection::Change(ChangeRejection::SeveralServers([s(4), s(5)].into_iter().collect())),
         Rejection::Change(ChangeRejection::NothingCommitted(2)),
+        Rejection::NoConfiguration(s(4)),
     ];
-    assert!(all.iter().map(number).eq(0..=57));
+    assert!(all.iter().map(number).eq(0..=58));
     all
 }
 
@@ -458,6 +460,13 @@ fn a_full_network_is_reported() {
     let full = || EventKind::Network(NetworkEvent::Overflow(s(1), Queue::Network));
     let text = explained(vec![timed_out.clone(), full()]);
     expect!["S1 cannot send a message: too many are in flight."].assert_eq(&text);
+    let overflows = [Queue::Receiver, Queue::Disk]
+        .map(|queue| EventKind::Network(NetworkEvent::Overflow(s(1), queue)));
+    let text = overflows.map(|overflow| explained(vec![timed_out.clone(), overflow])).join("\n");
+    expect![[r#"
+        S1 cannot send a message: too many are waiting for a paused server.
+        S1 cannot send a message: too many are waiting for its disk."#]]
+    .assert_eq(&text);
     let text = explained(vec![timed_out, full(), full()]);
     expect!["S1 cannot send 2 messages: too many are in flight."].assert_eq(&text);
 }

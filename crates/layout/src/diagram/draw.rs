@@ -290,6 +290,7 @@ impl Drawing<'_> {
             ClientRpc::Redirect(leader) => leader.to_string(),
             ClientRpc::Committed(value) | ClientRpc::Lost(value) => value.clone(),
             ClientRpc::Read
+            | ClientRpc::LostRequest(_)
             | ClientRpc::NoLeader
             | ClientRpc::Transferring
             | ClientRpc::Unanswered => String::new(),
@@ -333,9 +334,9 @@ impl Drawing<'_> {
             EventKind::Network(NetworkEvent::Delivered(envelope)) => {
                 envelope.to == server && envelope.from > server
             }
-            EventKind::Client(ClientEvent::Requested(to, _) | ClientEvent::Retried(to, ..)) => {
-                *to == server
-            }
+            EventKind::Client(
+                ClientEvent::Requested(_, to, _) | ClientEvent::Retried(_, to, ..),
+            ) => *to == server,
             _ => false,
         });
         let side = if from_right { Side::Left } else { Side::Right };

@@ -5,10 +5,9 @@ use std::collections::VecDeque;
 use std::rc::Rc;
 
 use cluster::history::RecordedStep;
-use cluster::{ClientEvent, Cluster, EventKind, Node, PendingRequest, ReadEvent};
-use diagnosis::committed_term;
+use cluster::{ClientEvent, Cluster, EventKind, Node, ReadEvent, Request, RequestId, WriteFate};
 use explain::Values;
-use raft::{ClientSession, EntryId, Micros, ServerId};
+use raft::{ClientSession, Micros, ServerId};
 
 /// How long a request or reply counts as new, in virtual time.
 const MAX_NEW_AGE_US: Micros = 60_000;
@@ -18,7 +17,7 @@ const MAX_NEW_AGE_US: Micros = 60_000;
 pub enum ClientRpc {
     /// A request to append this value.
     Request(String),
-    /// A retry of a request that timed out.
+    /// A retry of a request.
     Retry(ClientSession, String),
     /// A read.
     Read,
@@ -37,8 +36,10 @@ pub enum ClientRpc {
     StaleRead(Values),
     /// A request that will never be answered.
     Unanswered,
-    /// An unanswered request for this value, whose entries all lost their indexes to committed entries.
+    /// An unanswered request for this value, which can never be committed.
     Lost(String),
+    /// Like `Lost`, but another request has the same value, so only the ID identifies this one.
+    LostRequest(RequestId),
 }
 
 /// A request or reply, together with the server involved and the simulation step in which it
@@ -76,7 +77,7 @@ impl ClientRpc {
             Self::Committed(_) => "answered",
             Self::ReadResult(_) => "read-answered",
             Self::StaleRead(_) => "read-stale",
-            Self::Unanswered | Self::Lost(_) => "unanswered",
+            Self::Unanswered | Self::Lost(_) | Self::LostRequest(_) => "unanswered",
         }
     }
 }
@@ -97,19 +98,20 @@ pub fn latest_client_activity(
         return None;
     }
     let event = &step.events[nth];
-    let lost = lost_write(&event.kind, &step.before, cluster);
+    let write = unanswered_write(&event.kind, cluster);
+    let fate = write.and_then(|write| cluster.write_fate(write));
     // The warning about a lost write would distract from the next election.
     let newest_term =
         |cluster: &Cluster| cluster.nodes().iter().map(|node| node.persistent().current_term).max();
-    if lost.is_some() && newest_term(cluster) > newest_term(&step.before) {
+    let is_overruled = matches!(fate, Some(WriteFate::Lost | WriteFate::Superseded));
+    if is_overruled && newest_term(cluster) > newest_term(&step.before) {
         return None;
     }
-    // Outside Raft's fault model, the write may yet replace the committed entry.
-    let lost = lost.filter(|_| cluster.is_within_fault_model());
+    let lost = write.filter(|_| fate == Some(WriteFate::Lost));
     Some(ClientActivity {
         key: (event.step, nth),
         server,
-        message: lost.unwrap_or(message),
+        message: lost.map_or(message, |write| lost_write(write, cluster)),
         is_new: cluster.now().saturating_sub(event.at) < MAX_NEW_AGE_US,
     })
 }
@@ -123,18 +125,21 @@ fn rejection(cluster: &Cluster, id: ServerId) -> Option<ClientRpc> {
     }
 }
 
-/// Returns the outcome of an unanswered write, once its client has given up and `now` shows that
-/// none of its entries can be committed. `before` is the cluster just before the event.
-fn lost_write(event: &EventKind, before: &Cluster, now: &Cluster) -> Option<ClientRpc> {
-    let EventKind::Client(ClientEvent::Unanswered(_, value)) = event else { return None };
-    let given_up = before.clients().requests().iter().filter(|request| {
-        request.value() == Some(*value) && now.clients().request(request.id()).is_none()
-    });
-    let mut entries = given_up.flat_map(PendingRequest::entries).peekable();
-    entries.peek()?;
-    let is_replaced =
-        |id: EntryId| committed_term(now, id.index).is_some_and(|term| term != id.term);
-    entries.all(is_replaced).then(|| ClientRpc::Lost(value.to_string()))
+/// Returns the write that the event leaves unanswered, once its client has given up.
+fn unanswered_write<'a>(event: &EventKind, cluster: &'a Cluster) -> Option<&'a Request> {
+    let EventKind::Client(ClientEvent::Unanswered(id, ..)) = event else { return None };
+    cluster.clients().finished(*id)
+}
+
+/// Names a lost write by its value, unless another request has the same one.
+fn lost_write(write: &Request, cluster: &Cluster) -> ClientRpc {
+    let is_namesake = |other: Request| other.id != write.id && other.value == write.value;
+    match write.value {
+        Some(value) if !cluster.clients().requests().any(is_namesake) => {
+            ClientRpc::Lost(value.to_string())
+        }
+        _ => ClientRpc::LostRequest(write.id),
+    }
 }
 
 /// Extracts the client request or reply from an event, along with the server involved. Returns
@@ -144,22 +149,27 @@ pub(crate) fn client_message(
     step: &RecordedStep,
 ) -> Option<(ServerId, ClientRpc)> {
     Some(match kind {
-        EventKind::Client(ClientEvent::Requested(server, value)) => {
+        EventKind::Client(ClientEvent::Requested(_, server, value)) => {
             (*server, ClientRpc::Request(value.to_string()))
         }
-        EventKind::Client(ClientEvent::Retried(server, session, value)) => {
-            (*server, ClientRpc::Retry(*session, value.to_string()))
+        EventKind::Client(ClientEvent::Retried(_, server, value, retry)) => {
+            (*server, ClientRpc::Retry(retry.session, value.to_string()))
         }
-        EventKind::Client(ClientEvent::Redirected(server, leader, _)) => {
+        EventKind::Client(ClientEvent::Redirected(_, server, leader, _)) => {
             (*server, ClientRpc::Redirect(*leader))
         }
-        EventKind::Client(ClientEvent::NoLeaderKnown(server, _)) => {
-            (*server, rejection(&step.before, *server).unwrap_or(ClientRpc::NoLeader))
+        EventKind::Client(ClientEvent::NoLeaderKnown(_, server, _)) => {
+            (*server, ClientRpc::NoLeader)
         }
-        EventKind::Client(ClientEvent::Answered(server, value)) => {
+        EventKind::Client(ClientEvent::Transferring(_, server, _)) => {
+            (*server, ClientRpc::Transferring)
+        }
+        EventKind::Client(ClientEvent::Answered(_, server, value)) => {
             (*server, ClientRpc::Committed(value.to_string()))
         }
-        EventKind::Client(ClientEvent::Unanswered(server, _)) => (*server, ClientRpc::Unanswered),
+        EventKind::Client(ClientEvent::Unanswered(_, server, _)) => {
+            (*server, ClientRpc::Unanswered)
+        }
         EventKind::Client(ClientEvent::Read(_, server, event)) => {
             (*server, read(step, *server, event))
         }

@@ -61,7 +61,7 @@ fn delivered_input(event: &Event) -> Option<(ServerId, SeatInput)> {
             (*server, SeatInput::Timeout)
         }
         EventKind::Client(
-            ClientEvent::Requested(server, value) | ClientEvent::Retried(server, _, value),
+            ClientEvent::Requested(_, server, value) | ClientEvent::Retried(_, server, value, _),
         ) => (*server, SeatInput::Request(*value)),
         EventKind::Client(ClientEvent::Read(_, server, ReadEvent::Requested)) => {
             (*server, SeatInput::Read)

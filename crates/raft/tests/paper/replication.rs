@@ -143,7 +143,11 @@ fn a_slow_minority_does_not_delay_a_command() {
     sim.apply(request("x"));
     let events = sim.run(30_000);
     assert!(
-        events.contains(&EventKind::Client(ClientEvent::Answered(leader, value("x")))),
+        events.contains(&EventKind::Client(ClientEvent::Answered(
+            cluster::RequestId(1),
+            leader,
+            value("x")
+        ))),
         "the client is answered after one round trip"
     );
 }

@@ -127,7 +127,7 @@ fn a_client_tries_each_server_despite_stale_redirects() {
     sim.apply(Command::Request(Some(s(2)), value("a")));
     let asked = |sim: &TestCluster| {
         let retries = sim.events.iter().filter_map(|event| match event.kind {
-            EventKind::Client(ClientEvent::Retried(server, ..)) => Some(server.number()),
+            EventKind::Client(ClientEvent::Retried(_, server, ..)) => Some(server.number()),
             _ => None,
         });
         retries.collect::<Vec<_>>()

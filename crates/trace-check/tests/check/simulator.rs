@@ -81,7 +81,7 @@ fn observations(cluster: &Cluster, events: &[Event]) -> Vec<Observation> {
             server,
             ReadEvent::Answered(_) | ReadEvent::Stale(_),
         )) => answered(*server, read.to_string()),
-        EventKind::Client(ClientEvent::Answered(server, _)) => answered(*server, String::new()),
+        EventKind::Client(ClientEvent::Answered(_, server, _)) => answered(*server, String::new()),
         _ => None,
     });
     let others = cluster.nodes().iter().map(|node| (node.id(), ObservedEvent::Other));

@@ -4,9 +4,11 @@ use std::collections::{BTreeSet, VecDeque};
 use std::rc::Rc;
 
 use cluster::history::RecordedStep;
-use cluster::{ClientEvent, Cluster, Command, Event, EventKind, ReadEvent, ServerEvent, Settings};
+use cluster::{
+    ClientEvent, Cluster, Command, Event, EventKind, ReadEvent, Request, RequestId, RequestState,
+    ServerEvent, Settings, WriteFate,
+};
 use expect_test::expect;
-use explain::{Request, RequestLog, RequestState};
 use layout::{ClientRpc, latest_client_activity};
 use proptest::prelude::*;
 use proptest::strategy::ValueTree;
@@ -22,7 +24,7 @@ use text::Texts;
 struct Observer {
     cluster: Rc<Cluster>,
     past: VecDeque<Rc<RecordedStep>>,
-    log: RequestLog,
+    requested: BTreeSet<RequestId>,
     appended: BTreeSet<(String, ServerId, Index)>,
     applied: BTreeSet<String>,
     called_lost: BTreeSet<String>,
@@ -34,7 +36,7 @@ impl Observer {
         Self {
             cluster: Rc::new(cluster.clone()),
             past: VecDeque::new(),
-            log: RequestLog::default(),
+            requested: BTreeSet::new(),
             appended: BTreeSet::new(),
             applied: BTreeSet::new(),
             called_lost: BTreeSet::new(),
@@ -47,13 +49,17 @@ impl Observer {
         if events.is_empty() {
             return;
         }
-        let moment = Rc::new(RecordedStep { position: 0, before, events: events.into() });
-        let earlier: Vec<Request> = self.log.requests().cloned().collect();
-        self.log.record(&moment, after);
-        let unanswered = self.log.requests().filter(|row| row.state == RequestState::Unanswered);
-        for row in unanswered.filter(|row| !earlier.contains(row)) {
-            self.check_silent_server(row, events);
+        let is_unanswered = |row: &Request| matches!(row.state, RequestState::Unanswered(_));
+        for row in after.clients().requests().filter(is_unanswered) {
+            if before.clients().finished(row.id).is_none() {
+                self.check_silent_server(&row, events);
+            }
         }
+        self.requested.extend(events.iter().filter_map(|event| match &event.kind {
+            EventKind::Client(event) => Some(event.request()),
+            _ => None,
+        }));
+        let moment = Rc::new(RecordedStep { position: 0, before, events: events.into() });
         // Only the latest client event matters to the box, so the search for it stays short.
         if events.iter().any(|event| matches!(event.kind, EventKind::Client(_))) {
             self.past = [moment].into();
@@ -79,11 +85,11 @@ impl Observer {
     /// rejected, the server must be one that appended the write earlier.
     fn check_silent_server(&self, row: &Request, events: &[Event]) {
         let silent = events.iter().find_map(|event| match &event.kind {
-            EventKind::Client(ClientEvent::Unanswered(server, written)) => {
-                (row.value == Some(*written)).then_some(*server)
+            EventKind::Client(ClientEvent::Unanswered(id, server, _)) => {
+                (row.id == *id).then_some(*server)
             }
-            EventKind::Client(ClientEvent::Read(_, server, ReadEvent::Unanswered)) => {
-                row.value.is_none().then_some(*server)
+            EventKind::Client(ClientEvent::Read(id, server, ReadEvent::Unanswered)) => {
+                (row.id.0 == *id).then_some(*server)
             }
             _ => None,
         });
@@ -103,13 +109,16 @@ impl Observer {
     /// Checks the facts of the current frame. Every write must have its own value.
     fn check(&mut self) {
         let waiting: Vec<_> = self.cluster.clients().pending_with_holders().collect();
-        let pending = self.log.requests().filter(|row| row.is_pending());
+        let rows: Vec<Request> = self.cluster.clients().requests().collect();
+        assert_eq!(rows.len(), self.requested.len());
+        assert!(rows.iter().all(|row| self.requested.contains(&row.id)));
+        let pending = rows.iter().filter(|row| row.is_pending());
         let mut listed: Vec<_> = pending
             .map(|row| ((row.state != RequestState::AwaitsRetry).then_some(row.server), row.value))
             .collect();
         listed.reverse();
         assert_eq!(listed, waiting);
-        for row in self.log.requests() {
+        for row in &rows {
             let Some(written) = row.value.map(|value| value.to_string()) else { continue };
             match row.state {
                 RequestState::Pending(index) => {
@@ -117,6 +126,7 @@ impl Observer {
                     assert!(self.appended.contains(&copy), "{row:?}");
                 }
                 RequestState::Committed => assert!(self.applied.contains(&written), "{row:?}"),
+                RequestState::Unanswered(_) => self.check_fate(row, written),
                 RequestState::Rejected => drop(self.called_rejected.insert(written)),
                 _ => {}
             }
@@ -127,6 +137,21 @@ impl Observer {
         }
         for written in self.called_lost.iter().chain(&self.called_rejected) {
             assert!(!self.applied.contains(written), "{written} was applied");
+        }
+    }
+
+    fn check_fate(&mut self, row: &Request, written: String) {
+        let fate = self.cluster.write_fate(row).expect("an unanswered write has a fate");
+        let mut committed = self.cluster.safety().expect("the checks are on").committed();
+        let place = committed.position(|payload| payload.value() == row.value.as_ref());
+        let was_appended = self.appended.iter().any(|copy| copy.0 == written);
+        assert_eq!(fate == WriteFate::NeverAppended, !was_appended, "{row:?}");
+        match place {
+            Some(nth) => assert_eq!(fate, WriteFate::Committed(nth as Index + 1), "{row:?}"),
+            None => assert!(!matches!(fate, WriteFate::Committed(_)), "{row:?}"),
+        }
+        if matches!(fate, WriteFate::Lost | WriteFate::NeverAppended) {
+            self.called_lost.insert(written);
         }
     }
 
@@ -186,9 +211,9 @@ proptest! {
     fn writes_with_equal_values_are_listed_like_distinct_ones(schedule in schedules()) {
         let (mut distinct, mut equal) = (Observer::new(&schedule.cluster()), Observer::new(&schedule.cluster()));
         let mut cluster = schedule.cluster();
-        let rows = |log: &RequestLog| -> Vec<_> {
-            let writes = log.requests().filter(|row| row.value.is_some());
-            writes.map(|row| (row.at, row.server, row.state.clone())).collect()
+        let rows = |cluster: &Cluster| -> Vec<_> {
+            let writes = cluster.clients().requests().filter(|row| row.value.is_some());
+            writes.map(|row| (row.id, row.at, row.server, cluster.write_fate(&row), row.state)).collect()
         };
         for action in &schedule.actions {
             distinct.apply(action);
@@ -199,7 +224,9 @@ proptest! {
             } else {
                 action.apply(&mut cluster, &mut events, &mut |after, events| equal.record(after, events));
             }
-            prop_assert_eq!(rows(&equal.log), rows(&distinct.log));
+            prop_assert_eq!(rows(&equal.cluster), rows(&distinct.cluster));
+            let names_value = matches!(equal.client_box(), Some(ClientRpc::Lost(_)));
+            prop_assert!(!names_value || rows(&equal.cluster).len() == 1);
         }
     }
 }
@@ -230,8 +257,9 @@ fn ending_of(script: &str) -> String {
     }
     assert_eq!(observer.cluster.checksum(), runner.cluster().checksum());
     let texts = Texts::english();
-    let rows = observer.log.requests().map(|row| {
-        format!("{} → {}: {}; ", row.operation_text(&texts), row.server, row.state_text(&texts))
+    let rows = observer.cluster.clients().requests().map(|row| {
+        let operation = explain::request_operation(&texts, &row);
+        format!("{operation} → {}: {}; ", row.server, explain::request_state(&texts, &row.state))
     });
     format!("{}{:?}\n", rows.collect::<String>(), observer.client_box())
 }
@@ -283,4 +311,24 @@ fn a_redirected_request_names_the_leader_that_does_not_reply() {
             assert_eq!(ending_of(&script), expected, "{script}");
         }
     }
+}
+
+#[test]
+fn a_lost_write_is_not_named_by_a_value_that_another_request_has() {
+    let client_box = |other: &str| {
+        let script = format!(
+            r#"cluster 3; timeout S1; until agreed; partition S1 | S2 S3; request S1 "x"; timeout S2;
+               settle; request S2 "{other}"; settle; heal; heartbeat S2; settle"#
+        );
+        let mut runner = Runner::new();
+        let mut past = VecDeque::new();
+        for line in script::lines(&script.replace(';', "\n")) {
+            let (before, mut events) = (Rc::new(runner.cluster().clone()), Vec::new());
+            runner.run_line(&line.expect("it parses"), &mut events).expect("the script runs");
+            past.push_back(Rc::new(RecordedStep { position: 0, before, events: events.into() }));
+        }
+        latest_client_activity(&past, runner.cluster()).map(|activity| activity.message)
+    };
+    assert_eq!(client_box("y"), Some(ClientRpc::Lost("x".to_owned())));
+    assert_eq!(client_box("x"), Some(ClientRpc::LostRequest(RequestId(1))));
 }

@@ -62,10 +62,10 @@ impl History {
     pub fn record(&mut self, events: &[Event]) {
         for event in events {
             match &event.kind {
-                EventKind::Client(ClientEvent::Requested(_, value)) => {
+                EventKind::Client(ClientEvent::Requested(_, _, value)) => {
                     self.record_invocation(value.to_string(), Operation::Append(value.to_string()));
                 }
-                EventKind::Client(ClientEvent::Answered(_, value)) => {
+                EventKind::Client(ClientEvent::Answered(_, _, value)) => {
                     self.record_response(&value.to_string(), Response::Done)
                 }
                 EventKind::Client(ClientEvent::Read(id, _, ReadEvent::Requested)) => {
