@@ -384,7 +384,8 @@ fn message_fields(message: &raft::Message) -> Value {
             | Field::Rejected
             | Field::Done => true.into(),
         };
-        object[field.name()] = value;
+        let name = if field == Field::Rejected { "refused" } else { field.name() };
+        object[name] = value;
     }
     object
 }

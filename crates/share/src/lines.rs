@@ -69,7 +69,7 @@ impl CommandLines {
     #[must_use]
     pub fn write_command(&self, command: &Command) -> Option<String> {
         let lines = script_line::to_lines(command, &self.settings)?;
-        Some(lines.iter().map(ToString::to_string).collect::<Vec<_>>().join(SEPARATOR))
+        Some(lines.iter().map(script::Instruction::stored_line).collect::<Vec<_>>().join(SEPARATOR))
     }
 
     /// Parses the next line into an action.

@@ -190,7 +190,7 @@ impl Field {
             Self::Commit(_) => "commit",
             Self::Granted => "granted",
             Self::Accepted => "accepted",
-            Self::Rejected => "refused",
+            Self::Rejected => "rejected",
             Self::Match(_) => "match",
             Self::At(_) => "at",
             Self::Conflict(_) => "conflict",
@@ -204,17 +204,32 @@ impl Field {
         }
     }
 
+    /// Writes a space and the field, as it is spelled in this kind of message: a vote is `denied`,
+    /// and entries are `rejected`.
+    pub(crate) fn write_for(
+        &self,
+        kind: Option<MessageKind>,
+        f: &mut fmt::Formatter<'_>,
+    ) -> fmt::Result {
+        match (self, kind) {
+            (Self::Rejected, Some(MessageKind::RequestVoteReply | MessageKind::PreVoteReply)) => {
+                f.write_str(" denied")
+            }
+            _ => write!(f, " {self}"),
+        }
+    }
+
     /// Returns the keywords of the fields that this kind of message has.
     pub(crate) fn names_of(kind: MessageKind) -> &'static [&'static str] {
         match kind {
             MessageKind::RequestVote => &["term", "last", "forced"],
             MessageKind::PreVote => &["term", "last"],
             MessageKind::RequestVoteReply | MessageKind::PreVoteReply => {
-                &["term", "granted", "refused"]
+                &["term", "granted", "denied"]
             }
             MessageKind::AppendEntries => &["term", "prev", "entries", "commit"],
             MessageKind::AppendEntriesReply => {
-                &["term", "accepted", "refused", "match", "at", "conflict", "end"]
+                &["term", "accepted", "rejected", "match", "at", "conflict", "end"]
             }
             MessageKind::InstallSnapshot => {
                 &["term", "last", "members", "offset", "values", "done"]
@@ -382,6 +397,6 @@ impl fmt::Display for MessageText<'_> {
         Field::all_of(self.0)
             .iter()
             .filter(|field| is_printed(field))
-            .try_for_each(|field| write!(f, " {field}"))
+            .try_for_each(|field| field.write_for(Some(self.0.kind()), f))
     }
 }

@@ -108,10 +108,13 @@ impl fmt::Display for Fact {
             Self::Next(leader, other, number) => write!(f, "{leader} next {other} {number}"),
             Self::Leaderless(number) => write!(f, "leaderless {number}"),
             Self::MessageCount(filter, number) if *filter == MessageFilter::default() => {
-                write!(f, "notes {number}")
+                write!(f, "messages {number}")
             }
-            Self::MessageCount(filter, number) => write!(f, "notes {filter} {number}"),
-            Self::Message(filter, fields) => write!(f, "note {filter}{}", SpacedItems(fields)),
+            Self::MessageCount(filter, number) => write!(f, "messages {filter} {number}"),
+            Self::Message(filter, fields) => {
+                write!(f, "message {filter}")?;
+                fields.iter().try_for_each(|field| field.write_for(filter.kind, f))
+            }
             Self::Time(number) => write!(f, "time {}", TimeNumber(*number)),
             Self::Timer(server, number) => write!(f, "{server} timer {}", TimeNumber(*number)),
             Self::Safe => write!(f, "safe"),

@@ -1,50 +1,34 @@
 //! The keywords that have more than one spelling.
 
-/// The spellings that the docs use, each with the keyword that it stands for. Both are accepted.
-/// Printed scripts use the keyword, because earlier releases know only that.
-const SPELLINGS: [(&str, &str); 7] = [
-    ("message", "note"),
-    ("messages", "notes"),
-    ("restore", "mend"),
-    ("faults", "trouble"),
-    ("partition", "split"),
-    ("rejected", "refused"),
-    ("denied", "refused"),
+use crate::language::instruction::Instruction;
+
+/// The older spellings, each with the documented one. Both are accepted.
+const OLD_SPELLINGS: [(&str, &str); 7] = [
+    ("note", "message"),
+    ("notes", "messages"),
+    ("mend", "restore"),
+    ("trouble", "faults"),
+    ("split", "partition"),
+    ("refused", "rejected"),
+    ("refused", "denied"),
 ];
 
-/// Returns the keyword that `word` is a spelling of.
-pub(crate) fn keyword(word: &str) -> &str {
-    SPELLINGS.iter().find(|(spelling, _)| *spelling == word).map_or(word, |(_, keyword)| keyword)
+/// Returns the older spelling of a word, or the word itself if it has none.
+fn old_spelling(word: &str) -> &str {
+    OLD_SPELLINGS.iter().find(|(_, documented)| *documented == word).map_or(word, |(old, _)| old)
 }
 
-/// Returns the spelling of a keyword that the docs use.
-pub(crate) fn documented(keyword: &'static str) -> &'static str {
-    SPELLINGS.iter().find(|(_, known)| *known == keyword).map_or(keyword, |(spelling, _)| spelling)
+/// Returns whether two words are spellings of one keyword.
+pub(crate) fn is_same_keyword(one: &str, other: &str) -> bool {
+    old_spelling(one) == old_spelling(other)
 }
 
-/// The spellings that a line uses. The default is those of the docs.
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub(crate) struct Spelling([bool; SPELLINGS.len()]);
-
-impl Default for Spelling {
-    fn default() -> Self {
-        Self([true; SPELLINGS.len()])
-    }
-}
-
-impl Spelling {
-    pub(crate) fn of(line: &str) -> Self {
-        Self(SPELLINGS.map(|(spelling, _)| line.split_whitespace().any(|word| word == spelling)))
-    }
-
-    /// Respells the keywords of printed script text, leaving quoted values alone.
-    pub(crate) fn apply(self, printed: &str) -> String {
-        let mut is_quoted = false;
-        let words = printed.split(' ').map(|word| {
-            is_quoted ^= word.matches('"').count() % 2 == 1;
-            let used = SPELLINGS.iter().zip(self.0).find(|(it, is_used)| *is_used && it.1 == word);
-            used.filter(|_| !is_quoted).map_or(word, |(it, _)| it.0)
-        });
-        words.collect::<Vec<_>>().join(" ")
+impl Instruction {
+    /// Returns the line as run files, links and rooms store it. Those formats keep the older
+    /// spellings, because programs read them.
+    #[must_use]
+    pub fn stored_line(&self) -> String {
+        // A value is never mistaken for a keyword: it has no spaces, and is quoted or ends in `@term`.
+        self.to_string().split(' ').map(old_spelling).collect::<Vec<_>>().join(" ")
     }
 }

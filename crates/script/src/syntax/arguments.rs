@@ -16,7 +16,7 @@ use crate::language::action_limits::{ActionLimits, KINDS, ONLY};
 use crate::language::condition::{Condition, Conditions, Fact};
 use crate::language::instruction::{ClockRates, Honesty, Selector, Setting};
 use crate::language::notation::{Comparison, Field, MessageFilter, Number};
-use crate::language::spelling::{documented, keyword};
+use crate::language::spelling::is_same_keyword;
 use crate::sentence::Sentence;
 use crate::syntax::cursor::{AND, Cursor, ENTRY_DESCRIPTION, out_of_range, unknown};
 
@@ -292,22 +292,21 @@ const FIELDS: [(&str, FieldParser); 20] = [
     ("follower", |_| Ok(Field::Follower)),
     ("granted", |_| Ok(Field::Granted)),
     ("accepted", |_| Ok(Field::Accepted)),
-    ("refused", |_| Ok(Field::Rejected)),
+    ("rejected", |_| Ok(Field::Rejected)),
 ];
 
 fn field(cursor: &mut Cursor<'_>, kind: MessageKind) -> Result<Field, Sentence> {
-    let known: Vec<&str> = Field::names_of(kind).iter().copied().map(documented).collect();
+    let known = Field::names_of(kind);
     let name = cursor.peek();
     if name.is_empty() {
         let known = [("known", known.join(", ").into())];
         return Err(cursor.expected_with(Sentence::with(key!("error-what-one-of"), known)));
     }
-    let field = FIELDS
-        .iter()
-        .find(|(field, _)| *field == keyword(name) && known.contains(&documented(field)));
+    let is_known = known.iter().any(|known| is_same_keyword(known, name));
+    let field = FIELDS.iter().find(|(field, _)| is_known && is_same_keyword(field, name));
     let Some((_, parse)) = field else {
         let what = Sentence::with(key!("error-what-field"), [("kind", kind.name().into())]);
-        return Err(unknown(what, name, &known));
+        return Err(unknown(what, name, known));
     };
     cursor.skip(name);
     parse(cursor)
@@ -392,10 +391,14 @@ impl MessageFields {
     }
 
     /// Returns whether the reply is positive. If the line gave no result, the error suggests
-    /// `keyword`, which is `granted` or `accepted`.
-    fn answer(&self, keyword: &str) -> Result<bool, Sentence> {
-        let missing =
-            || Sentence::with(key!("error-message-without-answer"), [("yes", keyword.into())]);
+    /// the keywords `yes` and `no`.
+    fn answer(&self, yes: &str, no: &str) -> Result<bool, Sentence> {
+        let missing = || {
+            Sentence::with(
+                key!("error-message-without-answer"),
+                [("yes", yes.into()), ("no", no.into())],
+            )
+        };
         self.answer.ok_or_else(missing)
     }
 }
@@ -406,20 +409,21 @@ fn message(kind: MessageKind, fields: Vec<Field>) -> Result<Message, Sentence> {
     Ok(match kind {
         MessageKind::RequestVote => RequestVote { term, last, forced: fields.forced }.into(),
         MessageKind::RequestVoteReply => {
-            RequestVoteReply { term, granted: fields.answer("granted")? }.into()
+            RequestVoteReply { term, granted: fields.answer("granted", "denied")? }.into()
         }
         MessageKind::AppendEntries => {
             let MessageFields { prev, entries, commit, .. } = fields;
             AppendEntries { term, prev, entries, commit: commit.unwrap_or_default() }.into()
         }
         MessageKind::AppendEntriesReply => {
-            let (accepted, match_index) = (fields.answer("accepted")?, fields.match_index);
+            let (accepted, match_index) =
+                (fields.answer("accepted", "rejected")?, fields.match_index);
             let hint = fields.hint.filter(|_| !accepted);
             AppendEntriesReply { term, accepted, match_index, hint }.into()
         }
         MessageKind::PreVote => PreVote { term, last }.into(),
         MessageKind::PreVoteReply => {
-            PreVoteReply { term, granted: fields.answer("granted")? }.into()
+            PreVoteReply { term, granted: fields.answer("granted", "denied")? }.into()
         }
         MessageKind::InstallSnapshot => InstallSnapshot {
             term,
@@ -476,8 +480,8 @@ const FACTS: [(&str, FactParser); 13] = [
     ("agreed", |_| Ok(Fact::Agreed)),
     ("committed", |cursor| text(cursor).map(Fact::Committed)),
     ("leaderless", |cursor| cursor.number().map(Fact::Leaderless)),
-    ("notes", message_count),
-    ("note", message_pattern),
+    ("messages", message_count),
+    ("message", message_pattern),
     ("time", |cursor| cursor.time_number().map(Fact::Time)),
     ("safe", |_| Ok(Fact::Safe)),
     ("violated", |cursor| property(cursor).map(Fact::Violated)),

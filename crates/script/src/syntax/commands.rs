@@ -233,7 +233,7 @@ commands! {
         undo: key!("undo-resume"), task: key!("task-resume"), with: (server),
     }
     Command::Split(ref partition) => {
-        name: "split",
+        name: "partition",
         read: |cursor| apply(Command::Split(groups(cursor)?)),
         print: (" {}", Groups(partition)),
         button: ButtonLocation::Split, key!("button-split"),
@@ -329,7 +329,7 @@ commands! {
         undo: key!("undo-break"), task: key!("task-break"), with: (rule = Sentence::Rule(broken)),
     }
     Command::Restore(restored) => {
-        name: "mend",
+        name: "restore",
         read: |cursor| apply(Command::Restore(rule(cursor)?)),
         print: (" {}", restored.name()),
         button: ButtonLocation::Rules, key!("button-rules"),
@@ -393,7 +393,7 @@ fn join_servers(servers: impl Iterator<Item = ServerId>) -> String {
 const DEVIATIONS: [(&str, Deviation); 4] = [
     ("granted", Deviation::Yes),
     ("accepted", Deviation::Yes),
-    ("refused", Deviation::No),
+    ("rejected", Deviation::No),
     ("silent", Deviation::Silence),
 ];
 

@@ -9,7 +9,7 @@ use raft::{Entry, EntryId, Micros, Payload, ServerId, Value};
 use text::{Key, key, to_lowercase};
 
 use crate::language::notation::{Comparison, Number, Span};
-use crate::language::spelling::{documented, keyword};
+use crate::language::spelling::is_same_keyword;
 use crate::sentence::Sentence;
 
 /// The maximum number of characters of user input that an error quotes.
@@ -127,8 +127,8 @@ impl<'a> Cursor<'a> {
         known: &[(&'static str, T)],
     ) -> Result<T, Sentence> {
         let word = self.peek();
-        let names: Vec<&str> = known.iter().map(|(name, _)| documented(name)).collect();
-        match known.iter().find(|(name, _)| *name == keyword(word)) {
+        let names: Vec<&str> = known.iter().map(|(name, _)| *name).collect();
+        match known.iter().find(|(name, _)| is_same_keyword(name, word)) {
             Some((_, value)) => {
                 self.skip(word);
                 Ok(*value)

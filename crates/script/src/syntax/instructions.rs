@@ -31,7 +31,7 @@ const INSTRUCTIONS: &[(&str, Parser)] = &[
     ("until", |cursor| conditions(cursor).map(Instruction::Until)),
     ("boot!", |cursor| Ok(Instruction::BootUnchecked(cursor.server()?, persistent(cursor)?))),
     ("settle", |_| Ok(Instruction::Settle)),
-    ("trouble", |cursor| {
+    ("faults", |cursor| {
         let percent = |cursor: &mut Cursor<'_>| {
             if cursor.eat_word("on") { Ok(DEFAULT_FAULT_PERCENT) } else { cursor.percent() }
         };
@@ -128,8 +128,8 @@ impl fmt::Display for Instruction {
             }
             Self::Messages(operation, selector) => write!(f, "{} {selector}", operation.word()),
             Self::Settle => write!(f, "settle"),
-            Self::InjectFaults(None) => write!(f, "trouble off"),
-            Self::InjectFaults(Some(percent)) => write!(f, "trouble {percent}%"),
+            Self::InjectFaults(None) => write!(f, "faults off"),
+            Self::InjectFaults(Some(percent)) => write!(f, "faults {percent}%"),
             Self::SplitVote => write!(f, "split-vote"),
             Self::Add(servers) => write!(f, "add {servers}"),
             Self::Remove(servers) => write!(f, "remove {servers}"),

@@ -274,10 +274,11 @@ proptest! {
 }
 
 #[test]
-fn both_spellings_of_a_keyword_parse_alike() {
+fn both_spellings_of_a_keyword_parse_and_the_documented_one_is_printed() {
     for (documented, original) in [
         ("partition S1 | S2", "split S1 | S2"),
         ("restore vote-once", "mend vote-once"),
+        ("deviate S1 rejected", "deviate S1 refused"),
         ("faults 20%", "trouble 20%"),
         ("expect messages 4", "expect notes 4"),
         (
@@ -291,5 +292,8 @@ fn both_spellings_of_a_keyword_parse_alike() {
     ] {
         let parse = |line| parse_line(line).expect(line);
         assert_eq!(parse(documented), parse(original));
+        let instruction = parse(original).expect("the line has an instruction");
+        assert_eq!(instruction.to_string(), documented);
+        assert_eq!(instruction.stored_line(), original);
     }
 }

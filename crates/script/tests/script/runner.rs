@@ -295,7 +295,7 @@ fn a_failed_expectation_reports_the_actual_state() {
 #[test]
 fn a_failed_message_expectation_lists_the_messages_in_flight() {
     let error = error_of("cluster 3\nhold\ntimeout S1\nexpect note S1->S2 RequestVote term 2");
-    expect!["4: expected note S1->S2 RequestVote term 2, but found only S1->S2 RequestVote term 1 last 0@0 forced"].assert_eq(&error);
+    expect!["4: expected message S1->S2 RequestVote term 2, but found only S1->S2 RequestVote term 1 last 0@0 forced"].assert_eq(&error);
 }
 
 #[test]
@@ -332,17 +332,17 @@ fn committed_holds_even_if_no_server_remembers_the_commit() {
 }
 
 #[test]
-fn a_failed_condition_is_quoted_as_the_script_spells_it() {
-    for condition in [
-        "messages 99",
-        "notes 99",
-        "message S1->S2 RequestVoteReply term 99 denied",
-        "note S1->S2 AppendEntriesReply term 99 rejected",
-        "messages 99 and committed \"a notes b\"",
+fn a_failed_condition_is_quoted_in_the_documented_words() {
+    for (written, quoted) in [
+        ("messages 99", "messages 99"),
+        ("notes 99", "messages 99"),
+        ("note S1->S2 RequestVoteReply refused", "message S1->S2 RequestVoteReply denied"),
+        ("note S1->S2 AppendEntriesReply refused", "message S1->S2 AppendEntriesReply rejected"),
+        ("notes 99 and committed \"a notes b\"", "messages 99 and committed \"a notes b\""),
     ] {
         for command in ["expect", "until"] {
-            let error = error_of(&format!("{command} {condition} # messages"));
-            assert!(error.contains(condition), "{error}");
+            let error = error_of(&format!("hold\ncrash S1\n{command} {written}"));
+            assert!(error.contains(quoted), "{error}");
         }
     }
 }

@@ -183,5 +183,5 @@ fn shrinking_gives_up_on_a_long_schedule() {
 #[test]
 fn the_limit_on_arranged_messages_is_reported() {
     let (goal, model, outcome) = search_for("notes 200", BrokenRules::default(), 2);
-    expect!["No schedule of this model reaches `notes 200`. Searched [statistics]. The search puts at most 100 messages in flight."].assert_eq(&summary(&outcome, &model, &goal));
+    expect!["No schedule of this model reaches `messages 200`. Searched [statistics]. The search puts at most 100 messages in flight."].assert_eq(&summary(&outcome, &model, &goal));
 }

@@ -172,7 +172,7 @@ impl ActionCodec {
             _ => {
                 tag(CommandKind::Line, None);
                 let lines = script_line::to_lines(command, &self.settings)?;
-                out.bytes(lines.first()?.to_string().as_bytes());
+                out.bytes(lines.first()?.stored_line().as_bytes());
             }
         }
         Some(())

@@ -106,7 +106,7 @@ fn action_fields(run: &Run) -> Result<Vec<String>, FileError> {
         let inexpressible =
             || FileError::new(format!("acts[{nth}].do"), Sentence::of(key!("file-no-words")));
         let lines = script_line::to_lines(&action.command, &settings).ok_or_else(inexpressible)?;
-        let lines: Vec<String> = lines.iter().map(|line| quoted(&line.to_string())).collect();
+        let lines: Vec<String> = lines.iter().map(|line| quoted(&line.stored_line())).collect();
         let command_json = match &lines[..] {
             [line] => line.clone(),
             lines => format!("[{}]", lines.join(", ")),
