@@ -276,7 +276,7 @@ fn an_unanswered_write_shows_its_fate_apart_from_what_its_client_knows() {
     let later = play(apply(state.clone(), [ClusterAction::Execute(test_support::request("b"))]), 1);
     let rendered = clients(&later);
     assert!(rendered.plain_text("li.failed").contains(en!("step-client-unanswered")));
-    assert_eq!(rendered.plain_text(".step-fate"), en!("step-fate-committed", index = 1));
+    assert_eq!(rendered.plain_text(".step-fate"), en!("step-fate-committed", index = 1_u64));
 }
 
 fn no_history() -> Callback<HistoryProps, Html> {

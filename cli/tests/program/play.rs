@@ -21,7 +21,7 @@ fn a_script_comes_from_a_file_or_from_standard_input() {
     );
     assert_eq!((by_name.code, by_name.err.as_str()), (Some(0), ""));
     assert_eq!(by_name.out, by_pipe.out);
-    assert!(by_name.out.contains("leads term 1"), "{}", by_name.out);
+    assert!(by_name.out.contains("becomes leader of term 1"), "{}", by_name.out);
 }
 
 #[test]
@@ -86,6 +86,18 @@ fn json_events_have_the_documented_fields() {
 }
 
 #[test]
+fn every_client_event_has_its_request_id() {
+    let script = b"cluster 3\nuntil agreed\nrequest \"x\"\nread\nrequest \"x\"\nsettle\n";
+    let objects = json_transcript(script);
+    let ids = |name: &str| -> Vec<Option<u64>> {
+        let events = objects.iter().filter(|object| object["event"] == name);
+        events.map(|object| object["request"].as_u64()).collect()
+    };
+    assert_eq!([ids("asked"), ids("answered")], [[Some(1), Some(3)]; 2]);
+    assert_eq!([ids("read-asked"), ids("read-answered")], [[Some(2)]; 2]);
+}
+
+#[test]
 fn every_json_event_name_is_documented() {
     let docs = include_str!("../../../docs/transcript-json.md");
     // Names appear in the source as `("became-leader", …)` and as `"name": "log-behind"`.
@@ -108,7 +120,7 @@ fn encodings_and_line_endings_do_not_change_a_script() {
     let utf16: Vec<u8> =
         "\u{feff}".encode_utf16().chain(script.encode_utf16()).flat_map(u16::to_le_bytes).collect();
     let expected = super::binary::run_cli_with_input(&["play", "-"], script.as_bytes()).out;
-    assert!(expected.contains("S1 leads term 1"), "{expected}");
+    assert!(expected.contains("S1 becomes leader of term 1"), "{expected}");
     for bytes in [script.replace('\n', "\r").into(), script.replace('\n', "\r\n").into(), utf16] {
         let output = super::binary::run_cli_with_input(&["play", "-"], &bytes);
         assert_eq!((output.code, &output.out), (Some(0), &expected));

@@ -15,7 +15,7 @@
 //! for line in &script.lines {
 //!     runner.run_line(line, &mut events)?;
 //! }
-//! assert!(script::transcript::text(&events).contains("S1 leads term 1"));
+//! assert!(script::transcript::text(&events).contains("S1 becomes leader of term 1"));
 //! # Ok::<(), script::Error>(())
 //! ```
 //!

@@ -56,6 +56,9 @@ fn comment_for(event: &Event) -> Option<String> {
         }
         Effect::Truncated { first, last } if first == last => format!("{server} truncates {first}"),
         Effect::Truncated { first, last } => format!("{server} truncates {first} to {last}"),
+        Effect::CommitAdvanced { to, .. } if effect.rule == Rule::FollowCommitIndex => {
+            format!("{server} learns that {to} is committed")
+        }
         Effect::CommitAdvanced { to, .. } => format!("{server} commits up to {to}"),
         Effect::ReadByLease { .. } => format!("{server} serves the read from its lease"),
         Effect::Rejected { kind, .. } => format!("{server} rejects the {}", kind.name()),

@@ -13,21 +13,21 @@ type Scenario = (&'static str, fn() -> Vec<Event>, u64);
 /// The scenarios. A digest changes only if the algorithm, the simulator or the wording of a
 /// transcript changes.
 const SCENARIOS: [Scenario; 11] = [
-    ("five servers under load", five_under_load, 0x4787_8edb_2294_2d88),
-    ("nine servers on a bad network", nine_on_a_bad_network, 0xf4d0_7c66_015f_f802),
-    ("crashes, pauses and partitions", crashes_pauses_and_partitions, 0xbf34_5ee0_75cc_3e0d),
-    ("split votes", split_votes, 0x17b0_b6bf_2466_0815),
-    ("manual delivery in hold mode", manual_delivery, 0xd078_0516_59b6_660a),
+    ("five servers under load", five_under_load, 0x04f5_cf77_28cb_7a50),
+    ("nine servers on a bad network", nine_on_a_bad_network, 0xaa60_c289_5097_e757),
+    ("crashes, pauses and partitions", crashes_pauses_and_partitions, 0xedc2_e3d1_c27b_55f5),
+    ("split votes", split_votes, 0x9595_7fdf_4c8c_5749),
+    ("manual delivery in hold mode", manual_delivery, 0x3d5f_7710_4e71_a0eb),
     (
         "initial states and forged messages",
         initial_states_and_forged_messages,
-        0xdaf1_021d_2f37_2e6b,
+        0x9029_70e4_ed10_8170,
     ),
-    ("membership changes", membership_changes, 0xad7c_147f_1240_0325),
-    ("snapshots on a bad network", snapshots_on_a_bad_network, 0x40e1_42c8_fe04_b6df),
-    ("pre-vote and check quorum", pre_vote_and_check_quorum, 0xb3ad_591b_89e8_bec4),
-    ("leadership transfers", leadership_transfers, 0x8b0f_a59a_f8d5_0f01),
-    ("client retries", client_retries, 0xf419_8173_48a5_d5e9),
+    ("membership changes", membership_changes, 0x6842_6ac6_8082_cd84),
+    ("snapshots on a bad network", snapshots_on_a_bad_network, 0x8318_eea6_72fe_6021),
+    ("pre-vote and check quorum", pre_vote_and_check_quorum, 0x3797_083c_43f0_e0a3),
+    ("leadership transfers", leadership_transfers, 0x0fe0_1612_591a_8f35),
+    ("client retries", client_retries, 0xe316_eb59_da25_6a73),
 ];
 
 /// Runs every scenario and panics if a digest does not match.

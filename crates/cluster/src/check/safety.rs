@@ -216,7 +216,7 @@ impl fmt::Display for Violation {
                 answer.server,
                 format_ms(answer.at),
                 known.server,
-                if known.is_read { "read out" } else { "acknowledged" },
+                if known.is_read { "returned" } else { "acknowledged" },
                 format_ms(known.at),
             ),
         }

@@ -273,6 +273,7 @@ fn rejections_have_readable_messages() {
         Rejection::NextServer(s(8)),
         Rejection::Transfer(s(1), TransferRejection::InProgress(s(9))),
         Rejection::NothingToCompact(s(1)),
+        Rejection::NoConfiguration(s(4)),
         Rejection::IsBroken(BreakableRule::VoteOnce),
         Rejection::IsNotBroken(BreakableRule::VoteOnce),
         Rejection::TooManyClients,

@@ -45,9 +45,7 @@ pub fn lines(text: &str) -> impl Iterator<Item = Result<Statement, Error>> {
             parse_line(line)
         };
         command
-            .map(|command| {
-                command.map(|it| Statement::new(number, it).spelled_as(without_comment(line)))
-            })
+            .map(|command| command.map(|it| Statement::new(number, it)))
             .map_err(|sentence| Error { line: number, message: sentence })
             .transpose()
     });

@@ -51,10 +51,10 @@ fn events_without_an_action_are_rejected() {
     ];
     expect![[r#"
         3: cannot trace this run: raft.tla has no action for "0.000ms  forged S1->S2 #1 RequestVoteReply term 2 granted"
-        3: cannot trace this run: raft.tla has no action for "0.000ms  S2 starts from a sheet [Start §5.2]"
-        7: cannot trace this run: raft.tla has no action for "0.000ms  S1 is asked for the members S1 S2"
-        7: cannot trace this run: raft.tla has no action for "0.000ms  a client asks S1 for read 1"
-        6: cannot trace this run: raft.tla has no action for "0.000ms  S1 is asked to hand over to S2"
+        3: cannot trace this run: raft.tla has no action for "0.000ms  S2 starts from the given persistent state [Start §5.2]"
+        7: cannot trace this run: raft.tla has no action for "0.000ms  S1 is asked to change the voters to S1 S2"
+        7: cannot trace this run: raft.tla has no action for "0.000ms  a client sends read 1 to S1"
+        6: cannot trace this run: raft.tla has no action for "0.000ms  S1 is asked to transfer leadership to S2"
     "#]].assert_eq(&errors_after_setup(&lines));
 }
 
