@@ -38,6 +38,12 @@ impl Answers {
         Self(answers)
     }
 
+    /// Returns whether there is no answer.
+    #[must_use]
+    pub fn is_empty(&self) -> bool {
+        self.0.is_empty()
+    }
+
     /// Iterates over the answers in the order in which the questions were asked.
     pub fn iter(&self) -> impl Iterator<Item = &PageAnswer> {
         self.0.iter()

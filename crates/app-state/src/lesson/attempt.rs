@@ -30,6 +30,8 @@ enum Mark {
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub(super) struct Attempt {
     lesson: Rc<Lesson>,
+    /// The number of this attempt, as in [`Record::attempt`].
+    number: u32,
     /// One mark per page.
     marks: Vec<Mark>,
     pub(super) answers: Rc<Answers>,
@@ -43,15 +45,55 @@ impl Attempt {
     /// Starts an attempt. The marks come from the `record` of an earlier visit or, if `reading` was
     /// restored, from its answers.
     pub(super) fn new(reading: &Reading, record: Option<&Record>) -> Self {
+        if let Some(record) = record.filter(|record| is_from_earlier_attempt(reading, record)) {
+            let answers = reading.current.answers.clone();
+            return Self {
+                number: record.attempt - 1,
+                ..Self::from_answers(reading.lesson(), answers)
+            };
+        }
         let mut answers = Answers::clone(&reading.current.answers);
         let recorded = record.into_iter().flat_map(|it| it.answers.iter());
         recorded.filter(|it| it.graded != 0).for_each(|it| answers.insert(*it));
         let mut attempt = Self::from_answers(reading.lesson(), answers.into());
+        attempt.number = record.map_or(0, |record| record.attempt);
         attempt.was_completed = record.is_some_and(Record::is_completed);
         if attempt.marks[reading.page()] == Mark::Correct {
             attempt.marks[reading.page()] = Mark::Passing;
         }
         attempt
+    }
+
+    /// Starts over, after the attempt in `record`.
+    pub(super) fn following(reading: &Reading, record: Option<&Record>) -> Self {
+        let number = record.map_or(0, |record| record.attempt.saturating_add(1));
+        Self { number, ..Self::new(reading, None) }
+    }
+
+    /// Recreates the completed attempt that a restarted lesson's score comes from, if there is one.
+    pub(super) fn earlier(lesson: &Rc<Lesson>, record: &Record) -> Option<Self> {
+        let number =
+            record.attempt.checked_sub(1).filter(|_| !record.earlier_answers.is_empty())?;
+        Some(Self { number, ..Self::from_answers(lesson, record.earlier_answers.clone().into()) })
+    }
+
+    /// Returns whether another tab has completed this attempt or started a later one.
+    pub(super) fn is_superseded_by(&self, record: &Record) -> bool {
+        (record.attempt, record.is_completed()) > (self.number, self.was_completed)
+    }
+
+    /// Adopts the first tries that another tab has made in this attempt.
+    pub(super) fn catch_up(&mut self, record: &Record) {
+        if record.attempt != self.number {
+            return;
+        }
+        for (nth, (mark, page)) in self.marks.iter_mut().zip(&self.lesson.pages).enumerate() {
+            match (*mark, record.answers.get(nth, false).is_flawless(page.choices())) {
+                (Mark::Untried, Some(true)) => *mark = Mark::Correct,
+                (Mark::Untried | Mark::Passing, Some(false)) => *mark = Mark::Missed,
+                _ => {}
+            }
+        }
     }
 
     fn from_answers(lesson: &Rc<Lesson>, answers: Rc<Answers>) -> Self {
@@ -67,7 +109,14 @@ impl Attempt {
             }
         };
         let marks = lesson.pages.iter().enumerate().map(mark).collect();
-        Self { lesson: lesson.clone(), marks, answers, is_over: false, was_completed: false }
+        Self {
+            lesson: lesson.clone(),
+            number: 0,
+            marks,
+            answers,
+            is_over: false,
+            was_completed: false,
+        }
     }
 
     /// Returns whether this is an attempt at `lesson`, in any language. All custom lessons have the
@@ -105,7 +154,8 @@ impl Attempt {
         self.save_into(&mut answers);
         let completion =
             if self.was_completed { Completion::Completed } else { Completion::Started };
-        Record { slug: self.lesson.slug.clone(), page, completion, answers }
+        let (slug, attempt) = (self.lesson.slug.clone(), self.number);
+        Record { slug, attempt, page, completion, answers, ..Record::default() }
     }
 
     /// Records that the user skipped a page's question without answering it.
@@ -148,7 +198,9 @@ impl Attempt {
             };
             let answer = answers.get(nth, false);
             if answer.is_flawless(page.choices()) != Some(is_correct) {
-                answers.insert(answer.with_exercise(is_correct));
+                // A mistake after a correct first try does not count.
+                let graded = if is_correct { 0 } else { answer.graded };
+                answers.insert(PageAnswer { graded, ..answer }.with_exercise(is_correct));
             }
         }
     }
@@ -159,10 +211,20 @@ impl Records {
     /// Returns `None` if no try is recorded.
     #[must_use]
     pub fn first_tries(&self, lesson: &Rc<Lesson>) -> Option<(usize, usize)> {
-        let attempt = Attempt::from_answers(lesson, self.get(&lesson.slug)?.answers.clone().into());
+        let answers = self.get(&lesson.slug)?.scored_answers();
+        let attempt = Attempt::from_answers(lesson, answers.clone().into());
         let is_tried = |it: &Mark| matches!(it, Mark::Correct | Mark::Missed);
         attempt.marks.iter().any(is_tried).then(|| attempt.first_tries())
     }
+}
+
+/// Returns whether a restored `reading` belongs to an attempt before the unfinished one in `record`,
+/// which another tab has started. The record would otherwise have all of its answers.
+fn is_from_earlier_attempt(reading: &Reading, record: &Record) -> bool {
+    let is_unknown = |answer: &PageAnswer| {
+        answer.graded != 0 && record.answers.get(answer.page, false).graded == 0
+    };
+    record.attempt > 0 && !record.is_completed() && reading.current.answers.iter().any(is_unknown)
 }
 
 /// Returns the mark for the page on screen, given that it has none yet.

@@ -351,7 +351,7 @@ impl Lessons {
     /// page to skip to.
     ///
     /// Returning to a later page brings back the user's answers, and the end of the lesson if the
-    /// user left it there. Starting over from the end of a lesson resets its score.
+    /// user left it there. Starting over from the end of a lesson begins a new attempt.
     pub(crate) fn start(&mut self, lesson: &Rc<Lesson>, page: usize, timeline: &Timeline) -> usize {
         let cursor = timeline.cursor();
         // If another lesson is already open, inherit its origin, which is the point in the history
@@ -365,11 +365,15 @@ impl Lessons {
         let is_finished = |it: &Reading| it.is_over() && it.lesson().slug == lesson.slug;
         let was_finished = self.reading().is_some_and(is_finished);
         self.reading = Some(Rc::new(reading.clone()));
+        let latest = self.attempt().zip(self.record_of(lesson));
+        if latest.is_some_and(|(attempt, record)| attempt.is_superseded_by(record)) {
+            Rc::make_mut(&mut self.attempts).retain(|attempt| !attempt.has_slug(&lesson.slug));
+        }
         let (attempt, record) = (self.attempt(), self.record_of(lesson));
         let was_completed = attempt.is_none() && record.is_some_and(Record::is_completed);
         let mut target = page;
         if page == 0 && (was_finished || was_completed) {
-            self.replace_attempt(Attempt::new(&reading, None));
+            self.replace_attempt(Attempt::following(&reading, self.records.get(&lesson.slug)));
         } else if let Some(attempt) = attempt.filter(|_| page > 0) {
             reading.current.answers.clone_from(&attempt.answers);
             if attempt.is_over && page == lesson.pages.len() - 1 {
@@ -452,6 +456,10 @@ impl Lessons {
         self.is_presented = other.is_presented;
         self.is_track = other.is_track;
         self.records.clone_from(&other.records);
+    }
+
+    pub(crate) fn is_presented(&self) -> bool {
+        self.is_presented
     }
 
     pub(crate) fn set_presented(&mut self, is_presented: bool) {
@@ -615,16 +623,34 @@ impl Lessons {
         self.is_track && !self.is_presented
     }
 
-    pub(crate) fn set_records(&mut self, records: Rc<Records>) {
-        self.records = records;
+    /// Adds the progress of earlier visits and other tabs.
+    pub(crate) fn load_records(&mut self, stored: &Records) {
+        self.records = stored.clone().merged(&self.records).into();
+        if self.has_audience() {
+            return;
+        }
+        for attempt in Rc::make_mut(&mut self.attempts) {
+            if let Some(record) = self.records.iter().find(|record| attempt.has_slug(&record.slug))
+            {
+                Rc::make_mut(attempt).catch_up(record);
+            }
+        }
     }
 
     /// Makes every missed question of the current lesson due again. The lesson then leads back to
     /// the track's results.
     pub(crate) fn start_review(&mut self) {
         self.returns_to_results = true;
+        let Some(reading) = self.reading.clone() else { return };
+        let record = self.record_of(reading.lesson());
+        let earlier = record.and_then(|record| Attempt::earlier(reading.lesson(), record));
+        let scored = earlier.as_ref().map_or(&reading.current.answers, |attempt| &attempt.answers);
+        let answers = scored.up_to(usize::MAX).into();
+        if let Some(attempt) = earlier {
+            self.replace_attempt(attempt);
+        }
         if let Some(reading) = self.reading_mut() {
-            reading.current.answers = reading.current.answers.up_to(usize::MAX).into();
+            reading.current.answers = answers;
         }
     }
 
@@ -648,8 +674,7 @@ impl Lessons {
             return;
         }
         let new = self.attempt().map(|it| it.record(reading.page()));
-        let new = new.map(|record| self.records.with_earlier_completion(record));
-        if let Some(new) = new.filter(|new| old != Some(new)) {
+        if let Some(new) = new.filter(|new| self.records.changed_by(new.clone()).is_some()) {
             Rc::make_mut(&mut self.records).insert(new);
         }
     }

@@ -2,11 +2,20 @@
 //!
 //! A record holds no run, because a lesson's script recreates any of its pages. It therefore
 //! outlives the session, and stays valid when a lesson's commands change.
+//!
+//! Records only grow: each change is merged into what is known. Several tabs or devices can
+//! therefore exchange them in any order.
 
 use std::fmt::Write;
 use std::rc::Rc;
 
 use lesson::{Answers, CompletedLessons, Lesson, MAX_COMPLETED, MAX_PAGES, PageAnswer};
+
+/// The start of the stored word that holds [`Record::attempt`].
+const ATTEMPT_PREFIX: &str = "attempt=";
+
+/// The start of each stored word that holds one of the [`Record::earlier_answers`].
+const EARLIER_PREFIX: &str = "earlier=";
 
 /// Whether the learner has completed a lesson.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
@@ -42,12 +51,16 @@ impl Completion {
 pub struct Record {
     /// The lesson's ID.
     pub slug: String,
-    /// The index of the page that the learner saw last.
+    /// The number of times that the learner has started over.
+    pub attempt: u32,
+    /// The index of the furthest page in the latest attempt.
     pub page: usize,
     /// Whether the learner has completed the lesson.
     pub completion: Completion,
-    /// The first tries.
+    /// The first tries in the latest attempt.
     pub answers: Answers,
+    /// The first tries in the last completed attempt, while the latest one is unfinished.
+    pub earlier_answers: Answers,
 }
 
 impl Record {
@@ -57,8 +70,52 @@ impl Record {
         self.completion == Completion::Completed
     }
 
+    /// Returns the first tries that the lesson's score is based on. A score stays until a new
+    /// attempt is completed.
+    #[must_use]
+    pub fn scored_answers(&self) -> &Answers {
+        if self.earlier_answers.is_empty() { &self.answers } else { &self.earlier_answers }
+    }
+
+    /// Returns whether this is all that [`Records::mark_completed`] has recorded.
+    fn is_only_marked(&self) -> bool {
+        self.is_completed() && self.page == 0 && self.answers.is_empty()
+    }
+
+    /// Combines two records of a lesson. If both have completed the same attempt, this one's score
+    /// stays.
+    fn merged(self, other: Self) -> Self {
+        let rank =
+            |record: &Self| (record.attempt, !record.is_only_marked(), record.is_completed());
+        let (mut newer, older) =
+            if rank(&other) > rank(&self) { (other, self) } else { (self, other) };
+        if newer.attempt == older.attempt {
+            newer.page = newer.page.max(older.page);
+            older.answers.iter().for_each(|answer| newer.add_answer(*answer));
+        }
+        if !newer.is_completed() && older.completion != Completion::Started {
+            newer.completion = Completion::Restarted;
+            if newer.earlier_answers.is_empty() {
+                newer.earlier_answers =
+                    if older.is_completed() { older.answers } else { older.earlier_answers };
+            }
+        }
+        newer
+    }
+
+    /// Adds the choices of another answer in the same attempt, unless its score is final.
+    fn add_answer(&mut self, answer: PageAnswer) {
+        let known = self.answers.get(answer.page, false);
+        let (graded, is_shown) = (known.graded | answer.graded, known.is_shown || answer.is_shown);
+        let combined = PageAnswer { graded, is_shown, ..known };
+        if combined != known && !(self.is_completed() && known.graded != 0) {
+            self.answers.insert(combined);
+        }
+    }
+
     /// Parses a line such as `game-2 4 false 1:2:false`: the ID, the page, whether the lesson is
-    /// completed, and each answer's page, graded choices and whether it was revealed.
+    /// completed, and each answer's page, graded choices and whether it was revealed. After a restart, it
+    /// also has words such as `attempt=1` and `earlier=1:4:false`.
     fn from_line(line: &str) -> Option<Self> {
         let answer = |word: &str| {
             let mut parts = word.split(':');
@@ -70,11 +127,20 @@ impl Record {
             })
         };
         let mut words = line.split(' ');
+        let (slug, page) = (words.next()?.to_owned(), words.next()?.parse().ok()?);
+        let completion = Completion::from_word(words.next()?)?;
+        let with_prefix =
+            |prefix: &'static str| words.clone().filter_map(move |word| word.strip_prefix(prefix));
+        let answers = |prefix| {
+            Answers::from_stored(with_prefix(prefix).filter_map(answer).take(MAX_PAGES).collect())
+        };
         Some(Self {
-            slug: words.next()?.to_owned(),
-            page: words.next()?.parse().ok()?,
-            completion: Completion::from_word(words.next()?)?,
-            answers: Answers::from_stored(words.take(MAX_PAGES).filter_map(answer).collect()),
+            slug,
+            attempt: with_prefix(ATTEMPT_PREFIX).find_map(|word| word.parse().ok()).unwrap_or(0),
+            page,
+            completion,
+            answers: answers(""),
+            earlier_answers: answers(EARLIER_PREFIX),
         })
     }
 }
@@ -95,10 +161,15 @@ impl Records {
     pub fn to_text(&self) -> String {
         let mut text = String::new();
         // Writing to a string cannot fail.
-        for Record { slug, page, completion, answers } in &self.0 {
+        for Record { slug, attempt, page, completion, answers, earlier_answers } in &self.0 {
             let _ = write!(text, "{slug} {page} {}", completion.word());
-            for PageAnswer { page, graded: judged, is_shown, .. } in answers.iter() {
-                let _ = write!(text, " {page}:{judged}:{is_shown}");
+            if *attempt > 0 {
+                let _ = write!(text, " {ATTEMPT_PREFIX}{attempt}");
+            }
+            for (prefix, answers) in [("", answers), (EARLIER_PREFIX, earlier_answers)] {
+                for PageAnswer { page, graded, is_shown, .. } in answers.iter() {
+                    let _ = write!(text, " {prefix}{page}:{graded}:{is_shown}");
+                }
             }
             text.push('\n');
         }
@@ -116,19 +187,41 @@ impl Records {
         self.0.iter().find(|it| it.slug == slug)
     }
 
-    /// Replaces a lesson's record, and makes it the latest one.
+    /// Merges a record into that of its lesson. If that changes anything, the lesson becomes the
+    /// latest one.
     pub fn insert(&mut self, record: Record) {
-        let record = self.with_earlier_completion(record);
-        self.0.retain(|it| it.slug != record.slug);
-        self.0.push(record);
+        if let Some(record) = self.changed_by(record) {
+            self.0.retain(|known| known.slug != record.slug);
+            self.0.push(record);
+        }
     }
 
-    /// Returns `record` as it would be stored: a lesson that was completed once stays so.
-    pub(super) fn with_earlier_completion(&self, mut record: Record) -> Record {
-        if record.completion == Completion::Started && self.has_completed(&record.slug) {
-            record.completion = Completion::Restarted;
+    /// Returns the result of merging `record` into that of its lesson, unless it adds nothing.
+    pub(super) fn changed_by(&self, record: Record) -> Option<Record> {
+        match self.get(&record.slug) {
+            Some(known) => Some(known.clone().merged(record)).filter(|merged| merged != known),
+            None => (self.0.len() < MAX_COMPLETED).then_some(record),
         }
-        record
+    }
+
+    /// Adds the progress of another tab or device.
+    #[must_use]
+    pub fn merged(mut self, other: &Self) -> Self {
+        for record in &other.0 {
+            match record.is_only_marked() {
+                true => self.mark_completed(&record.slug),
+                false => self.insert(record.clone()),
+            }
+        }
+        self
+    }
+
+    /// Returns whether the learner has been through all of these lessons, even if they have since
+    /// restarted one. A story may have been skipped.
+    #[must_use]
+    pub fn has_finished(&self, lessons: &[Rc<Lesson>]) -> bool {
+        let is_skipped = |lesson: &Lesson| lesson.is_story && self.get(&lesson.slug).is_some();
+        lessons.iter().all(|lesson| self.has_completed(&lesson.slug) || is_skipped(lesson))
     }
 
     /// Returns whether any attempt has completed a lesson.

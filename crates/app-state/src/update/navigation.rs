@@ -62,7 +62,7 @@ pub(super) fn handle_lesson(state: &mut AppState, action: LessonAction) -> Outco
         LessonAction::Choose(choice) => state.lessons.choose_answer(choice),
         LessonAction::Repeat => lesson::repeat_missed(state),
         LessonAction::Review(missed) => return lesson::review(state, &missed),
-        LessonAction::LoadRecords(records) => state.lessons.set_records(records),
+        LessonAction::LoadRecords(records) => state.lessons.load_records(&records),
         LessonAction::Explore => state.lessons.toggle_exploring(),
         LessonAction::SetPresented(is_presented) => state.lessons.set_presented(is_presented),
         LessonAction::Forward => return forward(state),
