@@ -191,18 +191,13 @@ fn a_plan_is_validated_and_normalized() {
 }
 
 #[test]
-fn an_attempt_scores_exact_answers_and_survives_a_reload() {
+fn an_attempt_scores_exact_answers() {
     // The correct choices of these questions are S1 and S2, No, and No.
     let tasks: Vec<Task> = all_tasks().take(3).collect();
-    let attempt = Attempt::new(3).with_answer(0, [0].into()).with_answer(1, [1].into());
-    assert_eq!((attempt.answered(), attempt.score(&tasks)), (2, 1));
-    let attempt = attempt.with_answer(0, [0, 1].into()).finish().with_answer(2, [1].into());
-    assert_eq!((attempt.answered(), attempt.score(&tasks)), (2, 2));
-    assert_eq!(attempt.to_string(), "finished 0,1 1 -");
-    assert_eq!(Attempt::parse(&attempt.to_string(), 3), Some(attempt));
-    for text in ["", "open 1 1", "done 1 1 1", "open 1 x 1", "open 1 1 1,"] {
-        assert_eq!(Attempt::parse(text, 3), None, "{text}");
-    }
+    let partial: Attempt = [[0].into(), [1].into(), [].into()].into_iter().collect();
+    assert_eq!((partial.answered(), partial.score(&tasks)), (2, 1));
+    let exact: Attempt = [[0, 1].into(), [1].into()].into_iter().collect();
+    assert_eq!((exact.answered(), exact.score(&tasks)), (2, 2));
 }
 
 #[test]

@@ -1,0 +1,85 @@
+//! The keys that hold homework, and the rule by which two copies of each are merged.
+
+use app_state::Records;
+use exam::{ExamPlan, ExamScore};
+use lesson::CompletedLessons;
+
+use crate::exam_record::ExamRecord;
+
+/// The key of the progress in all lessons.
+pub(crate) const LESSONS_KEY: &str = "raft-workshop-progress";
+
+/// The key of the score in the exam's practice questions.
+pub(crate) const PRACTICE_KEY: &str = "raft-workshop-exam";
+
+/// The start of each exam's key, which continues with the exam's plan.
+const EXAM_PREFIX: &str = "raft-workshop-exam:";
+
+/// The key of the solved debugging exercises.
+const EXERCISES_KEY: &str = "raft-workshop-traces";
+
+/// The key of a teacher's own list of lessons.
+pub const PLAN_KEY: &str = "raft-workshop-plan";
+
+/// The key of the values in the form that sets up an exam.
+pub const EXAM_FORM_KEY: &str = "raft-workshop-exam-form";
+
+/// A kind of homework.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(crate) enum Kind {
+    Lessons,
+    Exam,
+    Practice,
+    Exercises,
+    Plan,
+    ExamForm,
+}
+
+impl Kind {
+    pub(crate) fn of(key: &str) -> Option<Self> {
+        match key {
+            LESSONS_KEY => Some(Self::Lessons),
+            PRACTICE_KEY => Some(Self::Practice),
+            EXERCISES_KEY => Some(Self::Exercises),
+            PLAN_KEY => Some(Self::Plan),
+            EXAM_FORM_KEY => Some(Self::ExamForm),
+            _ => key.starts_with(EXAM_PREFIX).then_some(Self::Exam),
+        }
+    }
+
+    /// Returns whether a progress file holds this kind. The form's seed yields an answer key, so
+    /// it stays on its device.
+    pub(crate) fn is_portable(self) -> bool {
+        self != Self::ExamForm
+    }
+
+    /// Combines two copies. Where neither is newer, `ours` wins.
+    pub(crate) fn merge(self, ours: &str, theirs: &str) -> String {
+        match self {
+            Self::Lessons => Records::from_text(ours).merged(&Records::from_text(theirs)).to_text(),
+            Self::Exam => {
+                ExamRecord::from_text(ours).merged(ExamRecord::from_text(theirs)).to_text()
+            }
+            Self::Practice => {
+                let answered =
+                    |text: &str| text.parse().ok().map(|score: ExamScore| score.answered);
+                (if answered(theirs) > answered(ours) { theirs } else { ours }).to_owned()
+            }
+            Self::Exercises => {
+                let [ours, theirs] = [ours, theirs].map(CompletedLessons::from_text);
+                ours.merged(&theirs).to_text()
+            }
+            Self::Plan | Self::ExamForm => (if ours.is_empty() { theirs } else { ours }).to_owned(),
+        }
+    }
+}
+
+/// Returns whether a storage key holds homework.
+#[must_use]
+pub fn is_homework(key: &str) -> bool {
+    Kind::of(key).is_some()
+}
+
+pub(crate) fn exam_key(plan: &ExamPlan) -> String {
+    format!("{EXAM_PREFIX}{plan}")
+}

@@ -1,0 +1,11 @@
+//! Tests that no tab, reload or lack of room loses a learner's work.
+
+mod work {
+    mod browser;
+
+    mod files;
+    mod lessons;
+    mod releases;
+    mod runs;
+    mod tabs;
+}

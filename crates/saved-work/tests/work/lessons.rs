@@ -1,0 +1,79 @@
+//! Tests a lesson's score across visits and tabs.
+
+use app_state::LessonAction;
+
+use super::browser::{Area, Tab, next_visit, quiz};
+
+const RIGHT: usize = 0;
+const WRONG: usize = 1;
+const TO_THE_END: usize = 30;
+
+fn reading(shared: &Area) -> Tab {
+    let mut tab = Tab::open(shared);
+    tab.act(LessonAction::Open(quiz("one"), 0));
+    tab
+}
+
+fn score(shared: &Area) -> Option<(usize, usize)> {
+    next_visit(shared).lessons().first_tries(&quiz("one"))
+}
+
+#[test]
+fn a_score_stays_until_a_new_attempt_is_finished() {
+    let shared = Area::default();
+    reading(&shared).study(TO_THE_END, RIGHT);
+    let mut again = reading(&shared);
+    while !again.state.lessons().is_completed() {
+        assert_eq!(score(&shared), Some((3, 3)));
+        again.study(1, WRONG);
+        again.reload();
+    }
+    assert_eq!(score(&shared), Some((0, 3)));
+}
+
+#[test]
+fn the_missed_questions_of_a_score_can_be_repeated_during_a_new_attempt() {
+    let shared = Area::default();
+    reading(&shared).study(TO_THE_END, WRONG);
+    reading(&shared).study(2, RIGHT);
+    let (before, mut review) = (next_visit(&shared).lessons(), Tab::open(&shared));
+    review.act(LessonAction::Review(quiz("one")));
+    let asked = review.state.lessons().reading().filter(|reading| reading.has_open_question());
+    assert_eq!(asked.map(|reading| reading.page()), Some(1));
+    review.study(TO_THE_END, RIGHT);
+    assert_eq!(next_visit(&shared).lessons(), before);
+}
+
+#[test]
+fn a_tab_that_is_behind_shows_the_first_tries_of_another_and_keeps_them() {
+    let shared = Area::default();
+    let (mut ahead, mut behind) = (reading(&shared), reading(&shared));
+    ahead.study(TO_THE_END, RIGHT);
+    behind.refresh();
+    assert_eq!(behind.state.lessons().first_tries(), (3, 3));
+    behind.study(TO_THE_END, WRONG);
+    assert_eq!(score(&shared), Some((3, 3)));
+}
+
+#[test]
+fn reloading_a_finished_tab_does_not_finish_the_attempt_of_another() {
+    let shared = Area::default();
+    let mut finished = reading(&shared);
+    finished.study(TO_THE_END, RIGHT);
+    reading(&shared).study(2, WRONG);
+    let before = next_visit(&shared).lessons();
+    finished.reload();
+    assert_eq!(next_visit(&shared).lessons(), before);
+}
+
+#[test]
+fn a_mistake_after_going_back_does_not_change_the_stored_score() {
+    let shared = Area::default();
+    let mut tab = reading(&shared);
+    tab.study(3, RIGHT);
+    while tab.state.lessons().reading().is_some_and(|reading| reading.page() > 0) {
+        tab.act(LessonAction::Backward);
+    }
+    tab.study(2, WRONG);
+    assert_eq!(score(&shared), Some((1, 3)));
+}
