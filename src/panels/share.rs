@@ -44,7 +44,12 @@ pub(super) struct ShareProps {
 /// The run, the user's current position in it, and the loaded script or lesson.
 #[derive(PartialEq)]
 struct Contents {
+    /// The contents of a file.
     saved: Saved,
+    /// The contents of a link to this moment.
+    moment: Saved,
+    /// The contents of the open lesson's link for a class.
+    for_class: Option<Saved>,
     /// The lines of the loaded script that have not run yet.
     remaining_script: String,
     /// The whole source of that script.
@@ -68,6 +73,8 @@ impl ShareProps {
                 lacks_lesson: is_custom && saved.attachments.lesson.is_none(),
                 resumes_earlier: reading.is_some_and(|it| it.is_out_of_order()),
                 saved,
+                moment: state.linkable(),
+                for_class: state.lesson_for_class(),
                 remaining_script: state.timeline().remaining_script(),
                 script: state.timeline().program().map(|it| it.source().clone()),
                 slowdown: (!state.playback().is_auto()).then(|| state.playback().slowdown()),
@@ -99,10 +106,18 @@ fn ShareOptions(props: &ShareOptionsProps) -> Html {
     let shared = use_shared();
     let (last_text, starts_paused) = (use_state_eq(String::new), use_state_eq(|| false));
     let address = use_link_address();
-    let fragment = use_memo(props.contents.clone(), |contents| to_fragment(&contents.saved));
-    let link = fragment.as_ref().as_ref().map(|fragment| format!("{address}{fragment}"));
+    let (contents, links_moment) = (&props.contents, use_state_eq(|| false));
+    let fragments = use_memo(contents.clone(), |contents| {
+        (to_fragment(&contents.moment), contents.for_class.as_ref().map(to_fragment))
+    });
+    let to_link = |fragment: &Result<String, LinkError>| {
+        fragment.clone().map(|fragment| format!("{address}{fragment}"))
+    };
+    let class_link = fragments.1.as_ref().filter(|_| !*links_moment).map(to_link);
+    let (is_for_class, moment) = (class_link.is_some(), to_link(&fragments.0));
+    let link = class_link.unwrap_or_else(|| moment.clone());
     let status = use_copy_status((link.clone().ok(), *starts_paused));
-    let contents = &props.contents;
+    let toggle_moment = move |_: MouseEvent| links_moment.set(!*links_moment);
     let on_copy = {
         let (status, last_text) = (status.setter(), last_text.setter());
         Callback::from(move |text: String| {
@@ -123,11 +138,17 @@ fn ShareOptions(props: &ShareOptionsProps) -> Html {
     };
     html! {
         <div class="share">
-            { describe_attachments(&shared, contents) }
+            if contents.for_class.is_some() {
+                <Toggle name={shared.text(key!("share-moment"))} on={!is_for_class} onclick={toggle_moment} />
+            }
+            { describe_attachments(&shared, contents, is_for_class) }
             { match &link {
-                Ok(link) => html! { <LinkRow link={link.clone()} slowdown={contents.slowdown} {starts_paused} oncopy={on_copy.clone()} /> },
-                Err(error) => html! { <p class="mistake">{ link_error(&shared, **error) }</p> },
+                Ok(link) => html! { <LinkRow link={link.clone()} {is_for_class} oncopy={on_copy.clone()} /> },
+                Err(error) => html! { <p class="mistake">{ link_error(&shared, *error) }</p> },
             } }
+            if let Ok(link) = moment {
+                <EmbedRow {link} slowdown={contents.slowdown} {starts_paused} oncopy={on_copy.clone()} />
+            }
             { group(&shared, key!("share-group-image"), html! { <PictureExport cluster={contents.cluster.clone()} /> }) }
             { group(&shared, key!("share-group-file"), file) }
             { group(&shared, key!("share-script"), script) }
@@ -144,7 +165,10 @@ fn ShareOptions(props: &ShareOptionsProps) -> Html {
 }
 
 /// Renders what a link or a file contains besides the run.
-fn describe_attachments(shared: &Shared, contents: &Contents) -> Html {
+fn describe_attachments(shared: &Shared, contents: &Contents, is_for_class: bool) -> Html {
+    if is_for_class {
+        return html! { <p class="panel-reason">{ shared.text(key!("share-for-class")) }</p> };
+    }
     html! {
         <>
             if !contents.saved.attachments.scripts.is_empty() {
@@ -173,7 +197,7 @@ fn link_error(shared: &Shared, error: LinkError) -> String {
 
 /// Returns the `<iframe>` markup that embeds the run in slides, with the language, theme and speed
 /// that are on screen.
-fn iframe_markup(shared: &Shared, props: &LinkRowProps) -> String {
+fn iframe_markup(shared: &Shared, props: &EmbedRowProps) -> String {
     let play = if *props.starts_paused { "" } else { "&amp;play" };
     let language = Locale::of(&shared.texts).code();
     let theme = if is_dark() { "dark" } else { "light" };
@@ -183,7 +207,8 @@ fn iframe_markup(shared: &Shared, props: &LinkRowProps) -> String {
 }
 
 #[derive(Clone, PartialEq, Properties)]
-struct LinkRowProps {
+struct EmbedRowProps {
+    /// The link to this moment.
     link: String,
     slowdown: Option<u32>,
     /// Whether the embed code starts paused.
@@ -191,22 +216,40 @@ struct LinkRowProps {
     oncopy: Callback<String>,
 }
 
-/// Renders the link with its copy buttons and QR code.
+/// Renders the button that copies the embed code.
 #[component]
-fn LinkRow(props: &LinkRowProps) -> Html {
+fn EmbedRow(props: &EmbedRowProps) -> Html {
     let shared = use_shared();
-    let shows_code = use_state_eq(|| false);
     let starts_paused = props.starts_paused.clone();
-    let toggle_paused = {
-        let starts_paused = starts_paused.clone();
-        Callback::from(move |_: MouseEvent| starts_paused.set(!*starts_paused))
-    };
-    let link = props.link.clone();
-    let copy_link = props.oncopy.reform(move |_: MouseEvent| link.clone());
+    let toggle_paused = Callback::from(move |_: MouseEvent| starts_paused.set(!*starts_paused));
     let copy_frame = {
         let (shared, row) = (shared.clone(), props.clone());
         props.oncopy.reform(move |_: MouseEvent| iframe_markup(&shared, &row))
     };
+    let embed = html! {
+        <>
+            <Button name={shared.text(key!("share-copy-frame"))} onclick={copy_frame} />
+            <Toggle name={shared.text(key!("share-start-paused"))} on={*props.starts_paused} onclick={toggle_paused} />
+        </>
+    };
+    group(&shared, key!("share-group-slides"), embed)
+}
+
+#[derive(Clone, PartialEq, Properties)]
+struct LinkRowProps {
+    link: String,
+    /// Whether the link opens a lesson for a class, rather than this moment.
+    is_for_class: bool,
+    oncopy: Callback<String>,
+}
+
+/// Renders the link with its copy button and QR code.
+#[component]
+fn LinkRow(props: &LinkRowProps) -> Html {
+    let shared = use_shared();
+    let shows_code = use_state_eq(|| false);
+    let link = props.link.clone();
+    let copy_link = props.oncopy.reform(move |_: MouseEvent| link.clone());
     let code = use_memo(props.link.clone(), |link| Code::new(link));
     let toggle = {
         let shows_code = shows_code.clone();
@@ -217,27 +260,23 @@ fn LinkRow(props: &LinkRowProps) -> Html {
         AttrValue::from(shared.texts.with(key!("share-qr-too-long"), &args))
     });
     let args = [("characters", props.link.chars().count().into())];
-    let embed = html! {
-        <>
-            <Button name={shared.text(key!("share-copy-frame"))} onclick={copy_frame} />
-            <Toggle name={shared.text(key!("share-start-paused"))} on={*starts_paused} onclick={toggle_paused} />
-        </>
-    };
+    let label = if props.is_for_class { key!("share-class-link") } else { key!("share-link") };
     html! {
         <>
             <div class="panel-row">
                 <input class="share-link" type="text" readonly=true value={props.link.clone()}
-                    aria-label={shared.text(key!("share-link"))} onfocus={select_all} />
+                    aria-label={shared.text(label)} onfocus={select_all} />
                 <Button class="main" name={shared.text(key!("share-copy"))} onclick={copy_link} />
                 <Button name={shared.text(key!("share-qr"))} reason={too_long} pressed={*shows_code}
                     onclick={toggle.clone()} />
             </div>
-            <p class="panel-reason">{ shared.texts.with(key!("share-length"), &args) }</p>
+            if !props.is_for_class {
+                <p class="panel-reason">{ shared.texts.with(key!("share-length"), &args) }</p>
+            }
             { link_address::warning(&shared, &props.link) }
             if props.link.len() > SAFE_LINK_CHARS {
                 <p class="share-warning">{ shared.text(key!("share-long")) }</p>
             }
-            { group(&shared, key!("share-group-slides"), embed) }
             if let Some(code) = code.as_ref().as_ref().filter(|_| *shows_code) {
                 <section class="qr" role="dialog" aria-label={shared.text(key!("share-qr"))}>
                     { qr_code(code, shared.text(key!("share-qr-label"))) }

@@ -7,8 +7,9 @@
 use std::iter;
 use std::rc::Rc;
 
+use cluster::Settings;
 use cluster::history::BranchId;
-use lesson::{Answers, FROM_A_FILE};
+use lesson::{Answers, FROM_A_FILE, without_speaker_notes};
 use share::store::{StoredCheckpoint, StoredLesson};
 use share::{AttachedLesson, AttachedScript, Attachments, Opened, Saved};
 
@@ -19,7 +20,47 @@ use crate::notice::Notice;
 use crate::state::AppState;
 
 impl AppState {
-    /// Returns the contents of a link or a file: the current branch, its scripts, and the open
+    /// Returns the contents of a link to this moment: those of a file, without the speaker notes.
+    #[must_use]
+    pub fn linkable(&self) -> Saved {
+        let mut saved = self.shareable();
+        if let Some(lesson) = &mut saved.attachments.lesson {
+            lesson.source = self.source_for_readers(&lesson.source);
+        }
+        saved
+    }
+
+    /// Returns the contents of a link that gives the open lesson to a class. It starts at the first
+    /// page, and has no run, no answers and no speaker notes.
+    #[must_use]
+    pub fn lesson_for_class(&self) -> Option<Saved> {
+        let lesson = self.lessons.open_reading()?.lesson();
+        let source = match &lesson.source {
+            Some(source) => self.source_for_readers(source),
+            None if lesson.slug == FROM_A_FILE => return None,
+            None => Rc::default(),
+        };
+        let progress = Some(StoredLesson {
+            slug: lesson.slug.as_str().into(),
+            is_closed: false,
+            checkpoints: Vec::new(),
+            answers: Answers::default(),
+        });
+        let lesson = Some(AttachedLesson { progress, ..AttachedLesson::new(source) });
+        let blank = Self::new(Settings::default()).ok()?.saved();
+        Some(Saved { attachments: Attachments { scripts: Vec::new(), lesson }, ..blank })
+    }
+
+    /// Removes the notes that only the presenter's window shows from the open lesson's Markdown. If
+    /// the lesson has no explanations, its readers see the notes instead.
+    fn source_for_readers(&self, source: &Rc<str>) -> Rc<str> {
+        match self.lessons.reading() {
+            Some(reading) if !reading.lesson().has_explanations() => source.clone(),
+            _ => without_speaker_notes(source).into(),
+        }
+    }
+
+    /// Returns the contents of a file: the current branch, its scripts, and the open
     /// lesson.
     #[must_use]
     pub fn shareable(&self) -> Saved {

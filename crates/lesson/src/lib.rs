@@ -60,6 +60,7 @@ pub use self::course::search::{FoundPage, LessonIndex};
 pub use self::course::track::Track;
 pub use self::error::{LessonError, LessonErrorKind};
 pub use self::format::glossary::{Glossary, GlossaryEntry};
+pub use self::format::notes::without_speaker_notes;
 pub use self::format::packed::{PackError, pack, pack_text, unpack, unpack_text};
 pub use self::format::parse::{is_lesson, read, read_with};
 pub use self::format::redirects::{Redirect, Redirects};

@@ -135,6 +135,7 @@ fn send_lesson(engine: Engine, host: &RoomHost) -> (Window, String) {
     ));
     assert_question_shown(&author);
     author.press('u');
+    author.click("[role=switch]", t!("share-moment"));
     let (link, frame) = (copy(&author, t!("share-copy")), copy(&author, t!("share-copy-frame")));
     let events = author.data("events");
     drop(author);

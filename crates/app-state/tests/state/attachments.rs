@@ -390,3 +390,43 @@ fn a_script_closes_the_lesson_until_it_is_undone() {
     assert!(state.clone().after(LessonAction::Forward).timeline().program().is_some());
     assert_eq!(summary(&state.after(TravelAction::Undo)), summary(&before));
 }
+
+/// Returns a teacher who has answered the question of a lesson with these notes on its last page.
+fn teacher_with(notes: &str) -> AppState {
+    let lesson = parsed(&format!("{LESSON}\n???\n\n{notes}\n"));
+    let state = resumed(TestApp::new(5).0).after(LessonAction::Open(lesson, 1));
+    state.after(LessonAction::Choose(0)).after(LessonAction::Forward)
+}
+
+fn opened_as_link(saved: &Saved) -> AppState {
+    let opened = link::open(&link::to_fragment(saved).expect("it fits")).expect("the link opens");
+    resumed(AppState::opened(&opened).expect("the run replays"))
+}
+
+#[test]
+fn a_link_for_a_class_starts_the_lesson_afresh() {
+    let of_the_course = resumed(TestApp::new(5).0).after(LessonAction::Open(of_course(), 1));
+    for teacher in [teacher_with("Notes."), of_the_course.after(LessonAction::Choose(0))] {
+        assert_eq!(teacher.lessons().first_tries(), (1, 1));
+        let student = opened_as_link(&teacher.lesson_for_class().expect("a lesson is open"));
+        let reading = student.lessons().open_reading().expect("the lesson is open");
+        assert_eq!((reading.page(), reading.steps().0), (0, 0));
+        assert_eq!((student.lessons().first_tries(), student.ui().notice()), ((0, 1), None));
+        assert!(!student.has_diverged());
+    }
+}
+
+#[test]
+fn only_a_file_has_the_notes_that_only_the_presenter_sees() {
+    let has_notes =
+        |saved: Saved| saved.attachments.lesson.is_some_and(|it| it.source.contains("Hint"));
+    for (notes, readers_see_them) in [("Hint.", true), ("> [!EXPLANATION] Why.\n\nHint.", false)] {
+        let teacher = teacher_with(notes);
+        assert!(has_notes(teacher.shareable()));
+        assert_eq!(has_notes(teacher.linkable()), readers_see_them);
+        assert_eq!(teacher.lesson_for_class().map(has_notes), Some(readers_see_them));
+        let guest = opened_as_link(&teacher.linkable());
+        assert_eq!(guest.lessons().reading().map(Reading::page), Some(2));
+        assert_eq!(guest.cluster(), teacher.cluster());
+    }
+}

@@ -2,6 +2,7 @@
 //! web app downloads them in a packed format.
 
 pub(crate) mod glossary;
+pub(crate) mod notes;
 pub(crate) mod packed;
 pub(crate) mod parse;
 pub(crate) mod redirects;
