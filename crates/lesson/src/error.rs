@@ -8,6 +8,10 @@ use text::key;
 
 use super::limits::{MAX_CHOICES, MAX_LESSON_BYTES, MAX_MINUTES, MAX_PAGES};
 
+/// The shortest front matter, on lines of its own.
+const FRONT_MATTER: &str =
+    "\n---\ntitle: My lesson\nsummary: What it teaches.\nminutes: 5\norder: 1\n---\n";
+
 /// An error in a lesson file, displayed as `line: message`.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct LessonError {
@@ -95,7 +99,7 @@ impl LessonErrorKind {
             Self::TooManyPages => {
                 Sentence::with(key!("lesson-error-too-many-pages"), [("most", MAX_PAGES.into())])
             }
-            Self::NoFrontMatter => Sentence::of(key!("lesson-error-no-front")),
+            Self::NoFrontMatter => with_arg(key!("lesson-error-add-front"), "lines", FRONT_MATTER),
             Self::UnclosedFrontMatter => Sentence::of(key!("lesson-error-front-without-end")),
             Self::NoKey => Sentence::of(key!("lesson-error-no-key")),
             Self::UnknownKey(key) => with_arg(key!("lesson-error-unknown-key"), "key", key),

@@ -7,6 +7,7 @@ mod lesson {
     mod course;
     mod lesson_search;
     mod lessons;
+    mod notes;
     mod packed;
     mod plan;
     mod seat;

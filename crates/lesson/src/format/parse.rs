@@ -11,13 +11,18 @@ use crate::markdown::{self, Block, MarkdownError};
 pub(super) const PAGE_SEPARATOR: &str = "---";
 
 /// The line that starts the speaker notes.
-const NOTES_SEPARATOR: &str = "???";
+pub(super) const NOTES_SEPARATOR: &str = "???";
 
-/// Returns whether `text` looks like a lesson rather than a script. A lesson starts with `---`, and
-/// a script never does.
+/// Returns whether `text` looks like a lesson rather than a script. A lesson starts with `---`.
+/// One whose front matter is missing is recognized by its `title:` line or a block of commands.
+/// None of these can occur in a script.
 #[must_use]
 pub fn is_lesson(text: &str) -> bool {
-    text.lines().next().is_some_and(|line| line.trim_end() == PAGE_SEPARATOR)
+    let mut lines = numbered_lines(text).filter(|(_, line)| !line.is_empty()).peekable();
+    let opens_commands =
+        |(number, line)| Fence::opened_by(number, line).is_some_and(|fence| fence.is_raft());
+    lines.peek().is_some_and(|(_, line)| *line == PAGE_SEPARATOR || line.starts_with("title:"))
+        || lines.any(opens_commands)
 }
 
 /// Parses a lesson file and gives the lesson the ID `slug`.
