@@ -6,20 +6,21 @@ use std::rc::Rc;
 use app_state::sync::duration;
 use app_state::{ClockAction, Speed};
 use lesson::{Block, Catalog, Curriculum, Lesson, Page, Plan};
-use presenter_protocol::follow::StageFollower;
+use presenter_protocol::follow::{OtherStage, StageFollower};
 use presenter_protocol::message::{LessonPosition, PresenterCommand, ServerReport, StageReport};
 use presenter_protocol::timer::format_duration;
 use share::View;
 use text::{Key, Texts, key};
 use yew::prelude::*;
 
+use super::command_line::CommandLine;
 use super::messages::messages;
 use super::thumbnail::Thumbnail;
 use crate::in_flight::items::use_marked_row_in_view;
 use crate::lesson::duration::{plan_summary, progress_text};
 use crate::lesson::markdown::blocks;
 use crate::ui::button::Button;
-use crate::ui::field::{on_enter, prevent_focus_on_click};
+use crate::ui::field::prevent_focus_on_click;
 use crate::ui::icon::Icon;
 use crate::ui::speed::speed_buttons;
 
@@ -43,6 +44,9 @@ pub struct DashboardProps {
     pub time_of_day: AttrValue,
     /// The callback that sends a command to the stage.
     pub oncommand: Callback<PresenterCommand>,
+    /// The callback that follows the stage with this name instead.
+    #[prop_or_default]
+    pub onswitch: Callback<String>,
 }
 
 impl DashboardProps {
@@ -99,6 +103,9 @@ pub fn Dashboard(props: &DashboardProps) -> Html {
                     { report.and_then(|report| report.violation.clone()) }
                 }
             </p>
+            if !props.follower.others().is_empty() {
+                <div class="presenter-others">{ for props.follower.others().iter().map(|other| switch_button(props, other)) }</div>
+            }
             if let Some(room) = live.and_then(|report| report.room.clone()) {
                 <p class="presenter-room" role="status">{ room }</p>
             }
@@ -120,6 +127,28 @@ pub fn Dashboard(props: &DashboardProps) -> Html {
             { live.filter(|_| !is_replaced).map(|report| cluster_summary(props, report)) }
             { report.map(|report| if is_replaced { activity_controls(props, report) } else { controls(props, report) }) }
         </div>
+    }
+}
+
+/// Renders the button that takes control of another stage.
+fn switch_button(props: &DashboardProps, other: &OtherStage) -> Html {
+    let shown = other.position.as_ref().map_or_else(
+        || props.texts.get(key!("presenter-other-no-lesson")),
+        |position| {
+            let lesson = props.catalog.as_ref().and_then(|catalog| catalog.get(&position.slug));
+            let title = lesson.map_or_else(
+                || props.texts.get(key!("lesson-custom")),
+                |lesson| lesson.title.clone(),
+            );
+            let page =
+                props.texts.with(key!("lessons-page"), &[("page", (position.page + 1).into())]);
+            format!("{title}, {page}")
+        },
+    );
+    let stage = other.name.clone();
+    html! {
+        <Button name={props.texts.with(key!("presenter-switch"), &[("shown", shown.into())])}
+            onclick={props.onswitch.reform(move |_| stage.clone())} />
     }
 }
 
@@ -360,41 +389,6 @@ fn screen_buttons(
     }
 }
 
-#[derive(Clone, PartialEq, Properties)]
-struct CommandLineProps {
-    texts: Rc<Texts>,
-    oncommand: Callback<PresenterCommand>,
-}
-
-/// Renders a field in which the presenter can type and run any script command. An invalid command
-/// stays in the field, with an error message next to it.
-#[component]
-fn CommandLine(props: &CommandLineProps) -> Html {
-    let syntax_error = use_state_eq(|| None::<String>);
-    let onkeydown = {
-        let (props, syntax_error) = (props.clone(), syntax_error.setter());
-        on_enter(move |field| {
-            let error = script::check(&field.value()).err();
-            if error.is_none() {
-                props.oncommand.emit(PresenterCommand::Play(field.value()));
-                field.set_value("");
-            }
-            syntax_error
-                .set(error.as_ref().map(|error| explain::sentence(&props.texts, &error.message)));
-            error.is_none()
-        })
-    };
-    html! {
-        <span class="presenter-typed">
-            <input class="presenter-command" type="text" autocomplete="off" spellcheck="false"
-                aria-label={props.texts.get(key!("presenter-command"))}
-                aria-invalid={syntax_error.as_ref().map(|_| "true")}
-                placeholder="transfer S1 S2" data-keeps-focus="" {onkeydown} />
-            <span class="presenter-mistake" role="alert">{ (*syntax_error).clone() }</span>
-        </span>
-    }
-}
-
 /// Renders the controls that apply while another activity replaces the cluster.
 fn activity_controls(props: &DashboardProps, report: &StageReport) -> Html {
     let offline = (!props.follower.is_connected()).then(|| props.text(key!("presenter-alone")));
@@ -444,7 +438,7 @@ fn controls(props: &DashboardProps, report: &StageReport) -> Html {
                 { plain(key!("button-back"), "←", PresenterCommand::Back) }
                 <Button name={props.text(play.0)} icon={play.1} key_name="Space"
                     reason={offline.clone()} onclick={props.send(PresenterCommand::PlayPause)} />
-                { plain(key!("button-step"), "→", PresenterCommand::Step) }
+                { plain(key!("button-step"), if report.has_diverged { "Shift+→" } else { "→" }, PresenterCommand::Step) }
                 <Button class="switch" name={props.text(key!("button-hold"))} key_name="H" pressed={report.is_holding}
                     reason={offline.clone()} onclick={props.send(PresenterCommand::Hold)} />
                 { speed_buttons(&props.texts, speed, offline.clone(), &set_speed) }
@@ -461,7 +455,8 @@ fn controls(props: &DashboardProps, report: &StageReport) -> Html {
                 { plain(key!("button-read"), "Q", PresenterCommand::Read) }
                 { compact((key!("button-undo"), Icon::Undo), PresenterCommand::Undo) }
                 { compact((key!("button-redo"), Icon::Redo), PresenterCommand::Redo) }
-                <CommandLine texts={props.texts.clone()} oncommand={props.oncommand.clone()} />
+                <CommandLine texts={props.texts.clone()} is_connected={props.follower.is_connected()}
+                    outcome={props.follower.outcome().cloned()} oncommand={props.oncommand.clone()} />
                 if !report.hides_controls {
                     <Button name={props.text(key!("presenter-bare"))} reason={offline.clone()}
                         onclick={props.send(PresenterCommand::Hello)} />

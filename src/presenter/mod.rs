@@ -5,7 +5,9 @@
 //! be closed or reloaded at any time.
 
 mod channel;
+mod command_line;
 mod dashboard;
+mod memory;
 mod messages;
 mod report;
 mod stage;
@@ -43,6 +45,9 @@ use crate::ui::style::include_styles;
 /// The styles that this window needs in addition to the shared ones.
 const STYLE: &str = include_styles!("lesson.css", "presenter.css");
 
+/// The query parameter that opens this window. Its value, if any, is the name of the stage.
+const STAGE_PARAM: &str = "presenter";
+
 /// Loads the translations and then renders the presenter's window.
 pub fn run() {
     report_panics();
@@ -74,6 +79,8 @@ enum FollowerAction {
     HeartbeatSent,
     /// A message arrived.
     Received(PresenterMessage),
+    /// The presenter has chosen the stage with this name.
+    Switch(String),
 }
 
 /// This window's copy of the stage's state, wrapped for Yew's reducer.
@@ -88,6 +95,7 @@ impl Reducible for FollowerStore {
         Rc::new(Self(match action {
             FollowerAction::HeartbeatSent => follower.after_heartbeat(),
             FollowerAction::Received(message) => follower.after_message(&message),
+            FollowerAction::Switch(stage) => follower.switched_to(stage),
         }))
     }
 }
@@ -99,6 +107,13 @@ pub fn Presenter(props: &PresenterProps) -> Html {
     let follower = &store.0;
     let send = use_commands(&store);
     use_keys(&send);
+    let onswitch = use_callback(store.dispatcher(), |stage, store| {
+        store.dispatch(FollowerAction::Switch(stage))
+    });
+    // After a reload, this window must wait for the same stage.
+    use_effect_with(follower.stage().cloned(), |stage| {
+        browser::set_query_param(STAGE_PARAM, Some(stage.clone().unwrap_or_default()));
+    });
     let lang = follower.report().map(|report| report.lang.clone());
     let texts = use_texts(&props.texts, lang.as_deref());
     language::use_document_language(&texts);
@@ -116,7 +131,7 @@ pub fn Presenter(props: &PresenterProps) -> Html {
             <style>{ STYLE }</style>
             <Dashboard {texts} follower={follower.clone()} lesson={(*lesson).clone()}
                 catalog={lessons} lessons_failed={catalog == Some(Err(()))}
-                now_ms={now} time_of_day={time_of_day(now)} oncommand={send} />
+                now_ms={now} time_of_day={time_of_day(now)} oncommand={send} {onswitch} />
         </ContextProvider<Library>>
     }
 }
@@ -134,10 +149,15 @@ fn use_commands(store: &UseReducerHandle<FollowerStore>) -> Callback<PresenterCo
     let follower = &store.0;
     let channel = use_mut_ref(|| None::<Channel>);
     let stage = use_latest(&follower.stage().cloned());
+    let is_stage_away = use_latest(&(follower.stage().is_some() && !follower.is_connected()));
     let send = {
         let channel = channel.clone();
         use_callback((), move |command: PresenterCommand, ()| {
             if let Some(channel) = &*channel.borrow() {
+                if command == PresenterCommand::Heartbeat && *is_stage_away.borrow() {
+                    // Find the stages that the presenter could switch to.
+                    channel.send(&PresenterMessage::Command(None, command.clone()));
+                }
                 channel.send(&PresenterMessage::Command(stage.borrow().clone(), command));
             }
         })
@@ -148,7 +168,6 @@ fn use_commands(store: &UseReducerHandle<FollowerStore>) -> Callback<PresenterCo
             let receiver = dispatcher.clone();
             *channel.borrow_mut() =
                 Channel::open(move |message| receiver.dispatch(FollowerAction::Received(message)));
-            send.emit(PresenterCommand::Heartbeat);
             let send_bye = send.clone();
             let on_pagehide = web_sys::window().map(|window| {
                 EventListener::new(&window, "pagehide", move |_| {
@@ -167,9 +186,12 @@ fn use_commands(store: &UseReducerHandle<FollowerStore>) -> Callback<PresenterCo
         use_effect_with(
             (follower.is_connected(), follower.stage().cloned()),
             move |(is_connected, _)| {
-                if *is_connected {
-                    send.emit(PresenterCommand::Hello);
-                }
+                // A stage that the presenter has just chosen answers the heartbeat at once.
+                send.emit(if *is_connected {
+                    PresenterCommand::Hello
+                } else {
+                    PresenterCommand::Heartbeat
+                });
             },
         );
     }
@@ -255,5 +277,5 @@ fn time_of_day(now_ms: u64) -> String {
 
 /// Returns the name of the stage from the `presenter` URL parameter.
 fn stage_in_url() -> Option<String> {
-    browser::query_param("presenter").filter(|stage| !stage.is_empty())
+    browser::query_param(STAGE_PARAM).filter(|stage| !stage.is_empty())
 }

@@ -9,29 +9,23 @@ use app_state::{AppState, ClockAction, LessonAction, Notice, UiAction};
 use gloo_events::EventListener;
 use gloo_timers::callback::Timeout;
 use presenter_protocol::follow::{Audience, HEARTBEAT_MS, RoomScreen};
-use presenter_protocol::message::{PresenterCommand, PresenterMessage, StageReport};
+use presenter_protocol::message::{PlayOutcome, PresenterCommand, PresenterMessage, StageReport};
 use presenter_protocol::timer::Timers;
+use text::key;
 use web_sys::Window;
 use yew::prelude::*;
 
 use super::channel::Channel;
+use super::memory::{self, Remembered};
 use super::report::{add_details, report};
 use crate::lesson::custom;
 use crate::lesson::library::{FROM_A_FILE, Library};
+use crate::status::notice::notice_text;
 use crate::ui::device::use_wake_lock;
 use crate::ui::field::hand_back_keys;
 use crate::ui::presenter::PresenterState;
 use crate::ui::shared::Shared;
 use crate::ui::{browser, key_effect};
-
-/// The session storage key for the stage's name.
-const NAME_KEY: &str = "raft-workshop-stage";
-
-/// The session storage key for the lesson timers.
-const TIMERS_KEY: &str = "raft-workshop-timers";
-
-/// The session storage key that says whether the projector view is on.
-const PROJECTED_KEY: &str = "raft-workshop-projected";
 
 /// How long we wait for a message from the presenter's window before treating it as disconnected,
 /// in milliseconds. This must be longer than a minute, because browsers throttle a hidden window's
@@ -47,7 +41,8 @@ struct Latest {
     shared: Shared,
     open: Callback<(String, usize)>,
     report: StageReport,
-    state: AppState,
+    /// The callback that returns the state after every dispatched action.
+    current: Callback<(), AppState>,
     presenter: PresenterState,
 }
 
@@ -79,6 +74,7 @@ struct StageLink {
 pub fn use_stage(
     shared: &Shared,
     state: &AppState,
+    current: &Callback<(), AppState>,
     library: &Library,
     embedded: bool,
     room: Option<String>,
@@ -95,7 +91,7 @@ pub fn use_stage(
         add_details(&mut report, state, &shared.texts);
     }
     let presenter = PresenterState {
-        is_projected: audience.hides_controls() || *is_projected,
+        is_projected: audience.hides_controls() || *is_projected || screen.is_blank,
         has_window: audience.hides_controls(),
         is_blank: screen.is_blank,
         is_revealed: report.position.as_ref().is_some_and(|position| screen.reveals(position)),
@@ -107,7 +103,7 @@ pub fn use_stage(
             shared: shared.clone(),
             open: library.open.clone(),
             report: report.clone(),
-            state: state.clone(),
+            current: current.clone(),
             presenter: presenter.clone(),
         };
         use_effect(move || link.borrow_mut().latest = Some(latest));
@@ -122,7 +118,8 @@ pub fn use_stage(
         use_effect_with((report, *audience, (*screen).clone()), move |(report, audience, _)| {
             let mut link = link.borrow_mut();
             let open_lesson = report.position.as_ref().filter(|position| !position.is_closed);
-            link.timers.switch_to(open_lesson.map(|position| position.slug.as_str()), now_ms());
+            let slug = open_lesson.map(|position| position.slug.as_str());
+            link.update_timers(|timers, now_ms| timers.switch_to(slug, now_ms));
             if *audience != Audience::Alone {
                 link.send_report();
             }
@@ -188,17 +185,19 @@ fn use_presented(shared: &Shared, is_on: bool) {
     });
 }
 
-/// Opens the channel and returns the listener for `pagehide`.
-fn set_up(link: &Rc<RefCell<StageLink>>) -> Option<EventListener> {
+/// Restores the stage and opens the channel. Returns the listeners for leaving and returning.
+fn set_up(link: &Rc<RefCell<StageLink>>) -> Option<[EventListener; 2]> {
     {
-        let listener_link = link.clone();
+        let (listener_link, watched_link) = (link.clone(), link.clone());
         let mut link = link.borrow_mut();
-        link.name = take_stored(NAME_KEY).unwrap_or_else(browser::random_name);
-        let timers = take_stored(TIMERS_KEY).and_then(|text| Timers::from_text(&text));
-        link.timers = timers.unwrap_or_default();
-        link.set_projected(
-            take_stored(PROJECTED_KEY).is_some_and(|it| it == "true") && browser::is_reload(),
-        );
+        let Remembered { name, timers, is_projected, audience, screen } = memory::recall();
+        (link.name, link.timers) = (name, timers);
+        link.set_projected(is_projected);
+        link.set_audience(audience);
+        link.set_screen(screen);
+        if audience != Audience::Alone {
+            link.presenter_timeout = Some(watch_presenter(watched_link, PRESENTER_TIMEOUT_MS));
+        }
         link.channel = Channel::open(move |message| {
             if let PresenterMessage::Command(stage, command) = message {
                 receive(&listener_link, stage.as_deref(), &command);
@@ -208,8 +207,11 @@ fn set_up(link: &Rc<RefCell<StageLink>>) -> Option<EventListener> {
         // window reconnect.
         link.send_report();
     }
-    let link = link.clone();
-    web_sys::window().map(|it| EventListener::new(&it, "pagehide", move |_| link.borrow().leave()))
+    let (link, window) = (link.clone(), web_sys::window()?);
+    Some([
+        EventListener::new(&window, "pagehide", move |_| link.borrow().leave()),
+        EventListener::new(&window, "pageshow", |_| memory::save_is_open(true)),
+    ])
 }
 
 /// Executes a presenter's command. If the command is not addressed to a specific stage, we do not
@@ -231,15 +233,20 @@ fn receive(link: &Rc<RefCell<StageLink>>, stage: Option<&str>, command: &Present
             stage_link.set_audience(audience);
         }
         (_, PresenterCommand::Bye) => return stage_link.set_audience(Audience::Alone),
-        (_, PresenterCommand::PauseTimer) => stage_link.timers.pause_or_resume(now_ms()),
-        (_, PresenterCommand::ResetTimer) => stage_link.timers.reset(now_ms()),
+        (_, PresenterCommand::PauseTimer) => stage_link.update_timers(Timers::pause_or_resume),
+        (_, PresenterCommand::ResetTimer) => stage_link.update_timers(Timers::reset),
         (_, command) => {
             let latest = stage_link.latest.clone();
             // Release the borrow first: dispatching can re-render synchronously, and rendering
             // borrows the link again.
             drop(stage_link);
-            if let Some(latest) = latest {
-                execute(&latest, command);
+            let Some(latest) = latest else { return };
+            let is_executed = execute(&latest, command);
+            if let PresenterCommand::Play(lines) = command {
+                let outcome =
+                    PlayOutcome { lines: lines.clone(), refusal: refusal(&latest, is_executed) };
+                let link = link.borrow();
+                link.send(&PresenterMessage::Played(link.name.clone(), outcome));
             }
             return;
         }
@@ -266,14 +273,28 @@ fn watch_presenter(link: Rc<RefCell<StageLink>>, remaining_ms: u32) -> Timeout {
     })
 }
 
-fn execute(latest: &Latest, command: &PresenterCommand) {
-    let Latest { shared, open, state, presenter, .. } = latest;
+/// Executes a command, and returns whether it applies to what the stage shows.
+fn execute(latest: &Latest, command: &PresenterCommand) -> bool {
+    let Latest { shared, open, current, presenter, .. } = latest;
     if let PresenterCommand::Open(slug, page) = command {
         shared.dispatch(UiAction::Close);
         open.emit((slug.clone(), *page));
-    } else if let Some(effect) = command.effect(state, presenter.screen()) {
+    } else if let Some(effect) = command.effect(&current.emit(()), presenter.screen()) {
         key_effect::perform(effect, shared, &presenter.onscreen);
+    } else {
+        return false;
     }
+    true
+}
+
+/// Returns the reason why the stage has refused the script lines that it has just received.
+fn refusal(latest: &Latest, is_executed: bool) -> Option<String> {
+    let (state, texts) = (latest.current.emit(()), &latest.shared.texts);
+    if !is_executed {
+        return Some(texts.get(key!("presenter-no-cluster")));
+    }
+    let notice = state.ui().notice().filter(|notice| !matches!(notice, Notice::NewBranch { .. }));
+    notice.map(|notice| notice_text(texts, notice))
 }
 
 impl StageLink {
@@ -299,37 +320,35 @@ impl StageLink {
         }
     }
 
-    /// Records whether a presenter is connected. If the controls become visible, also unblanks the
-    /// screen and hides the speaker notes.
+    /// Records whether a presenter is connected. If the controls become visible, also hides the
+    /// speaker notes. A blank screen stays, because the presenter's window may only be reloading.
     fn set_audience(&mut self, audience: Audience) {
         let previous = std::mem::replace(&mut self.audience, audience);
         self.audience_setter.set(audience);
-        if !audience.hides_controls() && (audience != previous || !self.is_projected) {
-            self.set_screen(RoomScreen::default());
-        }
+        let screen = self.screen.clone();
+        let hides_notes =
+            !audience.hides_controls() && (audience != previous || !self.is_projected);
+        self.set_screen(if hides_notes { screen.with_notes_hidden() } else { screen });
     }
 
     /// Sets the state of the audience's screen.
     fn set_screen(&mut self, screen: RoomScreen) {
+        memory::save_screen(self.audience, &screen);
         self.screen = screen.clone();
         self.screen_setter.set(screen);
     }
 
     fn toggle_blank(&mut self) {
         // Only the projector view can be blank, and a presenter's window may ask from outside it.
-        if !self.is_projected {
+        if !self.is_projected && !self.screen.is_blank {
             self.set_audience(self.audience.after_hello());
         }
         self.set_screen(self.screen.clone().with_blank_toggled());
     }
 
-    /// Switches the projector view on or off, and saves that at once: after a panic, the page does
-    /// not get to save anything.
+    /// Switches the projector view on or off.
     fn set_projected(&mut self, is_projected: bool) {
-        if let Some(storage) = browser::session_storage() {
-            // If storage is full, a reload returns to the normal view.
-            let _ = storage.set_item(PROJECTED_KEY, &is_projected.to_string());
-        }
+        memory::save_is_projected(is_projected);
         self.is_projected = is_projected;
         self.projected_setter.set(is_projected);
     }
@@ -382,16 +401,23 @@ impl StageLink {
         channel.send(&PresenterMessage::Report(self.name.clone(), report.into()));
     }
 
-    /// Announces that the page is unloading, and saves the stage's name and timers so that they
-    /// survive a reload.
-    fn leave(&self) {
+    fn send(&self, message: &PresenterMessage) {
         if let Some(channel) = &self.channel {
-            channel.send(&PresenterMessage::Left(self.name.clone()));
+            channel.send(message);
         }
-        if let Some(storage) = browser::session_storage() {
-            // If storage is full, the timers restart.
-            let _ = storage.set_item(NAME_KEY, &self.name);
-            let _ = storage.set_item(TIMERS_KEY, &self.timers.to_text());
+    }
+
+    /// Announces that the page is unloading.
+    fn leave(&self) {
+        self.send(&PresenterMessage::Left(self.name.clone()));
+        memory::save_is_open(false);
+    }
+
+    fn update_timers(&mut self, update: impl FnOnce(&mut Timers, u64)) {
+        let before = self.timers.clone();
+        update(&mut self.timers, now_ms());
+        if self.timers != before {
+            memory::save_timers(&self.timers);
         }
     }
 
@@ -404,15 +430,6 @@ impl StageLink {
             latest.shared.dispatch(UiAction::Notify(Notice::PopupBlocked(address)));
         }
     }
-}
-
-/// Returns a value that this tab stored before a reload, and removes it so that it is used only
-/// once.
-fn take_stored(name: &str) -> Option<String> {
-    let storage = browser::session_storage()?;
-    let text = storage.get_item(name).ok()??;
-    storage.remove_item(name).ok()?;
-    Some(text)
 }
 
 pub(super) fn now_ms() -> u64 {

@@ -148,6 +148,13 @@ pub(crate) fn keep_keys(field: &NodeRef) {
     let _ = field.cast::<HtmlElement>().map(|field| field.focus());
 }
 
+/// Lets the user correct a text that was sent and has been rejected since.
+pub(crate) fn resume_editing(field: &HtmlInputElement) {
+    // Neither call can fail for a text field.
+    let _ = field.class_list().remove_1(SENT);
+    let _ = field.set_selection_range(u32::MAX, u32::MAX);
+}
+
 /// Returns the `onkeydown` callback of an `<input>` that Enter sends. `send` returns whether it has
 /// accepted the field's text.
 pub(crate) fn on_enter(

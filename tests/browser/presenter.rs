@@ -248,3 +248,38 @@ fn the_clock_waits_behind_a_blank_screen() {
         assert_eq!(page.state().playing, is_playing, "{key}");
     }
 }
+
+#[test]
+fn a_blank_screen_outlasts_a_reload_of_either_window() {
+    let (page, main_window) = open_lesson("lesson=terms");
+    let presenter = open_presenter(&page, &lesson("terms").title);
+    page.click(t!("presenter-blank"));
+    for reloaded in [&presenter, &main_window] {
+        page.switch_to_window(reloaded);
+        page.script::<()>("window.isOld = true; location.reload();", &[]);
+        page.until("the window has reloaded", |page| page.script("return !window.isOld;", &[]));
+        page.switch_to_window(&presenter);
+        page.until("the window is connected", |page| {
+            page.has("button", t!("presenter-blank"))
+                && page.button(t!("presenter-blank")).is_enabled()
+        });
+        page.switch_to_window(&main_window);
+        page.until("the screen is blank", |page| page.count(".room-blank") == 1);
+    }
+}
+
+#[test]
+fn a_command_stays_in_its_field_until_it_has_run() {
+    let (page, _) = open_lesson("lesson=terms");
+    open_presenter(&page, &lesson("terms").title);
+    let field = page.find("textbox", t!("presenter-command"));
+    field.type_text("crash S9");
+    page.press(&["Enter"]);
+    page.until("the refusal is shown", |page| {
+        page.texts(".presenter-mistake").concat().contains("S9")
+    });
+    assert_eq!(field.property("value"), "crash S9");
+    page.press(&["Backspace", "1", "Enter"]);
+    page.until("the command has run", |_| field.property("value") == "");
+    page.button(t!("server-restart"));
+}

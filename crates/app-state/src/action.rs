@@ -316,6 +316,9 @@ pub enum ClusterAction {
     /// request carries the value that the user typed, or the next letter of the alphabet if nothing
     /// was typed.
     Request(Option<ServerId>),
+    /// Sends a client request to the leader for a user who cannot see the request field. It carries
+    /// the value that the lesson asks for, or else the next letter.
+    RequestUntyped,
     /// Sends a read request to the given server, or to the leader if no server is given.
     Read(Option<ServerId>),
     /// Asks the leader to switch to the membership that is selected in the Members panel.
@@ -429,7 +432,7 @@ pub enum LessonAction {
     Repeat,
     /// Repeats a lesson's missed questions, and then returns to the track's results.
     Review(Rc<Lesson>),
-    /// Supplies the progress from earlier visits.
+    /// Adds the progress from earlier visits and other tabs.
     LoadRecords(Rc<Records>),
     /// Shows or hides the controls that the page does not need.
     Explore,

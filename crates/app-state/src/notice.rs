@@ -26,6 +26,10 @@ pub enum Notice {
     Value(raft::ValueError),
     /// The value that the user typed is too long, and only this part of it fits.
     LongValue(String),
+    /// The value that the user typed has no visible character.
+    InvisibleValue,
+    /// The work in a progress file was added to the learner's progress.
+    ProgressOpened,
     /// The lessons failed to load.
     NoLessons,
     /// No lesson has this id.
@@ -90,7 +94,7 @@ impl Notice {
     /// Returns whether the notice rejects the text of the request field.
     #[must_use]
     pub fn is_about_value(&self) -> bool {
-        matches!(self, Self::Value(_) | Self::LongValue(_))
+        matches!(self, Self::Value(_) | Self::LongValue(_) | Self::InvisibleValue)
     }
 
     /// Returns whether the user can continue only by starting a new run from the current cluster.

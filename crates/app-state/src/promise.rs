@@ -47,6 +47,7 @@ impl ClusterAction {
             Self::CrashLeader => Command::Crash(leader()?),
             Self::SendHeartbeat => Command::Heartbeat(leader()?),
             Self::Request(to) => Command::Request(*to, Value::new("a").map_err(Notice::Value)?),
+            Self::RequestUntyped => return Self::Request(None).plan(cluster),
             Self::Read(to) => Command::Read(*to),
             Self::SplitPreset(preset) => Command::Split(preset.sides(cluster)?),
             _ => return Ok(Vec::new()),

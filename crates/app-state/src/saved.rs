@@ -86,6 +86,28 @@ impl AppState {
         Ok((state.notified(outcome), skipped))
     }
 
+    /// Returns the controls that a reload keeps although they are not part of the run: the next
+    /// default value and the rate of fault injection, as in `c 20`.
+    #[must_use]
+    pub fn stored_controls(&self) -> String {
+        let letter = self.ui.next_letter();
+        match self.playback.fault_percent() {
+            Some(percent) => format!("{letter} {percent}"),
+            None => letter,
+        }
+    }
+
+    /// Restores the [controls](Self::stored_controls), except for any that are invalid.
+    #[must_use]
+    pub fn with_controls(mut self, stored: &str) -> Self {
+        let (letter, percent) = stored.split_once(' ').unwrap_or((stored, ""));
+        if let [letter @ b'a'..=b'z'] = letter.as_bytes() {
+            self.ui.set_next_letter(*letter);
+        }
+        self.playback.set_fault_percent(percent.parse().ok().filter(|percent| *percent <= 100));
+        self
+    }
+
     /// Restores everything except the attachments.
     fn replayed(stored: &Stored) -> Result<(Self, usize), RunError> {
         let is_current = |branch: &&StoredBranch| branch.id == stored.current_branch;

@@ -308,10 +308,16 @@ impl AppState {
     }
 
     /// Returns whether the right arrow is the forward key, rather than the key of Step. Some clickers
-    /// send it, so it has to lead from one lesson to the next.
+    /// send it, so it has to lead from one lesson to the next, and a presenter back from a detour.
     #[must_use]
     pub fn arrow_is_forward_key(&self) -> bool {
-        self.is_following_lesson() && self.forward() != Some(Forward::End)
+        self.arrow_is_forward_key_if(self.lessons.is_presented())
+    }
+
+    /// Returns [`Self::arrow_is_forward_key`] for a user who may or may not be presenting.
+    pub(crate) fn arrow_is_forward_key_if(&self, is_presenting: bool) -> bool {
+        let leads_lesson = self.lessons.is_open() && (is_presenting || !self.has_diverged());
+        leads_lesson && self.forward() != Some(Forward::End)
     }
 
     /// Returns whether a line of the lesson's script is suspended because a prompt or a verdict is

@@ -10,6 +10,7 @@ mod state {
     mod attachments;
     mod attendance;
     mod clock;
+    mod controls;
     mod cut_links;
     mod demonstrations;
     mod explanations;

@@ -3,7 +3,9 @@
 //! state in a [`StageFollower`]. The stage keeps its state in an [`Audience`] and a
 //! [`RoomScreen`].
 
-use super::message::{LessonPosition, PresenterMessage, StageReport};
+use serde::{Deserialize, Serialize};
+
+use super::message::{LessonPosition, PlayOutcome, PresenterMessage, StageReport};
 
 /// The interval between a presenter's heartbeats, in milliseconds.
 pub const HEARTBEAT_MS: u32 = 2_000;
@@ -11,7 +13,8 @@ pub const HEARTBEAT_MS: u32 = 2_000;
 /// The number of unanswered heartbeats after which a stage is considered gone.
 const MAX_UNANSWERED: u32 = 3;
 
-/// What a presenter's window knows about the stage that it follows.
+/// What a presenter's window knows about the stage that it follows. It waits for that stage however
+/// long it is away, and follows another one only if the presenter [asks](Self::switched_to).
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub struct StageFollower {
     /// The name that identifies the stage window. It initially comes from the URL.
@@ -20,6 +23,19 @@ pub struct StageFollower {
     is_connected: bool,
     unanswered: u32,
     report: Option<StageReport>,
+    /// The stage's latest response to script lines, and the number of responses so far.
+    outcome: Option<(u32, PlayOutcome)>,
+    others: Vec<OtherStage>,
+}
+
+/// A stage that a disconnected presenter could follow instead.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub struct OtherStage {
+    /// The name that identifies the stage window.
+    pub name: String,
+    /// The lesson page that it shows.
+    pub position: Option<LessonPosition>,
+    unanswered: u32,
 }
 
 impl StageFollower {
@@ -47,19 +63,35 @@ impl StageFollower {
         self.report.as_ref()
     }
 
+    /// Returns the stage's latest response to script lines, with a number that differs for each.
+    #[must_use]
+    pub fn outcome(&self) -> Option<&(u32, PlayOutcome)> {
+        self.outcome.as_ref()
+    }
+
+    /// Returns the other stages that have answered while the followed one is away.
+    #[must_use]
+    pub fn others(&self) -> &[OtherStage] {
+        &self.others
+    }
+
+    /// Returns the state after the presenter has chosen another stage.
+    #[must_use]
+    pub fn switched_to(self, stage: String) -> Self {
+        Self { outcome: self.outcome, ..Self::new(Some(stage)) }
+    }
+
     /// Returns the state after sending a heartbeat.
     #[must_use]
     pub fn after_heartbeat(mut self) -> Self {
         self.unanswered = (self.unanswered + 1).min(MAX_UNANSWERED);
-        if self.unanswered == MAX_UNANSWERED {
-            self.is_connected = false;
-            // From now on, follow any stage that answers.
-            self.stage = None;
-        }
+        self.is_connected &= self.unanswered < MAX_UNANSWERED;
+        self.others.iter_mut().for_each(|other| other.unanswered += 1);
+        self.others.retain(|other| other.unanswered < MAX_UNANSWERED);
         self
     }
 
-    /// Returns the state after receiving a message. Messages from other stages are ignored.
+    /// Returns the state after receiving a message.
     #[must_use]
     pub fn after_message(mut self, message: &PresenterMessage) -> Self {
         let is_followed = |stage: &String| self.stage.as_ref().is_none_or(|it| it == stage);
@@ -74,11 +106,27 @@ impl StageFollower {
                     is_connected: true,
                     unanswered: 0,
                     report: report.into(),
+                    outcome: self.outcome,
+                    others: Vec::new(),
                 }
             }
-            PresenterMessage::Left(stage) if is_followed(stage) => {
-                self.is_connected = false;
+            PresenterMessage::Report(stage, report) if !self.is_connected => {
+                let position = report.position.clone().filter(|position| !position.is_closed);
+                let other = OtherStage { name: stage.clone(), position, unanswered: 0 };
+                match self.others.iter_mut().find(|known| known.name == *stage) {
+                    Some(known) => *known = other,
+                    None => self.others.push(other),
+                }
                 self
+            }
+            PresenterMessage::Left(stage) => {
+                self.is_connected &= !is_followed(stage);
+                self.others.retain(|other| other.name != *stage);
+                self
+            }
+            PresenterMessage::Played(stage, outcome) if is_followed(stage) => {
+                let count = self.outcome.map_or(0, |(count, _)| count) + 1;
+                Self { outcome: Some((count, outcome.clone())), ..self }
             }
             _ => self,
         }
@@ -87,7 +135,7 @@ impl StageFollower {
 
 /// The stage's display mode. By default, the stage hides its own controls while a presenter's
 /// window is connected.
-#[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Default, Serialize, Deserialize)]
 pub enum Audience {
     /// There is no presenter, and the stage shows all its controls.
     #[default]
@@ -125,7 +173,7 @@ impl Audience {
 }
 
 /// The state of the audience's screen, as set by the presenter.
-#[derive(Clone, PartialEq, Eq, Debug, Default)]
+#[derive(Clone, PartialEq, Eq, Debug, Default, Serialize, Deserialize)]
 pub struct RoomScreen {
     /// Whether the screen is blanked.
     pub is_blank: bool,
@@ -139,6 +187,12 @@ impl RoomScreen {
     #[must_use]
     pub fn with_blank_toggled(self) -> Self {
         Self { is_blank: !self.is_blank, ..self }
+    }
+
+    /// Hides the speaker notes.
+    #[must_use]
+    pub fn with_notes_hidden(self) -> Self {
+        Self { revealed: None, ..self }
     }
 
     /// Shows or hides the speaker notes for the lesson page at `position`.

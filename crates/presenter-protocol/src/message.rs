@@ -22,8 +22,19 @@ pub enum PresenterMessage {
     Report(String, Box<StageReport>),
     /// The named stage is closing or reloading.
     Left(String),
-    /// A command for the named stage, or for any stage if the name is `None`.
+    /// The named stage has run or refused the lines of a [`PresenterCommand::Play`].
+    Played(String, PlayOutcome),
+    /// A command for the named stage. Without a name, it only asks every stage for a report.
     Command(Option<String>, PresenterCommand),
+}
+
+/// The stage's response to script lines.
+#[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
+pub struct PlayOutcome {
+    /// The lines, as they were sent.
+    pub lines: String,
+    /// The reason why the stage has refused them, if it has.
+    pub refusal: Option<String>,
 }
 
 /// A command from a presenter to the stage.
@@ -71,6 +82,7 @@ pub enum PresenterCommand {
     SkipRoutine(bool),
     Heal,
     SplitVote,
+    /// Sends a client request, without the text in the stage's field.
     Request,
     ReturnToLesson,
     LeaveLesson,
@@ -107,7 +119,11 @@ impl PresenterCommand {
     /// Returns the effect of this command in this state, or `None` if it has none on the stage.
     #[must_use]
     pub fn effect(&self, state: &AppState, screen: Screen) -> Option<Effect> {
+        let typed_request = Effect::Dispatch(ClusterAction::Request(None).into());
         state.route_remote(match self {
+            Self::Key(press) if press.shortcut(screen) == Some(typed_request) => {
+                Effect::Dispatch(Self::Request.action()?)
+            }
             Self::Key(press) => return state.route_key(press, screen),
             Self::Blank => Effect::Screen(ScreenEffect::ToggleBlank),
             // Like their keys, these buttons first restore the picture.
@@ -150,7 +166,7 @@ impl PresenterCommand {
             Self::SkipRoutine(skips) => ClockAction::SkipRoutine(*skips).into(),
             Self::Heal => Action::Cluster(ClusterAction::Execute(Command::Heal)),
             Self::SplitVote => Action::Cluster(ClusterAction::Execute(Command::SplitVote)),
-            Self::Request => Action::Cluster(ClusterAction::Request(None)),
+            Self::Request => Action::Cluster(ClusterAction::RequestUntyped),
             Self::Read => Action::Cluster(ClusterAction::Read(None)),
             Self::Undo => Action::Travel(TravelAction::Undo),
             Self::Redo => Action::Travel(TravelAction::Redo),

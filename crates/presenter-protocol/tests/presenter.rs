@@ -3,7 +3,8 @@
 
 use presenter_protocol::follow::{Audience, RoomScreen, StageFollower};
 use presenter_protocol::message::{
-    LessonPosition, MessageRow, PresenterCommand, PresenterMessage, ServerReport, StageReport,
+    LessonPosition, MessageRow, PlayOutcome, PresenterCommand, PresenterMessage, ServerReport,
+    StageReport,
 };
 use presenter_protocol::timer::{LessonTimer, Timers, format_duration};
 use share::View;
@@ -97,6 +98,7 @@ fn messages_round_trip() {
         report_from("a\"b", report()),
         report_from("a", StageReport::default()),
         PresenterMessage::Left("a".into()),
+        PresenterMessage::Played("a".into(), PlayOutcome { lines: "heal".into(), refusal: None }),
     ];
     for message in from_presenter.chain(from_stage) {
         assert_eq!(PresenterMessage::from_text(&message.to_text()), Some(message));
@@ -128,7 +130,7 @@ fn invalid_messages_are_ignored() {
 }
 
 #[test]
-fn a_presenter_follows_one_stage_until_it_is_gone() {
+fn a_presenter_waits_for_its_stage_and_changes_only_when_asked() {
     let first = StageFollower::new(None).after_message(&report_from("a", report()));
     assert!(first.is_connected());
     let other = StageReport { lang: "zh".into(), ..report() };
@@ -141,10 +143,16 @@ fn a_presenter_follows_one_stage_until_it_is_gone() {
     assert_eq!(gone.report(), Some(&report()));
     assert_eq!(gone.stage().map(String::as_str), Some("a"));
     let mut silent = gone;
-    for _ in 0..3 {
-        silent = silent.after_heartbeat();
+    for _ in 0..100 {
+        silent = silent.after_heartbeat().after_message(&report_from("b", other.clone()));
+        assert_eq!((silent.stage().map(String::as_str), silent.is_connected()), (Some("a"), false));
+        assert_eq!(silent.others().iter().map(|other| &other.name).collect::<Vec<_>>(), ["b"]);
     }
-    let second = silent.after_message(&report_from("b", other));
+    let back = silent.clone().after_message(&report_from("a", report()));
+    assert!(back.is_connected() && back.others().is_empty());
+    let forgotten = (0..3).fold(silent.clone(), |follower, _| follower.after_heartbeat());
+    assert_eq!(forgotten.others(), []);
+    let second = silent.switched_to("b".into()).after_message(&report_from("b", other));
     assert_eq!(second.stage().map(String::as_str), Some("b"));
     assert!(second.is_connected());
 }

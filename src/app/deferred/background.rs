@@ -88,7 +88,8 @@ pub fn Background(props: &BackgroundProps) -> Html {
     use_lesson_url(&shared, state, &library, embedded);
     let planning = use_plan(&shared, state, &library, embedded);
     use_room_plan(&room, &planning);
-    let presenter = use_stage(&shared, state, &library, embedded, room_status(&shared, &room));
+    let presenter =
+        use_stage(&shared, state, &props.current, &library, embedded, room_status(&shared, &room));
     let open_file = {
         let shared = shared.clone();
         use_callback((), move |dropped, ()| files::open(&shared, &dropped))

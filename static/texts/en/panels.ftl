@@ -12,6 +12,7 @@ banner-broken =
 banner-stopped = The run has stopped. Go back or start a new cluster.
 banner-unsafe-lease = Unsafe: lease reads need leader stickiness. Without it, a new leader can be elected while the old one still serves reads.
 banner-show = Rules…
+value-invisible = A value needs a visible character.
 banner-show-breaks = Show what breaks
 banner-restore = Restore all rules
 # What a run did outside Raft's guarantee. If several apply, each keeps only its first sentence.

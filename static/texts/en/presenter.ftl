@@ -12,7 +12,11 @@ presenter-blocked = The browser blocked the new window. Allow pop-ups for this p
 ## [deferred]
 
 presenter-bare = Audience view
-presenter-alone = The audience window is not connected. Open or reload Raft Workshop in another window of this browser; it resumes where it left off.
+presenter-alone = The audience window is not connected. Return to its tab, or reload it. If you have closed it, open Raft Workshop in a new window and choose that window here.
+presenter-switch = Control another window: { $shown }
+presenter-other-no-lesson = no lesson open
+presenter-not-sent = Not sent: the audience window is not connected.
+presenter-no-cluster = The audience window is not showing the cluster.
 presenter-aside = The lesson is paused.
 presenter-notes = Speaker notes
 presenter-no-notes = This page has no speaker notes.

@@ -10,6 +10,7 @@ banner-broken =
 banner-stopped = 运行已停止。请后退或新建集群。
 banner-unsafe-lease = 不安全：租约读依赖领导者粘性。没有它，旧领导者仍在处理读请求时就可能选出新领导者。
 banner-show = 规则…
+value-invisible = 值至少需要一个可见字符。
 banner-show-breaks = 看看会出什么问题
 banner-restore = 恢复全部规则
 assumption-erased = { $servers } 的磁盘曾被清空。Raft 假定磁盘不会丢失数据。

@@ -15,6 +15,9 @@ impl AppState {
         let may_exit = screen == Screen::Projected && press.window == Window::Main;
         let is_remote = press.is_clicker(screen) || press.window == Window::Presenter;
         let has_audience = screen == Screen::Projected || self.lessons.has_audience();
+        // No clicker sends Shift, so with it the right arrow still steps through a detour.
+        let may_be_clicker =
+            !press.has_shift && (press.is_clicker(screen) || self.lessons.is_presented());
         match press.shortcut(screen)? {
             Effect::Dispatch(Action::Ui(UiAction::TogglePanel(_)))
                 if screen == Screen::Embedded =>
@@ -26,7 +29,9 @@ impl AppState {
             {
                 Some(Effect::Screen(ScreenEffect::Exit))
             }
-            Effect::Dispatch(_) if press.key == "ArrowRight" && self.arrow_is_forward_key() => {
+            Effect::Dispatch(_)
+                if press.key == "ArrowRight" && self.arrow_is_forward_key_if(may_be_clicker) =>
+            {
                 self.route(Effect::Dispatch(LessonAction::Forward.into()), is_remote)
             }
             // In front of an audience, the key that submits an answer also reveals one.

@@ -250,6 +250,10 @@ impl Ui {
         inputs.typed_value.clear();
     }
 
+    pub(crate) fn set_next_letter(&mut self, letter: u8) {
+        self.inputs_mut().letters_used = usize::from(letter - b'a');
+    }
+
     /// Continues the default values after the last letter that a recorded run has requested.
     pub(crate) fn continue_letters(&mut self, branch: &Branch) {
         for recorded in branch.commands().iter().rev() {

@@ -56,6 +56,7 @@ fn translate(state: &mut AppState, action: ClusterAction) -> Outcome {
         | ClusterAction::Read(_) => perform(state, &action),
         ClusterAction::Deliver(message) => deliver(state, message),
         ClusterAction::Request(server) => request(state, server),
+        ClusterAction::RequestUntyped => request_untyped(state),
         ClusterAction::ChangeMembers => {
             let change = Command::ChangeMembers(state.ui.proposed_members(state.cluster()));
             perform(state, &ClusterAction::Execute(change))?;
@@ -126,6 +127,15 @@ fn request(state: &mut AppState, server: Option<ServerId>) -> Outcome {
     perform(state, &ClusterAction::Execute(Command::Request(server, value)))?;
     state.ui.consume_request_value();
     Ok(())
+}
+
+/// Sends what the request field would hold if the user had not typed, and keeps their text.
+fn request_untyped(state: &mut AppState) -> Outcome {
+    let typed = state.ui.typed_value().to_owned();
+    state.ui.set_typed_value(state.ui.suggested_value().unwrap_or_default().to_owned());
+    let outcome = request(state, None);
+    state.ui.set_typed_value(typed);
+    outcome
 }
 
 /// Runs script lines on the current cluster, and stops at the first one that fails.

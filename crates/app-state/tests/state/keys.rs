@@ -220,3 +220,26 @@ fn only_playback_and_undo_pass_through_an_idle_field() {
         }
     }
 }
+
+#[test]
+fn both_kinds_of_clicker_return_from_a_detour() {
+    let lesson = catalog("en").get("terms").expect("the lesson exists").clone();
+    let state = TestApp::new(5).0.after(LessonAction::Open(lesson, 0));
+    let detour = state.after(Action::play_lines("crash S2"));
+    let step = Some(Effect::Dispatch(ClockAction::Step.into()));
+    for detour in [detour.clone(), detour.after(LessonAction::PlayFreely)] {
+        assert!(detour.has_diverged());
+        for window in WINDOWS {
+            let [page_down, arrow] = ["PageDown", "ArrowRight"].map(|key| press(key, window));
+            let returned = after(&detour, &arrow, Screen::Projected);
+            assert!(returned == after(&detour, &page_down, Screen::Projected));
+            assert!(!returned.0.has_diverged());
+            assert_eq!(
+                detour.route_key(&KeyPress { has_shift: true, ..arrow }, Screen::Projected),
+                step
+            );
+        }
+        let alone = detour.route_key(&press("ArrowRight", Window::Main), Screen::Page);
+        assert_eq!(alone, step, "a learner explores with the arrows");
+    }
+}
