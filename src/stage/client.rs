@@ -60,7 +60,7 @@ pub fn Client(props: &ClientProps) -> Html {
                 <ul>
                     <li class="client-name">{ Icon::Person.draw() }<b>{ shared.text(key!("client-name")) }</b></li>
                     { for props.pending.iter().map(pending) }
-                    if more > 0 { <li class="client-pending">{ format!("+{more}") }</li> }
+                    if more > 0 { <li class="client-pending client-more">{ format!("+{more}") }</li> }
                     if let Some(reply) = reply {
                         <li key={format!("{}-{}", reply.key.0, reply.key.1)}
                             class={classes!("client-reply", reply.is_new.then_some("arriving"))}

@@ -1,7 +1,8 @@
 //! Tests the layout: nothing should be clipped, be too small or be covered. The *stage* is
 //! the drawing of the cluster, and a *card* is one server on it.
 
-pub mod fit;
+pub mod clients;
+mod fit;
 mod matrix;
 mod messages;
 mod states;
