@@ -240,6 +240,7 @@ fn top_section(
             }
             <div class="above">
                 <LoadError {fetch} />
+                { part(Part::UnsavedWarning) }
                 if !state.is_stage_replaced() {
                     { part(Part::Walkthrough(AppState::clone(state))) }
                     if !state.timeline().follows_walkthrough() {

@@ -1,19 +1,22 @@
 //! The screens for taking a fixed-length exam. The learner can change their answers until they
 //! finish the exam, and only then are the answers graded.
 
+use std::collections::BTreeSet;
 use std::rc::Rc;
 
-use exam::{Attempt, ExamPlan, Task};
-use text::key;
+use exam::{ExamPlan, Task};
+use saved_work::ExamRecord;
+use text::{Key, key};
 use yew::prelude::*;
 
 use super::answers::Answers;
 use super::question::ExamPage;
 use super::review::Review;
-use super::storage::{load_attempt, save_attempt};
+use super::storage::use_record;
 use crate::ui::browser;
 use crate::ui::button::Button;
 use crate::ui::shared::use_shared;
+use crate::ui::storage::homework;
 
 #[derive(Clone, PartialEq, Properties)]
 pub(super) struct FixedExamProps {
@@ -23,7 +26,8 @@ pub(super) struct FixedExamProps {
     pub(super) buttons: Html,
 }
 
-/// Renders the current question, the confirmation page, or the review.
+/// Renders the review of the last finished attempt, or the attempt in progress. The screen always
+/// shows the stored answers.
 #[component]
 pub(super) fn FixedExam(props: &FixedExamProps) -> Html {
     let shared = use_shared();
@@ -31,40 +35,77 @@ pub(super) fn FixedExam(props: &FixedExamProps) -> Html {
     let tasks = use_memo((), |()| -> Vec<Rc<Task>> {
         plan.questions().into_iter().map(|(_, task)| Rc::new(task)).collect()
     });
-    let total = tasks.len();
-    // When the position is one past the last question, we ask the learner to confirm that they want
-    // to finish the exam.
-    let state = use_state_eq(|| {
-        let attempt = load_attempt(&plan, total);
-        let position = (0..total).find(|it| attempt.answer(*it).is_none()).unwrap_or(total);
-        (attempt, position)
-    });
+    let record = use_record(&plan);
+    let (attempt, finished_count) = (record.open(), record.finished_count());
+    let first_open = (0..tasks.len()).find(|nth| attempt.answer(*nth).is_none());
+    let first_open = first_open.unwrap_or(tasks.len());
+    // The question on the screen, or `None` for the review. It applies until any tab finishes the
+    // attempt, and so comes with the number of finished attempts.
+    let place = use_state_eq(|| (finished_count, (attempt.answered() > 0).then_some(first_open)));
     use_plan_in_url(&plan);
-    let (attempt, position) = (*state).clone();
-    let update = {
-        let plan = plan.clone();
-        Callback::from(move |(attempt, position): (Attempt, usize)| {
-            save_attempt(&plan, &attempt);
-            state.set((attempt, position));
-        })
+    let position = place.1.filter(|_| place.0 == finished_count);
+    let go_to = Callback::from(move |position| place.set((finished_count, position)));
+    let button = |name: Key, position: Option<usize>| {
+        html! { <Button name={shared.text(name)} onclick={go_to.reform(move |_| position)} /> }
     };
-    let go_to =
-        |attempt: Attempt, to: usize| update.reform(move |_: MouseEvent| (attempt.clone(), to));
-    if attempt.is_finished() {
-        return html! { <Review {plan} {tasks} {attempt} {buttons} onretake={go_to(Attempt::new(total), 0)} /> };
+    if let (None, Some(finished)) = (position, record.finished()) {
+        let name = if attempt.answered() > 0 { key!("exam-continue") } else { key!("exam-retake") };
+        let retake = button(name, Some(first_open));
+        return html! { <Review {plan} {tasks} attempt={finished} {buttons} {retake} /> };
     }
-    let previous = position.checked_sub(1).map(|to| {
-        html! { <Button name={shared.text(key!("exam-previous"))} onclick={go_to(attempt.clone(), to)} /> }
-    });
-    let Some(task) = tasks.get(position).cloned() else {
+    let buttons = html! {
+        <>
+            if finished_count > 0 { { button(key!("exam-last-review"), None) } }
+            { buttons }
+        </>
+    };
+    let (position, go_to) = (position.unwrap_or(0), go_to.reform(Some));
+    html! { <Questions {plan} {tasks} {record} {position} {buttons} {go_to} /> }
+}
+
+#[derive(Clone, PartialEq, Properties)]
+struct QuestionsProps {
+    plan: ExamPlan,
+    tasks: Rc<Vec<Rc<Task>>>,
+    record: ExamRecord,
+    /// The index of the question. After the last one, the learner confirms that they want to finish.
+    position: usize,
+    buttons: Html,
+    go_to: Callback<usize>,
+}
+
+impl QuestionsProps {
+    /// Returns a callback that changes the stored attempt.
+    fn update<T: 'static>(&self, change: impl Fn(&mut ExamRecord, T) + 'static) -> Callback<T> {
+        let (plan, shown) = (self.plan.clone(), self.record.clone());
+        Callback::from(move |input| {
+            homework::change(|work| {
+                work.update_exam(&plan, &shown, |record| change(record, input))
+            });
+        })
+    }
+}
+
+/// Renders a question of the attempt in progress, or the confirmation page.
+#[component]
+fn Questions(props: &QuestionsProps) -> Html {
+    let shared = use_shared();
+    let (position, total, buttons) = (props.position, props.tasks.len(), props.buttons.clone());
+    let attempt = props.record.open();
+    let turn = |name: Key, to: usize| {
+        html! { <Button name={shared.text(name)} onclick={props.go_to.reform(move |_| to)} /> }
+    };
+    let previous = position.checked_sub(1).map(|to| turn(key!("exam-previous"), to));
+    let Some(task) = props.tasks.get(position).cloned() else {
         let args = [("answered", attempt.answered().into()), ("total", total.into())];
+        let onfinish = props.update(|record, _: MouseEvent| record.finish());
         return html! {
             <ExamPage progress="" task={None::<Rc<Task>>} {buttons}>
                 <div class="exam-form">
                     <p>{ shared.texts.with(key!("exam-answered"), &args) }</p>
                     <div class="exam-answers">
                         { previous }
-                        <Button class="main" name={shared.text(key!("exam-finish"))} onclick={go_to(attempt.finish(), total)} />
+                        <Button class="main" name={shared.text(key!("exam-finish"))} onclick={onfinish} />
                     </div>
                 </div>
             </ExamPage>
@@ -72,16 +113,21 @@ pub(super) fn FixedExam(props: &FixedExamProps) -> Html {
     };
     let chosen = attempt.answer(position).cloned();
     let forward = if chosen.is_some() { key!("exam-forward") } else { key!("exam-skip") };
-    let onforward = go_to(attempt.clone(), position + 1);
-    let onanswer =
-        update.reform(move |it| (attempt.clone().with_answer(position, it), position + 1));
+    let onselect = props.update(move |record, choices| record.answer(position, choices));
+    let onanswer = {
+        let onselect = onselect.clone();
+        props.go_to.reform(move |choices: BTreeSet<u8>| {
+            onselect.emit(choices);
+            position + 1
+        })
+    };
     let args = [("number", (position + 1).into()), ("total", total.into())];
     html! {
         <ExamPage progress={shared.texts.with(key!("exam-position"), &args)} task={task.clone()} {buttons}>
-            <Answers key={position} {task} {chosen} {onanswer} />
+            <Answers key={position} {task} {chosen} {onselect} {onanswer} />
             <div class="exam-answers exam-paging">
                 { previous }
-                <Button name={shared.text(forward)} onclick={onforward} />
+                { turn(forward, position + 1) }
             </div>
         </ExamPage>
     }

@@ -7,6 +7,7 @@
 
 mod answers;
 mod attempt;
+mod double_click;
 mod explanation;
 mod logs;
 mod paper;
@@ -24,6 +25,7 @@ use yew::prelude::*;
 
 pub(crate) use self::answers::{Answers, name};
 use self::attempt::FixedExam;
+use self::double_click::use_double_click_guard;
 pub use self::paper::{ExamPaper, ExamPaperProps};
 pub use self::practice::{Practice, PracticeProps};
 pub use self::question::replay_actions;
@@ -37,9 +39,8 @@ use crate::ui::shared::use_shared;
 
 #[derive(Clone, PartialEq)]
 enum Screen {
-    /// The form for a new exam. The strings are the form's initial values, one for each of
-    /// [`ExamPlan::PARAMETERS`].
-    Setup([String; 3]),
+    /// The form for a new exam, with the values of an invalid link if one has opened it.
+    Setup(Option<[String; 3]>),
     Exam(ExamPlan),
     Practice,
 }
@@ -51,12 +52,6 @@ thread_local! {
 }
 
 impl Screen {
-    /// Returns the form with the default settings and a new seed.
-    fn setup() -> Self {
-        let [topics, questions, _] = ExamPlan::default().values();
-        Self::Setup([topics, questions, browser::fresh_seed().to_string()])
-    }
-
     /// Returns the screen that the URL requests, if any. An invalid link opens the form, which
     /// shows the error.
     fn take_from_url() -> Option<Self> {
@@ -70,7 +65,7 @@ impl Screen {
         let defaults = ExamPlan::default().values();
         let values = [0, 1, 2].map(|nth| params[nth].as_ref().unwrap_or(&defaults[nth]).clone());
         let plan = ExamPlan::parse(values.each_ref().map(String::as_str));
-        Some(plan.map_or(Self::Setup(values), Self::Exam))
+        Some(plan.map_or(Self::Setup(Some(values)), Self::Exam))
     }
 }
 
@@ -87,10 +82,12 @@ pub(crate) fn SoloExam(props: &SoloExamProps) -> Html {
     let shared = use_shared();
     let screen = use_state_eq(|| None::<Screen>);
     let SoloExamProps { score, onscore } = props.clone();
+    use_double_click_guard();
     let show = {
         let screen = screen.setter();
         Callback::from(move |next: Screen| {
-            LAST_SCREEN.set(Some(next.clone()));
+            // The form remembers its own values.
+            LAST_SCREEN.set(Some(next.clone()).filter(|next| !matches!(next, Screen::Setup(_))));
             screen.set(Some(next));
         })
     };
@@ -98,7 +95,7 @@ pub(crate) fn SoloExam(props: &SoloExamProps) -> Html {
         let show = show.clone();
         use_effect_with((), move |()| {
             let screen = Screen::take_from_url().or_else(|| LAST_SCREEN.take());
-            show.emit(screen.unwrap_or_else(Screen::setup));
+            show.emit(screen.unwrap_or(Screen::Setup(None)));
         });
     }
     let practice_number =
@@ -110,12 +107,12 @@ pub(crate) fn SoloExam(props: &SoloExamProps) -> Html {
         }
     });
     let buttons = html! {
-        <Button name={shared.text(key!("exam-new"))} onclick={show.reform(|_| Screen::setup())} />
+        <Button name={shared.text(key!("exam-new"))} onclick={show.reform(|_| Screen::Setup(None))} />
     };
     match (*screen).clone() {
         None => html! {},
-        Some(Screen::Setup(values)) => html! {
-            <ExamSetup {values} onstart={show.reform(Screen::Exam)} onpractice={show.reform(|_| Screen::Practice)} />
+        Some(Screen::Setup(linked)) => html! {
+            <ExamSetup {linked} onstart={show.reform(Screen::Exam)} onpractice={show.reform(|_| Screen::Practice)} />
         },
         Some(Screen::Exam(plan)) => html! { <FixedExam {plan} {buttons} /> },
         Some(Screen::Practice) => html! { <Practice {score} {onscore} {buttons} /> },

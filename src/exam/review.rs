@@ -24,7 +24,8 @@ pub(super) struct ReviewProps {
     pub(super) attempt: Attempt,
     /// The buttons next to the title.
     pub(super) buttons: Html,
-    pub(super) onretake: Callback<MouseEvent>,
+    /// The button that starts or continues the next attempt.
+    pub(super) retake: Html,
 }
 
 /// Renders the review.
@@ -55,7 +56,7 @@ pub(super) fn Review(props: &ReviewProps) -> Html {
                     { score }
                     <Button name={shared.text(key!("exam-save"))} onclick={onsave} />
                     <Button name={shared.text(key!("exam-print"))} onclick={print.reform(move |_| printout.clone())} />
-                    <Button name={shared.text(key!("exam-retake"))} onclick={props.onretake.clone()} />
+                    { props.retake.clone() }
                 </div>
                 if *save_failed { <p class="exam-wrong" role="alert">{ shared.text(key!("exam-not-saved")) }</p> }
                 { items }

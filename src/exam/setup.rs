@@ -10,7 +10,8 @@ use yew::prelude::*;
 
 use super::paper::{ExamPaper, use_printing};
 use super::question::ExamPage;
-use super::storage::link;
+use super::storage::{link, load_form, save_form};
+use crate::ui::browser::fresh_seed;
 use crate::ui::button::Button;
 use crate::ui::clipboard::{copy, select_all, use_copy_status};
 use crate::ui::field::on_enter;
@@ -23,24 +24,26 @@ type Values = [String; 3];
 
 #[derive(Clone, PartialEq, Properties)]
 pub(super) struct ExamSetupProps {
-    /// The initial content of the form.
-    pub(super) values: Values,
+    /// The values of an invalid link, which the form shows instead of its own.
+    pub(super) linked: Option<Values>,
     pub(super) onstart: Callback<ExamPlan>,
     pub(super) onpractice: Callback<MouseEvent>,
 }
 
-/// Renders the form.
+/// Renders the form. It keeps its values, because a printed exam does not show the seed that its
+/// answer key needs.
 #[component]
 pub(super) fn ExamSetup(props: &ExamSetupProps) -> Html {
     let shared = use_shared();
-    let values = use_state_eq(|| props.values.clone());
+    let values =
+        use_state_eq(|| props.linked.clone().or_else(load_form).unwrap_or_else(fresh_values));
     let status = use_copy_status((*values).clone());
     let address = use_link_address();
     let (paper, print) = use_printing();
     let plan = read_plan(&shared.texts, &values);
     let error = plan.as_ref().err().map(|error| AttrValue::from(describe(&shared, *error)));
     let button = |key: Key, class: Option<&'static str>, action: Callback<ExamPlan>| {
-        let plan = plan.clone().ok();
+        let (plan, action) = (plan.clone().ok(), saving(&values, action));
         let onclick = move |_: MouseEvent| plan.iter().for_each(|it| action.emit(it.clone()));
         html! { <Button name={shared.text(key)} class={classes!(class)} reason={error.clone()} {onclick} /> }
     };
@@ -50,12 +53,13 @@ pub(super) fn ExamSetup(props: &ExamSetupProps) -> Html {
             copy(status.clone(), link(&address, &plan), key!("share-not-copied"))
         })
     };
-    let onkeydown = {
-        let (plan, onstart) = (plan.clone(), props.onstart.clone());
-        on_enter(move |_| plan.clone().map(|plan| onstart.emit(plan)).is_ok())
-    };
+    let onkeydown = start_on_enter(plan.clone().ok(), saving(&values, props.onstart.clone()));
     let onprint = |with_key: bool| {
         print.reform(move |plan: ExamPlan| html! { <ExamPaper {plan} {with_key} /> })
+    };
+    let onreseed = {
+        let values = values.clone();
+        move |_: MouseEvent| set(&values, 2, fresh_seed().to_string())
     };
     html! {
         <ExamPage progress="" task={None::<Rc<Task>>}>
@@ -68,6 +72,7 @@ pub(super) fn ExamSetup(props: &ExamSetupProps) -> Html {
                 <div class="exam-fields" {onkeydown}>
                     { field(&shared, &values, 1, key!("exam-questions"), matches!(plan, Err(PlanError::Questions(_)))) }
                     { field(&shared, &values, 2, key!("exam-seed"), matches!(plan, Err(PlanError::Seed))) }
+                    <Button name={shared.text(key!("exam-new-seed"))} onclick={onreseed} />
                 </div>
                 <p class="exam-wrong" role="alert">{ error.clone() }</p>
                 <div class="exam-answers">
@@ -91,6 +96,29 @@ pub(super) fn ExamSetup(props: &ExamSetupProps) -> Html {
     }
 }
 
+/// Returns the default values with a new seed.
+fn fresh_values() -> Values {
+    let [topics, questions, _] = ExamPlan::default().values();
+    [topics, questions, fresh_seed().to_string()]
+}
+
+/// Returns a callback that saves the form before `action` uses it, even if the user has not edited it.
+fn saving(values: &Values, action: Callback<ExamPlan>) -> Callback<ExamPlan> {
+    let values = values.clone();
+    action.reform(move |plan| {
+        save_form(&values);
+        plan
+    })
+}
+
+/// Returns the `onkeydown` callback of the fields. Enter in a field starts a valid exam.
+fn start_on_enter(plan: Option<ExamPlan>, onstart: Callback<ExamPlan>) -> Callback<KeyboardEvent> {
+    on_enter(move |field| {
+        let plan = plan.clone().filter(|_| field.tag_name() == "INPUT");
+        plan.map(|plan| onstart.emit(plan)).is_some()
+    })
+}
+
 /// Returns the plan that the form describes.
 fn read_plan(texts: &Texts, [topics, questions, seed]: &Values) -> Result<ExamPlan, PlanError> {
     let digits = |typed| {
@@ -103,6 +131,7 @@ fn read_plan(texts: &Texts, [topics, questions, seed]: &Values) -> Result<ExamPl
 fn set(values: &UseStateHandle<Values>, nth: usize, value: String) {
     let mut next = Values::clone(values);
     next[nth] = value;
+    save_form(&next);
     values.set(next);
 }
 

@@ -1,38 +1,45 @@
-//! Keeps the practice score and the answers to each exam in the browser's storage.
+//! Connects the exam to the learner's stored work and to the URL.
 
-use exam::{Attempt, ExamPlan, ExamScore};
+use exam::{ExamPlan, ExamScore};
+use saved_work::{EXAM_FORM_KEY, ExamRecord, Homework};
 use yew::prelude::*;
 
 use crate::ui::browser;
+use crate::ui::storage::homework;
 
 /// The query parameter that opens the exam. Its value, if any, is the number of a practice
 /// question.
 pub(super) const PARAM: &str = "exam";
 
-/// The storage key for the practice score. It is also the prefix of the keys under which exam
-/// attempts are stored.
-const STORAGE_KEY: &str = "raft-workshop-exam";
-
 /// Returns the practice score and a callback that saves a new score. The score is `None` until it
-/// has been loaded. While the component is mounted, reloading the page opens the exam again.
+/// has been loaded. All tabs share the totals, but each stays at its own question. While the
+/// component is mounted, reloading the page opens the exam again.
 #[hook]
 pub(crate) fn use_score() -> (Option<ExamScore>, Callback<ExamScore>) {
     let score = use_state_eq(|| None::<ExamScore>);
     let onscore = {
         let score = score.setter();
         Callback::from(move |next: ExamScore| {
-            save(STORAGE_KEY, &next.to_string());
-            score.set(Some(next));
+            homework::change(|work| work.save_practice(next.number, next.verdict));
+            score.set(Some(homework::read(Homework::practice)));
         })
     };
+    let revision = homework::use_revision();
     {
-        let onscore = onscore.clone();
-        use_effect_with((), move |()| {
-            onscore.emit(initial_score());
-            browser::set_query_param(PARAM, Some(browser::query_param(PARAM).unwrap_or_default()));
-            || browser::set_query_param(PARAM, None)
+        let score = score.clone();
+        use_effect_with(revision, move |_| {
+            let stored = homework::read(Homework::practice);
+            let own = score.or_else(|| question_in_url().map(|number| stored.at(number)));
+            score.set(Some(match own.filter(|own| own.number != stored.number) {
+                Some(ExamScore { number, verdict, .. }) => ExamScore { number, verdict, ..stored },
+                None => stored,
+            }));
         });
     }
+    use_effect_with((), move |()| {
+        browser::set_query_param(PARAM, Some(browser::query_param(PARAM).unwrap_or_default()));
+        || browser::set_query_param(PARAM, None)
+    });
     (*score, onscore)
 }
 
@@ -41,33 +48,21 @@ pub(super) fn question_in_url() -> Option<u64> {
     browser::query_param(PARAM)?.parse::<u64>().ok()?.checked_sub(1)
 }
 
-/// Returns the saved score. If the URL requests a question, that question becomes the current one.
-fn initial_score() -> ExamScore {
-    let score: ExamScore = load(STORAGE_KEY).and_then(|it| it.parse().ok()).unwrap_or_default();
-    let requested = question_in_url().filter(|number| *number != score.number);
-    requested.map_or(score, |number| score.at(number))
+/// Returns the attempts at an exam, as all tabs have left them.
+#[hook]
+pub(super) fn use_record(plan: &ExamPlan) -> ExamRecord {
+    homework::use_revision();
+    homework::read(|work| work.exam(plan))
 }
 
-/// Returns the saved attempt at an exam, or a new attempt if none is saved. `questions` is the
-/// exam's length.
-pub(super) fn load_attempt(plan: &ExamPlan, questions: usize) -> Attempt {
-    let saved = load(&format!("{STORAGE_KEY}:{plan}"));
-    saved.and_then(|it| Attempt::parse(&it, questions)).unwrap_or_else(|| Attempt::new(questions))
+/// Returns the values that the user has last entered or used in the form for a new exam.
+pub(super) fn load_form() -> Option<[String; 3]> {
+    let text = homework::read(|work| work.get(EXAM_FORM_KEY))?;
+    text.split('\n').map(str::to_owned).collect::<Vec<_>>().try_into().ok()
 }
 
-pub(super) fn save_attempt(plan: &ExamPlan, attempt: &Attempt) {
-    save(&format!("{STORAGE_KEY}:{plan}"), &attempt.to_string());
-}
-
-fn load(key: &str) -> Option<String> {
-    browser::local_storage()?.get_item(key).ok()?
-}
-
-fn save(key: &str, value: &str) {
-    if let Some(storage) = browser::local_storage() {
-        // If storage is full, the value is kept only in memory, until the exam is closed.
-        let _ = storage.set_item(key, value);
-    }
+pub(super) fn save_form(values: &[String; 3]) {
+    homework::change(|work| work.set(EXAM_FORM_KEY, &values.join("\n")));
 }
 
 /// Returns a link that opens an exam. `address` is the URL of the page.

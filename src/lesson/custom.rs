@@ -15,14 +15,15 @@ use web_sys::Url;
 use yew::prelude::*;
 
 use super::reader;
-use crate::ui::browser::{is_embedded, session_storage};
+use crate::ui::browser::is_embedded;
+use crate::ui::kept_text::KeptText;
 use crate::ui::shared::Shared;
 
-/// The storage key for the tab's latest custom lesson, in packed (serialized) form.
-const PACKED_KEY: &str = "raft-workshop-packed-lesson";
+/// The tab's latest custom lesson, in packed (serialized) form.
+const PACKED: KeptText = KeptText("raft-workshop-packed-lesson");
 
-/// The storage key for the source of that lesson.
-const SOURCE_KEY: &str = "raft-workshop-lesson-source";
+/// The source of that lesson.
+const SOURCE: KeptText = KeptText("raft-workshop-lesson-source");
 
 /// The address of the Raft paper, to which references such as "§5.2" link.
 const PAPER: &str = "https://raft.github.io/raft.pdf";
@@ -102,25 +103,22 @@ pub fn label(texts: &Texts, slug: &str) -> Html {
 /// Saves `lesson` as the tab's latest custom lesson, for the presenter window and the browser's
 /// Back button. An embedded page saves nothing, because it shares its storage with other frames.
 pub(crate) fn remember(lesson: &Lesson) {
-    let Some((storage, source)) = session_storage().zip(lesson.source.as_ref()) else { return };
-    if !is_embedded() {
-        // If storage is full, the lesson must not be paired with the source of an earlier one.
-        let _ = storage.remove_item(SOURCE_KEY);
-        let saved = storage.set_item(PACKED_KEY, &lesson::pack([lesson]));
-        let _ = saved.and_then(|()| storage.set_item(SOURCE_KEY, source));
+    if let Some(source) = lesson.source.as_ref().filter(|_| !is_embedded()) {
+        PACKED.set(&lesson::pack([lesson]));
+        SOURCE.set(source);
     }
 }
 
 /// Returns the tab's latest custom lesson. It has no source if an earlier release saved it.
 pub(super) fn latest() -> Option<Rc<Lesson>> {
     let mut lesson = lesson::unpack(&latest_packed()?).ok()?.into_iter().next()?;
-    lesson.source = session_storage()?.get_item(SOURCE_KEY).ok()?.map(Rc::from);
+    lesson.source = SOURCE.get().map(Rc::from);
     Some(Rc::new(lesson))
 }
 
 /// Returns the packed form of the tab's latest custom lesson.
 pub(crate) fn latest_packed() -> Option<String> {
-    session_storage()?.get_item(PACKED_KEY).ok()?
+    PACKED.get()
 }
 
 /// A function that returns the host of a URL, or `None` if the URL is invalid.

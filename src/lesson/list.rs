@@ -4,20 +4,18 @@
 use std::rc::Rc;
 
 use app_state::{LessonAction, Panel, Reading, UiAction};
-use lesson::{
-    AnswerLocation, Catalog, CompletedLessons, FoundPage, GlossaryEntry, Lesson, LessonIndex, Plan,
-    Track,
-};
+use lesson::{AnswerLocation, Catalog, FoundPage, GlossaryEntry, Lesson, LessonIndex, Plan, Track};
 use text::key;
 use wasm_bindgen::JsCast;
 use web_sys::{HtmlElement, HtmlInputElement};
 use yew::prelude::*;
 
+use super::continuation::{Continuation, continuation};
 use super::course::open_course;
 use super::duration::duration_summary;
 use super::plan_form::PlanForm;
 use super::planning::Planning;
-use super::records::is_done;
+use super::progress_file::ProgressFile;
 use super::tracks::TrackCard;
 use super::{Library, markdown};
 use crate::ui::browser;
@@ -159,6 +157,8 @@ fn Overview(props: &CourseProps) -> Html {
                 }
                 <Disclosure title={shared.text(key!("lessons-questions"))}>{ questions(catalog.answers()) }</Disclosure>
             </div>
+            <h3>{ shared.text(key!("progress-title")) }</h3>
+            <ProgressFile />
             if let Some(planning) = planning {
                 <PlanForm lessons={planning.plan.lessons(catalog)} {planning} />
             }
@@ -270,31 +270,22 @@ struct CourseProps {
     current: Option<Rc<Reading>>,
 }
 
-/// Renders the button that resumes the current lesson or opens the next unread one. If a track is
-/// active, its lessons come first. The button is hidden until the user has started a lesson.
+/// Renders the button that resumes the current lesson or opens the next unread one.
 #[component]
 fn NextLesson(props: &CourseProps) -> Html {
     let shared = use_shared();
     let done = use_context::<Library>().unwrap_or_default().done;
-    let Planning { track, records, .. } = use_context().unwrap_or_default();
-    let on_track =
-        track.map(|it| it.plan(&props.catalog).lessons(&props.catalog)).unwrap_or_default();
-    let next = on_track.iter().find(|lesson| !done.contains(&lesson.slug));
-    let next =
-        next.or_else(|| done.next(&props.catalog)).filter(|_| *done != CompletedLessons::default());
-    let lessons = if track.is_some() { &on_track[..] } else { props.catalog.lessons() };
-    let next = records.interrupted(lessons).filter(|it| !it.is_story).or(next);
-    let (title, page, action) = match (props.current.as_ref().filter(|it| !is_done(it)), next) {
-        (Some(reading), _) => (&reading.lesson().title, reading.page(), LessonAction::Return),
-        (None, Some(next)) => {
-            let page = records.page_in(next);
-            (&next.title, page, LessonAction::Open(next.clone(), page))
-        }
-        (None, None) => return html! {},
-    };
-    let name = shared.texts.with(key!("lessons-go-on"), &[("title", title.clone().into())]);
+    let planning = use_context::<Planning>().unwrap_or_default();
+    let next = continuation(&props.catalog, &planning, &done, props.current.as_deref());
+    let Some(Continuation { lesson, page, action, track }) = next else { return html! {} };
+    let name = shared.texts.with(key!("lessons-go-on"), &[("title", lesson.title.clone().into())]);
     let name = if page > 0 { format!("{name}, {}", page_label(&shared, page)) } else { name };
-    html! { <Button class="main lessons-next" {name} onclick={lesson_callback(&shared, action)} /> }
+    let onclick = lesson_callback(&shared, action).reform(move |_: MouseEvent| {
+        if let Some(track) = track {
+            planning.follow_track.emit(track);
+        }
+    });
+    html! { <Button class="main lessons-next" {name} {onclick} /> }
 }
 
 fn page_label(shared: &Shared, page: usize) -> String {
@@ -398,6 +389,15 @@ fn Entry(props: &EntryProps) -> Html {
     let is_done =
         use_context::<Library>().is_some_and(|library| library.done.contains(&lesson.slug));
     let records = use_context::<Planning>().unwrap_or_default().records;
+    let score = use_memo((records.clone(), lesson.clone()), |(records, lesson)| {
+        let (correct, count) = records.first_tries(lesson)?;
+        Some([("right", correct), ("count", count)])
+    });
+    let score = score.filter(|_| is_done).map(|args| {
+        shared
+            .texts
+            .with(key!("lesson-first-tries"), &args.map(|(name, value)| (name, value.into())))
+    });
     let start = if *page == 0 { records.page_in(lesson) } else { *page };
     let (page, action) = match current.filter(|_| *page == 0) {
         Some(current) => (current.page(), LessonAction::Return),
@@ -410,6 +410,7 @@ fn Entry(props: &EntryProps) -> Html {
             <b>{ prose(&lesson.title) }</b>
             <small>
                 if is_done { <span class="lesson-done">{ "✓ " }{ shared.text(key!("plan-done")) }</span>{ " · " } }
+                if let Some(score) = score { { score }{ " · " } }
                 if page > 0 { { page_label(&shared, page) }{ " · " } }
                 { shared.texts.with(key!("lessons-minutes"), &minutes) }
                 if !lesson.paper.is_empty() { { " · " }{ &lesson.paper } }

@@ -3,6 +3,7 @@
 //!
 //! A story is a lesson that advances automatically. A plan is a list of lessons for a workshop.
 
+mod continuation;
 mod control_link;
 pub(crate) mod course;
 pub mod custom;
@@ -21,9 +22,10 @@ mod page_text;
 mod plan_form;
 mod plan_overview;
 pub mod planning;
+mod progress_file;
 mod question;
 pub mod reader;
-pub(crate) mod records;
+mod records;
 mod results;
 mod roles;
 mod story;
@@ -53,6 +55,7 @@ use self::next_control::next_control;
 use self::page_text::PageText;
 pub(crate) use self::plan_overview::plan_overview;
 pub use self::planning::Planning;
+pub(crate) use self::progress_file::UnsavedWarning;
 pub(crate) use self::roles::role_strip;
 pub(crate) use self::story::STORY;
 use self::story::{StoryOffer, StoryTimer};

@@ -15,6 +15,7 @@ use super::library::Library;
 use super::navigation::ForwardButton;
 use super::plan_form::omitted_text;
 use super::planning::Planning;
+use super::progress_file::ProgressFile;
 use super::results::Results;
 use super::track_text::{objectives, track_name};
 use crate::ui::button::Button;
@@ -56,6 +57,8 @@ pub fn PlanOverview(props: &PlanOverviewProps) -> Html {
     let track = planning.track;
     let lessons = curriculum.plan.lessons(&curriculum.catalog);
     let is_over = *forward == Some(Forward::End) && !lessons.is_empty();
+    let has_finished = !lessons.is_empty() && planning.records.has_finished(&lessons);
+    let has_results = props.is_homework && (is_over || has_finished);
     let current = progress.filter(|_| !is_over).map_or(0, |progress| progress.lesson);
     let done = use_context::<Library>().unwrap_or_default().done;
     let entry = |(nth, lesson): (usize, &Rc<Lesson>)| {
@@ -90,7 +93,7 @@ pub fn PlanOverview(props: &PlanOverviewProps) -> Html {
                 <Button name={shared.text(key!("button-close"))} icon={Icon::Cross} compact=true
                     onclick={shared.callback(UiAction::Close)} />
             </div>
-            if let Some(track) = track.filter(|_| is_over && props.is_homework) {
+            if let Some(track) = track.filter(|_| has_results) {
                 <Results {track} catalog={curriculum.catalog.clone()} />
             } else if let Some(track) = track {
                 { objectives(&shared.texts, track) }
@@ -109,6 +112,7 @@ pub fn PlanOverview(props: &PlanOverviewProps) -> Html {
                 { exit_buttons(&shared, &planning) }
             </div>
             <ol>{ for lessons.iter().enumerate().map(entry) }</ol>
+            if props.is_homework { <ProgressFile /> }
         </section>
     }
 }

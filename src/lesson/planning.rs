@@ -6,12 +6,14 @@ use std::rc::Rc;
 
 use app_state::{AppState, LessonAction, Notice, Panel, Records, UiAction, parse_track_parameter};
 use lesson::{Catalog, Curriculum, DroppedSlugs, Plan, Track};
+use saved_work::PLAN_KEY;
 use yew::prelude::*;
 
 use super::Library;
 use super::records::use_records;
 use crate::ui::browser;
 use crate::ui::shared::Shared;
+use crate::ui::storage::{Preference, homework};
 
 /// The query parameter that holds the plan.
 const PLAN_PARAM: &str = "plan";
@@ -22,8 +24,8 @@ const TRACK_PARAM: &str = "track";
 /// The query parameter that opens a handout. It holds the ID of a track, or `plan`.
 pub(super) const HANDOUT_PARAM: &str = "handout";
 
-/// The storage key for the plan.
-const STORAGE_KEY: &str = "raft-workshop-plan";
+/// The ID of the track that the learner has followed last and has not left.
+const LAST_TRACK: Preference = Preference("raft-workshop-track");
 
 /// The context that gives access to the plan and the track.
 #[derive(Clone, PartialEq, Default)]
@@ -37,6 +39,8 @@ pub struct Planning {
     pub is_active: bool,
     /// The active track.
     pub track: Option<Track>,
+    /// The track that the learner has followed last and has not left, perhaps on an earlier visit.
+    pub last_track: Option<Track>,
     /// The learner's progress in every lesson. It is empty in front of a class.
     pub records: Rc<Records>,
     /// The callback that replaces the plan.
@@ -102,11 +106,12 @@ pub fn use_plan(shared: &Shared, state: &AppState, library: &Library, embedded: 
             }
         });
     }
+    use_stored_plan(text.setter(), *order == Order::Plan);
     let change = {
         let (text, setter) = (text.setter(), order.setter());
         use_callback(*order, move |plan: Plan, &order| {
             let order = if order == Order::Plan && plan.is_empty() { Order::Course } else { order };
-            save_plan(&plan.to_text());
+            homework::change(|work| work.set(PLAN_KEY, &plan.to_text()));
             order.write_to_url(&plan.to_text());
             text.set(plan.to_text().into());
             setter.set(order);
@@ -119,21 +124,14 @@ pub fn use_plan(shared: &Shared, state: &AppState, library: &Library, embedded: 
             setter.set(order);
         })
     };
+    let last_track = use_last_track(order.track());
     let follow = use_callback(set_order.clone(), |is_active: bool, set_order| {
+        LAST_TRACK.set("");
         set_order.emit(if is_active { Order::Plan } else { Order::Course });
     });
     let follow_track =
         use_callback(set_order, |track, set_order| set_order.emit(Order::Track(track)));
-    let adopt = use_callback((text.setter(), order.setter()), |query: Rc<str>, (text, setter)| {
-        let (name, value) = query.split_once('=').unwrap_or_default();
-        let track = Track::from_id(value).map_or(Order::Course, Order::Track);
-        let order = if name == PLAN_PARAM { Order::Plan } else { track };
-        order.write_to_url(value);
-        if order == Order::Plan {
-            text.set(value.into());
-        }
-        setter.set(order);
-    });
+    let adopt = use_callback((text.setter(), order.setter()), adopt_order);
     let parsed = use_memo(((*text).clone(), library.catalog.clone()), |(text, catalog)| {
         let parsed = catalog.as_ref().map(|catalog| Plan::read(text, catalog));
         let (plan, omitted) = parsed.unwrap_or_default();
@@ -151,6 +149,7 @@ pub fn use_plan(shared: &Shared, state: &AppState, library: &Library, embedded: 
         omitted,
         is_active,
         track,
+        last_track,
         records,
         change,
         follow,
@@ -158,6 +157,45 @@ pub fn use_plan(shared: &Shared, state: &AppState, library: &Library, embedded: 
         order,
         adopt,
     }
+}
+
+/// Activates the order that a URL query such as `track=45` describes.
+fn adopt_order(query: Rc<str>, (text, setter): &(UseStateSetter<Rc<str>>, UseStateSetter<Order>)) {
+    let (name, value) = query.split_once('=').unwrap_or_default();
+    let track = Track::from_id(value).map_or(Order::Course, Order::Track);
+    let order = if name == PLAN_PARAM { Order::Plan } else { track };
+    order.write_to_url(value);
+    if order == Order::Plan {
+        text.set(value.into());
+    }
+    setter.set(order);
+}
+
+/// Replaces the plan whenever another tab or a file changes the stored one, unless it is active.
+#[hook]
+fn use_stored_plan(text: UseStateSetter<Rc<str>>, is_active: bool) {
+    let known = use_mut_ref(|| None);
+    let revision = homework::use_revision();
+    use_effect_with(revision, move |_| {
+        let stored = saved_plan().unwrap_or_default();
+        if known.replace(Some(stored.clone())).is_some_and(|known| known != stored) && !is_active {
+            text.set(stored.into());
+        }
+    });
+}
+
+/// Remembers the active track, and returns the one that is remembered.
+#[hook]
+fn use_last_track(active: Option<Track>) -> Option<Track> {
+    let last = use_state_eq(|| None);
+    let setter = last.setter();
+    use_effect_with(active, move |active| {
+        if let Some(track) = active {
+            LAST_TRACK.set(track.id());
+        }
+        setter.set(LAST_TRACK.get().and_then(|id| Track::from_id(&id)));
+    });
+    *last
 }
 
 /// Sends the lessons and their order to the app state whenever either one changes.
@@ -207,13 +245,5 @@ pub(super) fn is_in_url() -> bool {
 }
 
 fn saved_plan() -> Option<String> {
-    browser::local_storage()?.get_item(STORAGE_KEY).ok()?
-}
-
-/// Saves the plan for the next visit.
-fn save_plan(text: &str) {
-    if let Some(storage) = browser::local_storage() {
-        // If storage is full, the plan will not be there on the next visit.
-        let _ = storage.set_item(STORAGE_KEY, text);
-    }
+    homework::read(|work| work.get(PLAN_KEY))
 }

@@ -13,17 +13,18 @@ use yew::prelude::*;
 
 use super::Library;
 use super::planning::Planning;
-use crate::ui::browser::{is_embedded, local_storage, query};
+use crate::ui::browser::{is_embedded, query};
 use crate::ui::button::Button;
 use crate::ui::icon::Icon;
 use crate::ui::presenter::PresenterState;
 use crate::ui::shared::use_shared;
+use crate::ui::storage::Preference;
 
 /// The lesson ID of the story.
 pub(crate) const STORY: &str = "first-minute";
 
-/// The storage key for a flag that is set once the user has answered the offer.
-const ANSWERED_KEY: &str = "raft-workshop-story-offered";
+/// A flag that is set once the user has answered the offer.
+const ANSWERED: Preference = Preference("raft-workshop-story-offered");
 
 /// The URL parameters that ask for something in particular, in which case the story is not offered.
 const DESTINATIONS: [&str; 15] = [
@@ -62,13 +63,11 @@ pub(super) fn StoryOffer(props: &StoryOfferProps) -> Html {
     let is_answered = props.has_opened_lesson || *is_declined;
     let set_due = is_due.setter();
     use_effect_with(is_answered, move |&is_answered| {
-        // Without storage, the offer could never be answered for good, so it is not made.
-        let Some(storage) = local_storage() else { return };
         if is_answered && !is_embedded() {
-            // If storage is full, the offer returns on the next visit.
-            let _ = storage.set_item(ANSWERED_KEY, "1");
+            ANSWERED.set("1");
         }
-        set_due.set(storage.get_item(ANSWERED_KEY) == Ok(None) && !has_destination());
+        // Without storage, the offer could never be answered for good, so it is not made.
+        set_due.set(Preference::is_available() && ANSWERED.get().is_none() && !has_destination());
     });
     if is_answered || props.is_busy || !*is_due {
         return html! {};

@@ -113,6 +113,8 @@ pub(crate) fn notice_text(texts: &Texts, notice: &Notice) -> String {
             let args = [("line", error.line.into()), sentence_arg(sentence)];
             with_one_final_mark(texts.with(key!("notice-script"), &args))
         }
+        Notice::InvisibleValue => texts.get(key!("value-invisible")),
+        Notice::ProgressOpened => texts.get(key!("progress-opened")),
         Notice::NoLessons => texts.get(key!("notice-no-lessons")),
         Notice::NoSuchLesson(slug) => {
             texts.with(key!("notice-no-such-lesson"), &[("slug", slug.clone().into())])

@@ -8,22 +8,17 @@ use std::mem::{Discriminant, discriminant, replace};
 
 use app_state::{Action, AppState, Notice, RunAction, Speed, StorageError, UiAction};
 use gloo_events::EventListener;
+use saved_work::StorageArea;
+use saved_work::runs::{self, BACKUP_KEY, SESSION_KEY, SessionWriter};
 use script::Sentence;
 use share::store::StoreError;
 use text::key;
-use web_sys::Storage;
 use yew::prelude::*;
 
-use crate::lesson::records::PREVIOUS_KEY;
-use crate::ui::browser::{is_reload, local_storage, session_storage};
+use crate::ui::browser::is_reload;
 use crate::ui::kept_text::KeptText;
 use crate::ui::shared::Shared;
-
-/// The storage key for the current state. `index.html` uses this key and the next after a panic.
-const SESSION_KEY: &str = "raft-workshop-session";
-
-/// The storage key under which we back up a saved state if it cannot be restored exactly.
-const BACKUP_KEY: &str = "raft-workshop-session-aside";
+use crate::ui::storage::Area;
 
 /// The session that this tab set aside for a fresh start after a panic.
 const STOPPED_SESSION: KeptText = KeptText(BACKUP_KEY);
@@ -33,6 +28,9 @@ const SPEED: KeptText = KeptText("raft-workshop-speed");
 
 /// Whether the tab skips routine messages: `true` or `false`.
 const SKIPS_ROUTINE: KeptText = KeptText("raft-workshop-skips-routine");
+
+/// The tab's [other controls](AppState::stored_controls).
+const CONTROLS: KeptText = KeptText("raft-workshop-controls");
 
 /// The autosave interval while the clock is running, in milliseconds. User actions are saved
 /// immediately.
@@ -44,12 +42,13 @@ pub(crate) fn has_tab_session() -> bool {
 }
 
 fn tab_session_text() -> Option<String> {
-    is_reload().then(|| read(session_storage(), SESSION_KEY)).flatten()
+    is_reload().then(|| KeptText(SESSION_KEY).get()).flatten()
 }
 
 /// Returns this tab's state after a reload, or a notice if it cannot be restored.
 pub(crate) fn restore_tab_session() -> Option<Result<AppState, Notice>> {
-    Some(restore(&tab_session_text()?))
+    let restored = restore(&tab_session_text()?);
+    Some(restored.map(|state| state.with_controls(&CONTROLS.get().unwrap_or_default())))
 }
 
 /// Returns the speed that this tab had before it was reloaded.
@@ -64,13 +63,10 @@ pub(crate) fn tab_skips_routine() -> Option<bool> {
     SKIPS_ROUTINE.get().filter(|_| has_tab_session())?.parse().ok()
 }
 
-/// Copies the most recently saved state to the key that [`restore_previous`] reads. Call this
+/// Moves the most recently saved state to the key that [`restore_previous`] reads. Call this
 /// before the next autosave overwrites that state.
 pub(crate) fn save_as_previous() {
-    if let (Some(text), Some(storage)) = (read(local_storage(), SESSION_KEY), local_storage()) {
-        // If storage is full, the previous state cannot be restored later.
-        let _ = storage.set_item(PREVIOUS_KEY, &text);
-    }
+    runs::retire_session(&Area::Shared, &Area::Tab);
 }
 
 /// Returns whether there is a previous state to restore.
@@ -80,12 +76,12 @@ pub fn has_previous() -> bool {
 }
 
 fn previous_text() -> Option<String> {
-    STOPPED_SESSION.get().or_else(|| read(local_storage(), PREVIOUS_KEY))
+    STOPPED_SESSION.get().or_else(|| runs::previous_session(&Area::Shared, &Area::Tab))
 }
 
 fn restore(text: &str) -> Result<AppState, Notice> {
     // The next autosave overwrites the text, so keep a copy if it could not be replayed exactly.
-    let back_up = || local_storage().map(|storage| storage.set_item(BACKUP_KEY, text));
+    let back_up = || Area::Shared.set(BACKUP_KEY, text);
     let on_restore_error = |sentence: Sentence| {
         back_up();
         Notice::Storage(StorageError::Unreadable(sentence))
@@ -125,9 +121,9 @@ struct Autosave {
     latest: Option<AppState>,
     /// Whether `latest` has unsaved changes.
     is_dirty: bool,
-    /// The amount of the user's work in `latest`. With any, it may replace the saved state of an
-    /// earlier visit.
+    /// The amount of the user's work in `latest`.
     work_count: u64,
+    writer: SessionWriter,
     saved_at_ms: f64,
     /// The kind of error that was reported last, which is not reported again.
     warned: Option<Discriminant<StorageError>>,
@@ -144,19 +140,17 @@ impl Autosave {
         let Speed { slowdown, is_auto } = state.playback().speed();
         SPEED.set(&format!("{}{slowdown}", if is_auto { "auto " } else { "" }));
         SKIPS_ROUTINE.set(&state.playback().skips_routine().to_string());
+        CONTROLS.set(&state.stored_controls());
         let stored = state.stored();
         let to_save_error = |error: StoreError| StorageError::NotSaved(error.sentence());
         let encoded = stored.to_text(Some(state.history())).map_err(to_save_error)?;
         let (text, error) = (&encoded.text, encoded.warning(stored.current_branch));
-        let write = |storage: Option<Storage>| {
-            storage.is_some_and(|storage| storage.set_item(SESSION_KEY, text).is_ok())
-        };
-        let has_work = self.work_count > 0;
-        let written = [write(session_storage()), has_work && write(local_storage())];
-        if !written.contains(&true) {
+        let is_in_tab = Area::Tab.set(SESSION_KEY, text);
+        let lacks_room = !self.writer.save(&Area::Shared, text);
+        if !is_in_tab && (lacks_room || self.work_count == 0) {
             return Err(StorageError::NotSaved(Sentence::of(key!("store-no-room"))));
         }
-        if error.is_none() && has_work && !written[1] {
+        if error.is_none() && lacks_room {
             return Err(StorageError::OnlyInTab);
         }
         error.map_or(Ok(()), |sentence| Err(StorageError::PartlySaved(sentence)))
@@ -180,6 +174,9 @@ pub fn use_autosave(state: &AppState, shared: &Shared, work_count: u64, embedded
             let before = autosave.latest.replace(state.clone());
             autosave.is_dirty = !embedded;
             let has_new_work = replace(&mut autosave.work_count, work_count) != work_count;
+            if has_new_work {
+                autosave.writer.record_work();
+            }
             if state.timeline().is_scrubbing() {
                 return;
             }
@@ -211,10 +208,6 @@ fn user_acted(before: &AppState, now: &AppState) -> bool {
         (branch.id(), branch.commands().len(), state.is_playing(), state.seats().taken())
     };
     summary(before) != summary(now)
-}
-
-fn read(storage: Option<Storage>, name: &str) -> Option<String> {
-    storage?.get_item(name).ok()?.filter(|text| !text.is_empty())
 }
 
 fn now_ms() -> f64 {

@@ -3,6 +3,7 @@
 use app_state::{Action, LessonAction, Notice, UiAction};
 use js_sys::Array;
 use lesson::{LessonError, LessonErrorKind};
+use saved_work::is_progress_file;
 use script::Sentence;
 use share::file::{FileError, MAX_FILE_BYTES, reason_to_reject};
 use text::key;
@@ -14,16 +15,21 @@ use crate::lesson::custom;
 use crate::trace_viewer::files::read_file;
 use crate::trace_viewer::open as trace;
 use crate::ui::shared::Shared;
+use crate::ui::storage::homework;
 
-/// Opens a saved run, a script, a lesson or a trace. If there are several files, they are opened
-/// together as one trace.
+/// Opens a saved run, a script, a lesson, a progress file or a trace. If there are several files,
+/// they are opened together as one trace.
 pub fn open(shared: &Shared, files: &FileList) {
     let Some(file) = files.get(0) else { return };
     // Copy the list, because resetting a file input empties it.
     let (shared, files) = (shared.clone(), Array::from(files));
     spawn_local(async move {
         let name = file.name();
-        let is_trace = if files.length() > 1 { Ok(true) } else { trace::is_trace(&file).await };
+        let is_trace = match files.length() {
+            1 if is_markdown(&name) => Ok(false),
+            1 => trace::is_trace(&file).await,
+            _ => Ok(true),
+        };
         let result = match is_trace {
             Ok(true) => {
                 trace::open(&files, load_scenario(&shared)).await.map(|()| UiAction::Close.into())
@@ -39,6 +45,11 @@ pub fn open(shared: &Shared, files: &FileList) {
             })))
         }));
     });
+}
+
+fn is_markdown(file_name: &str) -> bool {
+    let name = file_name.to_ascii_lowercase();
+    name.ends_with(".md") || name.ends_with(".markdown")
 }
 
 /// Returns the action that opens a file, or an error that says what is wrong and where in the file.
@@ -57,8 +68,18 @@ async fn read(file: File) -> Result<Action, (String, Sentence)> {
     if lesson::is_lesson(&text) {
         return Ok(open_lesson(file.name(), &text).await);
     }
+    if is_progress_file(&text) {
+        homework::change(|work| work.open_file(&text)).map_err(|error| (String::new(), error))?;
+        return Ok(UiAction::Notify(Notice::ProgressOpened).into());
+    }
     if !text.trim_start().starts_with('{') {
-        return Ok(Action::play_script(&text));
+        return Ok(match Action::play_script(&text) {
+            // Markdown that is not a script is a lesson, and its error says what it lacks.
+            Action::Ui(UiAction::Notify(_)) if is_markdown(&file.name()) => {
+                open_lesson(file.name(), &text).await
+            }
+            action => action,
+        });
     }
     let opened = share::file::open(text.as_bytes()).map_err(|error| (error.path, error.message))?;
     Ok(Action::open(opened))

@@ -1,10 +1,12 @@
 //! Access to the browser: the URL, storage, clipboard, theme and focus.
 
 use wasm_bindgen::{JsCast, JsValue};
-use web_sys::{NavigationType, PerformanceNavigationTiming, Storage};
+use web_sys::{NavigationType, PerformanceNavigationTiming};
 
-/// The local storage key for the theme. `index.html` reads the theme before the first paint.
-const THEME_KEY: &str = "raft-workshop-theme";
+use super::storage::{Area, Items, Preference};
+
+/// The theme. `index.html` reads it before the first paint.
+const THEME: Preference = Preference("raft-workshop-theme");
 
 /// The locale suffixes of the regions that use US Letter paper.
 const LETTER_REGIONS: [&str; 4] = ["-US", "-CA", "-MX", "-PH"];
@@ -177,21 +179,19 @@ pub(crate) fn toggle_theme() {
         return;
     };
     let theme = if is_dark() { "light" } else { "dark" };
-    // Without storage, the choice lasts for this visit only.
+    // The attribute's name is valid, so this cannot fail.
     let _ = root.set_attribute("data-theme", theme);
-    if let Some(storage) = local_storage() {
-        let _ = storage.set_item(THEME_KEY, theme);
-    }
+    THEME.set(theme);
 }
 
 /// Returns the storage that lasts across visits, if the browser provides it.
-pub(crate) fn local_storage() -> Option<Storage> {
-    web_sys::window()?.local_storage().ok()?
+pub(crate) fn local_storage() -> Option<Items> {
+    Items::of(Area::Shared)
 }
 
 /// Returns this tab's storage, which survives a reload.
-pub(crate) fn session_storage() -> Option<Storage> {
-    web_sys::window()?.session_storage().ok()?
+pub(crate) fn session_storage() -> Option<Items> {
+    Items::of(Area::Tab)
 }
 
 /// Returns the focused element, unless it is the body.
@@ -223,9 +223,11 @@ pub fn rem() -> f64 {
 
 /// Returns whether this page was reloaded, restored after a crash, or reached with Back or Forward.
 pub(crate) fn is_reload() -> bool {
-    let navigation = || {
-        let entries = web_sys::window()?.performance()?.get_entries_by_type("navigation");
-        entries.get(0).dyn_into::<PerformanceNavigationTiming>().ok()
-    };
-    navigation().is_some_and(|navigation| navigation.type_() != NavigationType::Navigate)
+    navigation_type().is_some_and(|kind| kind != NavigationType::Navigate)
+}
+
+/// Returns how this page was reached.
+pub(crate) fn navigation_type() -> Option<NavigationType> {
+    let entries = web_sys::window()?.performance()?.get_entries_by_type("navigation");
+    Some(entries.get(0).dyn_into::<PerformanceNavigationTiming>().ok()?.type_())
 }

@@ -1,23 +1,26 @@
-//! Keeps what the user has typed in the tab's storage, so that it survives Esc and a reload.
+//! Keeps a text, such as what the user has typed, in the tab's storage, so that it survives a reload.
 
+use saved_work::StorageArea;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
-use super::browser::session_storage;
+use super::storage::Area;
 
-/// The text of one field, identified by its storage key.
+/// A text of this tab, identified by its storage key.
 #[derive(Clone, Copy, PartialEq)]
 pub(crate) struct KeptText(pub(crate) &'static str);
 
 impl KeptText {
     /// Returns the text, unless it is empty.
     pub(crate) fn get(self) -> Option<String> {
-        session_storage()?.get_item(self.0).ok()?.filter(|text| !text.is_empty())
+        Area::Tab.get(self.0).filter(|text| !text.is_empty())
     }
 
+    /// Replaces the text. If there is no room, the outdated text is deleted.
     pub(crate) fn set(self, text: &str) {
-        // Without storage, the text lasts for as long as its field is shown.
-        let _ = session_storage().map(|storage| storage.set_item(self.0, text));
+        if !Area::Tab.set(self.0, text) {
+            Area::Tab.remove(self.0);
+        }
     }
 }
 

@@ -7,10 +7,11 @@ use gloo_events::{EventListener, EventListenerOptions};
 use wasm_bindgen::JsCast;
 use web_sys::{Element, Event, KeyboardEvent};
 
-use super::{browser, field};
+use super::field;
+use super::storage::Preference;
 
-/// The local storage key for the switch that disables single-character shortcuts.
-const SWITCH_KEY: &str = "raft-workshop-character-keys";
+/// The switch that disables single-character shortcuts.
+const SWITCH: Preference = Preference("raft-workshop-character-keys");
 
 /// The selector of the elements that text is typed into.
 pub(super) const TEXT_FIELD: &str =
@@ -23,17 +24,13 @@ thread_local! {
 
 /// Returns whether shortcuts that consist of a single character are enabled (WCAG 2.1.4).
 pub(crate) fn has_character_shortcuts() -> bool {
-    let stored = browser::local_storage().and_then(|it| it.get_item(SWITCH_KEY).ok()?);
-    stored.map_or(IS_SWITCHED_ON.get(), |it| it != "off")
+    SWITCH.get().map_or(IS_SWITCHED_ON.get(), |it| it != "off")
 }
 
 /// Enables or disables the shortcuts that consist of a single character, and saves the choice.
 pub(crate) fn set_character_shortcuts(is_on: bool) {
     IS_SWITCHED_ON.set(is_on);
-    if let Some(storage) = browser::local_storage() {
-        // If the storage is full, the choice lasts for this visit only.
-        let _ = storage.set_item(SWITCH_KEY, if is_on { "on" } else { "off" });
-    }
+    SWITCH.set(if is_on { "on" } else { "off" });
 }
 
 /// Hides from every handler in this window the keys that belong to an input method, such as the

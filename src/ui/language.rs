@@ -18,12 +18,12 @@ use wasm_bindgen_futures::{JsFuture, spawn_local};
 use web_sys::{AbortController, RequestInit, Response, Url};
 use yew::prelude::*;
 
-use crate::ui::browser;
 use crate::ui::loading_screen::{self, FetchError};
 use crate::ui::shared::Shared;
+use crate::ui::storage::Preference;
 
 /// The local storage key for the chosen language. `index.html` reads it too.
-const STORAGE_KEY: &str = "raft-workshop-language";
+const LANGUAGE: Preference = Preference("raft-workshop-language");
 
 /// How long the first render waits for the texts in the chosen language, in milliseconds. If they
 /// take longer, the page starts in English and switches when they arrive.
@@ -189,10 +189,7 @@ fn save_choice(language: Locale) {
     let Some(window) = web_sys::window() else {
         return;
     };
-    // Without storage, the choice lasts for this visit only.
-    if let Some(storage) = browser::local_storage() {
-        let _ = storage.set_item(STORAGE_KEY, language.code());
-    }
+    LANGUAGE.set(language.code());
     let rewrite = || {
         let address = Url::new(&window.location().href()?)?;
         if address.search_params().has("lang") {

@@ -34,6 +34,7 @@ pub mod select;
 pub mod shared;
 pub mod space;
 pub(crate) mod speed;
+pub(crate) mod storage;
 pub(crate) mod style;
 pub mod toggle;
 pub mod view_picker;

@@ -1,5 +1,5 @@
 //! Tests an exam with a fixed set of questions: its link, its score, the saved review and the
-//! printouts.
+//! printouts. Also tests that homework outlasts other tabs, later visits and a full store.
 
 use std::fs;
 use std::path::Path;
@@ -7,8 +7,9 @@ use std::path::Path;
 use exam::{ExamAnswer, ExamPlan};
 
 use crate::accessibility::check_now;
-use crate::catalog::t;
+use crate::catalog::{lesson, t};
 use crate::page::Page;
+use crate::share::drop_file;
 
 fn wait_for_text(page: &Page, text: &str) {
     page.until(text, |page| page.body().contains(text));
@@ -83,4 +84,110 @@ fn an_invalid_link_opens_the_form_where_the_exam_can_be_corrected_printed_and_st
     wait_for_text(&page, t!("exam-position", number = 1, total = 2));
     let query: String = page.script("return location.search;", &[]);
     assert!(query.contains("topics=clients&questions=2&seed=7"), "{query}");
+}
+
+/// Opens the same URL in a second tab and switches to it. Returns the handles of both tabs.
+fn open_second_tab(page: &Page) -> [String; 2] {
+    let first = page.window();
+    page.script::<()>("window.open(location.href);", &[]);
+    page.until("there are two tabs", |page| page.windows().len() == 2);
+    let second = page.windows().into_iter().find(|window| *window != first);
+    let second = second.expect("there is a second tab");
+    page.switch_to_window(&second);
+    [first, second]
+}
+
+#[test]
+fn the_selection_is_the_answer_and_a_score_outlasts_other_tabs_and_a_new_attempt() {
+    let page = Page::open("exam&topics=elections&questions=1&seed=42");
+    page.click("S1");
+    page.click(t!("exam-answer"));
+    page.click(t!("exam-previous"));
+    page.click("S2");
+    let [first, second] = open_second_tab(&page);
+    page.until("the other tab has the selection", |page| page.button("S2").is_pressed());
+    page.switch_to_window(&first);
+    page.click(t!("exam-forward"));
+    page.click(t!("exam-finish"));
+    page.switch_to_window(&second);
+    page.click(t!("exam-retake"));
+    page.click("S3");
+    page.reload();
+    page.click(t!("exam-last-review"));
+    let review = download(&page, t!("exam-save"), "raft-exam-42.txt");
+    assert!(review.contains(t!("exam-yours", answer = "S1, S2")), "{review}");
+    page.click(t!("exam-continue"));
+    wait_for_text(&page, t!("exam-answered", answered = 1, total = 1));
+}
+
+#[test]
+fn a_double_click_answers_one_question() {
+    let page = Page::open("exam&topics=clients&questions=6&seed=3");
+    page.button(t!("exam-yes"));
+    let double_click = "for (const detail of [1, 2]) {
+        const yes = document.querySelector('.exam-answers button');
+        yes.dispatchEvent(new MouseEvent('click', { detail, bubbles: true }));
+        await drawn();
+    }";
+    page.script::<()>(double_click, &[]);
+    assert_eq!(page.texts(".exam output"), [t!("exam-position", number = 2, total = 6)]);
+}
+
+#[test]
+fn answers_that_do_not_fit_are_reported_survive_a_reload_and_move_by_file() {
+    const FILL: &str = "let text = '';
+        for (let size = 1 << 23; size > 0; size >>= 1) {
+            try {
+                localStorage.setItem('other', text + 'x'.repeat(size));
+                text += 'x'.repeat(size);
+            } catch {}
+        }";
+    let (query, second) =
+        ("exam&topics=clients&questions=6&seed=3", t!("exam-position", number = 2, total = 6));
+    let page = Page::open(query);
+    page.script::<()>(FILL, &[]);
+    page.click(t!("exam-yes"));
+    wait_for_text(&page, t!("progress-unsaved"));
+    check_now(&page, "with unsaved progress");
+    page.reload();
+    wait_for_text(&page, second);
+    let file = download(&page, t!("progress-save"), "raft-progress.json");
+    drop(page);
+
+    let other_device = Page::open("seed=1");
+    drop_file(&other_device, &file);
+    other_device.until("the file is opened", |page| page.status() == t!("progress-opened"));
+    other_device.go_to(&format!("?{query}"));
+    wait_for_text(&other_device, second);
+}
+
+#[test]
+fn the_exam_form_keeps_its_seed() {
+    let page = Page::open("exam");
+    let seed = || page.find("textbox", t!("exam-seed"));
+    seed().clear();
+    seed().type_text("4711");
+    page.click(t!("exam-start"));
+    page.click(t!("exam-new"));
+    assert_eq!(seed().property("value"), "4711");
+    page.go_to("?exam");
+    assert_eq!(seed().property("value"), "4711");
+}
+
+#[test]
+fn continue_stays_in_the_track_on_a_later_visit() {
+    let page = Page::open("track=45&lesson=game-2&page=2");
+    page.until("the lesson is open", |page| page.lesson_position().is_some());
+    let resume = |title: &str| {
+        page.click(t!("button-lessons"));
+        page.until("the button continues the track", |page| {
+            page.texts(".lessons-next").concat().contains(title)
+        });
+        page.script::<()>("document.querySelector('.lessons-next').click();", &[]);
+        page.until("the track is active", |page| page.count(".lesson-plan") == 1);
+    };
+    for query in ["?seed=1", "?track=45&lesson=reads"] {
+        page.go_to(query);
+        resume(&lesson("game-2").title);
+    }
 }

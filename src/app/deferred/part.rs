@@ -12,7 +12,9 @@ use crate::app::start;
 use crate::diagram::{Diagram, DiagramProps};
 use crate::experiment::ExperimentView;
 use crate::inspector::history::{History, HistoryProps};
-use crate::lesson::{LessonList, LessonListProps, lesson_page, plan_overview, role_strip};
+use crate::lesson::{
+    LessonList, LessonListProps, UnsavedWarning, lesson_page, plan_overview, role_strip,
+};
 use crate::panels::panel;
 use crate::print::{PrintView, PrintViewProps};
 use crate::room::{
@@ -69,6 +71,8 @@ impl PartialEq for DeferredPart {
 pub enum Part {
     /// The background tasks.
     Background(BackgroundProps),
+    /// The warning that the browser cannot store the learner's progress.
+    UnsavedWarning,
     /// The space-time diagram.
     Diagram(DiagramProps),
     /// The inspector's History tab.
@@ -126,6 +130,7 @@ impl Part {
             Self::Background(_) | Self::Participant(_) | Self::Lesson(_) | Self::Roles(_) => {
                 return self.render_for_participant();
             }
+            Self::UnsavedWarning => html! { <UnsavedWarning /> },
             Self::Diagram(props) => html! { <Diagram ..props /> },
             Self::History(props) => html! { <History ..props /> },
             Self::Projector(props) => html! { <ProjectorHeader ..props /> },
@@ -162,6 +167,7 @@ impl Part {
             Self::Projector(_)
             | Self::Participant(_)
             | Self::Background(_)
+            | Self::UnsavedWarning
             | Self::Lesson(_)
             | Self::Roles(_)
             | Self::SeatBar(_)

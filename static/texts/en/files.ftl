@@ -77,6 +77,7 @@ store-damaged = the saved data is damaged
 store-too-large = the run exceeds the storage limit of { $most } bytes
 store-unencodable = command { $act } of branch { $run } cannot be encoded
 store-no-room = the browser's storage is full or unavailable
+progress-opened = The file was added to your progress.
 store-shown-left-out = { $others ->
     [0] the current branch exceeds the storage limit of { $most } bytes; your other branches are saved
     [one] the current branch exceeds the storage limit of { $most } bytes, and one more does not fit; the rest are saved

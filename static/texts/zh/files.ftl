@@ -68,6 +68,7 @@ store-damaged = 保存的数据已损坏
 store-too-large = 此运行超过 { $most } 字节的存储上限
 store-unencodable = 分支 { $run } 的第 { $act } 条命令无法编码
 store-no-room = 浏览器存储已满或不可用
+progress-opened = 文件内容已并入你的进度。
 store-shown-left-out = { $others ->
     [0] 当前分支超过 { $most } 字节的存储上限；其他分支已保存
    *[other] 当前分支超过 { $most } 字节的存储上限，另有 { $others } 个分支因空间不足未保存；其余分支已保存

@@ -1,0 +1,28 @@
+//! Keeps the second click of a double click from acting on a screen that the user has not seen.
+
+use gloo_events::{EventListener, EventListenerOptions, EventListenerPhase};
+use wasm_bindgen::JsCast;
+use web_sys::Element;
+use yew::prelude::*;
+
+/// Ignores a repeated click if the first click has removed its own button, as an answer does. A
+/// button that stays, such as Next, can still be clicked quickly.
+#[hook]
+pub(super) fn use_double_click_guard() {
+    use_effect_with((), |()| {
+        let mut last_clicked: Option<Element> = None;
+        let onclick = move |event: &Event| {
+            let is_repeated = event.dyn_ref::<MouseEvent>().is_some_and(|click| click.detail() > 1);
+            if is_repeated && last_clicked.as_ref().is_some_and(|clicked| !clicked.is_connected()) {
+                event.prevent_default();
+                event.stop_propagation();
+            } else {
+                last_clicked = event.target_dyn_into();
+            }
+        };
+        let options = EventListenerOptions { phase: EventListenerPhase::Capture, passive: false };
+        let listener = web_sys::window()
+            .map(|window| EventListener::new_with_options(&window, "click", options, onclick));
+        move || drop(listener)
+    });
+}

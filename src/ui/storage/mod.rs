@@ -1,0 +1,16 @@
+//! The page's only access to the browser's storage. The [`saved_work`] crate has the rules.
+//!
+//! | Data | Access | If there is no room |
+//! | --- | --- | --- |
+//! | A learner's or a teacher's work | [`homework`] | It displaces saved runs, or else the page shows a warning. |
+//! | Saved runs | [`saved_work::runs`] | The autosave shows a notice. |
+//! | Rooms and log patterns | [`Items`] | It displaces saved runs, or else the caller gets an error. |
+//! | Preferences | [`Preference`] | It lasts for this visit. |
+//! | The state of one tab | [`KeptText`](super::kept_text::KeptText) | It lasts until a reload. |
+
+mod area;
+pub(crate) mod homework;
+mod items;
+
+pub(crate) use self::area::{Area, Preference};
+pub(crate) use self::items::Items;
