@@ -173,6 +173,7 @@ func (rf *Raft) traceWrite(line traceLine) {
 		return
 	}
 	line["server"], line["time"] = rf.me, time.Now().Format("15:04:05.000000")
+	// The tester copies the persister before it kills a server, so an instance's last lines can be lost.
 	line["instance"] = traceIDs[rf.me]
 	if text, err := json.Marshal(line); err == nil {
 		os.Stdout.Write(append(text, '\n'))

@@ -28,15 +28,6 @@ To read it, write a pattern file with an event and a regular expression on each 
 
 Then run `raft-workshop check FILE --patterns patterns.txt`. See docs/trace-format.md.";
 
-/// The note for a term that falls in any test but a file's first. The checker cannot distinguish such
-/// a late line from a fault.
-const LATE_LINE_NOTE: &str =
-    "note: if a term falls, a killed server of the previous test may still be logging";
-
-/// The note for a violation between a test's result and the next title.
-const EARLY_LINE_NOTE: &str = "note: a violation after a test's result may be false, because the next \
-test's servers log before its title; use `go test -v`, whose `=== RUN` lines separate the tests";
-
 /// Checks or compares the traces.
 ///
 /// # Errors
@@ -71,7 +62,6 @@ fn check(arguments: &CheckArguments, interrupt: &Interrupt) -> Result<ExitCode> 
     let (mut out, texts) = (IgnoreBrokenPipe(stdout()), Texts::english());
     // In text, the violations are held back so that they appear last, next to the verdict.
     let (mut count, mut held_back, mut written) = (0_usize, String::new(), Ok(()));
-    let (mut may_have_early_line, mut may_have_late_line) = (false, false);
     let outcome = check_files(reader, files, |finding, run| {
         count += 1;
         match arguments.format {
@@ -79,8 +69,6 @@ fn check(arguments: &CheckArguments, interrupt: &Interrupt) -> Result<ExitCode> 
             Format::Text => {
                 let (path, violation) =
                     (arguments.files[finding.file].display(), &finding.violation);
-                may_have_early_line |= run.may_include_next_test;
-                may_have_late_line |= violation.rule.name == "term-never-falls" && run.follows_test;
                 let (sentence, run) =
                     (describe_violation(violation, &texts), run_suffix(run, &texts));
                 held_back += &format!("{path}:{}: {sentence}{run}\n", violation.line);
@@ -107,12 +95,6 @@ fn check(arguments: &CheckArguments, interrupt: &Interrupt) -> Result<ExitCode> 
     }
     write!(out, "{held_back}")?;
     out.flush()?;
-    if may_have_early_line {
-        print_diagnostic(format_args!("{EARLY_LINE_NOTE}"));
-    }
-    if may_have_late_line {
-        print_diagnostic(format_args!("{LATE_LINE_NOTE}"));
-    }
     fail_if_unreadable(arguments, &outcome)?;
     if summary.verdict() == Verdict::Unchecked {
         return Err(explain_unchecked(arguments, &outcome));

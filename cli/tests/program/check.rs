@@ -119,52 +119,17 @@ fn a_failed_test_leads_the_verdict() {
 }
 
 #[test]
-fn a_term_that_falls_after_the_first_test_may_be_a_killed_servers() {
-    let step = |server: u8, event: &str, term: u8| {
-        format!("{{\"server\":{server},\"event\":\"{event}\",\"term\":{term}}}\n")
-    };
-    let falling_terms = [step(1, "candidate", 7), step(1, "candidate", 1)].concat().repeat(2);
-    let faults = [(&*falling_terms, true), (TWO_LEADERS, false)];
-    let headings = ["Test (3B): name ...\n", "=== RUN   TestName\nTest (3B): name ...\n"];
-    for (heading, (fault, is_term)) in
-        headings.iter().flat_map(|heading| faults.map(|fault| (heading, fault)))
-    {
-        for faulty_test in 0..3 {
-            let clean = step(1, "candidate", 6);
-            let test = |nth| {
-                let steps = if nth == faulty_test { fault } else { &clean };
-                format!("{heading}{steps}  ... Passed --\n")
-            };
-            let trace: String = (0..3).map(test).collect();
-            let [text, json] = ["text", "json"].map(|format| {
-                run_cli_with_input(&["check", "-", "--format", format], trace.as_bytes())
-            });
-            assert_eq!((text.code, json.code), (Some(1), Some(1)), "{trace}");
-            let notes = text.err.matches("a killed server of the previous test").count();
-            assert_eq!(notes, usize::from(is_term && faulty_test > 0), "{trace}");
-            assert!(!(text.out + &json.out + &json.err).contains("killed"), "{trace}");
-        }
-    }
-}
-
-#[test]
-fn a_violation_between_a_result_and_the_next_title_may_be_the_next_tests() {
-    let patterns = file("early-lines.txt", b"candidate S{server} term {term}\n");
-    let check = |log: String| {
-        let output = run_cli_with_input(&["check", "-", "--patterns", &patterns], log.as_bytes());
-        (output.code, output.err.matches("go test -v").count())
-    };
-    for result in ["  ... Passed", "--- FAIL: TestOne (1s)"] {
-        for count in 1..4 {
-            let tests = format!("Test (3A): one ...\nS0 term 2\n{result}\n").repeat(count);
-            assert_eq!(check(format!("{tests}S0 term 1\nTest (3A): two ...\n")), (Some(1), 1));
-            let verbose = format!("{tests}=== RUN   TestTwo\nS0 term 1\nTest (3A): two ...\n");
-            assert_eq!(check(format!("{verbose}S0 term 2\n")), (Some(0), 0));
-            assert_eq!(check(format!("{verbose}S0 term 3\n{result}\nS0 term 2\n")), (Some(1), 0));
-            let faulty = format!("{tests}Test (3A): two ...\nS0 term 2\nS0 term 1\n{result}\n");
-            assert_eq!(check(faulty), (Some(1), 0));
-        }
-    }
+fn a_killed_servers_late_line_is_skipped_with_a_remark() {
+    let step = |term: u8| format!("{{\"server\":1,\"event\":\"candidate\",\"term\":{term}}}\n");
+    let trace =
+        format!("=== RUN   TestA\n{}=== RUN   TestB\n{}", step(6), [7, 1, 2].map(step).concat());
+    let output = run_cli_with_input(&["check", "-"], trace.as_bytes());
+    assert_eq!(output.code, Some(0), "{}", output.out);
+    assert!(
+        output.err.contains("at the boundary between two tests were skipped"),
+        "{}",
+        output.err
+    );
 }
 
 #[test]

@@ -9,6 +9,7 @@ mod check {
     mod formats;
     mod input;
     mod lab_trace;
+    mod model;
     mod mutations;
     mod operators;
     mod options;
@@ -25,4 +26,5 @@ mod check {
     mod tester;
     mod timers;
     mod unknown_values;
+    mod verdicts;
 }

@@ -64,6 +64,11 @@ trace-appended =
         [1] entry { $last } appended
        *[other] entries { $first }–{ $last } appended
     }
+trace-lost =
+    { $count ->
+        [1] entry { $last } lost
+       *[other] entries { $first }–{ $last } lost
+    }
 trace-truncated =
     { $count ->
         [1] entry { $last } truncated
@@ -252,7 +257,13 @@ trace-restart-term = server { $server } loses its term in a restart, going from 
 trace-restart-vote = server { $server } forgets its vote for { $before } in term { $term } when it restarts; votedFor must be persisted
 trace-restart-other-vote = server { $server } restarts with a vote for { $after } in term { $term }, but it had voted for { $before }; votedFor must be persisted
 trace-restart-log = server { $server } loses entry { $entry }, and possibly others, in a restart; the log must be persisted
-trace-restart-excused = server { $server } loses entry { $entry }, and possibly others, in a restart. The log must be persisted unless the server was still writing the lost entries. The `etcd` option assumes that it was. To check without `etcd`, clear it under Options on the page, or pass `--options { $options }`
+trace-restart-excused = server { $server } loses entry { $entry }, and possibly others, in a restart. That is a fault unless the server was still writing the entry, which the `etcd` option allows, or a leader had replaced it. To check without `etcd`, clear it under Options on the page, or pass `--options { $options }`
+trace-restart-unproven = server { $server } loses entry { $entry }, and possibly others, in a restart. That is a fault unless a leader had replaced the entry, or the server was killed before it was written. The trace does not show which
+trace-restart-unwritten = server { $server } restarts without its term { $term } or its vote in that term. That is a fault unless it was killed before they were written, and no earlier line shows that they left the server
+trace-majority-lost = server { $server } lacks entry { $entry }, which { $other } has committed, so no majority is left that can have it (ruled out: { $servers }); a committed entry must be persisted on a majority
+trace-leads-without-index = server { $server } becomes leader of term { $term } without entry { $entry }, which { $other } has committed
+trace-panic = the program stops: { $output }
+trace-leftovers-skipped = Some lines at the boundary between two tests were skipped, because a server of the other test may have written them.
 trace-restart-snapshot = server { $server } restarts without its snapshot of the entries up to { $entry }; the snapshot’s last index must be persisted
 trace-rule-only-leader-sends = Only the leader of a term sends AppendEntries in that term.
 trace-rule-candidate-steps-down = A candidate becomes a follower when it hears from the leader of its term.
@@ -332,7 +343,7 @@ trace-rule-restore = A state machine skips entries only by restoring a newer sna
 trace-rule-vote-in-term = A vote belongs to one term, and a candidate votes for itself.
 trace-stall-pre-vote = server { $server } starts { $count } rounds of pre-vote in term { $term } and finds no leader; check that it can reach a majority of the members, and that the others still list it as a member
 trace-stall-pre-vote-no-term = server { $server } starts { $count } rounds of pre-vote and finds no leader; check that it can reach a majority of the members, and that the others still list it as a member
-trace-lost-entries = the { $panic } panic means that this member lost entries that it had acknowledged: the leader says to commit entry { $commit }, but the log ends at entry { $last }. Its data directory was probably wiped or rolled back. Remove the member from the cluster, then add it again with an empty data directory
+trace-lost-entries = the { $panic } panic means that server { $server } lost entries that it had acknowledged: the leader says to commit entry { $commit }, but the log ends at entry { $last }. Its data directory was probably wiped or rolled back. Remove the member from the cluster, then add it again with an empty data directory
 trace-votes-missing = the log does not show a majority of votes for { $server } in term { $term }; lines may be missing, so check its unfiltered log
 trace-two-clusters = { $server } and { $other } both lead term { $term } but have no voter in common; if they should be one cluster, check how it was bootstrapped
 trace-cluster-restored = the term starts over on { $servers }, as it does after a restore from a backup. If you restored the cluster, this is expected: check the logs from before and after the restore separately. Otherwise, data was lost

@@ -61,6 +61,11 @@ trace-appended =
         [1] 追加条目 { $last }
        *[other] 追加条目 { $first }–{ $last }
     }
+trace-lost =
+    { $count ->
+        [1] 丢失条目 { $last }
+       *[other] 丢失条目 { $first }–{ $last }
+    }
 trace-truncated =
     { $count ->
         [1] 截断条目 { $last }
@@ -229,7 +234,13 @@ trace-restart-term = 服务器 { $server } 重启时丢失了任期，从 { $bef
 trace-restart-vote = 服务器 { $server } 重启时丢失了任期 { $term } 投给 { $before } 的选票；votedFor 必须持久化
 trace-restart-other-vote = 服务器 { $server } 重启后在任期 { $term } 的投票是 { $after }，而它原本投给了 { $before }；votedFor 必须持久化
 trace-restart-log = 服务器 { $server } 重启时丢失了条目 { $entry }，可能还有其他条目；日志必须持久化
-trace-restart-excused = 服务器 { $server } 重启时丢失了条目 { $entry }，可能还有其他条目。日志必须持久化，除非丢失的条目当时尚未写完；`etcd` 选项假定情况正是如此。要在不启用它的情况下检查，请在页面的“选项”中取消勾选，或传入 `--options { $options }`
+trace-restart-excused = 服务器 { $server } 重启时丢失了条目 { $entry }，可能还有其他条目。除非该条目当时尚未写完（`etcd` 选项允许这种情况），或已被领导者覆盖，否则这是错误。要在不启用该选项的情况下检查，请在页面的“选项”中取消勾选，或传入 `--options { $options }`
+trace-restart-unproven = 服务器 { $server } 重启时丢失了条目 { $entry }，可能还有其他条目。除非该条目已被领导者覆盖，或服务器在写入前就被终止，否则这是错误。现有记录无法判断属于哪种情况
+trace-restart-unwritten = 服务器 { $server } 重启后丢失了任期 { $term } 或该任期内的投票。除非它在写入前就被终止，否则这是错误；此前没有任何一行表明其他服务器已得知它们
+trace-majority-lost = 服务器 { $server } 没有 { $other } 已提交的条目 { $entry }，因此不可能再有多数服务器持有它（已排除：{ $servers }）；已提交的条目必须在多数服务器上持久化
+trace-leads-without-index = 服务器 { $server } 是任期 { $term } 的领导者，却没有 { $other } 已提交的条目 { $entry }
+trace-panic = 程序异常终止：{ $output }
+trace-leftovers-skipped = 已跳过两个测试交界处的一些行，因为它们可能来自另一个测试的服务器。
 trace-restart-snapshot = 服务器 { $server } 重启时丢失了到条目 { $entry } 为止的快照；快照的最后索引必须持久化
 trace-rule-only-leader-sends = 只有任期的领导者才在该任期发送 AppendEntries。
 trace-rule-candidate-steps-down = 候选人收到本任期领导者的消息后成为跟随者。
@@ -309,7 +320,7 @@ trace-rule-restore = 状态机只有通过恢复更新的快照才能跳过条�
 trace-rule-vote-in-term = 选票只属于一个任期，候选人投票给自己。
 trace-stall-pre-vote = 服务器 { $server } 在任期 { $term } 发起了 { $count } 轮预投票，始终没有找到领导者；请检查它能否连通多数成员，以及其他成员是否仍将它列为成员
 trace-stall-pre-vote-no-term = 服务器 { $server } 发起了 { $count } 轮预投票，始终没有找到领导者；请检查它能否连通多数成员，以及其他成员是否仍将它列为成员
-trace-lost-entries = { $panic } panic 表示该成员丢失了它已确认的条目：领导者要求提交条目 { $commit }，但日志止于条目 { $last }。它的数据目录很可能被清空或回滚过。请将该成员移出集群，再以空的数据目录重新加入
+trace-lost-entries = { $panic } panic 表示服务器 { $server } 丢失了它已确认的条目：领导者要求提交条目 { $commit }，但日志止于条目 { $last }。它的数据目录很可能被清空或回滚过。请将该成员移出集群，再以空的数据目录重新加入
 trace-votes-missing = 日志中看不到 { $server } 在任期 { $term } 获得多数票；可能缺少部分行，请检查它未经过滤的日志
 trace-two-clusters = { $server } 和 { $other } 都是任期 { $term } 的领导者，但没有共同的投票成员；如果它们应属同一集群，请检查集群的初始化方式
 trace-cluster-restored = { $servers } 的任期从头开始，这通常发生在从备份恢复之后。如果你恢复过集群，这是正常的：请分别检查恢复前后的日志。否则说明数据已丢失

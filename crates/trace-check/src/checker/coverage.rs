@@ -113,12 +113,7 @@ fn becomes_leader(step: &ObservedStep) -> bool {
 }
 
 fn leader_commits(step: &ObservedStep) -> bool {
-    leader_advances_commit(step) == Some(true)
-}
-
-/// Returns whether a leader's commit index advances.
-fn leader_advances_commit(step: &ObservedStep) -> Option<bool> {
-    Some(step.is_still_leader() && step.after.commit? > step.before.commit_in_term?)
+    step.new_leader_commit().is_some()
 }
 
 /// The inputs of the catch-all rules.
@@ -227,7 +222,11 @@ pub(super) const MATCH_INDEX: Needs = needs(
         };
         message.term.and(step.term())?;
         step.after.log.as_ref()?.term_at(match_index?)?;
-        Some(step.is_leader() && step.others.get(&message.from)?.previous_line.log.is_some())
+        let follower = step
+            .others
+            .get(&message.from)
+            .filter(|_| !step.cluster.is_merged && step.cluster.shows_log_changes())?;
+        Some(step.is_leader() && follower.previous_line.log.is_some())
     },
 )
 .reading(&[(MESSAGE | TERM | LOG, always), (ROLE | RPC_TERM | RPC_LOG, has_ack)]);
@@ -246,7 +245,7 @@ pub(super) const FOLLOWER_COMMIT: Needs = needs(
 .reading(&[(MESSAGE, always)]);
 pub(super) const REPLICAS: Needs =
     needs("leader, commit, receive AppendEntriesReply, message.matchIndex | log", |step| {
-        let commit = step.after.commit.filter(|_| leader_advances_commit(step) == Some(true))?;
+        let commit = step.new_leader_commit()?;
         let has_indexes =
             step.has_all_acks() && step.before.match_indexes.values().all(|it| *it != u64::MAX);
         Some(
@@ -285,7 +284,7 @@ pub(super) const RESTART_LOG: Needs = needs("restart, log (2×)", |step| {
     Some(step.is_restart() && step.before.last_known.log.is_some() && step.after.log.is_some())
 })
 .at(|step| step.is_restart() && step.before.last_known.term > Some(0))
-.reading(&[(LOG, always)]);
+.reading(&[(MESSAGE | TERM | LOG, always), (RPC_TERM | RPC_LOG, has_ack)]);
 pub(super) const NEXT_INDEX: Needs = needs("candidate, leader, log, nextIndex", |step| {
     Some(step.wins_election() && step.after.log.is_some() && !step.after.next_index.is_empty())
 })
@@ -301,26 +300,26 @@ pub(super) const VOTE_REQUEST: Needs = needs(
 .reading(&[(MESSAGE | LOG, always), (TERM | VOTE | RPC_TERM | RPC_LOG, has_vote_request)]);
 pub(super) const LEADER_COMMIT_AND_LOG: Needs = needs("leader, term, commit, log", |step| {
     step.after.log.as_ref()?.term_at(step.after.commit?)?;
-    leader_advances_commit(step)
+    Some(leader_commits(step))
 })
 .at(leader_commits)
 .reading(&[(TERM | COMMIT, may_lead)]);
 pub(super) const LATER_LEADER: Needs = needs("commit, log, leader", |step| {
-    let (log, term) =
-        (step.after.log.as_ref().filter(|_| step.is_leader() && !step.was_leader())?, step.term()?);
-    Some(step.cluster.committed.range(log.first..).any(|(_, entry)| entry.in_term < term))
+    step.first_log_as_leader()?;
+    Some(step.cluster.committed.index_by(step.term()?.checked_sub(1)?) > 0)
 })
 .reading(&[(TERM | COMMIT | LOG, always), (ROLE, may_become_leader)]);
 pub(super) const COMMITTED_TWICE: Needs =
     needs("term, commit, log (2×) | apply, request", |step| {
         let mut entries = newly_committed(step.before, step.after);
-        let is_shared = entries.any(|(index, _)| step.cluster.committed.contains_key(&index));
+        let is_shared =
+            entries.any(|(index, _)| step.cluster.committed.entries.contains_key(&index));
         let has_entries = step.after.log.as_ref().is_some_and(|log| log.terms.len() > 1);
         let is_retained =
             step.before.compared_up_to > 0 && step.before.last_known.log.is_some() && has_entries;
         Some(is_shared || is_retained || matches!(step.event, ObservedEvent::Applied(..)))
     })
-    .reading(&[(TERM | COMMIT | LOG, always)]);
+    .reading(&[(MESSAGE | TERM | COMMIT | LOG, always), (RPC_TERM | RPC_LOG, has_ack)]);
 pub(super) const MEMBERS: Needs = needs("complete, leader, log, members", |step| {
     let has_members = !step.before.last_known.members.is_empty() && !step.after.members.is_empty();
     Some(step.cluster.is_complete && step.was_leader() && has_members && step.after.log.is_some())

@@ -1,59 +1,216 @@
-//! Tracks what a trace proves about a server's disk.
+//! What a trace proves about one server's disk.
 //!
-//! With the `etcd` option, a server may append and even commit an entry while it is still writing
-//! it (dissertation §10.2.1). Only a restart or an acknowledgment shows that the write has ended.
+//! Only a leader makes a server delete entries, and only those that the leader lacks. Two rules
+//! follow for a disk that held the log of the leader of term T up to index m:
+//!
+//! 1. It holds that log for as long as the server stays in term T, which has no other leader.
+//! 2. It holds for ever the part that was committed by term T, which every later leader has.
 
+use std::cmp::Reverse;
+use std::collections::{BTreeMap, BTreeSet, BinaryHeap};
 use std::rc::Rc;
 
-use crate::model::observation::{ObservedEntryId, ObservedLog, ObservedState};
+use super::committed::CommittedLog;
+use crate::model::observation::{ObservedEntryId, ObservedLog, ObservedMessage};
 
-/// The entries that a server is known to have persisted.
+/// The number of acknowledgments to remember. A later term's usually covers those before it.
+const MAX_ACKNOWLEDGMENTS: usize = 32;
+
+/// The end of a prefix of a leader's log.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug, Default)]
+pub(super) struct Prefix {
+    pub(super) index: u64,
+    /// The term of the entry at `index`, if it is known.
+    pub(super) term: Option<u64>,
+}
+
+/// The server whose line is the evidence. Only a server's own lines are always in order.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
+pub(super) enum Witness {
+    Itself,
+    Peer,
+}
+
+/// The state that a server is known to have persisted.
 #[derive(Clone, Debug, Default)]
-pub(crate) struct KnownDisk {
-    /// The log that the server last loaded, or the end of the log that it has acknowledged since.
-    pub(super) log: Option<Rc<ObservedLog>>,
-    /// The highest committed index that has been on the disk. No leader can truncate it.
-    pub(super) committed: u64,
+pub(super) struct KnownDisk {
+    /// For each term, the longest prefix of its leader's log that was on the disk.
+    acknowledged: BTreeMap<(u64, Witness), Prefix>,
+    /// The latest log that was on the disk as a whole, and the server's term at that time.
+    written: Option<(Rc<ObservedLog>, u64)>,
+    /// An index up to which the disk holds the committed entries.
+    committed: u64,
+    /// The highest term that was on the disk, and the vote in that term if it was there too.
+    pub(super) vote: (u64, Option<String>),
+    pub(super) requests: UnansweredRequests,
 }
 
 impl KnownDisk {
-    /// Records that the disk holds the log of the leader of `term` up to `index`.
-    pub(super) fn acknowledge(&mut self, term: u64, index: u64) {
-        if self.log.as_ref().and_then(|log| log.last()) < Some(ObservedEntryId { term, index }) {
-            self.log = ObservedLog::ending_at(index, Some(term)).map(Rc::new);
+    /// Records that the disk held `prefix` of the log of the leader of `term`.
+    pub(super) fn acknowledge(&mut self, term: u64, prefix: Prefix, witness: Witness) {
+        let known = self.acknowledged.entry((term, witness)).or_default();
+        *known = prefix.max(*known);
+        if self.acknowledged.len() > MAX_ACKNOWLEDGMENTS {
+            self.acknowledged.pop_first();
         }
     }
 
-    /// Returns the last persisted index, or 0 if a leader up to `term` may have replaced entries.
-    pub(super) fn last_index_in(&self, term: Option<u64>) -> u64 {
-        let Some((log, term)) = self.log.as_ref().zip(term) else { return 0 };
-        let last_term = log.last().map_or(1, |last| last.term);
-        if last_term >= term { log.last_index() } else { 0 }
+    /// Records that the disk held this log in `term` or later.
+    pub(super) fn record_log(&mut self, log: &Rc<ObservedLog>, term: u64) {
+        // By Log Matching, a log is a prefix of that of the leader who created its last entry.
+        if let Some(last) = log.last().filter(|last| last.index > 0) {
+            let prefix = Prefix { index: last.index, term: Some(last.term) };
+            self.acknowledge(last.term, prefix, Witness::Itself);
+        }
+        self.written = Some((log.clone(), term));
+    }
+
+    /// Finds the part of the written log that the leader of `term` has too, if it is of that term.
+    pub(super) fn compare_with_leader(&mut self, term: u64, leaders: &ObservedLog) {
+        let Some((log, _)) = self.written.as_ref().filter(|(_, since)| *since == term) else {
+            return;
+        };
+        let shared = log.entries().filter(|(index, term)| leaders.term_at(*index) == Some(*term));
+        if let Some((index, entry)) = shared.last() {
+            self.acknowledge(term, Prefix { index, term: Some(entry) }, Witness::Itself);
+        }
+    }
+
+    /// Records that the disk held the committed entries up to `index`.
+    pub(super) fn record_committed(&mut self, index: u64) {
+        self.committed = self.committed.max(index);
+    }
+
+    /// Records that the disk held this term, and the vote if there is one.
+    pub(super) fn record_vote(&mut self, term: u64, vote: Option<&str>) {
+        if term > self.vote.0 || term == self.vote.0 && self.vote.1.is_none() {
+            self.vote = (term, vote.map(str::to_owned));
+        }
+    }
+
+    /// Returns the acknowledgments that precede a line of this server in `term`. `is_ordered` says
+    /// whether the lines of its peers are in order with its own.
+    fn acknowledged_before(
+        &self,
+        term: Option<u64>,
+        is_ordered: bool,
+    ) -> impl Iterator<Item = (u64, Prefix)> {
+        let earlier = self.acknowledged.iter().filter(move |((acknowledged_in, witness), _)| {
+            is_ordered || *witness == Witness::Itself || Some(*acknowledged_in) < term
+        });
+        earlier.map(|((term, _), prefix)| (*term, *prefix))
+    }
+
+    /// Applies rule 2 at a line in `term`. Returns the index up to which the committed entries
+    /// must be on the disk.
+    pub(super) fn settle(
+        &mut self,
+        term: Option<u64>,
+        is_ordered: bool,
+        all: &CommittedLog,
+    ) -> u64 {
+        let acknowledged = self.acknowledged_before(term, is_ordered).map(|(term, prefix)| {
+            // The next term's leader cannot delete an entry that it has committed, and no leader
+            // comes in between. The entry's term shows that it is the acknowledged one.
+            let end = prefix.index.min(all.index_by(term.saturating_add(1)));
+            let own = all.entries.range(..=end).rev().find(|(_, entry)| entry.term <= term);
+            let own = own.filter(|(_, entry)| entry.term == term).map_or(0, |(index, _)| *index);
+            own.max(prefix.index.min(all.index_by(term)))
+        });
+        let written =
+            self.written.iter().map(|(log, term)| all.last_shared(log, all.index_by(*term)));
+        self.committed = acknowledged.chain(written).fold(self.committed, u64::max);
+        self.committed
+    }
+
+    /// Applies both rules to a log in `term`, and returns an entry that it must have but lacks.
+    /// That loss is then forgotten, so that it is reported once.
+    pub(super) fn take_loss(
+        &mut self,
+        log: &ObservedLog,
+        term: Option<u64>,
+        is_ordered: bool,
+        all: &CommittedLog,
+    ) -> Option<u64> {
+        let committed = all.first_missing(log, self.settle(term, is_ordered, all));
+        let current = self
+            .acknowledged_before(term, is_ordered)
+            .filter(|(acknowledged_in, _)| term.is_some_and(|term| term <= *acknowledged_in));
+        let missing = current.filter_map(|(_, Prefix { index, term })| {
+            let is_replaced = term.is_some_and(|term| log.lacks(ObservedEntryId { term, index }));
+            (index > log.last_index() || is_replaced).then(|| index.min(log.last_index() + 1))
+        });
+        let lost = missing.chain(committed).min()?;
+        self.acknowledged.clear();
+        (self.written, self.committed) = (None, self.committed.min(lost.saturating_sub(1)));
+        Some(lost)
     }
 }
 
-/// A server's commits as the checker would know them without the `etcd` option, which forgets those
-/// that may not have been written. The indexes mean the same as in `KnownServer`.
-#[derive(Clone, Copy, Debug, Default)]
-pub(crate) struct LoggedCommits {
-    pub(super) committed: u64,
-    pub(super) committed_in_log: u64,
-    pub(super) compared_up_to: u64,
-    /// Whether no line has shown the log since the latest restart.
-    pub(super) awaits_log: bool,
+/// The `AppendEntries` requests that a server has received in its latest term. They bound what a
+/// successful reply without `matchIndex` acknowledges: k replies answer k different requests, so
+/// they prove the k-th smallest end.
+#[derive(Clone, Debug, Default)]
+pub(super) struct UnansweredRequests {
+    term: u64,
+    ends: BinaryHeap<Reverse<Prefix>>,
+    latest: Prefix,
+    /// Whether a reply may answer a request that is not in `ends`.
+    is_incomplete: bool,
+    /// Whether the server logs the replies that it sends. Each then counts when it is sent.
+    has_sent_replies: bool,
+    /// The digests of the replies that the leader has received.
+    received_replies: BTreeSet<u64>,
 }
 
-impl LoggedCommits {
-    /// Records a line's state. The entries from `lost` on are forgotten, so a loss counts once.
-    pub(super) fn learn(&mut self, state: &ObservedState, lost: Option<u64>) {
-        let (kept, commit) =
-            (lost.map_or(u64::MAX, |lost| lost - 1), state.commit.unwrap_or_default());
-        self.committed = self.committed.min(kept).max(commit);
-        self.committed_in_log = self.committed_in_log.max(commit);
-        if let Some(log) = &state.log {
-            self.committed_in_log = self.committed.min(log.last_index());
-            self.compared_up_to = self.compared_up_to.min(kept).max(self.committed_in_log);
-            self.awaits_log = false;
+impl UnansweredRequests {
+    fn enter(&mut self, term: u64) {
+        if term > self.term {
+            *self = Self { term, has_sent_replies: self.has_sent_replies, ..Self::default() };
         }
+    }
+
+    /// Records a request that the server may have accepted.
+    pub(super) fn push(&mut self, term: u64, end: Prefix) {
+        self.enter(term);
+        if term == self.term {
+            self.latest = end;
+            self.ends.extend((!self.is_incomplete).then_some(Reverse(end)));
+        }
+    }
+
+    /// Stops counting until `term` has ended, because some of its requests are unknown.
+    pub(super) fn give_up(&mut self, term: u64) {
+        self.enter(term);
+        if term == self.term {
+            self.is_incomplete = true;
+            self.ends.clear();
+        }
+    }
+
+    /// Returns the term of the leader's entry at `index`, if the latest request ended with it.
+    pub(super) fn term_at(&self, term: u64, index: u64) -> Option<u64> {
+        self.latest.term.filter(|_| self.term == term && self.latest.index == index)
+    }
+
+    /// Counts a successful reply in `term`, and returns the shortest prefix that it can acknowledge.
+    pub(super) fn answer(
+        &mut self,
+        term: u64,
+        reply: &ObservedMessage,
+        witness: Witness,
+    ) -> Option<Prefix> {
+        self.enter(term);
+        self.has_sent_replies |= witness == Witness::Itself;
+        // The network may duplicate a reply, so only an ID tells two received ones apart.
+        let is_new = term == self.term
+            && (witness == Witness::Itself
+                || !self.has_sent_replies && self.received_replies.insert(reply.digest()));
+        if !is_new {
+            return None;
+        }
+        let end = self.ends.pop();
+        self.is_incomplete |= end.is_none();
+        end.map(|Reverse(end)| end)
     }
 }

@@ -8,22 +8,25 @@ use serde::de::Error;
 use serde::{Deserialize, Deserializer, Serialize, Serializer};
 use text::{Texts, key};
 
-use super::knowledge::{ClusterKnowledge, KnownLine, KnownServer, LogChange, ObservedStep};
+use super::claims::Claims;
+use super::durability::{self, CommitDates, Durability};
+use super::knowledge::{
+    ClusterKnowledge, KnownLine, KnownServer, LogChange, Losses, MAX_INITIAL_TERM, ObservedStep,
+};
 use super::leaders::Rivals;
 use super::omitted;
 use super::operators::OperatorView;
 use super::report::Coverage;
 use super::rules::{
-    ANY_ACTION, ANY_OPTION, APPLY_IN_ORDER, LOG_PERSISTED, ONLY_LEADER_SENDS, RULES, RaftRule,
-    RuleKind, STATE_MACHINE_SAFETY,
+    ANY_ACTION, ANY_OPTION, APPLY_IN_ORDER, CONSISTENCY_CHECK, LEADER_COMPLETENESS,
+    ONLY_LEADER_SENDS, RULES, RaftRule, RuleKind, leads_without_commit,
 };
 use super::stalls::Stalls;
 use super::states::MAX_STATES;
-use super::unwritten;
 use crate::format::{Applied, LineContent, MAX_NAMES, Notice};
 use crate::model::location::Position;
 use crate::model::observation::{FinalState, Observation, ObservedEvent, ObservedState};
-use crate::model::options::{TraceOption, TraceOptions};
+use crate::model::options::TraceOptions;
 use crate::model::reason::{TraceError, TraceReason};
 
 /// A violation of one of Raft's rules by a step in the trace.
@@ -122,8 +125,14 @@ pub struct TraceChecker {
     /// the rules that are reported once.
     reported: BTreeSet<(&'static str, String, Option<u64>)>,
     pub(super) coverage: Coverage,
-    /// The warning about the latest restart whose loss only the `etcd` option excuses.
-    pub(super) excused_loss: Option<TraceReason>,
+    durability: Durability,
+    claims: Claims,
+    /// The terms whose leader has been reported for lacking a committed entry.
+    incomplete_leaders: BTreeSet<u64>,
+    /// The warning about the latest restart that loses entries without proof of a fault.
+    pub(super) unproven_loss: Option<TraceReason>,
+    /// The same for a term or a vote.
+    pub(super) unwritten_vote: Option<TraceReason>,
 }
 
 impl TraceChecker {
@@ -194,12 +203,21 @@ impl TraceChecker {
         let metadata = &content.metadata;
         if let Some(first) = content.observations.first().filter(|_| metadata.rolls_back) {
             self.servers.remove(&first.server);
+            self.durability.forget_disk(&first.server);
         }
         if metadata.omissions > 0
             && self.omissions.insert(position.location.file, metadata.omissions)
                 != Some(metadata.omissions)
         {
-            self.servers.values_mut().for_each(|server| server.forget_recent_steps());
+            // The requests of the current term, and of the one that the trace resumes in, are incomplete.
+            let resumed = content.observations.iter().filter_map(|it| it.state.term);
+            let known = self.servers.values().filter_map(|server| server.last_known.term);
+            let term = resumed.chain(known).max().unwrap_or_default();
+            for (name, server) in &mut self.servers {
+                server.forget_recent_steps();
+                self.durability.forget_requests(name, term);
+            }
+            self.claims = Claims::default();
             self.cluster.is_complete = false;
         }
         self.cluster.line = KnownLine {
@@ -216,7 +234,9 @@ impl TraceChecker {
             is_server_unconfirmed: metadata.is_server_unconfirmed,
             known_leader: metadata.known_leader.clone(),
             system: metadata.system,
-            simultaneous: metadata.simultaneous.clone(),
+            may_be_unwritten: metadata.system.is_some() || metadata.instance.is_some(),
+            precedes_restart: metadata.precedes_restart,
+            lost_entries: metadata.lost_entries.clone(),
             timestamp: metadata.system.and_then(|_| content.time.clone()),
             used_options: metadata.used_options.clone(),
             // `raft.tla` specifies only basic Raft, so ignore violations of that specification if
@@ -248,11 +268,6 @@ impl TraceChecker {
             known.possible.reset_to(&observation.state);
         }
         self.servers.insert(name, known);
-        if let Some(message) = event.message()
-            && let Some(sender) = self.servers.get_mut(&message.from)
-        {
-            sender.track_acknowledgment(message);
-        }
         let term = event.message().and_then(|it| it.term).or(observation.state.term);
         violations.retain(|(_, TraceViolation { rule, server, .. })| {
             !rule.is_reported_once || self.reported.insert((rule.name, server.clone(), term))
@@ -260,55 +275,139 @@ impl TraceChecker {
         violations
     }
 
+    /// Updates what is known about a server before the rules compare it with the line.
+    fn begin_step(
+        &mut self,
+        observation: &Observation,
+        after: &ObservedState,
+        known: &mut KnownServer,
+    ) {
+        let (Observation { server, event, .. }, cluster) = (observation, &mut self.cluster);
+        let is_restart = *event == ObservedEvent::Restarted;
+        if cluster.line.may_be_unwritten && (is_restart || cluster.line.precedes_restart) {
+            // A server that goes back further, to a term of a new cluster, has lost its directory.
+            let is_wiped = after.term.zip(known.last_known.term).is_some_and(|(after, before)| {
+                cluster.line.system.is_some() && after <= MAX_INITIAL_TERM && after + 1 < before
+            });
+            if !is_wiped && let Some(warning) = self.durability.roll_back_vote(server, known, after)
+            {
+                self.unwritten_vote = Some(warning);
+            }
+        }
+        known.enter_term(after.term, event);
+        // An unreadable message may be the vote or the acknowledgment that makes a majority.
+        known.saw_term_start &= !cluster.line.has_unusable_message;
+        cluster.requests.register(event, cluster.is_merged.then_some(known.max_answered_index));
+        match event {
+            ObservedEvent::Received(message) => known.receive(message, after),
+            ObservedEvent::Answered(_, index) => {
+                known.max_answered_index = known.max_answered_index.max(*index);
+            }
+            ObservedEvent::Restarted => {
+                known.restart(after.applied);
+                known.forget_commits_after(self.durability.restart(server, after.term, cluster));
+                known.possible.forget_log();
+            }
+            _ => {}
+        }
+        cluster.register_snapshots(event, after);
+    }
+
     fn step(
         &mut self,
         observation: &Observation,
         known: &mut KnownServer,
     ) -> Vec<(Position, TraceViolation)> {
-        let Observation { server, event, .. } = observation;
+        let Observation { server, event, state } = observation;
         let after = &*observation.implied_state(known.last_known.term);
-        known.enter_term(after.term, event);
-        match event {
-            ObservedEvent::Received(message) => known.receive(message, after),
-            ObservedEvent::Restarted => known.restart(after.applied),
-            _ => {}
-        }
-        known.track_written_commits(&self.cluster);
-        let lost = unwritten::track(known, observation, self.cluster.is_complete);
-        if *event == ObservedEvent::Restarted && self.cluster.options.has(TraceOption::Etcd) {
-            known.forget_unwritten(after, &self.cluster);
-        }
-        self.cluster.register_snapshots(event, after);
+        self.begin_step(observation, after, known);
         let unexplained = known.possible.advance(observation, self.cluster.is_complete).err();
         let unexplained = unexplained.or(self.cluster.line.tla_error.take());
         let change = LogChange::between(known.last_known.log.as_deref(), after.log.as_deref());
-        let (before, cluster, others) = (&*known, &self.cluster, &self.servers);
-        let step =
-            ObservedStep { server, event, before, after, change, cluster, unexplained, others };
-        let violations = evaluate_rules(&step, &mut self.coverage);
-        let reports_loss = |(_, violation): &(Position, TraceViolation)| {
-            [LOG_PERSISTED, STATE_MACHINE_SAFETY, ANY_ACTION].contains(&violation.rule.name)
+        let (before, cluster, others, losses) =
+            (&*known, &self.cluster, &self.servers, Losses::default());
+        let mut step = ObservedStep {
+            server,
+            event,
+            before,
+            after,
+            change,
+            cluster,
+            unexplained,
+            losses,
+            others,
         };
-        if let Some(entry) = lost.filter(|_| !violations.iter().any(reports_loss)) {
-            self.excused_loss = unwritten::warning(server, entry, self.cluster.options);
+        step.losses = self.durability.observe(&step);
+        let mut violations = evaluate_rules(&step, &mut self.coverage);
+        if let Some(entry) = step.losses.unproven.filter(|_| violations.is_empty()) {
+            self.unproven_loss = Some(durability::unproven_loss(server, entry, cluster.options));
+        }
+        if cluster.is_merged
+            && let Some((at, reason)) = self.claims.observe(&step)
+        {
+            violations.extend(violation(CONSISTENCY_CHECK, at, reason));
         }
         self.stalls.observe(&step);
         if self.cluster.line.system.is_some() {
             self.operator_view.observe(&step);
         }
-        let (applied_index, position) = (step.applied_index(), self.cluster.line.position);
+        // A leader commits only entries of its own term (§5.4.2).
+        let own_entry = step.new_leader_commit().zip(step.term());
+        let dates = CommitDates::of(&step, event, state);
+        let applied_index = step.applied_index();
         let reached = applied_index.and_then(|index| step.reached_before(index));
         let shows_other_cluster = Rivals::of(&step).is_some_and(|it| it.are_separate(&step));
         if step.starts_over() {
             // The terms and indexes are about to be reused, which needs no further reports.
             *known = KnownServer::default();
             self.cluster.forget_history();
+            self.durability = Durability::default();
         }
         self.cluster.has_several_clusters |= shows_other_cluster;
         known.track_sender_log(after);
         known.track_snapshots(event, after, &self.cluster);
         self.cluster.learn(server, known, after, change);
         self.cluster.record_append_sender(event);
+        if let Some((index, term)) = own_entry {
+            self.cluster.record_committed(index, term, server);
+        }
+        if violations.iter().any(|(_, violation)| violation.rule.name == LEADER_COMPLETENESS) {
+            self.incomplete_leaders.extend(after.term);
+        }
+        if let Some(term) = self.durability.date_commits(server, dates, &mut self.cluster.committed)
+        {
+            violations.extend(self.check_later_leader(term, server, known));
+        }
+        self.end_step(event, after, known, (applied_index, reached), &violations);
+        violations
+    }
+
+    /// Checks the next leader after `term` against a commit that the trace shows only now.
+    fn check_later_leader(
+        &mut self,
+        term: u64,
+        server: &str,
+        known: &KnownServer,
+    ) -> Option<(Position, TraceViolation)> {
+        let (&term, name) = self.cluster.leaders.range(term.checked_add(1)?..).next()?;
+        let leader = if name == server { known } else { self.servers.get(name)? };
+        let reason =
+            leads_without_commit(leader.log_as_leader(term)?, term, &self.cluster.committed)?;
+        self.incomplete_leaders.insert(term).then_some(())?;
+        let reason = reason.with("server", name.as_str());
+        violation(LEADER_COMPLETENESS, self.cluster.line.position, reason)
+    }
+
+    /// Adds a checked line to what is known about its server.
+    fn end_step(
+        &mut self,
+        event: &ObservedEvent,
+        after: &ObservedState,
+        known: &mut KnownServer,
+        (applied_index, reached): (Option<u64>, Option<u64>),
+        violations: &[(Position, TraceViolation)],
+    ) {
+        let position = self.cluster.line.position;
         // An `apply` line without state fields comes from the state machine, so it leaves the known
         // Raft state unchanged.
         let is_apply_only = *after == ObservedState::default()
@@ -317,7 +416,6 @@ impl TraceChecker {
             after,
             is_apply_only || matches!(event, ObservedEvent::Sent(_) | ObservedEvent::Lost(_)),
         );
-        known.track_durable_log(event, after, change);
         known.just_applied =
             applied_index.or(known.just_applied).filter(|_| after.commit.is_none());
         if let Some(index) = applied_index {
@@ -333,8 +431,14 @@ impl TraceChecker {
         }
         known.update_timer(event, self.cluster.line.time);
         self.cluster.line.used_options.clear();
-        violations
     }
+}
+
+/// Returns a violation of the rule called `name` by the server that `reason` names.
+fn violation(name: &str, at: Position, reason: TraceReason) -> Option<(Position, TraceViolation)> {
+    let (rule, server) =
+        (RULES.iter().find(|rule| rule.name == name)?, reason.server()?.to_owned());
+    Some((at, TraceViolation { line: at.location.line, server, rule, reason }))
 }
 
 /// Evaluates every rule on a step, and records in `coverage` whether the step has the data for it.

@@ -6,7 +6,7 @@ use std::mem::{Discriminant, discriminant};
 use std::rc::Rc;
 
 use super::applied::AppliedEntries;
-use super::disk::{KnownDisk, LoggedCommits};
+use super::committed::{CommittedEntry, CommittedLog};
 use super::states::PossibleStates;
 use crate::format::{Applied, System};
 use crate::model::location::Position;
@@ -33,20 +33,17 @@ pub(crate) struct KnownServer {
     pub(crate) previous_line: ObservedState,
     /// Whether the last reported log was reported in the current term.
     pub(crate) has_log_in_term: bool,
-    /// The highest commit index ever reported. Entries stay committed across a crash, but see
-    /// [`Self::forget_unwritten`].
+    /// The highest commit index reported. A restart lowers it to the entries that must be on disk.
     pub(crate) committed: u64,
-    /// The same index, lowered to the end of a log that was last seen without those entries.
-    pub(crate) committed_in_log: u64,
-    /// The term of the line that last raised `committed`.
-    commit_term: Option<u64>,
-    pub(crate) disk: KnownDisk,
-    pub(crate) logged: LoggedCommits,
+    /// The highest commit index reported since the last line with a log.
+    pub(crate) reached: u64,
     /// The index up to which the server's committed entries have been compared with those of the
     /// other servers.
     pub(crate) compared_up_to: u64,
     /// The last commit index reported in the current term.
     pub(crate) commit_in_term: Option<u64>,
+    /// Whether the server has reported new members since it last reported its commit index.
+    has_new_members: bool,
     /// Whether the trace shows the server entering its current term. If so, the trace covers all
     /// the votes and acknowledgments that the server received in that term.
     pub(crate) saw_term_start: bool,
@@ -67,10 +64,9 @@ pub(crate) struct KnownServer {
     appends_received: u64,
     /// The number of `AppendEntries` replies received from each follower in the current term.
     replies_received: BTreeMap<String, u64>,
-    /// The server's last log index after it handled its most recent `AppendEntries`. The server had
-    /// to persist its log up to this index before replying, but it may not have replied yet.
-    pub(crate) durable_index: u64,
     pub(crate) applied_entries: AppliedEntries,
+    /// The highest log index in this server's replies to clients.
+    pub(crate) max_answered_index: u64,
     /// The entry that the server has applied since it last reported its commit index.
     pub(crate) just_applied: Option<u64>,
     /// The server's log in each recent term in which it may have sent requests.
@@ -91,6 +87,8 @@ pub(crate) struct KnownServer {
 pub(crate) struct SenderLog {
     pub(crate) role: ObservedRole,
     pub(crate) log: Rc<ObservedLog>,
+    /// The index up to which the server knew that log to be committed.
+    pub(crate) committed: u64,
 }
 
 /// Cluster-wide knowledge, gathered from all servers.
@@ -122,11 +120,10 @@ pub(crate) struct ClusterKnowledge {
     /// Whether a server has received a snapshot that it needs without installing it at once. Such
     /// an implementation asks the state machine first, so a `restore` may never take effect.
     pub(crate) may_reject_snapshots: bool,
-    /// Whether the trace was merged from several files by timestamp. Clock skew may then put the
-    /// lines of different servers out of order.
+    /// Whether the trace was merged from several files by timestamp. Clocks differ, so the order of
+    /// two servers' lines then proves nothing.
     pub(crate) is_merged: bool,
-    /// The committed entries by index.
-    pub(crate) committed: BTreeMap<u64, CommittedEntry>,
+    pub(crate) committed: CommittedLog,
     /// Maps an entry's index and term to the term of the entry before it. By Log Matching, all logs
     /// must agree on that term (§5.3).
     pub(crate) previous_terms: HashMap<(u64, u64), u64>,
@@ -159,8 +156,12 @@ pub(crate) struct KnownLine {
     pub(crate) is_server_unconfirmed: bool,
     /// The system whose application log the line comes from.
     pub(crate) system: Option<System>,
-    /// The servers that have lines with the same time, which have not been checked yet.
-    pub(crate) simultaneous: Vec<String>,
+    /// Whether even the term and the vote in the line may never reach the disk.
+    pub(crate) may_be_unwritten: bool,
+    /// Whether the line shows the state that the next line's restart has loaded.
+    pub(crate) precedes_restart: bool,
+    /// The server's own report that it has lost acknowledged entries.
+    pub(crate) lost_entries: Option<TraceReason>,
     /// The timestamp of a line in an application log.
     pub(crate) timestamp: Option<String>,
     /// The line's time, if it is numeric.
@@ -189,19 +190,22 @@ pub(crate) struct KnownRequests {
     pub(crate) commands: BTreeMap<u64, String>,
     /// The highest log index in any reply to a client.
     max_answered_index: u64,
-    /// The value of `max_answered_index` when each read arrived.
+    /// For each read, the highest index that is known to have been answered before it arrived.
     pub(crate) reads: BTreeMap<String, u64>,
 }
 
 impl KnownRequests {
-    fn register(&mut self, event: &ObservedEvent) {
+    /// Records an event. `own_answers` is set if only the server's own earlier answers count.
+    pub(super) fn register(&mut self, event: &ObservedEvent, own_answers: Option<u64>) {
         match event {
             ObservedEvent::Applied(request, index) => {
                 self.indexes.entry(request.clone()).or_insert(*index);
                 self.commands.entry(*index).or_insert_with(|| request.clone());
             }
             ObservedEvent::ReadReceived(request) => {
-                self.reads.entry(request.clone()).or_insert(self.max_answered_index);
+                self.reads
+                    .entry(request.clone())
+                    .or_insert(own_answers.unwrap_or(self.max_answered_index));
             }
             ObservedEvent::Answered(_, index) => {
                 self.max_answered_index = self.max_answered_index.max(*index)
@@ -211,15 +215,15 @@ impl KnownRequests {
     }
 }
 
-/// An entry that some server has committed.
-#[derive(Clone, Debug)]
-pub(crate) struct CommittedEntry {
-    /// The entry's term.
-    pub(crate) term: u64,
-    /// The first server that reported the entry as committed.
-    pub(crate) by: String,
-    /// The term that this server was in when it reported the entry as committed.
-    pub(crate) in_term: u64,
+/// The entries that a step shows to be missing.
+#[derive(Default)]
+pub(crate) struct Losses {
+    /// An entry that was on the server's disk before it restarted.
+    pub(crate) on_disk: Option<u64>,
+    /// An entry that the server had before it restarted, but that a correct server can lose.
+    pub(crate) unproven: Option<u64>,
+    /// The report that no majority can have a committed entry any more.
+    pub(crate) majority: Option<TraceReason>,
 }
 
 /// One step of a server, together with everything that the checker knew before the step.
@@ -233,6 +237,7 @@ pub(crate) struct ObservedStep<'a> {
     /// A description of what the checker expected. It is set only if no action in Figure 2 explains
     /// this step.
     pub(crate) unexplained: Option<TraceReason>,
+    pub(crate) losses: Losses,
     /// The other servers, by name.
     pub(crate) others: &'a BTreeMap<String, Box<KnownServer>>,
 }
@@ -266,6 +271,21 @@ impl ObservedStep<'_> {
 
     pub(crate) fn is_restart(&self) -> bool {
         *self.event == ObservedEvent::Restarted
+    }
+
+    /// Returns the log if this is the first line that shows it while the server leads its term.
+    pub(crate) fn first_log_as_leader(&self) -> Option<&ObservedLog> {
+        let is_first = match self.was_leader() {
+            true => self.is_still_leader() && !self.before.has_log_in_term,
+            false => self.is_leader(),
+        };
+        self.after.log.as_deref().filter(|_| is_first)
+    }
+
+    /// Returns the new commit index if a leader advances it.
+    pub(crate) fn new_leader_commit(&self) -> Option<u64> {
+        let (before, after) = (self.before.commit_in_term?, self.after.commit?);
+        (after > before && self.is_still_leader()).then_some(after)
     }
 
     /// Returns the index of the entry that the step applies.
@@ -354,10 +374,9 @@ impl ObservedStep<'_> {
     /// Returns whether the follower has logged a matching request for every reply that it sent and
     /// this leader received. The result is false if the follower's lines come later in the trace,
     /// or if the follower does not log messages.
-    pub(crate) fn has_seen_all_requests(&self, follower: &str) -> bool {
+    fn has_seen_all_requests(&self, follower: &str) -> bool {
         let replies = self.before.replies_received.get(follower).copied().unwrap_or_default();
-        let may_lag = self.cluster.line.simultaneous.iter().any(|it| it == follower);
-        self.others.get(follower).filter(|_| !may_lag).is_some_and(|it| {
+        self.others.get(follower).is_some_and(|it| {
             replies == 0
                 || it.last_known.term > self.term()
                 || it.last_known.term == self.term() && it.appends_received >= replies
@@ -368,7 +387,7 @@ impl ObservedStep<'_> {
     /// not show the peer's log reliably.
     pub(crate) fn peer_has_entry(&self, peer: &str, index: u64) -> Option<bool> {
         let cluster = self.cluster;
-        let is_reliable = cluster.reports_appends && (cluster.reports_acks || !cluster.is_merged);
+        let is_reliable = cluster.reports_appends && !cluster.is_merged;
         let known =
             self.others.get(peer).filter(|_| is_reliable && self.has_seen_all_requests(peer))?;
         // If the peer has moved on to a later term, it may have lost the entry since it replied.
@@ -403,7 +422,7 @@ impl ObservedStep<'_> {
         self.reported_members().unwrap_or(std::slice::from_ref(&self.cluster.voters))
     }
 
-    fn reported_members(&self) -> Option<&[BTreeSet<String>]> {
+    pub(crate) fn reported_members(&self) -> Option<&[BTreeSet<String>]> {
         let reports = [&self.after.members[..], &self.before.last_known.members[..]];
         reports.into_iter().find(|members| !members.is_empty())
     }
@@ -529,10 +548,8 @@ impl KnownServer {
         *self = Self {
             last_known: ObservedState { term, voted_for, ..ObservedState::default() },
             committed: self.committed,
-            committed_in_log: self.committed_in_log,
-            commit_term: self.commit_term,
-            disk: self.disk.clone(),
-            logged: self.logged,
+            reached: self.reached,
+            max_answered_index: self.max_answered_index,
             compared_up_to: self.compared_up_to,
             ..Self::default()
         };
@@ -549,7 +566,8 @@ impl KnownServer {
         match (logs.get(&term).map(|it| it.role), &after.log) {
             (Some(known), _) if known == role || known == ObservedRole::Leader => {}
             (_, Some(log)) if role != ObservedRole::Follower => {
-                logs.insert(term, SenderLog { role, log: log.clone() });
+                let committed = self.committed.max(after.commit.unwrap_or_default());
+                logs.insert(term, SenderLog { role, log: log.clone(), committed });
                 if logs.len() > MAX_REMEMBERED {
                     logs.pop_first();
                 }
@@ -557,6 +575,12 @@ impl KnownServer {
             (Some(_), _) => drop(logs.remove(&term)),
             (None, _) => {}
         }
+    }
+
+    /// Returns the first log that the server showed as the leader of `term`.
+    pub(crate) fn log_as_leader(&self, term: u64) -> Option<&ObservedLog> {
+        let known = self.logs_as_sender.get(&term)?;
+        (known.role == ObservedRole::Leader).then_some(&known.log)
     }
 
     /// Records the step's effect on snapshots. Call this before [`Self::learn`].
@@ -618,61 +642,22 @@ impl KnownServer {
         Some((time? - since, timeout)).filter(|(waited, _)| *waited > 2.0 * timeout)
     }
 
-    /// Updates [`Self::durable_index`] after a step.
-    pub(crate) fn track_durable_log(
-        &mut self,
-        event: &ObservedEvent,
-        after: &ObservedState,
-        change: LogChange,
-    ) {
-        let Some(log) = &after.log else { return };
-        self.durable_index = match event {
-            ObservedEvent::Received(ObservedMessage {
-                rpc: ObservedRpc::AppendEntries { .. },
-                ..
-            }) => log.last_index(),
-            _ => self.durable_index.min(change.lost.map_or(log.last_index(), |lost| lost - 1)),
-        };
+    /// Forgets, at a restart, the commits beyond those that must be on the disk.
+    pub(crate) fn forget_commits_after(&mut self, index: u64) {
+        self.committed = self.committed.min(index);
+        self.compared_up_to = self.compared_up_to.min(index);
     }
 
-    /// Records a message that this server has sent, if it acknowledges entries.
-    pub(crate) fn track_acknowledgment(&mut self, message: &ObservedMessage) {
-        if let ObservedRpc::AppendEntriesReply { success: true, match_index } = message.rpc
-            && let Some(term) = message.term.filter(|term| Some(*term) == self.last_known.term)
-        {
-            self.disk.acknowledge(term, match_index.unwrap_or(self.durable_index));
+    /// Goes back to a term and a vote, because the server's later lines never reached its disk.
+    pub(crate) fn roll_back(&mut self, term: u64, vote: Option<String>) {
+        if self.last_known.term != Some(term) {
+            self.logs_as_sender.retain(|known, _| *known <= term);
+            self.enter_term(Some(term), &ObservedEvent::Restarted);
         }
-    }
-
-    /// Records which of the entries on the disk are committed. The index alone does not decide
-    /// that, because the server may have committed a replacement that it is still writing.
-    pub(crate) fn track_written_commits(&mut self, cluster: &ClusterKnowledge) {
-        let Some(log) = &self.disk.log else { return };
-        let unreplaced = self.committed.min(self.disk.last_index_in(self.commit_term));
-        let known = self.disk.committed.max(unreplaced);
-        let is_committed = |&(index, term): &_| cluster.committed_term(index, self) == Some(term);
-        let last_match = log.entries_from(known + 1).take_while(is_committed).last();
-        self.disk.committed = last_match.map_or(known, |(index, _)| index);
-    }
-
-    /// Forgets, at a restart, the entries and commits that may never have reached the disk.
-    pub(crate) fn forget_unwritten(&mut self, loaded: &ObservedState, cluster: &ClusterKnowledge) {
-        let must_keep = self.disk.last_index_in(self.last_known.term);
-        if loaded.log.as_ref().is_none_or(|log| log.last_index() >= must_keep) {
-            self.possible.forget_log();
-        }
-        let written = self.disk.last_index_in(self.previous_line.term);
-        self.durable_index = self.durable_index.min(written);
-        if let Some(log) = &loaded.log {
-            let in_snapshot = if cluster.line.lists_entries { log.first - 1 } else { 0 };
-            let commit = loaded.commit.unwrap_or_default().min(log.last_index());
-            self.disk.committed = self.disk.committed.max(commit).max(in_snapshot);
-            self.disk.log = Some(log.clone());
-            self.track_written_commits(cluster);
-        }
-        for index in [&mut self.committed, &mut self.committed_in_log, &mut self.compared_up_to] {
-            *index = self.disk.committed.min(*index);
-        }
+        (self.last_known.term, self.last_known.voted_for) = (Some(term), vote.map(Some));
+        (self.previous_line.term, self.previous_line.voted_for) = (None, None);
+        self.last_known.clear_volatile();
+        self.possible = PossibleStates::default();
     }
 
     /// Updates the election timer. Call this after [`Self::learn`]. Leaders and crashed servers
@@ -693,17 +678,23 @@ impl KnownServer {
         self.timer.take_if(|_| may_lead || *event == ObservedEvent::Crashed);
     }
 
+    /// Returns whether a set of members has come into force since the last reported commit index,
+    /// given the state in the current line.
+    pub(crate) fn gains_members(&self, state: &ObservedState) -> bool {
+        let known = &self.last_known.members;
+        self.has_new_members
+            || !known.is_empty() && state.members.iter().any(|set| !known.contains(set))
+    }
+
     pub(crate) fn learn(&mut self, state: &ObservedState, is_unchanged: bool) {
+        self.has_new_members = state.commit.is_none() && self.gains_members(state);
         self.last_known.learn(state);
         self.commit_in_term = state.commit.or(self.commit_in_term);
-        if let Some(commit) = state.commit.filter(|commit| *commit > self.committed) {
-            (self.committed, self.commit_term) = (commit, state.term);
-        }
-        self.committed_in_log = self.committed_in_log.max(state.commit.unwrap_or_default());
+        let commit = state.commit.unwrap_or_default();
+        (self.committed, self.reached) = (self.committed.max(commit), self.reached.max(commit));
         if let Some(log) = &state.log {
-            self.has_log_in_term = true;
-            self.committed_in_log = self.committed.min(log.last_index());
-            self.compared_up_to = self.compared_up_to.max(self.committed_in_log);
+            (self.has_log_in_term, self.reached) = (true, 0);
+            self.compared_up_to = self.compared_up_to.max(self.committed.min(log.last_index()));
         }
         if !is_unchanged || state.log.is_some() {
             let (voted_for, log) = (state.voted_for.clone(), state.log.clone());
@@ -737,7 +728,6 @@ impl ClusterKnowledge {
             add_name(&message.from);
             add_name(&message.to);
         }
-        self.requests.register(event);
         if let (ObservedEvent::Sent(message), true) = (event, self.is_complete) {
             self.record_sent(message);
         }
@@ -765,7 +755,24 @@ impl ClusterKnowledge {
 
     /// Returns the term of an entry that this server has committed, if any log has shown it.
     pub(crate) fn committed_term(&self, index: u64, server: &KnownServer) -> Option<u64> {
-        self.committed.get(&index).filter(|_| index <= server.committed).map(|entry| entry.term)
+        let entry = self.committed.entries.get(&index);
+        entry.filter(|_| index <= server.committed).map(|entry| entry.term)
+    }
+
+    /// Returns whether every change to a follower's log has a line.
+    pub(crate) fn shows_log_changes(&self) -> bool {
+        self.reports_appends || self.is_complete
+    }
+
+    /// Returns whether the state in the current line was on the disk when the line was written.
+    pub(crate) fn writes_before_logging(&self) -> bool {
+        !self.options.has(TraceOption::Etcd) && !self.line.may_be_unwritten
+    }
+
+    /// Records the term of a committed entry, unless another server has reported one.
+    pub(crate) fn record_committed(&mut self, index: u64, term: u64, server: &str) {
+        let entry = || CommittedEntry { term, by: server.to_owned() };
+        self.committed.entries.entry(index).or_insert_with(entry);
     }
 
     /// Forgets the leaders and entries of a cluster that has started over.
@@ -773,7 +780,7 @@ impl ClusterKnowledge {
         self.leaders.clear();
         self.leader_witnesses.clear();
         self.rival_leaders.clear();
-        self.committed.clear();
+        self.committed = CommittedLog::default();
         self.previous_terms.clear();
     }
 
@@ -825,11 +832,7 @@ impl ClusterKnowledge {
             }
         }
         for (index, entry) in newly_committed(before, state) {
-            self.committed.entry(index).or_insert_with(|| CommittedEntry {
-                term: entry,
-                by: server.to_owned(),
-                in_term: term,
-            });
+            self.record_committed(index, entry, server);
         }
     }
 }

@@ -3,17 +3,21 @@
 //! The `session` module splits a trace into runs, one for each test and Raft group. For each run,
 //! `engine` keeps track of what is known about the servers (`knowledge`) and evaluates the `rules`
 //! on every step. The longer checks have modules of their own, such as `replication` and
-//! `snapshots`.
+//! `snapshots`. `durability` tracks what must be on the disks.
 
 mod actions;
 mod applied;
 mod applying;
+mod claims;
+mod committed;
 mod coverage;
 mod disk;
+mod durability;
 pub(crate) mod engine;
 mod extensions;
 pub(crate) mod knowledge;
 mod leaders;
+mod majorities;
 mod omitted;
 mod operators;
 mod replication;
@@ -24,5 +28,4 @@ pub(crate) mod session;
 mod snapshots;
 mod stalls;
 pub(crate) mod states;
-mod unwritten;
 mod voting;

@@ -127,8 +127,10 @@ pub(super) fn only_leader_appends(step: &ObservedStep) -> Option<TraceReason> {
     let is_new =
         entry.index > step.before.previous_line.log.as_ref()?.last_index() && log.has(entry);
     let mut other_logs = step.others.values().filter_map(|it| it.last_known.log.as_ref());
-    let may_be_replicated =
-        step.before.possible.may_have_received(entry.index) || other_logs.any(|it| it.has(entry));
+    // In another file, the leader's line with the entry may still follow.
+    let may_be_replicated = step.cluster.is_merged
+        || step.before.possible.may_have_received(entry.index)
+        || other_logs.any(|it| it.has(entry));
     (is_new && !may_be_replicated)
         .then(|| TraceReason::new(key!("trace-follower-appends")).with("entry", entry.index))
 }

@@ -141,10 +141,6 @@ pub struct TraceRun {
     pub violations: usize,
     /// Whether the test reported a failure.
     pub has_failed: bool,
-    /// Whether another test precedes this run's test in its file.
-    pub follows_test: bool,
-    /// Whether the run continues after its test's result, in a file without `=== RUN` lines.
-    pub may_include_next_test: bool,
     pub(super) coverage: Coverage,
     /// Each server's name and last known state, if the test failed without a violation.
     pub(crate) final_states: Vec<(String, FinalState)>,

@@ -38,8 +38,12 @@ impl<'a> Request<'a> {
         if index > self.known.log.last_index() {
             return Some(self.term);
         }
-        let committed = || self.step.cluster.committed_term(index, self.sender);
-        self.known.log.term_at(index).or_else(committed)
+        // An entry that was committed in a later term may have replaced the sender's.
+        let committed = &self.step.cluster.committed;
+        let is_shared = index <= self.known.committed
+            || self.known.role == ObservedRole::Leader && index <= committed.index_by(self.term);
+        let shared = || committed.entries.get(&index).filter(|_| is_shared).map(|entry| entry.term);
+        self.known.log.term_at(index).or_else(shared)
     }
 
     fn reason(&self, key: Key, field: &str, actual: u64) -> TraceReason {

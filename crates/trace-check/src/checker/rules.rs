@@ -4,12 +4,12 @@
 //! A trace may omit any field, so `?` in a rule means "not enough data to find a violation".
 
 use std::mem::discriminant;
-use std::rc::Rc;
 
 use text::{Key, key};
 
 use self::RuleKind::{CatchAll, Ordinary, SpecialCase};
 use super::applying::{apply_in_order, restores_snapshot};
+use super::committed::CommittedLog;
 use super::coverage::{self as needs, Needs};
 use super::extensions::option_is_on;
 use super::knowledge::{ObservedStep, newly_committed};
@@ -109,8 +109,8 @@ pub(super) const ANY_ACTION: &str = "figure-2";
 // The names that special cases share, or that the engine refers to.
 pub(super) const ONLY_LEADER_SENDS: &str = "only-leader-sends";
 pub(super) const APPLY_IN_ORDER: &str = "apply-in-order";
-pub(super) const LOG_PERSISTED: &str = "log-persisted";
-pub(super) const STATE_MACHINE_SAFETY: &str = "state-machine-safety";
+pub(super) const LEADER_COMPLETENESS: &str = "leader-completeness";
+pub(super) const CONSISTENCY_CHECK: &str = "consistency-check";
 const MESSAGE_WAS_SENT: &str = "message-was-sent";
 const APPEND_ENTRIES: &str = "append-entries";
 
@@ -238,7 +238,7 @@ pub static RULES: &[RaftRule] = &[
         append_entries,
     ),
     rule(
-        ("consistency-check", "§5.3", "log-matching"),
+        (CONSISTENCY_CHECK, "§5.3", "log-matching"),
         key!("trace-rule-consistency-check"),
         needs::MATCH_INDEX,
         consistency_check,
@@ -292,7 +292,7 @@ pub static RULES: &[RaftRule] = &[
         log_matching,
     ),
     rule(
-        (LOG_PERSISTED, "§5.3", "restart"),
+        ("log-persisted", "§5.3", "restart"),
         key!("trace-rule-log-persisted"),
         needs::RESTART_LOG,
         log_persisted,
@@ -316,13 +316,13 @@ pub static RULES: &[RaftRule] = &[
         current_term_commit,
     ),
     rule(
-        ("leader-completeness", "§5.4.3", "leader-completeness"),
+        (LEADER_COMPLETENESS, "§5.4.3", "leader-completeness"),
         key!("trace-rule-leader-completeness"),
         needs::LATER_LEADER,
         leader_completeness,
     ),
     rule(
-        (STATE_MACHINE_SAFETY, "§5.4.3", "state-machine-safety"),
+        ("state-machine-safety", "§5.4.3", "state-machine-safety"),
         key!("trace-rule-state-machine-safety"),
         needs::COMMITTED_TWICE,
         state_machine_safety,
@@ -370,8 +370,8 @@ pub static RULES: &[RaftRule] = &[
 /// Checks that the term never decreases, even across a crash (Figure 2: currentTerm is persistent).
 fn term_never_decreases(step: &ObservedStep) -> Option<TraceReason> {
     let (before, after) = (step.before.last_known.term?, step.after.term?);
-    let key =
-        if step.is_restart() { key!("trace-restart-term") } else { key!("trace-term-decreases") };
+    let is_restart = step.is_restart() || step.cluster.line.precedes_restart;
+    let key = if is_restart { key!("trace-restart-term") } else { key!("trace-term-decreases") };
     (after < before).then(|| TraceReason::new(key).with("before", before).with("after", after))
 }
 
@@ -575,7 +575,8 @@ fn consistency_check(step: &ObservedStep) -> Option<TraceReason> {
         let reason = TraceReason::new(key!("trace-ack-beyond-log")).with("entry", index);
         return Some(reason.with("other", message.from.as_str()).with("last", own.last_index()));
     }
-    if step.cluster.is_merged && !step.has_seen_all_requests(&message.from) {
+    // The follower's lines may be behind, so `claims.rs` waits until they have left the term.
+    if step.cluster.is_merged || !step.cluster.shows_log_changes() {
         return None;
     }
     let follower = &step.others.get(&message.from)?.previous_line;
@@ -599,6 +600,12 @@ fn follower_commit(step: &ObservedStep) -> Option<TraceReason> {
     else {
         return None;
     };
+    // The server may have committed as the leader, on replies that the trace omits.
+    let roles = [step.before.last_known.role, step.after.role];
+    let may_have_led = roles.into_iter().flatten().any(|role| role != ObservedRole::Follower);
+    if may_have_led && !step.cluster.reports_acks {
+        return None;
+    }
     let (before, after) = (step.before.previous_line.commit?, step.after.commit?);
     let last_new_index = prev.index + entries.len() as u64;
     (after > before.max(last_new_index.min(*commit))).then(|| {
@@ -613,8 +620,8 @@ fn follower_commit(step: &ObservedStep) -> Option<TraceReason> {
 /// `matchIndex` in each follower's replies to learn what it stores. If the replies have no
 /// `matchIndex`, we look at the follower's log.
 fn majority_commits(step: &ObservedStep) -> Option<TraceReason> {
-    let commit = step.after.commit.filter(|_| step.is_still_leader())?;
-    (commit > step.before.commit_in_term?).then_some(())?;
+    // The entry may have been committed before the membership changed.
+    let commit = step.new_leader_commit().filter(|_| !step.before.gains_members(step.after))?;
     let acked = |name: &str| step.before.match_indexes.get(name).copied().unwrap_or_default();
     let peers = || step.members().iter().flatten().filter(|name| *name != step.server);
     let has_acked = |name: &&String| !step.has_all_acks() || acked(name) >= commit;
@@ -675,35 +682,19 @@ fn apply_committed(step: &ObservedStep) -> Option<TraceReason> {
     })
 }
 
-/// Checks that a restart preserves the entries that the server had persisted (Figure 2: the log is
-/// persistent). With the `etcd` option, a server may lose entries that it was still writing.
+/// Checks that a restart preserves the entries that were on the server's disk (Figure 2: the log is
+/// persistent).
 fn log_persisted(step: &ObservedStep) -> Option<TraceReason> {
-    let next = step.after.log.as_ref().filter(|_| step.is_restart())?.last_index() + 1;
-    let missing_up_to = |index: u64| (next <= index).then_some(next);
-    let must_persist = |lost: &u64| {
-        *lost <= step.before.durable_index.max(step.before.committed)
-            || !step.cluster.options.has(TraceOption::Etcd)
-    };
-    let before = step.before.previous_line.log.as_ref();
-    let lost = before.and_then(|log| step.change.lost.or(missing_up_to(log.last_index())));
-    let lost = lost.filter(must_persist).or(missing_up_to(step.before.committed_in_log))?;
-    state_machine_safety(step).is_none().then(|| lost_in_restart(step, lost))
+    let lost = step.losses.on_disk.filter(|_| loses_committed(step).is_none());
+    lost.map(|lost| lost_in_restart(step, lost)).or_else(|| step.cluster.line.lost_entries.clone())
 }
 
 /// Describes entries that are missing after a restart.
 fn lost_in_restart(step: &ObservedStep, lost: u64) -> TraceReason {
-    let first = |log: &Option<Rc<ObservedLog>>| log.as_ref().map_or(1, |log| log.first);
-    let (before, after) = (first(&step.before.last_known.log), first(&step.after.log));
-    match after == 1
-        && before > 1
-        && step
-            .before
-            .last_known
-            .log
-            .as_ref()
-            .is_some_and(|it| it.terms.len() != 1 || step.before.durable_index > 0)
-    {
-        true => TraceReason::new(key!("trace-restart-snapshot")).with("entry", before - 1),
+    let before = step.before.last_known.log.as_ref().filter(|_| step.before.lists_entries);
+    let snapshot = before.map_or(0, |log| log.first - 1);
+    match snapshot > 0 && step.after.log.as_ref().is_some_and(|log| log.first == 1) {
+        true => TraceReason::new(key!("trace-restart-snapshot")).with("entry", snapshot),
         false => TraceReason::new(key!("trace-restart-log")).with("entry", lost),
     }
 }
@@ -749,10 +740,9 @@ fn up_to_date_vote(step: &ObservedStep) -> Option<TraceReason> {
 /// Checks that a leader never commits an entry from an earlier term by counting replicas
 /// (Figure 8).
 fn current_term_commit(step: &ObservedStep) -> Option<TraceReason> {
-    let commit = step.after.commit.filter(|_| step.is_still_leader())?;
+    let commit = step.new_leader_commit()?;
     let (entry, term) = (step.after.log.as_ref()?.term_at(commit)?, step.term()?);
-    let is_from_earlier_term = commit > step.before.commit_in_term? && entry < term;
-    is_from_earlier_term.then(|| {
+    (entry < term).then(|| {
         let reason = TraceReason::new(key!("trace-commits-old")).with("term", term);
         reason.with("entry", commit).with("own", entry)
     })
@@ -760,30 +750,52 @@ fn current_term_commit(step: &ObservedStep) -> Option<TraceReason> {
 
 /// Checks that a new leader has every entry committed in an earlier term (Figure 3).
 fn leader_completeness(step: &ObservedStep) -> Option<TraceReason> {
-    let (log, term) = (step.after.log.as_ref()?, step.term()?);
-    if !step.is_leader() || step.was_leader() {
-        return None;
-    }
-    let earlier = step.cluster.committed.range(log.first..).filter(|(_, it)| it.in_term < term);
-    let mut lost = earlier.filter(|(index, it)| log.term_at(**index) != Some(it.term));
-    let (index, entry) = lost.next()?;
-    let reason = TraceReason::new(key!("trace-leads-without")).with("other", entry.by.as_str());
-    Some(reason.with("term", term).with("own", entry.term).with("entry", *index))
+    leads_without_commit(step.first_log_as_leader()?, step.term()?, &step.cluster.committed)
 }
 
-/// Checks that no server loses a committed entry, and that no two servers commit different entries
-/// at the same index (Figure 3).
-fn state_machine_safety(step: &ObservedStep) -> Option<TraceReason> {
+/// Reports an entry that was committed before `term`, and that the log of its leader lacks.
+pub(super) fn leads_without_commit(
+    log: &ObservedLog,
+    term: u64,
+    committed: &CommittedLog,
+) -> Option<TraceReason> {
+    let earlier = term.checked_sub(1)?;
+    let index = committed.first_missing(log, committed.index_by(earlier))?;
+    let reason = match committed.entries.get(&index) {
+        Some(entry) => TraceReason::new(key!("trace-leads-without"))
+            .with("other", entry.by.as_str())
+            .with("own", entry.term),
+        None => TraceReason::new(key!("trace-leads-without-index"))
+            .with("other", committed.witness_by(earlier)?),
+    };
+    Some(reason.with("term", term).with("entry", index))
+}
+
+/// Returns the first entry that the server had committed and that the line's log no longer has.
+fn loses_committed(step: &ObservedStep) -> Option<u64> {
     // Suppose the commit index advanced on a line that omitted the log, and a later line shows that
     // an entry was replaced. We cannot know whether the old entry or the new one was committed.
-    let is_short =
-        step.after.log.as_ref().is_some_and(|log| log.last_index() < step.before.committed);
+    let next = step.after.log.as_ref()?.last_index() + 1;
+    let is_short = next <= step.before.committed;
     let committed = if is_short { step.before.committed } else { step.before.compared_up_to };
-    if let Some(lost) = step.change.lost.filter(|lost| *lost <= committed) {
+    step.change.lost.map(|lost| lost.min(next)).filter(|lost| *lost <= committed)
+}
+
+/// Checks that no server loses a committed entry, that a majority keeps it, and that no two servers
+/// commit different entries at the same index (Figure 3).
+fn state_machine_safety(step: &ObservedStep) -> Option<TraceReason> {
+    if let Some(lost) = loses_committed(step) {
         return Some(match step.is_restart() {
             true => lost_in_restart(step, lost),
             false => TraceReason::new(key!("trace-loses-committed")).with("entry", lost),
         });
+    }
+    // The other two rules name the cause.
+    if step.losses.majority.is_some()
+        && step.losses.on_disk.is_none()
+        && leader_completeness(step).is_none()
+    {
+        return step.losses.majority.clone();
     }
     if let ObservedEvent::Applied(request, index) = step.event
         && let Some(other) = step.cluster.requests.commands.get(index).filter(|it| *it != request)
@@ -792,7 +804,8 @@ fn state_machine_safety(step: &ObservedStep) -> Option<TraceReason> {
         return Some(reason.with("request", request.as_str()).with("other", other.as_str()));
     }
     newly_committed(step.before, step.after).find_map(|(index, term)| {
-        let other = step.cluster.committed.get(&index).filter(|other| other.term != term)?;
+        let other =
+            step.cluster.committed.entries.get(&index).filter(|other| other.term != term)?;
         let reason = TraceReason::new(key!("trace-commits-another")).with("entry", index);
         Some(reason.with("own", term).with("other", other.by.as_str()).with("term", other.term))
     })
@@ -854,12 +867,23 @@ fn message_was_sent(step: &ObservedStep) -> Option<TraceReason> {
     if !step.cluster.is_complete {
         return None;
     }
-    let was_sent = if let Some(sent) = step.cluster.sent.get(&discriminant(&message.rpc)) {
+    let sender = step.others.get(&message.from).map(|sender| &sender.previous_line);
+    let grants = message.rpc == ObservedRpc::RequestVoteReply { granted: true };
+    // In another file, the line that sends the message may still follow until its term has ended.
+    let may_follow = step.cluster.is_merged
+        && sender.is_none_or(|sender| {
+            let has_other_vote =
+                matches!(&sender.voted_for, Some(Some(vote)) if *vote != message.to);
+            let is_refuted = grants && has_other_vote && sender.term == message.term;
+            (message.term.is_none() || sender.term <= message.term) && !is_refuted
+        });
+    let was_sent = if may_follow {
+        true
+    } else if let Some(sent) = step.cluster.sent.get(&discriminant(&message.rpc)) {
         sent.contains(&message.digest())
     } else {
-        let sender = &step.others.get(&message.from)?.previous_line;
+        let sender = sender?;
         let (term, sender_term) = (message.term?, sender.term?);
-        let grants = message.rpc == ObservedRpc::RequestVoteReply { granted: true };
         let has_voted = sender.voted_for.as_ref().is_none_or(|it| it.as_ref() == Some(&message.to));
         term < sender_term || term == sender_term && (has_voted || !grants)
     };

@@ -27,8 +27,11 @@ const MAX_UNKNOWN_NAMES: usize = 20;
 /// The number of runs whose elections are summarized. A TiKV log has thousands of regions.
 const MAX_SUMMARIZED_RUNS: usize = 4;
 
-/// The kind of the warning about restarts that lose entries, which only the `etcd` option allows.
-const EXCUSED_LOSS: &str = "restart-loses-entries";
+/// The kind of the warning about restarts that lose entries without proof of a fault.
+const UNPROVEN_LOSS: &str = "restart-loses-entries";
+
+/// The kind of the warning about restarts that lose a term or a vote that no other server has seen.
+const UNWRITTEN_VOTE: &str = "restart-loses-vote";
 
 /// A violation and its location in a trace, which may span several files and runs.
 #[derive(Clone, Debug)]
@@ -99,9 +102,8 @@ impl Session {
             self.finish_runs();
         }
         let runs = &mut self.report.runs;
-        let (run, checker) = self.checkers.entry(key).or_insert_with_key(|(test, group)| {
-            let (group, follows_test) = (group.clone(), test.has_predecessor());
-            runs.push(TraceRun { group, follows_test, ..TraceRun::default() });
+        let (run, checker) = self.checkers.entry(key).or_insert_with_key(|(_, group)| {
+            runs.push(TraceRun { group: group.clone(), ..TraceRun::default() });
             (runs.len() - 1, TraceChecker::default())
         });
         if *run >= MAX_RUNS {
@@ -123,18 +125,16 @@ impl Session {
         let run = &mut runs[self.run];
         (run.events, run.violations) = (run.events + 1, run.violations + found.len());
         run.coverage = checker.coverage;
-        run.may_include_next_test = metadata.is_between_tests;
         if let Some((main, true)) = &self.main_group {
             run.group.get_or_insert_with(|| main.clone());
         }
         if run.test.is_none() {
             run.test = metadata.test_name.as_deref().map(str::to_owned);
         }
-        if let Some(reason) = checker.excused_loss.take().filter(|_| !self.expects_etcd) {
-            let warning = TraceWarning::new(EXCUSED_LOSS, Some(location), reason);
-            let (position, run) = (Some(self.summary.lines - 1), Some(self.run));
-            self.warn(EXCUSED_LOSS, String::new(), TraceWarning { position, run, ..warning });
-        }
+        let loss = checker.unproven_loss.take().filter(|_| !self.expects_etcd);
+        let vote = checker.unwritten_vote.take();
+        self.warn_about_restart(UNPROVEN_LOSS, loss, location);
+        self.warn_about_restart(UNWRITTEN_VOTE, vote, location);
         let finding = |(at, violation): (Position, TraceViolation)| TraceFinding {
             violation,
             file: at.location.file,
@@ -142,6 +142,19 @@ impl Session {
             run: self.run,
         };
         Ok(found.into_iter().map(finding).collect())
+    }
+
+    /// Adds a warning about the latest event, which is given once for the whole trace.
+    fn warn_about_restart(
+        &mut self,
+        kind: &'static str,
+        reason: Option<TraceReason>,
+        at: TraceLocation,
+    ) {
+        let Some(reason) = reason else { return };
+        let warning = TraceWarning::new(kind, Some(at), reason);
+        let (position, run) = (Some(self.summary.lines - 1), Some(self.run));
+        self.warn(kind, String::new(), TraceWarning { position, run, ..warning });
     }
 
     /// Returns the group under which a line is checked. The first implied group is the default one.
@@ -236,8 +249,9 @@ impl Session {
                 location.file.to_string(),
                 TraceReason::new(key!("trace-lines-omitted")),
             ),
-            Notice::LostEntries(reason) => {
-                ("lost-entries", location.file.to_string(), reason.clone())
+            Notice::Panic(output) => {
+                let reason = TraceReason::new(key!("trace-panic"));
+                ("panic", this_line(), reason.with("output", output.as_str()))
             }
             Notice::Remark(reason) => {
                 let (remark, remarks) = ((None, reason.clone()), &mut self.report.remarks);

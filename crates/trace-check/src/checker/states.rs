@@ -108,14 +108,6 @@ impl PossibleStates {
         Ok(())
     }
 
-    /// Returns whether the line's log, and nothing else in it, contradicts Figure 2.
-    pub(crate) fn rejects_only_log(&self, line: &Observation, is_complete: bool) -> bool {
-        let mut without_log = self.clone();
-        without_log.forget_log();
-        self.clone().advance(line, is_complete).is_err()
-            && without_log.advance(line, is_complete).is_ok()
-    }
-
     pub(crate) fn forget_log(&mut self) {
         self.states.iter_mut().for_each(|state| state.log = None);
     }

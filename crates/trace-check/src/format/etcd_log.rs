@@ -4,8 +4,8 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use super::line::{LineContent, LineOrigin, MAX_NAMES, System, TraceFormat};
-use super::raft_rs::{lost_entries, number_after};
-use crate::input::time;
+use super::raft_rs::{Panics, number_after};
+use crate::input::{time, wrappers};
 use crate::model::observation::ObservedRole::{Candidate, Follower, Leader};
 use crate::model::observation::{
     Observation, ObservedEntryId, ObservedEvent, ObservedLog, ObservedMessage, ObservedRpc,
@@ -23,18 +23,26 @@ pub(super) struct EtcdLogFormat {
     /// For each group and server, the term and the sender of the reply that last raised its term.
     /// Early versions of etcd name that sender as the leader, whether or not it is.
     newer_replies: BTreeMap<(Option<String>, String), (u64, String)>,
+    /// For each container and group, the server that wrote its lines, or `None` if several did. A
+    /// panic does not name its server.
+    authors: BTreeMap<(String, Option<String>), Option<String>>,
+    panics: Panics,
 }
 
 /// Returns whether this format can parse the line.
 pub(super) fn is_parseable(line: &str) -> bool {
     let content = EtcdLogFormat::default().parse(line);
     let is_pre_vote = line.contains(" MsgPreVote") && line.contains(" at term ");
-    is_pre_vote || !content.observations.is_empty() || !content.metadata.notices.is_empty()
+    is_pre_vote || !content.observations.is_empty()
 }
 
 impl TraceFormat for EtcdLogFormat {
     fn system(&self) -> Option<System> {
         Some(System::Etcd)
+    }
+
+    fn begin_file(&mut self, name: &str, _: &[String]) {
+        name.clone_into(&mut self.panics.file);
     }
 
     fn read(&mut self, line: &str, _: &LineOrigin) -> Result<LineContent, TraceReason> {
@@ -46,13 +54,17 @@ impl EtcdLogFormat {
     fn parse(&mut self, line: &str) -> LineContent {
         if !line.contains(" at term ") && !line.contains("newRaft ") {
             self.record_newer_reply(line);
-            return lost_entries(line, ["tocommit(", "[lastIndex("]).unwrap_or_default();
+            return self.panic(line).unwrap_or_default();
         }
         let group = group(line);
         let steps = self.role_change(line, &group).or_else(|| self.election(line, &group));
         let steps = steps.or_else(|| vote(line)).or_else(|| restart(line));
         let mut content = LineContent::from(steps.unwrap_or_default());
         content.time = time::find(line).map(|time| time.text.to_owned());
+        if let Some(Observation { server, .. }) = content.observations.first() {
+            let author = self.authors.entry(source(line)).or_insert_with(|| Some(server.clone()));
+            author.take_if(|author| author != server);
+        }
         let metadata = &mut content.metadata;
         metadata.starts_pre_vote = line.contains("pre-candidate");
         metadata.used_options.extend(metadata.starts_pre_vote.then_some(TraceOption::PreVote));
@@ -65,6 +77,15 @@ impl EtcdLogFormat {
         }
         metadata.group = group;
         content
+    }
+
+    /// Parses `tocommit(45) is out of range [lastIndex(39)]`.
+    fn panic(&mut self, line: &str) -> Option<LineContent> {
+        line.contains("tocommit(").then_some(())?;
+        let server = self.authors.get(&source(line)).cloned().flatten();
+        let mut content = self.panics.read(line, ["tocommit(", "[lastIndex("], server);
+        content.metadata.group = group(line);
+        Some(content)
     }
 
     /// Parses `ID [term: 5] received a MsgAppResp message with higher term from ID [term: 7]`.
@@ -175,6 +196,11 @@ fn restart(line: &str) -> Option<Vec<Observation>> {
 /// Extracts the Raft group from a tag such as `[region 7]` or CockroachDB's `[n1,s1,r7/2:…]`.
 fn group(line: &str) -> Option<String> {
     number_after(line, "[region").or_else(|| number_after(line, ",r")).map(|id| id.to_string())
+}
+
+/// Returns the container and the Raft group that a line comes from.
+fn source(line: &str) -> (String, Option<String>) {
+    (wrappers::container(line).unwrap_or_default().to_owned(), group(line))
 }
 
 fn is_id(word: &&str) -> bool {

@@ -1,7 +1,7 @@
 //! Parses the text or JSON log of hashicorp/raft, which Consul, Vault and Nomad use. This log
 //! reports role changes and the term of each election.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use super::line::{LineContent, LineOrigin, MAX_NAMES, System, TraceFormat};
 use super::raft_rs::number_after;
@@ -28,6 +28,10 @@ struct Group {
     /// Maps a server's address to its node ID, for servers that identified themselves by ID before
     /// they used an address.
     node_ids: BTreeMap<String, String>,
+    /// The server behind each wildcard address, by container, host or file and by port.
+    listeners: BTreeMap<(String, String), String>,
+    /// The containers, hosts or files whose first lines have addresses with different ports.
+    shared_sources: BTreeSet<String>,
     /// The term of each server's current election. Most lines omit it.
     elections: BTreeMap<String, u64>,
 }
@@ -59,15 +63,22 @@ impl TraceFormat for HashicorpFormat {
         let mut hosts = sample.iter().filter_map(|line| Some(wrappers::syslog(line)?.0));
         let first = hosts.next();
         self.has_several_hosts = hosts.any(|host| Some(host) != first);
+        let mut ports = BTreeMap::new();
+        for line in sample {
+            let Some(port) = address(line).and_then(port) else { continue };
+            let (product, source) = (product(line).map(str::to_owned), self.source(line));
+            if *ports.entry((product.clone(), source.clone())).or_insert(port) != port {
+                self.groups.entry(product).or_default().shared_sources.insert(source);
+            }
+        }
     }
 
     fn read(&mut self, line: &str, _: &LineOrigin) -> Result<LineContent, TraceReason> {
         let Some(role) = role(line) else { return Ok(LineContent::default()) };
-        let host = wrappers::syslog(line).filter(|_| self.has_several_hosts).map(|it| it.0);
-        let source = wrappers::container(line).or(host).unwrap_or(&self.file);
+        let source = self.source(line);
         let product = product(line).map(str::to_owned);
         let group = self.groups.entry(product.clone()).or_default();
-        let Some(server) = group.server(line, source) else { return Ok(LineContent::default()) };
+        let Some(server) = group.server(line, &source) else { return Ok(LineContent::default()) };
         let term =
             ["term=", "\"term\"", "in term"].iter().find_map(|name| number_after(line, name));
         let election = group.elections.remove(&server);
@@ -84,6 +95,28 @@ impl TraceFormat for HashicorpFormat {
         (content.metadata.group, content.metadata.is_group_implied) = (product, true);
         Ok(content)
     }
+}
+
+impl HashicorpFormat {
+    /// Returns the container, host or file that a line comes from.
+    fn source(&self, line: &str) -> String {
+        let host = wrappers::syslog(line).filter(|_| self.has_several_hosts).map(|it| it.0);
+        wrappers::container(line).or(host).unwrap_or(&self.file).to_owned()
+    }
+}
+
+/// Returns the address or the node ID in `Node at 10.0.0.1:8300 [Leader]`.
+fn address(line: &str) -> Option<&str> {
+    line.split_once("Node at ")?.1.split(' ').next().filter(|address| !address.is_empty())
+}
+
+fn port(address: &str) -> Option<&str> {
+    Some(address.rsplit_once(':')?.1)
+}
+
+/// Returns whether an address stands for all interfaces, so that it is the same on every host.
+fn is_wildcard(address: &str) -> bool {
+    ["0.0.0.0", "[::]", ":"].iter().any(|host| address.starts_with(host))
 }
 
 /// Returns the product that wrote a line, judging by the name of its logger. Products that share a
@@ -107,11 +140,16 @@ impl Group {
     /// harmless, because it is followed by an `entering leader state` line that includes an
     /// address.
     fn server(&mut self, line: &str, source: &str) -> Option<String> {
-        let address = line.split_once("Node at ").and_then(|(_, rest)| rest.split(' ').next());
-        let is_specific = |it: &&str| !it.starts_with("0.0.0.0") && !it.starts_with("[::]");
-        let Some(address) = address.filter(is_specific).filter(|it| !it.is_empty()) else {
-            return self.servers.get(source).cloned().unwrap_or_else(|| Some(source.to_owned()));
+        let Some(address) = address(line) else {
+            let is_shared = self.shared_sources.contains(source);
+            let unnamed = || (!is_shared).then(|| source.to_owned());
+            return self.servers.get(source).cloned().unwrap_or_else(unnamed);
         };
+        if is_wildcard(address) {
+            let name = self.listener(source, port(address).unwrap_or_default());
+            self.record_author(source, &name);
+            return Some(name);
+        }
         // Vault bootstraps a cluster under its node ID, and then restarts Raft with an address.
         if let Some(Some(id)) = self.servers.get(source)
             && !id.contains(':')
@@ -120,11 +158,38 @@ impl Group {
         {
             self.node_ids.insert(address.to_owned(), id.clone());
         }
-        let address = self.node_ids.get(address).map_or(address, String::as_str);
-        if self.servers.len() < MAX_NAMES {
-            let only = self.servers.entry(source.to_owned()).or_insert(Some(address.to_owned()));
-            only.take_if(|only| only != address);
+        let name = self.node_ids.get(address).map_or(address, String::as_str).to_owned();
+        self.record_author(source, &name);
+        Some(name)
+    }
+
+    /// Returns the server that listens on `port` of all interfaces. It is named after its source,
+    /// and after the port too if that source has several servers.
+    fn listener(&mut self, source: &str, port: &str) -> String {
+        let key = (source.to_owned(), port.to_owned());
+        if let Some(name) = self.listeners.get(&key) {
+            return name.clone();
         }
-        Some(address.to_owned())
+        let is_taken = |name: &String| self.listeners.values().any(|known| known == name);
+        let name = match self.servers.get(source) {
+            Some(Some(only))
+                if !is_taken(only) && self::port(only).is_none_or(|own| own == port) =>
+            {
+                only.clone()
+            }
+            None if !self.shared_sources.contains(source) => source.to_owned(),
+            _ => format!("{source}:{port}"),
+        };
+        if self.listeners.len() < MAX_NAMES {
+            self.listeners.insert(key, name.clone());
+        }
+        name
+    }
+
+    fn record_author(&mut self, source: &str, name: &str) {
+        if self.servers.len() < MAX_NAMES {
+            let only = self.servers.entry(source.to_owned()).or_insert(Some(name.to_owned()));
+            only.take_if(|only| only != name);
+        }
     }
 }

@@ -65,9 +65,10 @@ pub(crate) struct LineMetadata {
     pub(crate) system: Option<System>,
     /// The number of gaps in the file before this line where lines were left out.
     pub(crate) omissions: usize,
-    /// The servers whose next line, in another file, has the same time as this one. Their lines may
-    /// have been written first.
-    pub(crate) simultaneous: Vec<String>,
+    /// Whether the line shows the state that the server's next line, a restart, has loaded.
+    pub(crate) precedes_restart: bool,
+    /// The server's own report that it has lost acknowledged entries.
+    pub(crate) lost_entries: Option<TraceReason>,
     /// An ID for the server process. It changes with every restart.
     pub(crate) instance: Option<String>,
     /// The test during which the line was written.
@@ -158,8 +159,8 @@ pub(crate) enum Notice {
     Test(TestResult),
     /// A marker such as `[...]`, which says that lines were left out.
     Omission,
-    /// A panic about a commit index that lies beyond the log.
-    LostEntries(TraceReason),
+    /// A line in which an application, rather than a test, reports that it is dying.
+    Panic(String),
     /// A remark on how the input was read, such as in reverse.
     Remark(TraceReason),
 }

@@ -47,7 +47,7 @@ const FORMATS: [Detector; 8] = [
     ),
     (native::is_raft_step, || Box::<native::NativeFormat>::default()),
     (|line| has_keys(line, &["e", "i"]), || Box::<tla_trace::TlaFormat>::default()),
-    (raft_rs::is_parseable, || Box::new(raft_rs::RaftRsFormat)),
+    (raft_rs::is_parseable, || Box::<raft_rs::RaftRsFormat>::default()),
     (etcd_log::is_parseable, || Box::<etcd_log::EtcdLogFormat>::default()),
     (hashicorp::is_parseable, || Box::<hashicorp::HashicorpFormat>::default()),
 ];

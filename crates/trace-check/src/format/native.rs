@@ -30,6 +30,9 @@ const STATE_FIELDS: [&str; 5] = ["term", "role", "votedFor", "log", "commit"];
 /// The fields whose value is a server's name.
 const NAME_FIELDS: [&str; 4] = ["from", "to", "votedFor", "server"];
 
+/// The words that, followed by a number, make a file's name that of a server, as in `node3`.
+const SERVER_WORDS: [&str; 7] = ["node", "server", "peer", "member", "replica", "n", "s"];
+
 /// The number of steps at the start of a file that show whether it has other servers' steps.
 const SAMPLED_STEPS: usize = 200;
 
@@ -74,7 +77,7 @@ pub(super) struct NativeFormat {
     /// Whether the start of the file has steps of a server other than the default one. The default
     /// is then only a guess, and a null `server` does not get it.
     has_other_servers: bool,
-    /// Whether a step at the start of the file names the default server, which then exists.
+    /// Whether the file's name or one of its first steps says that the default server exists.
     is_default_named: bool,
     /// The role that each unrecognized `role` value, such as `2`, stands for. We learn this from
     /// events that imply a role.
@@ -92,6 +95,10 @@ impl TraceFormat for NativeFormat {
         let number =
             name.rsplit(|it: char| !it.is_ascii_digit()).find_map(|it| it.parse::<u64>().ok());
         let number = number.filter(|_| is_numbered).map(|number| number.to_string());
+        let word =
+            name.trim_end_matches(|it: char| it.is_ascii_digit()).trim_end_matches(['-', '_']);
+        self.is_default_named =
+            number.is_some() && SERVER_WORDS.iter().any(|known| word.eq_ignore_ascii_case(known));
         let server = number.unwrap_or_else(|| name.to_owned());
         let lines = sample.iter().filter(|line| is_raft_step(line)).take(SAMPLED_STEPS);
         for step in lines.filter_map(|line| first_object(line)) {
@@ -171,6 +178,7 @@ impl NativeFormat {
         // Check the version first, because a later version may change any field.
         let mut metadata = match !self.has_read_step && (is_trace_line || is_header) {
             true => header(fields)?,
+            false if is_trace_line || is_header => later_options(fields),
             false => LineMetadata::default(),
         };
         if !is_trace_line {
@@ -203,7 +211,7 @@ impl NativeFormat {
         if observation.as_ref().is_some_and(|observation| observation.event.message().is_none()) {
             metadata.unaddressed_snapshot_rpc = step.snapshot_rpc;
         }
-        metadata.notices = step.notices.into_inner();
+        metadata.notices.append(step.notices.get_mut());
         let time = fields.json("time").map(unquoted);
         Ok(Some(LineContent { observations: observation.into_iter().collect(), time, metadata }))
     }
@@ -298,12 +306,25 @@ fn header(fields: &Fields) -> Result<LineMetadata, TraceReason> {
         let reason = TraceReason::new(key!("trace-version"));
         return Err(reason.with("actual", version).with("max", VERSION));
     }
+    let is_complete = fields.json("complete") == Some(&Value::Bool(true));
+    Ok(LineMetadata { is_complete, ..options(fields)? })
+}
+
+/// Parses `options` after the first step. The field may be the application's own, so a value that
+/// is not understood only gets a warning.
+fn later_options(fields: &Fields) -> LineMetadata {
+    options(fields).unwrap_or_else(|reason| LineMetadata {
+        notices: vec![Notice::Unusable("options", reason)],
+        ..LineMetadata::default()
+    })
+}
+
+fn options(fields: &Fields) -> Result<LineMetadata, TraceReason> {
     let names = fields.json("options").and_then(|options| match options {
         Value::Array(names) => Some(names.iter().map(unquoted).collect::<Vec<_>>().join(",")),
         other => other.as_str().map(str::to_owned),
     });
     Ok(LineMetadata {
-        is_complete: fields.json("complete") == Some(&Value::Bool(true)),
         options: names.as_deref().map(TraceOptions::of).transpose()?,
         expects_etcd: names.as_deref().is_some_and(|names| TraceOption::Etcd.is_named_in(names)),
         ..LineMetadata::default()
@@ -363,8 +384,10 @@ impl Step<'_> {
 
     fn flag(&self, fields: &Fields, field: &'static str) -> Option<bool> {
         let flag = |value: &Value| match unquoted(value).to_ascii_lowercase().as_str() {
-            "true" | "1" => Some(true),
-            "false" | "0" => Some(false),
+            "true" | "1" | "yes" | "ok" | "grant" | "granted" | "accept" | "accepted" => Some(true),
+            "success" | "successful" | "succeeded" => Some(true),
+            "false" | "0" | "no" | "deny" | "denied" | "reject" | "rejected" => Some(false),
+            "refused" | "fail" | "failed" | "failure" => Some(false),
             _ => None,
         };
         let parse = |value: &Value| value.as_bool().or_else(|| flag(value));

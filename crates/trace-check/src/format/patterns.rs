@@ -2,8 +2,8 @@
 //! regular expression. The expression's capture groups are named after the fields in
 //! `docs/trace-format.md`.
 //!
-//! Patterns are untrusted input, so we limit the number of patterns, their size, and how much of
-//! each log line they are matched against.
+//! Patterns are untrusted input, so we limit their number and their size. Matching then takes
+//! time in proportion to the length of a line.
 
 use std::ops::Range;
 use std::rc::Rc;
@@ -25,8 +25,8 @@ pub const MAX_DESCRIPTION_BYTES: usize = 1 << 16;
 /// The maximum number of patterns.
 const MAX_PATTERNS: usize = 32;
 
-/// The maximum number of bytes at the start of a log line that patterns are matched against.
-const MAX_MATCHED_BYTES: usize = 1 << 11;
+/// The maximum number of bytes at the start of a log line that [`pattern_for`] turns into a pattern.
+const MAX_TEMPLATE_BYTES: usize = 1 << 11;
 
 /// A set of patterns that turns a plain-text log into a trace.
 #[derive(Debug)]
@@ -197,7 +197,6 @@ impl PatternSet {
     /// # Errors
     /// Fails if a field's value is invalid.
     pub fn recognize(&self, line: &str) -> Result<Option<RecognizedFields>, TraceReason> {
-        let line = matchable_prefix(line);
         self.to_json(line)?;
         let try_pattern =
             |it: &Pattern| it.pattern.captures(line).map(|found| it.field_ranges(&found));
@@ -206,7 +205,7 @@ impl PatternSet {
 
     /// Converts a log line to our native JSON format, using the first pattern that matches.
     fn to_json(&self, line: &str) -> Result<Option<(&Pattern, String)>, TraceReason> {
-        let line = matchable_prefix(line).trim_end();
+        let line = line.trim_end();
         let found = self.lines.iter().find_map(|it| Some((it, it.pattern.captures(line)?)));
         found.map(|(pattern, found)| Ok((pattern, pattern.object(&found)?.to_string()))).transpose()
     }
@@ -311,11 +310,6 @@ impl Pattern {
     }
 }
 
-/// Returns the part of a line that patterns are matched against.
-fn matchable_prefix(line: &str) -> &str {
-    &line[..line.floor_char_boundary(MAX_MATCHED_BYTES)]
-}
-
 /// Expands placeholders such as `{term}` into named groups such as `(?<term>\d+)`.
 fn expand_placeholders(pattern: &str) -> Result<String, TraceReason> {
     let mut expanded = String::new();
@@ -344,7 +338,7 @@ fn expand_placeholders(pattern: &str) -> Result<String, TraceReason> {
 pub fn pattern_for(line: &str) -> String {
     let mut pattern = String::new();
     let mut is_number = false;
-    for character in matchable_prefix(line).trim().chars() {
+    for character in line[..line.floor_char_boundary(MAX_TEMPLATE_BYTES)].trim().chars() {
         match character {
             '0'..='9' if is_number => {}
             '0'..='9' => pattern.push_str("\\d+"),
@@ -379,14 +373,12 @@ fn parse_value(&(name, kind, _): TraceField, text: &str) -> Result<Value, TraceR
     };
     Ok(match kind {
         TraceFieldKind::Text if matches!(text, "nil" | "null" | "None") => Value::Null,
-        TraceFieldKind::Text => text.into(),
+        // The parser of the native format knows the words for true and false.
+        TraceFieldKind::Text | TraceFieldKind::Boolean => text.into(),
         TraceFieldKind::Number => number(text)?.into(),
         TraceFieldKind::Terms => {
             let terms = text.split(|it: char| !it.is_ascii_digit()).filter(|it| !it.is_empty());
             terms.map(number).collect::<Result<Vec<_>, _>>()?.into()
-        }
-        TraceFieldKind::Boolean => {
-            matches!(text.to_ascii_lowercase().as_str(), "true" | "yes" | "ok" | "1").into()
         }
     })
 }

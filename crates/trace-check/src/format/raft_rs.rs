@@ -6,7 +6,7 @@ use std::collections::BTreeSet;
 
 use text::key;
 
-use super::line::{LineContent, LineMetadata, LineOrigin, Notice, System, TraceFormat};
+use super::line::{LineContent, LineMetadata, LineOrigin, System, TraceFormat};
 use crate::model::observation::ObservedRole::{Candidate, Follower, Leader};
 use crate::model::observation::{
     Observation, ObservedEntryId, ObservedEvent, ObservedLog, ObservedMessage, ObservedRpc,
@@ -15,7 +15,10 @@ use crate::model::observation::{
 use crate::model::options::TraceOption;
 use crate::model::reason::TraceReason;
 
-pub(super) struct RaftRsFormat;
+#[derive(Default)]
+pub(super) struct RaftRsFormat {
+    panics: Panics,
+}
 
 /// The names of the two indexes in the panic about lost entries.
 const PANIC: [&str; 2] = ["to_commit ", "[last_index "];
@@ -33,9 +36,17 @@ impl TraceFormat for RaftRsFormat {
         Some(System::RaftRs)
     }
 
+    fn begin_file(&mut self, name: &str, _: &[String]) {
+        name.clone_into(&mut self.panics.file);
+    }
+
     fn read(&mut self, line: &str, _: &LineOrigin) -> Result<LineContent, TraceReason> {
         let Some((server, steps)) = steps(line) else {
-            return Ok(lost_entries(line, PANIC).unwrap_or_default());
+            let server = number_after(line, "raft_id").map(|id| id.to_string());
+            let group = number_after(line, "region_id").or_else(|| number_after(line, "[region"));
+            let mut content = self.panics.read(line, PANIC, server);
+            content.metadata.group = group.map(|id| id.to_string());
+            return Ok(content);
         };
         let observed = |(event, state)| Observation { server: server.clone(), event, state };
         let mut content = LineContent::from(steps.into_iter().map(observed).collect::<Vec<_>>());
@@ -108,14 +119,45 @@ fn vote(line: &str, server: &str, mut before: ObservedState) -> Option<Steps> {
 
 /// Parses the panic that etcd and raft-rs raise when the leader's commit index lies beyond the
 /// server's log. The two strings precede the commit index and the last log index in the message.
-pub(super) fn lost_entries(line: &str, [commit, last]: [&str; 2]) -> Option<LineContent> {
+pub(super) fn lost_entries(line: &str, [commit, last]: [&str; 2]) -> Option<TraceReason> {
     line.contains(" is out of range [").then_some(())?;
     let reason = TraceReason::new(key!("trace-lost-entries"))
         .with("panic", commit.trim_end_matches(['(', ' ']))
         .with("commit", number_after(line, commit)?)
         .with("last", number_after(line, last)?);
-    let notices = vec![Notice::LostEntries(reason)];
-    Some(LineMetadata { notices, is_buffered: true, ..LineMetadata::default() }.into())
+    Some(reason)
+}
+
+/// Turns the panics about lost entries into events.
+#[derive(Default)]
+pub(super) struct Panics {
+    /// The name of the file, which stands for a server that is unknown.
+    pub(super) file: String,
+    /// The latest panic. The logger and the runtime both print it, and do so at every new start.
+    latest: Option<TraceReason>,
+}
+
+impl Panics {
+    /// Reads a line that may be a panic of `server`. `names` is as in [`lost_entries`].
+    pub(super) fn read(
+        &mut self,
+        line: &str,
+        names: [&str; 2],
+        server: Option<String>,
+    ) -> LineContent {
+        let Some(reason) = lost_entries(line, names) else { return LineContent::default() };
+        if self.latest.replace(reason.clone()).as_ref() == Some(&reason) {
+            return LineContent::buffered();
+        }
+        let metadata = LineMetadata {
+            lost_entries: Some(reason),
+            is_server_unconfirmed: server.is_none(),
+            ..LineMetadata::default()
+        };
+        let server = server.unwrap_or_else(|| self.file.clone());
+        let observations = vec![Observation { server, ..Observation::default() }];
+        LineContent { observations, time: None, metadata }
+    }
 }
 
 /// Returns the first number that directly follows `name`.

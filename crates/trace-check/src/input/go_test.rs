@@ -22,14 +22,6 @@ pub(crate) struct TestId {
     function: Option<Rc<str>>,
 }
 
-impl TestId {
-    /// Returns whether another test precedes this one in its file. A `=== RUN` line advances the
-    /// ordinal even before the first test.
-    pub(crate) fn has_predecessor(&self) -> bool {
-        self.ordinal > usize::from(self.function.is_some())
-    }
-}
-
 /// The phrases by which we recognize the tester's failure messages. The tester prints some of them
 /// with `log.Fatal`, which ends the program without a `--- FAIL` line.
 const FAILURES: [&str; 8] = [
@@ -70,8 +62,12 @@ pub(crate) struct TestTracker {
     last_output: String,
     /// Whether any server has started from an empty state during the current test.
     has_booted: bool,
+    /// The latest term of each server before the current test's result.
+    terms: BTreeMap<String, u64>,
     /// The ordinal of the test in which each server instance first appeared.
     instances: BTreeMap<String, usize>,
+    /// For each group and server, the instance that started last and the one that it replaced.
+    successions: BTreeMap<(Option<String>, String), [Option<String>; 2]>,
 }
 
 impl TestTracker {
@@ -83,6 +79,11 @@ impl TestTracker {
     /// going to mark the next.
     pub(crate) fn is_between_tests(&self) -> bool {
         self.has_ended && self.id.function.is_none()
+    }
+
+    /// Returns whether any line so far has begun a test.
+    pub(crate) fn has_tests(&self) -> bool {
+        self.id.ordinal > 0 || self.title.is_some()
     }
 
     /// Reads a line that is not a trace event. Returns the result that it reports, if any.
@@ -142,13 +143,28 @@ impl TestTracker {
     }
 
     /// Records that a server has started from an empty state. If the current test has already
-    /// printed its result, we take this as the start of the next test. Other server events cannot
-    /// mark the start, because the old test's servers may keep logging until they are killed.
+    /// printed its result, we take this as the start of the next test.
     pub(crate) fn record_boot(&mut self) {
         if self.has_ended {
             self.start(None);
         }
         self.has_booted = true;
+    }
+
+    /// Records a server's term. After a test's result, its servers may keep logging until they are
+    /// killed, but a lower term comes from a server of the next test.
+    pub(crate) fn record_term(&mut self, server: &str, term: u64) {
+        if self.is_between_tests() && self.terms.get(server).is_some_and(|last| term < *last) {
+            self.start(None);
+        }
+        if self.has_ended {
+            return;
+        }
+        if let Some(last) = self.terms.get_mut(server) {
+            *last = term;
+        } else if self.terms.len() < MAX_INSTANCES {
+            self.terms.insert(server.to_owned(), term);
+        }
     }
 
     /// Returns whether a server instance belongs to an earlier test. When a test times out, the
@@ -164,6 +180,23 @@ impl TestTracker {
         false
     }
 
+    /// Returns whether a line comes from an instance that the server's latest restart has replaced.
+    pub(crate) fn is_replaced(
+        &mut self,
+        server: (Option<String>, String),
+        instance: &str,
+        is_restart: bool,
+    ) -> bool {
+        if is_restart && self.successions.len() < MAX_INSTANCES {
+            let [latest, replaced] = self.successions.entry(server).or_default();
+            *replaced = latest.replace(instance.to_owned()).filter(|earlier| earlier != instance);
+            return false;
+        }
+        self.successions
+            .get(&server)
+            .is_some_and(|[_, replaced]| replaced.as_deref() == Some(instance))
+    }
+
     fn start(&mut self, function: Option<Rc<str>>) {
         let id = TestId { ordinal: self.id.ordinal + 1, function };
         *self = Self {
@@ -173,6 +206,12 @@ impl TestTracker {
             ..Self::default()
         };
     }
+}
+
+/// Returns whether a line is one with which any Go program dies, whether or not it is a test.
+pub(crate) fn is_crash(output: &str) -> bool {
+    ["panic: ", "fatal error: "].iter().any(|start| output.starts_with(start))
+        || output.contains("exit status ")
 }
 
 /// Returns whether a line is like `FAIL 6.5840/raft 7.929s`, which `go test` prints however the test

@@ -33,6 +33,7 @@ pub(crate) struct Timestamp<'a> {
 enum Date {
     /// The year, the month and the day.
     Full(i64, i64, i64),
+    Ambiguous(AmbiguousDate),
     /// The month and the day, as in syslog.
     WithoutYear(i64, i64),
     Missing,
@@ -40,10 +41,57 @@ enum Date {
     Number,
 }
 
+/// A date such as `01/03/2025`, which may start with the month or with the day.
+#[derive(Clone, Copy, PartialEq)]
+pub(crate) struct AmbiguousDate {
+    first: i64,
+    second: i64,
+    year: i64,
+}
+
+impl AmbiguousDate {
+    /// Returns the Unix time at which the day begins, or `None` if this reading has no such month.
+    fn midnight(self, is_day_first: bool) -> Option<f64> {
+        let Self { first, second, year } = self;
+        let (month, day) = if is_day_first { (second, first) } else { (first, second) };
+        (month <= 12).then(|| midnight(year, month, day))
+    }
+}
+
+/// Returns the ambiguous dates in a text whose first timestamp has one.
+pub(crate) fn ambiguous_dates(text: &str) -> Vec<AmbiguousDate> {
+    let mut timestamps = text.split(['\n', '\r']).filter_map(find).peekable();
+    let ambiguous = |timestamp: &Timestamp| match timestamp.date {
+        Date::Ambiguous(date) => Some(date),
+        _ => None,
+    };
+    if timestamps.peek().and_then(ambiguous).is_none() {
+        return Vec::new();
+    }
+    let mut dates: Vec<_> = timestamps.filter_map(|timestamp| ambiguous(&timestamp)).collect();
+    dates.dedup();
+    dates
+}
+
+/// Returns whether these dates start with the day. The reading wins in which they all exist and lie
+/// closer together. Returns `None` if they do not decide it.
+fn is_day_first(dates: &[AmbiguousDate]) -> Option<bool> {
+    let span = |is_day_first| {
+        let (mut earliest, mut latest) = (f64::MAX, f64::MIN);
+        for date in dates {
+            let Some(time) = date.midnight(is_day_first) else { return f64::INFINITY };
+            (earliest, latest) = (earliest.min(time), latest.max(time));
+        }
+        latest - earliest
+    };
+    let (by_day, by_month) = (span(true), span(false));
+    (by_day != by_month).then_some(by_day < by_month)
+}
+
 impl Timestamp<'_> {
     /// Returns whether the timestamp identifies an instant without the help of other lines.
     pub(crate) fn is_absolute(&self) -> bool {
-        matches!(self.date, Date::Full(..) | Date::Number)
+        matches!(self.date, Date::Full(..) | Date::Ambiguous(_) | Date::Number)
     }
 }
 
@@ -111,9 +159,13 @@ fn parse(line: &str, at: usize) -> Timestamp<'_> {
 
 /// The supported date layouts, each followed by one separator and the time. `y`, `m` and `d` stand
 /// for a digit of the year, month and day, `bbb` for a month's name, `L` for a log level and `?`
-/// for a separator. A layout such as `01/02/2024` is left out because it is ambiguous.
-const DATE_LAYOUTS: [&str; 10] = [
+/// for a separator. Of `p` and `q`, either may be the month and the other the day.
+const DATE_LAYOUTS: [&str; 14] = [
     "yyyy?mm?dd",
+    "pp?qq?yyyy",
+    "pp/q/yyyy",
+    "p/qq/yyyy",
+    "p/q/yyyy",
     "dd?bbb?yyyy",
     "bbb dd, yyyy",
     "bbb dd yyyy",
@@ -131,7 +183,7 @@ fn date_at_end(before: &[u8]) -> Option<(usize, Date)> {
         let start = before.len().checked_sub(layout.len() + 1)?;
         let text = &before[start..];
         let fits = |(byte, want): (&u8, u8)| match want {
-            b'y' | b'm' | b'd' => byte.is_ascii_digit(),
+            b'y' | b'm' | b'd' | b'p' | b'q' => byte.is_ascii_digit(),
             b'b' => byte.is_ascii_alphabetic(),
             b'L' => b"DIWEF".contains(byte),
             b'?' => b"-/. ".contains(byte),
@@ -139,6 +191,10 @@ fn date_at_end(before: &[u8]) -> Option<(usize, Date)> {
         };
         text.iter().zip(layout.bytes()).all(fits).then_some(())?;
         let part = |symbol: char| Some(&text[layout.find(symbol)?..=layout.rfind(symbol)?]);
+        if let Some((first, second)) = part('p').map(digits).zip(part('q').map(digits)) {
+            let date = AmbiguousDate { first, second, year: digits(part('y')?) };
+            return (first.min(second) <= 12).then_some((start, Date::Ambiguous(date)));
+        }
         let month = match part('b') {
             Some(name) => MONTHS.iter().position(|it| it.eq_ignore_ascii_case(name))? as i64 + 1,
             None => digits(part('m')?),
@@ -178,14 +234,40 @@ fn midnight(year: i64, month: i64, day: i64) -> f64 {
 #[derive(Clone, Copy, Default)]
 pub(crate) struct Clock {
     /// The time of the previous timestamp.
-    pub(crate) now: Option<f64>,
+    now: Option<f64>,
+    /// Whether ambiguous dates start with the day, once that is decided.
+    is_day_first: Option<bool>,
+    /// The previous ambiguous date, and the time at which that day was taken to begin.
+    day: Option<(AmbiguousDate, f64)>,
 }
 
 impl Clock {
+    /// Returns a clock for a trace that has these ambiguous dates.
+    pub(crate) fn for_dates(dates: &[AmbiguousDate]) -> Self {
+        Self { is_day_first: is_day_first(dates), ..Self::default() }
+    }
+
+    /// Returns the time at which a day begins. It counts from the previous date, so that time does
+    /// not jump when a later date decides the reading.
+    fn start_of(&mut self, date: AmbiguousDate) -> f64 {
+        let previous = self.day.map_or(date, |(previous, _)| previous);
+        let exists = |reading: &bool| date.midnight(*reading).is_some();
+        self.is_day_first =
+            self.is_day_first.filter(exists).or_else(|| is_day_first(&[previous, date]));
+        let reading = self.is_day_first.unwrap_or_default();
+        let midnight = date.midnight(reading).or(date.midnight(!reading)).unwrap_or_default();
+        let shift =
+            self.day.and_then(|(previous, start)| Some(start - previous.midnight(reading)?));
+        let start = midnight + shift.unwrap_or_default();
+        self.day = Some((date, start));
+        start
+    }
+
     pub(crate) fn read(&mut self, timestamp: Timestamp) -> f64 {
         let Timestamp { date, seconds, .. } = timestamp;
         // Only a jump by most of a period counts as a wraparound, so that a long pause does not.
-        let wraps = |time: f64, period: f64| match self.now.map(|now| (time - now) / period) {
+        let now = self.now;
+        let wraps = |time: f64, period: f64| match now.map(|now| (time - now) / period) {
             Some(..-0.75) => 1,
             Some(0.75..) => -1,
             _ => 0,
@@ -193,6 +275,7 @@ impl Clock {
         let time = match date {
             Date::Number => seconds,
             Date::Full(year, month, day) => midnight(year, month, day) + seconds,
+            Date::Ambiguous(date) => self.start_of(date) + seconds,
             Date::WithoutYear(month, day) => {
                 let year_of = |now: f64| (1970.0 + now / YEAR).clamp(0.0, 9999.0) as i64;
                 let year = self.now.map_or(DEFAULT_YEAR, year_of);

@@ -413,6 +413,13 @@ impl ObservedLog {
         self.term_at(entry.index).is_some_and(|own| own != entry.term)
     }
 
+    /// Returns whether the log certainly lacks this entry: it is shorter, has another term at that
+    /// index, or continues with a lower term.
+    pub(crate) fn lacks(&self, entry: ObservedEntryId) -> bool {
+        let is_older = |first: &u64| entry.index < self.first && *first < entry.term;
+        !self.has(entry) || self.terms.first().is_some_and(is_older)
+    }
+
     /// Returns whether the log contains all the entries in an AppendEntries request, as well as the
     /// entry at the request's prevLogIndex. Anything unknown is assumed to match.
     pub(crate) fn has_all_entries_of(&self, rpc: &ObservedRpc) -> bool {

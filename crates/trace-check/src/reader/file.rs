@@ -2,10 +2,11 @@
 
 use std::borrow::Cow;
 use std::io::{self, BufReader, Cursor, Read};
-use std::str;
+use std::{mem, str};
 
 use text::key;
 
+use super::leftovers::{Leftovers, is_boot};
 use crate::format::{
     LineContent, LineOrigin, Notice, ParsedLine, System, TraceFormat, detect_format,
     detect_line_format, guess_format,
@@ -14,9 +15,9 @@ use crate::input::decode::{
     Decoded, MAX_DECOMPRESSED_BYTES, clean_text, decode, reject_unmarked_utf16,
     without_byte_order_mark,
 };
-use crate::input::go_test::TestTracker;
+use crate::input::go_test::{self, TestResult, TestTracker};
 use crate::input::records::{MAX_LINE_BYTES, MAX_REVERSED_BYTES, Records};
-use crate::input::time::{self, Clock};
+use crate::input::time::{self, AmbiguousDate, Clock};
 use crate::input::wrappers;
 use crate::model::observation::ObservedEvent;
 use crate::model::reason::{TraceError, TraceReason};
@@ -121,9 +122,11 @@ pub(super) struct FileLines<'a> {
     /// several steps is partly parsed.
     rest: Option<(String, usize)>,
     tests: TestTracker,
-    /// The time of the file's first line that has a timestamp, and whether that timestamp has a
-    /// complete date.
-    pub(super) start: Option<(Clock, bool)>,
+    leftovers: Leftovers,
+    /// The file's first line with a timestamp, and whether that has a complete date.
+    pub(super) start: Option<(String, bool)>,
+    /// The dates such as `01/03/2025` at the start of the file.
+    pub(super) dates: Vec<AmbiguousDate>,
     pub(super) clock: Clock,
     /// The most recently read timestamp on a line that reports an event. It is tracked only if the
     /// events are merged or sorted.
@@ -164,10 +167,9 @@ impl<'a> FileLines<'a> {
         if is_reversed {
             records.reverse().map_err(read_error)?;
         }
-        let start = lines.iter().find_map(|line| time::find(line)).map(|timestamp| {
-            let mut clock = Clock::default();
-            clock.read(timestamp);
-            (clock, timestamp.is_absolute())
+        let start = lines.into_iter().find_map(|line| {
+            let is_absolute = time::find(&line)?.is_absolute();
+            Some((line, is_absolute))
         });
         Ok(Self {
             records,
@@ -182,6 +184,8 @@ impl<'a> FileLines<'a> {
             is_exhausted: false,
             rest: None,
             tests: TestTracker::default(),
+            leftovers: Leftovers::default(),
+            dates: time::ambiguous_dates(&beginning),
             start,
             clock: Clock::default(),
             time: None,
@@ -191,19 +195,32 @@ impl<'a> FileLines<'a> {
         })
     }
 
-    /// Returns the timestamp that orders the latest event relative to the events of other files.
-    pub(super) fn time(&self) -> f64 {
-        self.time.unwrap_or(f64::NEG_INFINITY)
-    }
-
     /// Returns the system that wrote the file, if the file is an application log.
     pub(super) fn system(&self) -> Option<System> {
         self.format.as_ref().ok()?.system()
     }
 
-    /// Returns the next line, whether or not it reports an event. Returns `None` at the end of the
-    /// file.
-    pub(super) fn next_line(&mut self) -> Result<Option<ParsedLine>, TraceError> {
+    /// Returns the next line, whether or not it reports an event, and the time that orders it
+    /// relative to the lines of other files. Returns `None` at the end of the file.
+    pub(super) fn next_line(&mut self) -> Result<Option<(ParsedLine, f64)>, TraceError> {
+        // Only the lines around a test's start or result can belong to another test.
+        if !self.tests.has_tests() && !self.tests.is_between_tests() && self.leftovers.is_idle() {
+            let line = self.read_timed_line()?;
+            line.iter().for_each(|((_, content), _)| self.leftovers.accept(content));
+            return Ok(line);
+        }
+        while self.leftovers.needs_line() {
+            let line = self.read_timed_line();
+            self.leftovers.push(line);
+        }
+        self.leftovers.pop()
+    }
+
+    fn read_timed_line(&mut self) -> Result<Option<(ParsedLine, f64)>, TraceError> {
+        Ok(self.read_line()?.map(|line| (line, self.time.unwrap_or(f64::NEG_INFINITY))))
+    }
+
+    fn read_line(&mut self) -> Result<Option<ParsedLine>, TraceError> {
         if self.rest.is_none() && !self.is_exhausted {
             let advanced = self.records.advance();
             self.is_exhausted =
@@ -217,8 +234,10 @@ impl<'a> FileLines<'a> {
         }
         let (number, bytes) = (self.records.line_number, self.records.bytes.clone());
         let mut origin = LineOrigin { file: self.index, number, bytes, text: None };
-        let content = self.parse(&mut origin).map_err(|reason| reason.at(number))?;
-        Ok(Some((origin, content)))
+        let record = mem::take(&mut self.records.record);
+        let content = self.parse(&record, &mut origin);
+        self.records.record = record;
+        Ok(Some((origin, content.map_err(|reason| reason.at(number))?)))
     }
 
     /// Returns a synthetic line that carries the warnings about the file as a whole.
@@ -238,12 +257,16 @@ impl<'a> FileLines<'a> {
         Ok((LineOrigin { file: self.index, number: 1, ..LineOrigin::default() }, content))
     }
 
-    fn parse(&mut self, origin: &mut LineOrigin) -> Result<LineContent, TraceReason> {
-        if self.records.record.len() > MAX_LINE_BYTES {
+    fn parse(
+        &mut self,
+        record: &[u8],
+        origin: &mut LineOrigin,
+    ) -> Result<LineContent, TraceReason> {
+        if record.len() > MAX_LINE_BYTES {
             return Err(TraceReason::new(key!("trace-line-long")).with("max", MAX_LINE_BYTES));
         }
         let is_first_step = self.rest.is_none();
-        let raw = if is_first_step { record_text(&self.records.record) } else { Cow::Borrowed("") };
+        let raw = if is_first_step { record_text(record) } else { Cow::Borrowed("") };
         let (full_line, start) = match self.rest.take() {
             Some((line, start)) => (Cow::Owned(line), start),
             None => (wrappers::unwrap(&raw, self.has_wrappers), 0),
@@ -273,38 +296,62 @@ impl<'a> FileLines<'a> {
         {
             *notice = Notice::CutOff;
         }
+        self.classify(&mut content, &raw, line);
+        if let Some(end) = content.metadata.consumed.filter(|end| line[*end..].contains('{')) {
+            self.rest = Some((full_line.into_owned(), start + end));
+        }
+        Ok(content)
+    }
+
+    /// Adds what the file's earlier lines say about a line: its test, its time and the gaps before it.
+    fn classify(&mut self, content: &mut LineContent, raw: &str, line: &str) {
+        let metadata = &mut content.metadata;
         match content.observations.last() {
             None if metadata.is_buffered => {}
             None if wrappers::marks_omission(line) => {
                 self.omissions += 1;
                 metadata.notices.push(Notice::Omission);
             }
-            None => metadata.notices.extend(self.tests.read(line).map(Notice::Test)),
+            None => {
+                let is_application = self.system().is_some() && !self.tests.has_tests();
+                metadata.notices.extend(self.tests.read(line).map(|result| match result {
+                    TestResult::Failed(output) if is_application && go_test::is_crash(&output) => {
+                        Notice::Panic(output)
+                    }
+                    result => Notice::Test(result),
+                }));
+            }
             Some(last) => {
-                if last.event == ObservedEvent::Restarted
-                    && last.state.term.unwrap_or_default() == 0
-                {
+                if is_boot(last) {
                     self.tests.record_boot();
+                }
+                if let Some(term) = last.state.term {
+                    self.tests.record_term(&last.server, term);
                 }
                 self.has_events = true;
                 (metadata.system, metadata.omissions) = (self.system(), self.omissions);
                 let timestamp = match metadata.system {
-                    Some(_) => time::find(&raw),
-                    None if self.is_merged => time::of_step(content.time.as_deref(), &raw),
+                    Some(_) => time::find(raw),
+                    None if self.is_merged => time::of_step(content.time.as_deref(), raw),
                     None => None,
                 };
                 self.time = timestamp.map(|it| self.clock.read(it)).or(self.time);
             }
         }
-        if metadata.instance.as_ref().is_some_and(|it| self.tests.is_leftover(it)) {
-            content.observations.clear();
-            metadata.consumed = None;
+        if let Some((instance, step)) = metadata.instance.as_ref().zip(content.observations.last())
+        {
+            let (server, is_restart) = (
+                (metadata.group.clone(), step.server.clone()),
+                step.event == ObservedEvent::Restarted,
+            );
+            if self.tests.is_leftover(instance)
+                || self.tests.is_replaced(server, instance, is_restart)
+            {
+                content.observations.clear();
+                metadata.consumed = None;
+            }
         }
         (metadata.test, metadata.test_name) = (self.tests.id.clone(), self.tests.name());
         metadata.is_between_tests = self.tests.is_between_tests();
-        if let Some(end) = metadata.consumed.filter(|end| line[*end..].contains('{')) {
-            self.rest = Some((full_line.into_owned(), start + end));
-        }
-        Ok(content)
     }
 }

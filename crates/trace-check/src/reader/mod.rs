@@ -1,6 +1,7 @@
 //! Reads one or more files as a single sequence of parsed lines.
 
 mod file;
+mod leftovers;
 mod order;
 
 use std::cell::Cell;
@@ -15,6 +16,7 @@ use self::file::FileLines;
 pub use self::file::{SNIFF_BYTES, decode_prefix, is_known};
 use self::order::{Duplicates, TimedEvent};
 use crate::format::{LineContent, LineOrigin, Notice, ParsedLine, PatternSet};
+use crate::input::time::{self, Clock};
 use crate::model::options::TraceOptions;
 use crate::model::reason::{TraceError, TraceReason};
 
@@ -84,11 +86,15 @@ impl TraceReader {
             sources.push(Source::new(lines));
         }
         // A timestamp without a year or a date takes them from one that has them, if there is one.
-        let starts = || sources.iter().filter_map(|source: &Source| source.lines.start);
+        let starts = || sources.iter().filter_map(|source: &Source| source.lines.start.as_ref());
         let start = starts().find(|(_, is_absolute)| *is_absolute).or_else(|| starts().next());
-        for source in &mut sources {
-            source.lines.clock = start.unwrap_or_default().0;
+        let dates: Vec<_> =
+            sources.iter().flat_map(|source| &source.lines.dates).copied().collect();
+        let mut clock = Clock::for_dates(&dates);
+        if let Some(timestamp) = start.and_then(|(line, _)| time::find(line)) {
+            clock.read(timestamp);
         }
+        sources.iter_mut().for_each(|source| source.lines.clock = clock);
         let duplicates = Duplicates::default();
         let Self { options, expects_etcd, .. } = self;
         Ok(TraceLines { sources, duplicates, bytes, options, expects_etcd, patterns })
@@ -159,9 +165,8 @@ impl<'a> Source<'a> {
                 return end.clone().map(|()| None);
             }
             match self.lines.next_line() {
-                Ok(Some(line)) if line.1.observations.is_empty() => return Ok(Some(line)),
-                Ok(Some(line)) => {
-                    let time = self.lines.time();
+                Ok(Some((line, _))) if line.1.observations.is_empty() => return Ok(Some(line)),
+                Ok(Some((line, time))) => {
                     let segment_start = *self.start.get_or_insert(time);
                     let event = TimedEvent { line, time, segment: 0, segment_start };
                     match self.lines.system() {
@@ -172,7 +177,9 @@ impl<'a> Source<'a> {
                 end => self.end = Some(end.map(drop)),
             }
             if self.end.is_some() || self.unsorted.len() == MAX_SORTED_EVENTS {
-                if order::sort(&mut self.unsorted) {
+                let was_disordered = order::sort(&mut self.unsorted);
+                order::mark_restarts(&mut self.unsorted);
+                if was_disordered {
                     let remark = Notice::Remark(TraceReason::new(key!("trace-file-sorted")));
                     self.unsorted[0].line.1.metadata.notices.push(remark);
                 }
@@ -219,7 +226,7 @@ impl TraceLines<'_> {
         if let [only] = &mut self.sources[..]
             && only.lines.system().is_none()
         {
-            return only.lines.next_line();
+            return Ok(only.lines.next_line()?.map(|(line, _)| line));
         }
         for (index, source) in self.sources.iter_mut().enumerate() {
             if let Some(line) = source.fill().map_err(|error| error.in_file(index))? {
@@ -231,10 +238,6 @@ impl TraceLines<'_> {
         let Some(mut event) = earliest.and_then(|source| source.ready.pop_front()) else {
             return Ok(None);
         };
-        let next = self.sources.iter().filter_map(|source| source.ready.front());
-        let simultaneous = next.filter(|it| it.time == event.time);
-        event.line.1.metadata.simultaneous =
-            simultaneous.map(|it| it.line.1.observations[0].server.clone()).collect();
         if self.duplicates.record(&event) {
             let content = &mut event.line.1;
             content.observations.clear();

@@ -5,6 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use crate::format::ParsedLine;
 use crate::model::digest::digest;
+use crate::model::observation::{ObservedEvent, ObservedRole};
 
 /// The longest backward jump that is attributed to a clock adjustment, in seconds. It allows for
 /// the end of daylight saving time.
@@ -76,6 +77,29 @@ pub(super) fn sort(events: &mut [TimedEvent]) -> bool {
         order[at] = at;
     }
     segment > 0
+}
+
+/// Marks the lines with which a restart begins. etcd and raft-rs log "became follower" with the term
+/// that they have loaded, and only then the restart itself.
+pub(super) fn mark_restarts(events: &mut [TimedEvent]) {
+    // For each server whose next line is a restart, that line's index.
+    let mut restarts = BTreeMap::new();
+    for nth in (0..events.len()).rev() {
+        let content = &events[nth].line.1;
+        let step = &content.observations[0];
+        let (server, term) =
+            ((content.metadata.group.clone(), step.server.clone()), step.state.term);
+        if step.event == ObservedEvent::Restarted {
+            restarts.insert(server, nth);
+        } else if let Some(restart) = restarts.remove(&server)
+            && step.state.role == Some(ObservedRole::Follower)
+        {
+            let loaded = &mut events[restart].line.1.observations[0].state.term;
+            *loaded = loaded.or(term);
+            let is_loaded = *loaded == term;
+            events[nth].line.1.metadata.precedes_restart = is_loaded;
+        }
+    }
 }
 
 /// Recognizes an event that another file or segment has already reported.

@@ -51,7 +51,10 @@ type Indexes = Option<RangeInclusive<u64>>;
 fn entries(before: &ObservedState, after: &ObservedState) -> Option<(Indexes, Indexes)> {
     let (before, after) = (before.log.as_deref()?, after.log.as_deref()?);
     let change = LogChange::between(Some(before), Some(after));
-    let truncated = change.lost.map(|first| first..=before.last_index());
+    // A log that lists only its end has also lost the entries between the two last indexes.
+    let cut = Some(after.last_index() + 1).filter(|next| *next <= before.last_index());
+    let truncated =
+        change.lost.into_iter().chain(cut).min().map(|first| first..=before.last_index());
     let appended = change.first_new..=after.last_index();
     Some((truncated, Some(appended).filter(|appended| !appended.is_empty())))
 }

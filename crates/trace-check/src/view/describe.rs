@@ -125,6 +125,10 @@ impl ObservedStep {
             ];
             texts.with(key, &args)
         };
+        let removal = match self.event {
+            ObservedEvent::Restarted => key!("trace-lost"),
+            _ => key!("trace-truncated"),
+        };
         // A granted vote is already shown as the message's outcome.
         let votes = change.vote && self.granted != Some(true);
         let next: Vec<_> =
@@ -134,7 +138,7 @@ impl ObservedStep {
             change.term.then(|| from_to(key!("trace-term"), before.term, after.term)),
             after.role.filter(|_| change.role).map(|role| texts.get(role_key(role))),
             votes.then(|| describe_vote(after, texts)),
-            change.truncated.as_ref().map(|truncated| entries(key!("trace-truncated"), truncated)),
+            change.truncated.as_ref().map(|truncated| entries(removal, truncated)),
             change.written.as_ref().map(|appended| entries(key!("trace-appended"), appended)),
             change.commit.then(|| from_to(key!("trace-commit"), before.commit, after.commit)),
             (!next.is_empty()).then(|| next.join(", ")),

@@ -160,7 +160,7 @@ fn files_need_no_cleanup_before_checking() {
         15d-docker-json.jsonl:2 election-safety: server 2 becomes leader of term 3, but 1 already leads that term
         16-utf16.jsonl:2 election-safety: server 2 becomes leader of term 3, but 1 already leads that term
         19-array.json:3 election-safety: server 2 becomes leader of term 3, but 1 already leads that term
-        22-etcd-lost-term.log:3 term-never-falls: server aaaa00000000aaaa goes back from term 6 to term 5
+        22-etcd-lost-term.log:3 restart-loses-vote: server aaaa00000000aaaa restarts without its term 6 or its vote in that term. That is a fault unless it was killed before they were written, and no earlier line shows that they left the server
     "#]].assert_eq(&findings(&[
         "03-figure2-names.jsonl",
         "05-some-lines-prefixed.jsonl",

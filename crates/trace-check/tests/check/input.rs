@@ -433,6 +433,17 @@ fn a_line_far_into_the_file_confirms_a_guess() {
 }
 
 #[test]
+fn a_file_that_is_named_after_a_server_adds_it_to_the_cluster() {
+    for (servers, votes) in tallies() {
+        let trace =
+            format!("{{\"event\":\"restart\"}}\n{}", election(r#""server":1,"#, servers, votes));
+        for file in ["node7.jsonl", "logs/Server-7.log", "s7"] {
+            assert_majority(&[(file, &trace)], 2 * votes > servers + 1);
+        }
+    }
+}
+
+#[test]
 fn a_guessed_candidate_keeps_its_own_vote() {
     for (servers, votes) in tallies() {
         let trace = election("", servers, votes) + r#"{"server":2,"event":"restart"}"#;
@@ -483,7 +494,7 @@ fn a_guessed_server_counts_for_a_commit_only_if_its_log_has_the_entry() {
         let members = format!(r#","members":{:?}"#, Vec::from_iter(1..=servers));
         for (members, guessed) in [("", usize::from(has_entry)), (&*members, 0)] {
             let trace = format!("{guess}{}", commit(servers, copies, members));
-            let (_, findings) = check(TraceReader::default(), &[("node7", trace.as_bytes())]);
+            let (_, findings) = check(TraceReader::default(), &[("run7", trace.as_bytes())]);
             let (count, all) = (copies + guessed, servers + guessed);
             let is_reported = findings.contains("commits entry 1");
             assert_eq!(is_reported, 2 * count <= all, "{trace}{findings}");

@@ -171,6 +171,9 @@ const ALL_SERVERS: [(&str, Mutation); 12] = [
     ("persist votedFor", |site| site.on("restart").and_then(|()| site.set(|it, _| it.vote = None))),
     ("persist the log", |site| {
         site.on("restart")?;
+        // An uncommitted entry of an earlier term may have been truncated just before the crash.
+        let before = site.before;
+        require(before.log.last() == Some(&before.term) || before.commit == before.last_index())?;
         site.set(|it, _| it.log.truncate(it.log.len().saturating_sub(1)))
     }),
     ("adopt the term of AppendEntries", |site| {

@@ -179,8 +179,8 @@ fn a_panic_about_lost_entries_is_explained() {
     let etcd = "panic: tocommit(512) is out of range [lastIndex(0)]. Was the raft log corrupted?";
     let tikv = "[FATAL] [\"to_commit 31 is out of range [last_index 12], raft_id: 4\"]";
     expect![[r#"
-        f:1 lost-entries: the tocommit panic means that this member lost entries that it had acknowledged: the leader says to commit entry 512, but the log ends at entry 0. Its data directory was probably wiped or rolled back. Remove the member from the cluster, then add it again with an empty data directory
-        f:1 lost-entries: the to_commit panic means that this member lost entries that it had acknowledged: the leader says to commit entry 31, but the log ends at entry 12. Its data directory was probably wiped or rolled back. Remove the member from the cluster, then add it again with an empty data directory
+        f:1 log-persisted: the tocommit panic means that server f lost entries that it had acknowledged: the leader says to commit entry 512, but the log ends at entry 0. Its data directory was probably wiped or rolled back. Remove the member from the cluster, then add it again with an empty data directory
+        f:1 log-persisted: the to_commit panic means that server 4 lost entries that it had acknowledged: the leader says to commit entry 31, but the log ends at entry 12. Its data directory was probably wiped or rolled back. Remove the member from the cluster, then add it again with an empty data directory
     "#]].assert_eq(&(explain([etcd]).0 + &explain([tikv]).0));
 }
 

@@ -1,4 +1,4 @@
-//! The warning about a restart whose loss only the `etcd` option excuses.
+//! The warning about a restart that loses entries without proof of a fault.
 
 use proptest::prelude::*;
 use raft::{BreakableRule, BrokenRules};
@@ -114,22 +114,15 @@ proptest! {
         let options = TraceOptions::default().with(TraceOption::Etcd, false);
         let reader = TraceReader::default().with_options(Some(options));
         let strict = ObservedRun::read_with(reader, lines.concat().as_bytes());
-        prop_assert!(warnings(&strict).is_empty());
         let end = strict.violations().first().map_or(lines.len(), |(_, violation)| violation.line);
 
         let run = ObservedRun::of(&lines[..end].concat());
-        let found = warnings(&run);
-        let Some(loss) = reported_loss(&strict, end).filter(|_| reported_loss(&run, end).is_none()) else {
-            prop_assert!(found.is_empty(), "{found:?}");
-            return Ok(());
-        };
-        let reason = loss.sentence(&Texts::english());
-        let positions: Vec<_> = found.iter().map(|warning| (warning.position, warning.count)).collect();
-        prop_assert_eq!(positions, [(Some(end - 1), 1)], "{}", reason);
-        // The report of a lost snapshot gives its last entry instead of the first.
-        if let Some(entry) = loss.entry().filter(|_| !reason.contains("snapshot")) {
-            let start = format!("server {} loses entry {entry},", loss.server);
-            prop_assert!(found[0].sentence(&Texts::english()).starts_with(&start), "{reason}");
+        if let Some(loss) = reported_loss(&strict, end) {
+            // The warning is given once, so the last line shows only in its count.
+            let count = |run: &ObservedRun| warnings(run).first().map_or(0, |warning| warning.count);
+            let is_warned = count(&run) > count(&ObservedRun::of(&lines[..end - 1].concat()));
+            let is_reported = run.violations().iter().any(|(_, violation)| violation.line == end);
+            prop_assert!(is_warned != is_reported, "{}", loss.sentence(&Texts::english()));
         }
     }
 }
@@ -160,15 +153,14 @@ fn a_loss_names_a_lost_entry_without_calling_it_the_first() {
     }
 }
 
-/// Without `etcd`, only `figure-2` reports this loss.
 #[test]
-fn a_complete_trace_needs_no_log_in_the_line_before_the_restart() {
+fn a_line_without_a_log_hides_no_loss() {
     let lines = r#"{"server":1,"event":"receive","from":2,"message":{"type":"AppendEntries","term":1,"prevLogIndex":0,"prevLogTerm":0,"entries":[1]},"term":1,"log":[1]}
 {"server":1,"event":"state","term":1}
 {"server":1,"event":"restart","term":1,"log":[]}"#;
-    for (is_complete, count) in [(true, 1), (false, 0)] {
+    for is_complete in [true, false] {
         let run = ObservedRun::of(&format!("{}\n{lines}", json!({"complete": is_complete})));
-        assert_eq!((run.violations().len(), warnings(&run).len()), (0, count), "{is_complete}");
+        assert_eq!((run.violations().len(), warnings(&run).len()), (0, 1), "{is_complete}");
     }
 }
 
@@ -207,12 +199,8 @@ fn a_recognized_system_gets_no_warning() {
         format!("{}\n", json!({"event": event}))
     };
     for trace in [log(3) + &log(2), state_trace("Commit", 3) + &state_trace("InitState", 2)] {
-        let options = TraceOptions::default().with(TraceOption::Etcd, false);
-        let reader = TraceReader::default().with_options(Some(options));
-        assert!(
-            !ObservedRun::read_with(reader, trace.as_bytes()).violations().is_empty(),
-            "{trace}"
-        );
-        assert_eq!(warnings(&ObservedRun::of(&trace)), Vec::<&TraceWarning>::new(), "{trace}");
+        let run = ObservedRun::of(&trace);
+        assert!(run.at(1).is_some_and(|step| step.change().truncated.is_some()), "{trace}");
+        assert_eq!(warnings(&run), Vec::<&TraceWarning>::new(), "{trace}");
     }
 }

@@ -115,7 +115,7 @@ const CASES: [(&str, &str); 32] = [
     ),
     (
         "log-persisted",
-        r#"{"server":1,"event":"receive","from":2,"term":1,"log":[1],"message":{"type":"AppendEntries","term":1}}
+        r#"{"server":1,"event":"receive","from":2,"term":1,"log":[1],"message":{"type":"AppendEntries","term":1,"prevLogIndex":0,"prevLogTerm":0,"entries":[1]}}
            {"server":1,"event":"send","to":2,"message":{"type":"AppendEntriesReply","term":1,"success":true}}
            {"server":1,"event":"restart","term":1,"log":[]}"#,
     ),
@@ -301,47 +301,51 @@ fn without_etcd(trace: &str) -> String {
     trace.replacen('{', r#"{"options":["snapshots"],"#, 1)
 }
 
-/// Returns a restart in each form in which a trace can show the end of a log.
-fn restarts(commit: u64, last: u64) -> [String; 4] {
+/// Returns a restart in term 5 in each form in which a trace can show the end of a log, whose
+/// entries are all of `term`.
+fn restarts(commit: u64, last: u64, term: u64) -> [String; 4] {
     let json = |log: String| {
         format!(r#"{{"server":1,"event":"restart","term":5,"commit":{commit},{log}}}"#)
     };
     [
         format!(
-            "newRaft a1 [peers: [], term: 5, commit: {commit}, applied: 0, lastindex: {last}, lastterm: 5]"
+            "newRaft a1 [peers: [], term: 5, commit: {commit}, applied: 0, lastindex: {last}, lastterm: {term}]"
         ),
-        json(format!(r#""lastIndex":{last},"lastTerm":5"#)),
+        json(format!(r#""lastIndex":{last},"lastTerm":{term}"#)),
         json(format!(r#""lastIndex":{last}"#)),
-        json(format!(r#""log":{:?}"#, vec![5; last as usize])),
+        json(format!(r#""log":{:?}"#, vec![term; last as usize])),
     ]
 }
 
 #[test]
-fn a_restart_may_lose_only_uncommitted_entries() {
+fn a_restart_may_lose_only_uncommitted_entries_of_an_earlier_term() {
     let sizes = || 0..=5;
     let cases = sizes().flat_map(|commit| {
         sizes().flat_map(move |tail| sizes().map(move |kept| (commit, tail, kept)))
     });
-    for (commit, tail, kept) in cases.filter(|(commit, tail, kept)| *kept <= commit + tail) {
+    let cases = cases.filter(|(commit, tail, kept)| *kept <= commit + tail);
+    for ((commit, tail, kept), term) in cases.flat_map(|case| [(case, 4), (case, 5)]) {
         let [before, after] =
-            [restarts(commit, commit + tail), restarts(kept.min(commit) / 2, kept)];
+            [restarts(commit, commit + tail, term), restarts(kept.min(commit) / 2, kept, term)];
         for (before, after) in before.iter().zip(&after) {
             let without_log = match before.starts_with("newRaft") {
                 true => "a1 became follower at term 5",
                 false => r#"{"server":1,"event":"state","term":5}"#,
             };
+            let shows_term = before.contains("Term") || !before.contains("lastIndex");
+            let must_keep = if term == 5 && shows_term { commit + tail } else { commit };
             for between in ["", without_log, "[...]"] {
                 // The second restart loses nothing more.
                 let trace = [before, between, after, after].join("\n");
                 let lines: Vec<usize> = violations(&trace).iter().map(|(line, _)| *line).collect();
-                assert_eq!(lines, Vec::from_iter((kept < commit).then_some(3)), "{trace}");
+                assert_eq!(lines, Vec::from_iter((kept < must_keep).then_some(3)), "{trace}");
             }
         }
     }
 }
 
 #[test]
-fn under_etcd_a_commit_must_survive_only_as_far_as_the_disk_had_it() {
+fn under_etcd_only_what_the_disk_had_must_survive() {
     let sizes = || 0..=4;
     let cases = sizes().flat_map(|written| {
         sizes().flat_map(move |commit| sizes().map(move |kept| (written, commit, kept)))
@@ -356,8 +360,12 @@ fn under_etcd_a_commit_must_survive_only_as_far_as_the_disk_had_it() {
         let lost_below = |index| Vec::from_iter((kept < index).then_some((3, "log-persisted")));
         for start in [[&restart(written), &commit_line], [&commit_line, &acknowledgment]] {
             let trace = format!("{}\n{}\n{}", start[0], start[1], restart(kept));
-            assert_eq!(violations(&trace), lost_below(commit.min(written)), "{trace}");
-            assert_eq!(violations(&without_etcd(&trace)), lost_below(commit), "{trace}");
+            assert_eq!(violations(&trace), lost_below(written), "{trace}");
+            assert_eq!(
+                violations(&without_etcd(&trace)),
+                lost_below(commit.max(written)),
+                "{trace}"
+            );
         }
     }
 }

@@ -45,7 +45,10 @@ fn a_reply_narrows_the_possible_states() {
     let restarts = r#""event":"restart","log":[]"#;
     assert!(violation_messages(true, &[FOLLOWER, &receives_entry(0), restarts]).is_empty());
     let lost = violation_messages(true, &[FOLLOWER, &receives_entry(0), accepts, restarts]);
-    expect!["4: server 1 reports log = [], but Figure 2 requires [1]"].assert_eq(&lost.join("\n"));
+    expect![
+        "4: server 1 loses entry 1, and possibly others, in a restart; the log must be persisted"
+    ]
+    .assert_eq(&lost.join("\n"));
     let lies = violation_messages(true, &[FOLLOWER, &receives_entry(3), accepts]);
     expect!["3: server 1 sends 2 a message that contradicts its own state"]
         .assert_eq(&lies.join("\n"));

@@ -1,0 +1,101 @@
+//! Checks acknowledgments against the follower's log when the two servers log to different files.
+//!
+//! Their clocks may differ, so the follower's line with the entry can come before or after the
+//! leader's line with the reply. But it comes before the follower leaves the reply's term.
+
+use std::collections::BTreeMap;
+use std::rc::Rc;
+
+use text::key;
+
+use super::knowledge::ObservedStep;
+use crate::model::location::Position;
+use crate::model::observation::{ObservedEntryId, ObservedLog, ObservedRpc};
+use crate::model::reason::TraceReason;
+
+/// The number of a follower's latest terms to remember.
+const MAX_TERMS: usize = 16;
+
+/// A follower's claim to have one of a leader's entries.
+#[derive(Clone, Debug)]
+struct Claim {
+    entry: ObservedEntryId,
+    leader: String,
+    /// The leader's line that shows the reply.
+    position: Position,
+}
+
+/// What is known about a follower in one term.
+#[derive(Clone, Debug, Default)]
+struct FollowerTerm {
+    /// The highest claim that has not been checked yet.
+    claim: Option<Claim>,
+    /// The log in the follower's latest line of the term.
+    log: Option<Rc<ObservedLog>>,
+    /// Whether that log may lack an entry that the follower had earlier or later in the term.
+    is_uncertain: bool,
+}
+
+/// The claims and logs of each follower, by term.
+#[derive(Clone, Debug, Default)]
+pub(super) struct Claims(BTreeMap<String, BTreeMap<u64, FollowerTerm>>);
+
+impl Claims {
+    /// Records a step. Returns a claim that has turned out to be false, and the line that shows it.
+    pub(super) fn observe(&mut self, step: &ObservedStep) -> Option<(Position, TraceReason)> {
+        // A server that may not have written its term can come back to the one before.
+        if step.cluster.line.may_be_unwritten {
+            return None;
+        }
+        self.record_log(step);
+        let follower = self.record_claim(step).unwrap_or(step.server);
+        let current = match follower == step.server {
+            true => step.term()?,
+            false => step.others.get(follower)?.last_known.term?,
+        };
+        let mut ended = self.0.get_mut(follower)?.range_mut(..current);
+        ended.find_map(|(_, known)| {
+            let Claim { entry, leader, position } = known.claim.take()?;
+            known.log.as_ref().filter(|log| !known.is_uncertain && log.lacks(entry))?;
+            let reason = TraceReason::new(key!("trace-accepts-all")).with("entry", entry.index);
+            Some((position, reason.with("server", follower).with("other", leader)))
+        })
+    }
+
+    fn term_of(&mut self, server: &str, term: u64) -> &mut FollowerTerm {
+        let terms = self.0.entry(server.to_owned()).or_default();
+        if terms.len() > MAX_TERMS && !terms.contains_key(&term) {
+            terms.pop_first();
+        }
+        terms.entry(term).or_default()
+    }
+
+    /// Records the server's log. Only a trace that shows every request shows every change to it.
+    fn record_log(&mut self, step: &ObservedStep) -> Option<()> {
+        let is_request = step.received().and(step.leader_request()).is_some();
+        let known = self.term_of(step.server, step.term().or(step.before.last_known.term)?);
+        let log = step.after.log.as_ref().filter(|_| step.term().is_some());
+        known.is_uncertain |= is_request && log.is_none();
+        if is_request || known.log.is_some() && log.is_some() && !step.is_restart() {
+            known.log = log.cloned();
+        }
+        Some(())
+    }
+
+    /// Records a reply that a leader receives, and returns its sender.
+    fn record_claim<'a>(&mut self, step: &'a ObservedStep) -> Option<&'a str> {
+        let reply =
+            step.received().filter(|reply| reply.term == step.term() && step.is_leader())?;
+        let ObservedRpc::AppendEntriesReply { success: true, match_index } = reply.rpc else {
+            return None;
+        };
+        let entry =
+            ObservedEntryId::of(step.after.log.as_ref()?.term_at(match_index?), match_index)?;
+        let known = self.term_of(&reply.from, reply.term?);
+        if known.claim.as_ref().is_none_or(|claim| claim.entry.index < entry.index) {
+            let (leader, position) = (step.server.to_owned(), step.cluster.line.position);
+            known.claim = Some(Claim { entry, leader, position });
+        }
+        Some(&reply.from)
+    }
+}

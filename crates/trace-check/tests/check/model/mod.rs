@@ -1,0 +1,153 @@
+//! Tests the model of the disks in both directions, on random runs of a small Raft: no correct run
+//! is accused, and every loss that a trace proves is reported.
+
+mod lines;
+mod server;
+mod world;
+
+use std::collections::BTreeMap;
+use std::fs;
+
+use test_support::cases::{cases, has_fresh_seeds, seeds};
+use trace_check::TraceReader;
+
+use self::lines::{Files, Form};
+use self::server::{Rpc, SERVERS};
+use self::world::{Dice, Event, Step, Storage, World};
+use super::cases::check;
+
+/// Returns the number of violations in a trace, and its findings.
+fn verdict(files: &[String]) -> (usize, String) {
+    let files: Vec<(&str, &[u8])> = files.iter().map(|file| ("f", file.as_bytes())).collect();
+    let (outcome, findings) = check(TraceReader::default(), &files);
+    assert_eq!(outcome.error, None);
+    (outcome.summary.violations, findings)
+}
+
+/// Saves the files of a failed case, and returns their directory.
+fn save(name: &str, files: &[String]) -> String {
+    let directory = format!("{}/{name}", env!("CARGO_TARGET_TMPDIR"));
+    fs::create_dir_all(&directory).expect("the directory is writable");
+    for (nth, file) in files.iter().enumerate() {
+        fs::write(format!("{directory}/{nth}.jsonl"), file).expect("the file is writable");
+    }
+    directory
+}
+
+/// Seeds whose runs need a rule that few others do.
+const RARE_SEEDS: [u64; 5] = [350_295_368, 350_295_471, 350_295_869, 350_296_594, 350_297_503];
+
+#[test]
+fn no_correct_run_is_accused_however_it_is_logged() {
+    use Storage::{Background, CopiedBeforeKill, DiesBeforeLine, Synchronous};
+    let mut accused = Vec::new();
+    for seed in seeds(0..u64::from(cases(80).cases)).chain(RARE_SEEDS) {
+        let mut dice = Dice::new(!seed);
+        let storage =
+            dice.pick(&[Synchronous, DiesBeforeLine, Background, Background, CopiedBeforeKill]);
+        let world = World::run(seed, storage);
+        for nth in 0..4 {
+            let form = Form::random(&mut dice, &world);
+            let files = form.write(&world, &mut dice);
+            if let (1.., findings) = verdict(&files) {
+                let (first, path) =
+                    (findings.lines().next(), save(&format!("accused-{seed}-{nth}"), &files));
+                accused.push(format!("{path}: {storage:?} {form:?}\n  {first:?}"));
+            }
+        }
+    }
+    assert!(accused.is_empty(), "{}", accused.join("\n"));
+}
+
+/// The losses that the lengths of the logs at the restarts prove.
+#[derive(Default)]
+struct Oracle {
+    /// The highest index that each server acknowledged in each term.
+    acknowledged: BTreeMap<(usize, u64), usize>,
+    /// The term by which each entry was committed, and the servers that have restarted without it.
+    committed: Vec<(u64, [bool; SERVERS])>,
+}
+
+impl Oracle {
+    /// Returns whether a step proves a loss to a reader of a trace in this form.
+    fn proves_loss(
+        &mut self,
+        Step { event, server, .. }: &Step,
+        form: &Form,
+        is_fixed: bool,
+    ) -> bool {
+        match event {
+            Event::Receive(reply) if form.has_replies && form.has_match_index => {
+                if let Rpc::Appended { matched: Some(index) } = reply.rpc {
+                    let known = self.acknowledged.entry((reply.from, reply.term)).or_default();
+                    *known = index.max(*known);
+                }
+            }
+            Event::Named("restart") => {
+                let lost = self.committed.get_mut(server.log.len()..).unwrap_or_default();
+                lost.iter_mut().for_each(|(_, lacking)| lacking[server.id] = true);
+                let has_lost_majority = lost.iter().any(|(_, lacking)| {
+                    2 * lacking.iter().filter(|lacks| **lacks).count()
+                        >= server.members().count_ones() as usize
+                });
+                let committed_in = lost.first().map(|(term, _)| *term);
+                let mut own = self.acknowledged.range((server.id, 0)..=(server.id, server.term));
+                let breaks_promise = own.any(|((_, term), index)| {
+                    *index > server.log.len()
+                        && (*term == server.term || committed_in.is_some_and(|by| by <= *term))
+                });
+                return breaks_promise || has_lost_majority && form.has_members && is_fixed;
+            }
+            _ => {}
+        }
+        // Without `members`, the form may drop the line of a message that it does not show.
+        let is_logged = match event {
+            Event::Named(name) => *name != "crash",
+            Event::Receive(_) => form.has_members || form.has_requests && form.has_replies,
+            Event::Send(_) | Event::StateMachine(..) => false,
+        };
+        if is_logged && server.commit > self.committed.len() {
+            self.committed.resize(server.commit, (server.term, [false; SERVERS]));
+        }
+        false
+    }
+}
+
+#[test]
+fn every_proven_loss_is_a_violation_with_the_default_options() {
+    use Storage::{DropsLastEntry, FollowerForgets, LeaderForgets, RepliesEarly};
+    for storage in [RepliesEarly, FollowerForgets, LeaderForgets, DropsLastEntry] {
+        let mut proven = 0;
+        for seed in seeds(0..u64::from(cases(40).cases)) {
+            let (mut world, mut dice) = (World::run(seed, storage), Dice::new(!seed));
+            let sparse = Form {
+                files: Files::One,
+                gap_odds: usize::MAX,
+                is_strict: false,
+                ..Form::random(&mut dice, &world)
+            };
+            // The trace ends with the first proof, so that no later symptom can stand in for it.
+            let end = |form: &Form| {
+                let mut oracle = Oracle::default();
+                world
+                    .steps
+                    .iter()
+                    .position(|step| oracle.proves_loss(step, form, !world.changes_members))
+            };
+            let mut ends = [Form::FULL, sparse].map(|form| (end(&form), form));
+            ends.sort_by_key(|(end, _)| std::cmp::Reverse(*end));
+            for (end, form) in ends {
+                let Some(end) = end else { continue };
+                world.steps.truncate(end + 1);
+                let files = form.write(&world, &mut dice);
+                assert!(
+                    verdict(&files).0 > 0,
+                    "{}: {storage:?} {form:?}",
+                    save(&format!("missed-{seed}"), &files)
+                );
+                proven += 1;
+            }
+        }
+        assert!(proven > 0 || has_fresh_seeds(), "{storage:?}");
+    }
+}

@@ -1,0 +1,282 @@
+//! Tests that the reader neither invents a violation nor hides one.
+
+use std::fs;
+use std::path::PathBuf;
+
+use proptest::prelude::*;
+use serde_json::json;
+use test_support::cases::cases;
+use text::Texts;
+use trace_check::{MAX_LINE_BYTES, ObservedRun, PatternSet, TraceFile, TraceReader, TraceReading};
+
+use super::cases::check;
+use super::rules::violations;
+
+fn reader(patterns: Option<&str>) -> TraceReader {
+    let parse = |text| PatternSet::for_server_files(text).expect("the patterns are valid");
+    patterns.map(parse).map(TraceReader::with_patterns).unwrap_or_default()
+}
+
+/// Returns the violations and the warnings.
+fn findings(patterns: Option<&str>, files: &[&str]) -> String {
+    let files: Vec<(&str, &[u8])> = files.iter().map(|text| ("f", text.as_bytes())).collect();
+    check(reader(patterns), &files).1
+}
+
+#[test]
+fn the_command_and_the_viewer_give_each_sample_its_verdict() {
+    let table = include_str!("../verdicts/expected.tsv");
+    for row in table.lines().skip(1) {
+        let columns: Vec<&str> = row.split('\t').collect();
+        let directory = format!("tests/verdicts/{}", columns[0]);
+        let patterns = fs::read_to_string(format!("{directory}/patterns.txt")).ok();
+        let paths =
+            fs::read_dir(&directory).expect("the case exists").flatten().map(|file| file.path());
+        let read = |path: PathBuf| {
+            (path.display().to_string(), fs::read(&path).expect("the file is readable"))
+        };
+        let files: Vec<_> =
+            paths.filter(|path| !path.ends_with("patterns.txt")).map(read).collect();
+        let files: Vec<(&str, &[u8])> =
+            files.iter().map(|(name, bytes)| (&**name, &**bytes)).collect();
+        let (outcome, found) = check(reader(patterns.as_deref()), &files);
+        assert_eq!(outcome.summary.violations.to_string(), columns[1], "{row}\n{found}");
+        assert!(!outcome.report.is_unchecked() && outcome.error.is_none(), "{row}");
+
+        let files = files.iter().map(|(name, bytes)| TraceFile::new(*name, *bytes)).collect();
+        let (mut reading, mut run) =
+            (TraceReading::new(reader(patterns.as_deref()), files), ObservedRun::default());
+        run.add(reading.next_chunk(&|| false).expect("there is a first chunk"));
+        assert_eq!(run.violations().len(), outcome.summary.violations, "{row}");
+    }
+}
+
+/// Returns the lines in which three servers hold an election in each term up to `last`.
+fn elections(last: u64, has_boots: bool) -> Vec<String> {
+    let boots = (0..3)
+        .filter(|_| has_boots)
+        .map(|server| json!({ "server": server, "event": "restart", "term": 0 }));
+    let election = |term: u64| {
+        [("candidate", 0), ("follower", 1), ("follower", 2), ("leader", 0)]
+            .map(|(event, offset)| json!({ "server": (term + last + offset) % 3, "event": event, "term": term }))
+    };
+    boots.chain((1..=last).flat_map(election)).map(|line| line.to_string()).collect()
+}
+
+proptest! {
+    #![proptest_config(cases(300))]
+
+    #[test]
+    fn a_line_of_another_test_causes_no_violation_and_hides_none(
+        (first, second) in (1..6_u64, 1..6_u64),
+        [has_boots, is_verbose, times_out] in any::<[bool; 3]>(),
+        (late, title) in (0..4_usize, 0..6_usize),
+    ) {
+        let heading = |name: &str| format!("{}{name}", if is_verbose { "=== RUN   Test" } else { "Test (3A): " });
+        let (server, event, term) = match times_out {
+            true => ((2 * first + 1) % 3, "candidate", first + 1),
+            false => (2 * first % 3, "leader", first),
+        };
+        let mut next = elections(second, has_boots);
+        let before_election = if has_boots { late } else { 0 };
+        next.insert(before_election, json!({ "server": server, "event": event, "term": term }).to_string());
+        next.insert(if is_verbose { 0 } else { title.min(next.len() - 1) }, heading("B"));
+        let trace = [vec![heading("A")], elections(first, has_boots), vec!["  ... Passed".into()], next].concat();
+        let trace = trace.join("\n");
+        prop_assert_eq!(violations(&trace), [], "{}", trace);
+
+        let rivals = [7, 8].map(|server| json!({ "server": server, "event": "leader", "term": 9 }).to_string());
+        let fall = json!({ "server": 7, "event": "state", "term": 8 });
+        let rules: Vec<_> = violations(&format!("{trace}\n{}\n{fall}", rivals.join("\n")));
+        prop_assert!(rules.iter().map(|(_, rule)| *rule).eq(["election-safety", "term-never-falls"]));
+    }
+
+    #[test]
+    fn a_pattern_reads_the_whole_line(length in prop_oneof![2_020..2_060_usize, 0..9_000_usize]) {
+        let log = |term: u8| format!("S1 x term=12\nS1 {} term={term}\n", "x".repeat(length));
+        let patterns = Some("state S{server} .* term={term}");
+        prop_assert_eq!(findings(patterns, &[&log(12)]), "");
+        prop_assert!(findings(patterns, &[&log(11)]).contains("from term 12 to term 11"));
+    }
+
+    #[test]
+    fn a_date_with_slashes_keeps_its_day(
+        (start, count, cut) in (0..330_usize, 2..20_usize, 0..20_usize),
+        is_day_first: bool,
+    ) {
+        let line = |nth: usize| {
+            let (month, day) = ((start + nth) / 28 % 12 + 1, (start + nth) % 28 + 1);
+            let [first, second] = if is_day_first { [day, month] } else { [month, day] };
+            let year = 2025 + (start + nth) / 336;
+            format!("{first:02}/{second:02}/{year} {:02}:00:00 S1 term {nth}\n", 23 - nth)
+        };
+        let cut = cut.clamp(1, count - 1);
+        let [early, late]: [String; 2] = [0..cut, cut..count].map(|range| range.map(line).collect());
+        prop_assert_eq!(findings(Some("state S{server} term {term}"), &[&late, &early]), "");
+    }
+}
+
+#[test]
+fn a_pattern_reads_a_line_up_to_the_limit() {
+    let log = format!("S1 x term=12\nS1 {} term=11\n", "x".repeat(MAX_LINE_BYTES - 20));
+    assert!(findings(Some("state S{server} .* term={term}"), &[&log]).contains("to term 11"));
+}
+
+#[test]
+fn a_word_for_a_flag_is_understood_or_reported() {
+    let patterns = "candidate S{server} campaigns in {term}\nleader S{server} leads {term}\n\
+        receive type=RequestVoteReply S{server} hears S{from} in {messageTerm}: {voteGranted}";
+    for (word, rule) in
+        [("Granted", ""), ("denied", "majority-elects"), ("perhaps", "unusable-value")]
+    {
+        let log = format!(
+            "S1 campaigns in 1\nS1 hears S2 in 1: no\nS1 hears S3 in 1: {word}\nS1 leads 1"
+        );
+        let found = findings(Some(patterns), &[&log]);
+        assert!(found.lines().all(|line| line.contains(rule)), "{found}");
+        assert_eq!(found.is_empty(), rule.is_empty(), "{word}");
+    }
+}
+
+#[test]
+fn options_apply_from_the_line_that_has_them() {
+    let trace = |options: &str| {
+        let snapshot = r#"{"server":1,"event":"state","logFrom":3,"log":[]}"#;
+        findings(None, &[&format!("{snapshot}\n{{\"options\":{options}}}\n{snapshot}")])
+    };
+    assert!(trace("[]").starts_with("f:3 option-is-on"));
+    assert_eq!(trace(r#"["snapshots"]"#), "");
+    assert!(trace(r#"["fast"]"#).starts_with("f:2 unusable-value: unknown option `fast`"));
+}
+
+#[test]
+fn servers_on_all_interfaces_differ_by_port_or_by_file() {
+    for host in ["[::]", "0.0.0.0", ""] {
+        let leads = |port: u16, term: u8| {
+            format!(
+                "raft: entering candidate state: node=\"Node at {host}:{port} [Candidate]\" term={term}\n\
+                 raft: entering leader state: leader=\"Node at {host}:{port} [Leader]\"\n"
+            )
+        };
+        let named = leads(1, 2).replace(&format!("{host}:1"), "10.0.0.1:1");
+        let has_rivals = |files: &[&str]| findings(None, files).contains("election-safety");
+        assert!(has_rivals(&[&(leads(7, 5) + &leads(8, 5))]), "{host}");
+        assert!(has_rivals(&[&(named.clone()
+            + &named.replace(":1 ", ":2 ").replace("=2", "=3")
+            + &leads(7, 5)
+            + &leads(8, 5))]));
+        assert!(has_rivals(&[&leads(7, 5), &leads(7, 5)]), "{host}");
+        assert_eq!(findings(None, &[&(leads(7, 5) + &leads(8, 4))]), "", "{host}");
+        assert!(findings(None, &[&(leads(7, 5) + &leads(7, 4))]).contains("term-never-falls"));
+    }
+}
+
+#[test]
+fn a_panic_in_an_application_is_no_failed_test() {
+    let lost = "tocommit(45) is out of range [lastIndex(39)]. Was the raft log corrupted?";
+    let log = format!(
+        "a1 became follower at term 5\n{lost}\npanic: {lost}\npanic: cannot open the WAL\nexit status 2"
+    );
+    let run = ObservedRun::of(&log);
+    let blamed: Vec<_> =
+        run.violations().iter().map(|(_, it)| (it.line, &*it.server, it.rule.name)).collect();
+    assert_eq!((blamed, run.report().failed_tests), (vec![(2, "a1", "log-persisted")], 0));
+    assert!(run.report().warnings.iter().map(|warning| &warning.kind).eq(["panic"]));
+}
+
+#[test]
+fn etcd_must_keep_a_term_once_it_has_left_the_server() {
+    for (evidence, is_proven) in [
+        ("a1 [logterm: 5, index: 9] sent MsgVote request to b2 at term 6", false),
+        ("a1 received MsgVoteResp from a1 at term 6", false),
+        ("a1 received MsgVoteResp from b2 at term 6", true),
+        (
+            "b2 [logterm: 5, index: 9, vote: 0] cast MsgVote for a1 [logterm: 5, index: 9] at term 6",
+            true,
+        ),
+    ] {
+        let log = format!(
+            "a1 became candidate at term 6\n{evidence}\na1 became follower at term 5\n\
+             newRaft a1 [peers: [], term: 5, commit: 8, applied: 0, lastindex: 9, lastterm: 5]"
+        );
+        assert_eq!(
+            violations(&log),
+            Vec::from_iter(is_proven.then_some((3, "term-never-falls"))),
+            "{log}"
+        );
+    }
+}
+
+#[test]
+fn an_instance_must_keep_a_vote_once_it_has_left_the_server() {
+    let voter = |event: &str, vote: i8, instance: &str| json!({ "server": 1, "event": event, "term": 1, "votedFor": vote, "instance": instance });
+    let reply = json!({ "type": "RequestVoteReply", "term": 1, "voteGranted": true });
+    let received =
+        json!({ "server": 2, "event": "receive", "from": 1, "message": reply }).to_string();
+    let trace = |between: &str| {
+        format!("{}\n{between}\n{}", voter("state", 2, "a"), voter("restart", -1, "b"))
+    };
+    assert_eq!(violations(&trace(&received)), [(3, "vote-once")]);
+    let found = findings(None, &[&trace("")]);
+    assert!(found.starts_with("f:3 restart-loses-vote") && found.lines().count() == 1, "{found}");
+}
+
+#[test]
+fn an_instance_that_a_restart_has_replaced_is_skipped() {
+    let line = |(event, term, instance): (&str, u8, &str)| {
+        json!({ "server": 1, "event": event, "term": term, "instance": instance }).to_string()
+    };
+    let trace = |late| {
+        [("restart", 1, "a"), ("restart", 1, "b"), ("state", 2, late), ("state", 1, "b")]
+            .map(line)
+            .join("\n")
+    };
+    assert_eq!(violations(&trace("a")), []);
+    assert_eq!(violations(&trace("b")), [(4, "term-never-falls")]);
+}
+
+#[test]
+fn a_false_acknowledgment_in_another_file_shows_when_the_term_ends() {
+    let heartbeat = json!({ "type": "AppendEntries", "term": 1, "prevLogIndex": 1, "prevLogTerm": 1, "entries": [] });
+    let reply =
+        json!({ "type": "AppendEntriesReply", "term": 1, "success": true, "matchIndex": 1 });
+    for time in [0, 2, 9] {
+        let leader = json!({
+            "server": 1, "time": time, "event": "receive", "from": 2, "message": reply, "role": "leader", "term": 1, "log": [1],
+        });
+        let follower = json!({ "server": 2, "time": 1, "event": "receive", "from": 1, "message": heartbeat, "term": 1, "log": [] });
+        let campaign = json!({ "server": 2, "time": 3, "event": "candidate", "term": 2 });
+        assert_eq!(findings(None, &[&leader.to_string(), &follower.to_string()]), "");
+        let found = findings(None, &[&leader.to_string(), &format!("{follower}\n{campaign}")]);
+        assert!(found.starts_with("f:1 consistency-check: server 2"), "{time}: {found}");
+    }
+}
+
+#[test]
+fn a_read_is_compared_with_another_files_answer_only_if_clocks_do_not_matter() {
+    let answer = |server: u8| json!({ "server": server, "time": 1, "event": "answer", "request": "a", "index": 5 });
+    let read = r#"{"server":2,"time":2,"event":"read","request":"r"}
+        {"server":2,"time":3,"event":"answer","request":"r","index":4}"#;
+    assert_eq!(findings(None, &[&answer(1).to_string(), read]), "");
+    assert!(findings(None, &[&answer(2).to_string(), read]).contains("linearizability"));
+}
+
+#[test]
+fn a_commit_that_is_logged_after_the_next_leader_still_binds_it() {
+    let trace = r#"{"server":2,"event":"leader","term":2,"log":[1]}
+        {"server":1,"event":"apply","index":2}
+        {"server":1,"event":"state","term":TERM}"#;
+    assert_eq!(violations(&trace.replace("TERM", "1")), [(3, "leader-completeness")]);
+    assert_eq!(violations(&trace.replace("TERM", "2")), []);
+}
+
+#[test]
+fn the_viewer_shows_all_entries_that_a_restart_has_lost() {
+    for log in [r#""lastIndex":5,"lastTerm":1"#, r#""lastIndex":5"#, r#""log":[1,1,1,1,1]"#] {
+        let trace = format!(
+            "{{\"server\":1,\"event\":\"state\",{log}}}\n{{\"server\":1,\"event\":\"restart\",\"lastIndex\":0}}"
+        );
+        let restart = ObservedRun::of(&trace).at(1).expect("there are two events");
+        assert_eq!(restart.changes(&Texts::english()), ["entries 1–5 lost"], "{log}");
+    }
+}
