@@ -1,6 +1,7 @@
 //! Benchmarks the room host. Measures how long an action takes to reach every follower (a browser
 //! that watches the room), and the host's CPU and memory use. The baseline is a relay that only
-//! rebroadcasts messages of the same size to the same number of clients.
+//! rebroadcasts messages of the same size to the same number of clients. Then measures the traffic
+//! and the CPU time of a vote in a small and a large class.
 //!
 //! The clients run in this process and share the machine with the server, so the latencies include
 //! both. Compare figures only within one run.
@@ -37,6 +38,12 @@ const TIMEOUT: Duration = Duration::from_secs(10);
 /// The configurations to measure, as rooms and followers per room.
 const SIZES: [(usize, usize); 2] = [(1, 1_000), (50, 30)];
 
+/// The class sizes in which a vote is measured.
+const CLASSES: [usize; 2] = [60, 600];
+
+/// The number of questions that each class votes on.
+const QUESTIONS: u64 = 20;
+
 /// The argument that makes this binary run the baseline relay.
 const RELAY: &str = "--relay";
 
@@ -53,6 +60,9 @@ fn main() -> BenchResult<()> {
             let measured = runtime.block_on(measure(&server, is_host, rooms, followers))?;
             measured.print(&format!("{rooms} × {followers} followers, {name}"), rooms * followers);
         }
+    }
+    for participants in CLASSES {
+        runtime.block_on(measure_votes(&Server::start(true)?, participants))?;
     }
     Ok(())
 }
@@ -213,6 +223,68 @@ async fn measure(
     delays.sort_unstable();
     let cpu_ms = server.usage().0 - before_ms;
     Ok(Measurement { delays, cpu_ms, memory_kb: memory_kb.saturating_sub(before_kb), seconds })
+}
+
+/// Lets a class vote one by one, which is the worst case for the host, and prints the cost of a
+/// question from asking it to revealing its answer.
+async fn measure_votes(server: &Server, participants: usize) -> BenchResult<()> {
+    let mut presenter = server.connect(0).await?;
+    let code = open(&mut presenter, 0).await?;
+    let mut phones = Vec::new();
+    for person in 1..=participants {
+        let mut socket = server.connect(0).await?;
+        let (room, token, name) = (code.clone(), token(0, person), format!("Player {person}"));
+        let enter =
+            ToHost::Enter { version: PROTOCOL, room, token, name, seen: 0, invitation: None };
+        socket.send(Message::text(serde_json::to_string(&enter)?)).await?;
+        read_through(&mut socket, "welcome").await?;
+        phones.push(socket);
+    }
+    submit(&mut presenter, 1, RoomAction::Lock(true)).await?;
+    for phone in &mut phones {
+        read_through(phone, r#""lock""#).await?;
+    }
+    let (before_ms, start, mut bytes) = (server.usage().0, Instant::now(), 0);
+    for number in 1..=QUESTIONS {
+        let question = RoomQuestion::Exam(number);
+        let poll = Poll { question: question.clone(), choices: 2, several: false };
+        bytes += submit(&mut presenter, 2 * number, RoomAction::StartPoll(poll)).await?;
+        for phone in &mut phones {
+            let vote = RoomAction::Vote { question: question.clone(), chosen: [1].into() };
+            bytes += submit(phone, number, vote).await?;
+        }
+        let reveal = RoomAction::Reveal { correct: Some([1].into()) };
+        bytes += submit(&mut presenter, 2 * number + 1, reveal).await?;
+        for phone in &mut phones {
+            bytes += read_through(phone, r#""reveal""#).await?;
+        }
+    }
+    let cpu_ms = (server.usage().0 - before_ms) as f64;
+    let (name, questions) = (format!("a vote of {participants} participants"), QUESTIONS as f64);
+    let wait_ms = start.elapsed().as_secs_f64() * 1e3 / questions / participants as f64;
+    writeln!(io::stdout(), "{name}, KB sent: {:.0}", bytes as f64 / 1e3 / questions)?;
+    writeln!(io::stdout(), "{name}, ms of CPU time: {:.0}", cpu_ms / questions)?;
+    writeln!(io::stdout(), "{name}, ms per acknowledgment: {wait_ms:.2}")?;
+    Ok(())
+}
+
+/// Submits an action, and returns the number of bytes received up to its acknowledgment.
+async fn submit(socket: &mut Socket, id: u64, action: RoomAction) -> BenchResult<usize> {
+    socket.send(Message::text(serde_json::to_string(&ToHost::Do { id, action })?)).await?;
+    read_through(socket, r#"{"accepted""#).await
+}
+
+/// Reads up to the first message that contains `marker`, and returns the number of bytes.
+async fn read_through(socket: &mut Socket, marker: &str) -> BenchResult<usize> {
+    let mut bytes = 0;
+    loop {
+        let message =
+            time::timeout(TIMEOUT, socket.next()).await?.ok_or("the host disconnected")??;
+        bytes += message.len();
+        if message.to_text()?.contains(marker) {
+            return Ok(bytes);
+        }
+    }
 }
 
 fn token(room: usize, person: usize) -> RoomToken {

@@ -21,10 +21,13 @@ pub(crate) struct AnswersProps {
     /// are highlighted.
     #[prop_or_default]
     pub(crate) locked_reason: Option<AttrValue>,
-    /// The callback that stores each change of the selection in `chosen`. Without it, a selection
-    /// counts only once it is submitted.
+    /// Whether the parent stores each selection in `chosen`. Otherwise, a selection counts only once
+    /// it is submitted.
     #[prop_or_default]
-    pub(crate) onselect: Option<Callback<BTreeSet<u8>>>,
+    pub(crate) stores_selection: bool,
+    /// The callback that receives each change of the selection.
+    #[prop_or_default]
+    pub(crate) onselect: Callback<BTreeSet<u8>>,
     /// The callback that receives the submitted selection, as indexes into [`Task::choices`].
     pub(crate) onanswer: Callback<BTreeSet<u8>>,
 }
@@ -35,11 +38,7 @@ pub(crate) struct AnswersProps {
 pub(crate) fn Answers(props: &AnswersProps) -> Html {
     let shared = use_shared();
     let draft = use_state_eq(|| None::<BTreeSet<u8>>);
-    let AnswersProps { task, chosen, locked_reason, onselect, onanswer } = props;
-    let is_stored_at_once = onselect.is_some();
-    let setter = draft.setter();
-    let onselect =
-        onselect.clone().unwrap_or_else(|| Callback::from(move |next| setter.set(Some(next))));
+    let AnswersProps { task, chosen, locked_reason, stores_selection, onselect, onanswer } = props;
     let is_multi_select = task.is_multiple_choice();
     let selected = draft.as_ref().filter(|_| locked_reason.is_none()).or(chosen.as_ref());
     let selected = selected.cloned().unwrap_or_default();
@@ -49,7 +48,14 @@ pub(crate) fn Answers(props: &AnswersProps) -> Html {
         let onclick = if is_multi_select {
             let next = selected.iter().copied().filter(|it| *it != nth);
             let next: BTreeSet<u8> = next.chain((!is_selected).then_some(nth)).collect();
-            onselect.reform(move |_: MouseEvent| next.clone())
+            let setter = (!stores_selection).then(|| draft.setter());
+            let onselect = onselect.clone();
+            Callback::from(move |_: MouseEvent| {
+                if let Some(setter) = &setter {
+                    setter.set(Some(next.clone()));
+                }
+                onselect.emit(next.clone());
+            })
         } else {
             onanswer.reform(move |_| [nth].into())
         };
@@ -62,7 +68,7 @@ pub(crate) fn Answers(props: &AnswersProps) -> Html {
         let selected = selected.clone();
         move |_| selected.clone()
     });
-    let can_submit = is_stored_at_once || chosen.as_ref() != Some(&selected);
+    let can_submit = *stores_selection || chosen.as_ref() != Some(&selected);
     let reason = selected.is_empty().then(|| shared.text(key!("exam-select-one")));
     html! {
         <div class="exam-answers" role="group" aria-label={shared.text(key!("exam-answers"))}>

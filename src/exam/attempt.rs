@@ -124,7 +124,7 @@ fn Questions(props: &QuestionsProps) -> Html {
     let args = [("number", (position + 1).into()), ("total", total.into())];
     html! {
         <ExamPage progress={shared.texts.with(key!("exam-position"), &args)} task={task.clone()} {buttons}>
-            <Answers key={position} {task} {chosen} {onselect} {onanswer} />
+            <Answers key={position} {task} {chosen} stores_selection=true {onselect} {onanswer} />
             <div class="exam-answers exam-paging">
                 { previous }
                 { turn(forward, position + 1) }

@@ -7,6 +7,7 @@ use room::Client;
 use text::key;
 use yew::prelude::*;
 
+use super::confirm::ConfirmedButton;
 use super::controller::{RoomRole, RoomState};
 use super::game_labels::{group_status, groups_done, title};
 use super::labels::{group_name, group_waiting_text};
@@ -149,13 +150,14 @@ pub(super) fn Resume() -> Html {
             room.resume();
         })
     };
-    let onforget = Callback::from(move |_: MouseEvent| room.forget_resumable());
+    let onconfirm = Callback::from(move |()| room.forget_resumable());
+    let code = [("code", code.into())];
     html! {
         <div class="panel-row">
-            <Button class="main" name={shared.texts.with(key!("room-resume"), &[("code", code.into())])}
-                onclick={onresume} />
-            <Button name={shared.text(key!("room-resume-dismiss"))} icon={Icon::Cross} compact=true
-                onclick={onforget} />
+            <Button class="main" name={shared.texts.with(key!("room-resume"), &code)} onclick={onresume} />
+            <ConfirmedButton name={shared.text(key!("room-resume-dismiss"))} icon={Icon::Cross}
+                question={shared.texts.with(key!("room-forget-question"), &code)}
+                action={shared.text(key!("room-forget-confirm"))} {onconfirm} />
         </div>
     }
 }

@@ -1,10 +1,11 @@
-//! An inline confirmation for actions that interrupt the participants.
+//! An inline confirmation for actions that interrupt the participants or cannot be undone.
 
 use text::key;
 use web_sys::HtmlElement;
 use yew::prelude::*;
 
 use crate::ui::button::Button;
+use crate::ui::icon::Icon;
 use crate::ui::shared::use_shared;
 
 /// Properties of [`Confirm`].
@@ -33,5 +34,44 @@ pub(super) fn Confirm(props: &ConfirmProps) -> Html {
             <Button class="main" name={&props.action} onclick={props.onanswer.reform(|_| true)} />
             <Button name={shared.text(key!("room-cancel"))} onclick={props.onanswer.reform(|_| false)} />
         </div>
+    }
+}
+
+/// Properties of [`ConfirmedButton`].
+#[derive(Clone, PartialEq, Properties)]
+pub(super) struct ConfirmedButtonProps {
+    pub(super) name: AttrValue,
+    /// The icon that replaces the name.
+    #[prop_or_default]
+    pub(super) icon: Option<Icon>,
+    pub(super) question: AttrValue,
+    /// The label of the button that confirms.
+    pub(super) action: AttrValue,
+    pub(super) onconfirm: Callback<()>,
+}
+
+/// Renders a button that asks a question before it takes effect. The button stays in place, so a
+/// double click confirms nothing.
+#[component]
+pub(super) fn ConfirmedButton(props: &ConfirmedButtonProps) -> Html {
+    let is_asking = use_state_eq(|| false);
+    let onclick = {
+        let is_asking = is_asking.setter();
+        Callback::from(move |_: MouseEvent| is_asking.set(true))
+    };
+    let onanswer = {
+        let (is_asking, onconfirm) = (is_asking.setter(), props.onconfirm.clone());
+        Callback::from(move |is_confirmed| {
+            is_asking.set(false);
+            if is_confirmed {
+                onconfirm.emit(());
+            }
+        })
+    };
+    html! {
+        <>
+            <Button name={&props.name} icon={props.icon} compact={props.icon.is_some()} {onclick} />
+            if *is_asking { <Confirm question={&props.question} action={&props.action} {onanswer} /> }
+        </>
     }
 }

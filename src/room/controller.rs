@@ -392,8 +392,14 @@ impl RoomState {
         if code.is_empty() {
             return self.tab.leave(Some(RoomError::Host(HostError::NoSuchRoom)));
         }
-        let newcomer = || Client::newcomer(random_token(), &code, name.trim());
-        self.tab.enter(Session::new(take_offered_membership(&code).unwrap_or_else(newcomer), None));
+        let name = name.trim();
+        let newcomer = || Client::newcomer(random_token(), &code, name);
+        let mut client = take_offered_membership(&code).unwrap_or_else(newcomer);
+        // The host ignores the name of a member who returns.
+        if client.is_member() && !client.is_presenter() && !name.is_empty() {
+            client.submit(RoomAction::Rename { name: name.to_owned() });
+        }
+        self.tab.enter(Session::new(client, None));
         self.tab.get_mut().invited = Some(code);
     }
 

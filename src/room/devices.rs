@@ -77,14 +77,25 @@ fn PresenterLink(props: &PresenterLinkProps) -> Html {
     let state = use_context::<RoomState>().unwrap_or_default();
     let status = use_copy_status(props.link.clone());
     let code = use_memo(props.link.clone(), |link| Code::new(link));
-    use_effect_with(props.secret, move |&secret| {
-        state.ask(RoomAction::Invite(Some(secret)));
-        move || state.ask(RoomAction::Invite(None))
+    let initial = *use_state(|| props.devices);
+    // The host revokes the secret whenever this tab's connection ends.
+    let is_connected = state.client().is_some_and(|client| client.is_caught_up());
+    let offered = (is_connected && props.devices == initial).then_some(props.secret);
+    use_effect_with(offered, move |&offered| {
+        let is_offered = offered.is_some();
+        if is_offered {
+            state.ask(RoomAction::Invite(offered));
+        }
+        move || {
+            if is_offered {
+                state.ask(RoomAction::Invite(None));
+            }
+        }
     });
     {
-        let (initial, onclose) = (use_state(|| props.devices), props.onclose.clone());
+        let onclose = props.onclose.clone();
         use_effect_with(props.devices, move |&devices| {
-            if devices != *initial {
+            if devices != initial {
                 onclose.emit(());
             }
         });

@@ -6,6 +6,7 @@ use text::{Key, key};
 use yew::prelude::*;
 
 use super::badge::{Resume, results_button};
+use super::confirm::ConfirmedButton;
 use super::controller::RoomState;
 use crate::ui::button::Button;
 use crate::ui::shared::Shared;
@@ -14,7 +15,7 @@ use crate::ui::shared::Shared;
 pub(super) fn entry_screen(shared: &Shared, room: &RoomState) -> Html {
     let open = {
         let room = room.clone();
-        Callback::from(move |_: MouseEvent| room.open())
+        Callback::from(move |()| room.open())
     };
     let join = {
         let (shared, room) = (shared.clone(), room.clone());
@@ -33,8 +34,13 @@ pub(super) fn entry_screen(shared: &Shared, room: &RoomState) -> Html {
             </ul>
             <Resume />
             <div class="panel-row">
-                <Button class={classes!(room.resumable().is_none().then_some("main"))}
-                    name={shared.text(key!("room-open"))} onclick={open} />
+                if let Some(code) = room.resumable() {
+                    <ConfirmedButton name={shared.text(key!("room-open"))}
+                        question={shared.texts.with(key!("room-forget-question"), &[("code", code.into())])}
+                        action={shared.text(key!("room-replace-confirm"))} onconfirm={open} />
+                } else {
+                    <Button class="main" name={shared.text(key!("room-open"))} onclick={open.reform(drop)} />
+                }
                 <Button name={shared.text(key!("room-join-title"))} onclick={join} />
                 { for room.stored_results().iter().map(|code| results_button(shared, room, code)) }
             </div>

@@ -4,6 +4,7 @@
 //! The room's log holds only the question number. Each browser derives the question and its answer
 //! from that number.
 
+use std::collections::BTreeSet;
 use std::rc::Rc;
 
 use exam::Task;
@@ -12,7 +13,7 @@ use text::key;
 use yew::prelude::*;
 
 use super::controller::RoomState;
-use super::question::{RoomAnswers, own_vote, vote_receipt};
+use super::question::{RoomAnswers, VoteReceipt, own_vote};
 use crate::exam::{Answers, ExamPage, NextButtons, SoloExam, Verdict, name, question, use_score};
 use crate::ui::button::Button;
 use crate::ui::shared::use_shared;
@@ -122,6 +123,7 @@ pub(super) fn ParticipantExam(props: &ParticipantExamProps) -> Html {
     let shared = use_shared();
     let state = use_context::<RoomState>().unwrap_or_default();
     let task = use_memo(props.number, |number| exam::task(*number).map(Rc::new));
+    let draft = use_state_eq(|| None::<BTreeSet<u8>>);
     let (Some(client), Some(task)) = (state.client(), &*task) else {
         return html! {};
     };
@@ -133,13 +135,14 @@ pub(super) fn ParticipantExam(props: &ParticipantExamProps) -> Html {
         })
     };
     let is_correct = chosen.as_ref().is_none_or(|chosen| *chosen == task.correct_choices());
-    let receipt = vote_receipt(&client);
+    let is_unsent = draft.is_some() && *draft != chosen && !revealed;
+    let onselect = Callback::from(move |selected| draft.set(Some(selected)));
     let locked_reason = revealed.then(|| shared.text(key!("room-revealed")));
     let below = html! {
         <>
-            <Answers task={task.clone()} {chosen} {locked_reason} {onanswer} />
+            <Answers task={task.clone()} {chosen} {locked_reason} {onanswer} {onselect} />
             <div role="status">
-                if let Some(receipt) = receipt { <p>{ shared.text(receipt) }</p> }
+                if is_unsent { <p>{ shared.text(key!("room-vote-unsent")) }</p> } else { <VoteReceipt /> }
                 if revealed { <Verdict task={task.clone()} {is_correct} /> }
                 <p>{ props.notice.clone() }</p>
             </div>

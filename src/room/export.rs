@@ -1,25 +1,25 @@
 //! The room's results as a CSV file, with one row per person and question.
 
+use app_state::sync::review::answered_questions;
 use role_play::RolePlay;
 use room::{Client, ParticipantId};
 use text::key;
 
 use super::game_labels::{choice_text, question_and_rule, title};
 use super::labels::name_by_id;
-use super::poll_labels::PollLabels;
-use crate::lesson::Library;
+use super::poll_labels::{LessonTexts, PollLabels};
 use crate::ui::csv;
 use crate::ui::shared::Shared;
 
 /// Returns the results as CSV. Participants who have left the room are omitted.
 pub(super) fn results_csv(
     shared: &Shared,
-    library: &Library,
+    lessons: LessonTexts<'_>,
     client: &Client,
     play: &RolePlay,
 ) -> String {
     let texts = &shared.texts;
-    let mut answers: Vec<(ParticipantId, [String; 6], bool)> = Vec::new();
+    let mut answers: Vec<(ParticipantId, [String; 6], Option<bool>)> = Vec::new();
     for round in play.rounds() {
         for (group, decision) in (1..).zip(&round.groups).flat_map(|(number, group): (usize, _)| {
             group.decisions().iter().map(move |decision| (number, decision))
@@ -33,27 +33,33 @@ pub(super) fn results_csv(
                 choice_text(shared, topic, &decision.given),
                 choice_text(shared, topic, &decision.question.correct),
             ];
-            answers.push((decision.player, cells, decision.is_correct()));
+            answers.push((decision.player, cells, Some(decision.is_correct())));
         }
     }
-    for (number, scored) in (1_usize..).zip(client.journal().scored()) {
-        let labels = match &scored.question {
-            Some(question) => PollLabels::new(shared, library, question),
+    for (number, asked) in (1_usize..).zip(answered_questions(client)) {
+        let labels = match &asked.question {
+            Some(question) => PollLabels::new(shared, lessons, question, asked.lesson_version),
             None => PollLabels::at_seat(shared, number),
         };
-        for (player, chosen, is_correct) in &scored.answers {
+        for answer in &asked.answers {
             let (activity, question) = (labels.activity.clone(), labels.question.clone());
-            let [given, correct] = [chosen, &scored.correct].map(|choices| labels.answer(choices));
+            let [given, correct] =
+                [&answer.chosen, &asked.correct].map(|choices| labels.answer(choices));
             let cells = [activity, String::new(), String::new(), question, given, correct];
-            answers.push((*player, cells, *is_correct));
+            answers.push((answer.participant, cells, answer.is_correct));
         }
     }
     answers.retain(|(player, ..)| client.room().participants.contains_key(player));
     answers.sort_by_key(|(player, ..)| *player);
-    let row = |(player, cells, is_correct): (ParticipantId, [String; 6], bool)| -> Vec<String> {
-        let person = [player.0.to_string(), name_by_id(shared, client.room(), player)];
-        person.into_iter().chain(cells).chain([u8::from(is_correct).to_string()]).collect()
-    };
+    let row =
+        |(player, cells, is_correct): (ParticipantId, [String; 6], Option<bool>)| -> Vec<String> {
+            let person = [player.0.to_string(), name_by_id(shared, client.room(), player)];
+            let points = match is_correct {
+                Some(is_correct) => u8::from(is_correct).to_string(),
+                None => texts.get(key!("room-csv-unscored")),
+            };
+            person.into_iter().chain(cells).chain([points]).collect()
+        };
     let rows: Vec<_> = [header(shared)].into_iter().chain(answers.into_iter().map(row)).collect();
     csv::from_text(&rows, csv::separator(texts))
 }

@@ -3,10 +3,10 @@
 
 use std::rc::Rc;
 
-use app_state::sync::Activity;
+use app_state::sync::{Activity, Session};
 use app_state::{Forward, RoomStep, UiAction};
 use cluster::Cluster;
-use room::{Client, RoomAction};
+use room::Client;
 use text::key;
 use yew::prelude::*;
 
@@ -124,8 +124,15 @@ fn results(shared: &Shared, room: &RoomState, screen: &UseStateHandle<Screen>) -
         Some(Activity::Summary) => (key!("room-end"), Screen::Confirming),
         _ => (key!("room-results-back"), Screen::Room),
     };
+    // Opening a room replaces the results on the screen, so they must be in the browser's storage.
+    let can_open = room.is_over() && !room.has_unsaved_results();
+    let open = {
+        let room = room.clone();
+        Callback::from(move |_: MouseEvent| room.open())
+    };
     html! {
         <Results>
+            if can_open { <Button name={shared.text(key!("room-open"))} onclick={open} /> }
             if **screen == Screen::Confirming {
                 { end_confirmation(shared, room, screen) }
             } else {
@@ -146,7 +153,7 @@ fn end_confirmation(shared: &Shared, room: &RoomState, screen: &UseStateHandle<S
         screen.set(Screen::Room);
         match is_confirmed {
             true if room.is_over() => room.leave(),
-            true => room.ask(RoomAction::End),
+            true => room.change(Session::end_room),
             false => {}
         }
     });

@@ -1,13 +1,12 @@
 //! The entries of the lists of mistakes, on the projector and on a phone.
 
-use role_play::Decision;
 use role_play::results::{Subject, Tally, most_missed};
+use role_play::{Decision, Topic};
 use text::key;
 use yew::prelude::*;
 
 use super::game_labels::{question_and_rule, topic_title};
-use super::poll_labels::PollLabels;
-use crate::lesson::Library;
+use super::poll_labels::{LessonTexts, PollLabels};
 use crate::ui::shared::Shared;
 
 /// The localized description of a subject that was missed.
@@ -23,17 +22,12 @@ pub(super) struct Mistake {
 }
 
 impl Mistake {
-    pub(super) fn new(shared: &Shared, library: &Library, subject: &Subject) -> Self {
+    pub(super) fn new(shared: &Shared, lessons: LessonTexts<'_>, subject: &Subject) -> Self {
         let texts = &shared.texts;
         match subject {
-            Subject::Rule(topic) => Self {
-                heading: texts.get(topic_title(*topic)),
-                source: None,
-                solution: texts.get(question_and_rule(*topic).1),
-                reason: None,
-            },
-            Subject::Poll(question, correct) => {
-                let labels = PollLabels::new(shared, library, question);
+            Subject::Rule(topic) => Self::of_rule(shared, *topic),
+            Subject::Poll { question, lesson_version, correct } => {
+                let labels = PollLabels::new(shared, lessons, question, *lesson_version);
                 let answer = [("answer", labels.answer(correct).into())];
                 Self {
                     solution: texts.with(key!("room-missed-answer"), &answer),
@@ -42,6 +36,15 @@ impl Mistake {
                     reason: labels.reason,
                 }
             }
+        }
+    }
+
+    fn of_rule(shared: &Shared, topic: Topic) -> Self {
+        Self {
+            heading: shared.texts.get(topic_title(topic)),
+            source: None,
+            solution: shared.texts.get(question_and_rule(topic).1),
+            reason: None,
         }
     }
 
@@ -77,9 +80,9 @@ pub(super) fn missed_rules<'a>(
     shared: &Shared,
     decisions: impl Iterator<Item = &'a Decision>,
 ) -> Vec<Html> {
-    // Only a poll needs the lessons.
-    let library = Library::default();
-    let item =
-        |(subject, tally)| Mistake::new(shared, &library, &subject).with_tally(shared, tally);
-    most_missed(decisions.map(Decision::graded)).into_iter().map(item).collect()
+    let item = |(subject, tally)| match subject {
+        Subject::Rule(topic) => Some(Mistake::of_rule(shared, topic).with_tally(shared, tally)),
+        Subject::Poll { .. } => None,
+    };
+    most_missed(decisions.map(Decision::graded)).into_iter().filter_map(item).collect()
 }

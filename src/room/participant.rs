@@ -13,7 +13,6 @@ use yew::prelude::*;
 use super::controller::{RoomRole, RoomState};
 use super::exam::ParticipantExam;
 use super::labels::{group_waiting_text, retention_notice};
-use super::missed_votes;
 use super::phone::{Identity, full_screen, lesson_seat, notice};
 use super::question::SharedPage;
 use crate::inspector::history::HistorySection;
@@ -53,13 +52,6 @@ pub fn ParticipantView(props: &ParticipantViewProps) -> Html {
     let is_prompted =
         matches!(role, Some(RoomRole::Seat(_))) && state.playback().prompt().is_some();
     use_vibration(is_prompted.then(|| state.position()));
-    {
-        let room = room.clone();
-        let scored = room.client().map(|client| client.journal().scored().len());
-        use_effect_with(scored, move |_| {
-            room.client().into_iter().for_each(|it| missed_votes::save(&it))
-        });
-    }
     if let Some(screen) = full_screen(&room, state, is_prompted, onlanguage) {
         return screen;
     }

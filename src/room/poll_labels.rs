@@ -1,17 +1,35 @@
-//! The localized text of a scored poll. A room stores only the question's ID and the indexes of the
+//! The localized text of a poll. A room stores only the question's ID and the indexes of the
 //! choices, so the text comes from the lesson or the exam.
 
 use std::collections::BTreeSet;
+use std::rc::Rc;
 
 use app_state::sync::{Question, ReplyVote};
 use lesson::seat::{Answer, SeatResponse};
-use lesson::{Block, Inline, Lesson};
+use lesson::{Block, FROM_A_FILE, Inline, Lesson};
 use room::RoomQuestion;
 use text::{Texts, key};
 
+use super::controller::RoomState;
 use crate::exam::{name, question_text};
 use crate::lesson::Library;
 use crate::ui::shared::Shared;
+
+/// The lessons that a poll's text can come from.
+#[derive(Clone, Copy)]
+pub(super) struct LessonTexts<'a> {
+    pub(super) library: &'a Library,
+    pub(super) room: &'a RoomState,
+}
+
+impl LessonTexts<'_> {
+    fn find(self, slug: &str, version: Option<usize>) -> Option<Rc<Lesson>> {
+        match slug {
+            FROM_A_FILE => self.room.session()?.custom_lesson_at(version).cloned(),
+            _ => self.library.catalog.as_ref()?.get(slug).cloned(),
+        }
+    }
+}
 
 /// The description of a poll.
 #[derive(Default)]
@@ -28,11 +46,17 @@ pub(super) struct PollLabels {
 }
 
 impl PollLabels {
-    pub(super) fn new(shared: &Shared, library: &Library, question: &RoomQuestion) -> Self {
+    /// Describes a question. If it is from a custom lesson, `version` selects the lesson's version.
+    pub(super) fn new(
+        shared: &Shared,
+        lessons: LessonTexts<'_>,
+        question: &RoomQuestion,
+        version: Option<usize>,
+    ) -> Self {
         let texts = &shared.texts;
-        let find = |slug: &str| library.catalog.as_ref().and_then(|catalog| catalog.get(slug));
+        let find = |slug: &str| lessons.find(slug, version);
         let locate = |slug: &str, page: usize| {
-            let title = find(slug).map_or(slug, |lesson| &lesson.title).to_owned();
+            let title = find(slug).map_or_else(|| slug.to_owned(), |lesson| lesson.title.clone());
             (
                 title,
                 texts.with(key!("room-page-number"), &[("number", page.saturating_add(1).into())]),
@@ -52,9 +76,11 @@ impl PollLabels {
                 (locate(&vote.lesson, vote.page), Some(reply_wording(texts, &vote)), None)
             }
             Question::Page { lesson, page } => {
-                let wording = find(&lesson).and_then(|it| page_wording(it, page));
-                let correct = find(&lesson)
-                    .and_then(|it| it.pages.get(page)?.choices().iter().find(|it| it.is_correct));
+                let found = find(&lesson);
+                let wording = found.as_ref().and_then(|found| page_wording(found, page));
+                let choices =
+                    found.as_ref().and_then(|found| Some(found.pages.get(page)?.choices()));
+                let correct = choices.unwrap_or_default().iter().find(|choice| choice.is_correct);
                 (locate(&lesson, page), wording, correct.map(|it| plain_text(&it.feedback)))
             }
         };
@@ -94,17 +120,17 @@ pub(super) fn reply_wording(texts: &Texts, vote: &ReplyVote) -> (String, Vec<Str
     (texts.with(question, &args), vote.choices().map(choice).into())
 }
 
-/// Returns the question on a lesson page, which is the last paragraph before the choices, and the
+/// Returns the question on a lesson page, which is the last paragraph or heading before the choices, and the
 /// text of each choice.
 fn page_wording(lesson: &Lesson, page: usize) -> Option<(String, Vec<String>)> {
     let page = lesson.pages.get(page)?;
     let intro = page.body.iter().take_while(|block| !matches!(block, Block::Choices(_)));
-    let paragraphs = intro.filter_map(|block| match block {
-        Block::Paragraph(line) => Some(line),
+    let lines = intro.filter_map(|block| match block {
+        Block::Paragraph(line) | Block::Heading(line) => Some(line),
         _ => None,
     });
     let choices = page.choices().iter().map(|choice| plain_text(&choice.answer)).collect();
-    Some((plain_text(paragraphs.last()?), choices))
+    Some((plain_text(lines.last()?), choices))
 }
 
 fn plain_text(line: &[Inline]) -> String {

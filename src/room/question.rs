@@ -11,12 +11,12 @@ use app_state::LessonAction;
 use app_state::sync::{Question, ReplyVote};
 use lesson::{Block, Lesson, PageChoice, choice_order};
 use room::{Client, Poll, Room, RoomAction, RoomQuestion, ShownLesson};
-use text::{Key, key};
+use text::key;
 use yew::prelude::*;
 
 use super::controller::{RoomRole, RoomState};
 use super::labels::{name_by_id, waiting_for};
-use super::poll_labels::reply_wording;
+use super::poll_labels::{LessonTexts, PollLabels, reply_wording};
 use crate::lesson::{Library, PollSlots, custom, markdown};
 use crate::ui::button::Button;
 use crate::ui::shared::{Shared, use_shared};
@@ -56,12 +56,33 @@ pub(super) fn own_vote(client: &Client) -> Option<&BTreeSet<u8>> {
     client.pending_vote().or_else(|| client.room().votes.get(&client.participant_id()?))
 }
 
-/// Returns the text that says whether the host has received this participant's vote.
-pub(super) fn vote_receipt(client: &Client) -> Option<Key> {
-    if client.pending_vote().is_some() {
-        return Some(key!("room-vote-pending"));
-    }
-    own_vote(client).filter(|_| !client.room().revealed).map(|_| key!("room-voted"))
+/// Renders whether the host has received this participant's vote. If the question has been reopened,
+/// it also says which of their votes was scored.
+#[component]
+pub(super) fn VoteReceipt() -> Html {
+    let shared = use_shared();
+    let state = use_context::<RoomState>().unwrap_or_default();
+    let library = use_context::<Library>().unwrap_or_default();
+    let Some(client) = state.client() else { return html! {} };
+    let (room, vote) = (client.room(), own_vote(&client));
+    let Some(Poll { question, .. }) = &room.poll else { return html! {} };
+    let scored = client
+        .participant_id()
+        .and_then(|you| client.journal().scored_votes(question).remove(&you));
+    let receipt = match scored {
+        _ if client.pending_vote().is_some() => shared.texts.get(key!("room-vote-pending")),
+        Some(scored) if !room.revealed || vote != Some(&scored) => {
+            let lessons = LessonTexts { library: &library, room: &state };
+            let labels =
+                PollLabels::new(&shared, lessons, question, client.journal().version_of(question));
+            shared
+                .texts
+                .with(key!("room-vote-scored"), &[("answer", labels.answer(&scored).into())])
+        }
+        None if vote.is_some() && !room.revealed => shared.texts.get(key!("room-voted")),
+        _ => return html! {},
+    };
+    html! { <p>{ receipt }</p> }
 }
 
 /// Renders the lesson page that the presenter is showing.
@@ -86,7 +107,7 @@ pub(super) fn SharedPage() -> Html {
         return html! {
             if room.poll.is_some() {
                 <p>{ shared.text(key!("room-loading-question")) }</p>
-                { choices(&shared, &state, &client, &[]) }
+                { choices(&state, &client, &[]) }
             }
         };
     };
@@ -112,7 +133,7 @@ pub(super) fn SharedPage() -> Html {
     let challenge = room.poll.as_ref().filter(|poll| poll.is_challenge() && !room.revealed);
     let challenge = challenge.map(|_| challenge_button(&shared, &client, &lesson, index));
     let block = |block: &Block| match block {
-        Block::Choices(all) if room.poll.is_some() => choices(&shared, &state, &client, all),
+        Block::Choices(all) if room.poll.is_some() => choices(&state, &client, all),
         // Hide the choices until the poll opens.
         Block::Choices(_) => html! {},
         block => markdown::blocks(std::slice::from_ref(block)),
@@ -146,15 +167,16 @@ fn challenge_button(shared: &Shared, client: &Client, lesson: &Rc<Lesson>, page:
 }
 
 /// Renders the poll's choices. A participant can change their vote until the answer is revealed.
-fn choices(shared: &Shared, state: &RoomState, client: &Client, texts: &[PageChoice]) -> Html {
+fn choices(state: &RoomState, client: &Client, texts: &[PageChoice]) -> Html {
     let room = client.room();
     let user_vote = own_vote(client);
     let choice = |(number, nth): (usize, u8)| {
         let text = texts.get(usize::from(nth));
         let revealed = text.filter(|_| room.revealed);
         let class = revealed.map(|choice| if choice.is_correct { "right" } else { "wrong" });
-        let question = room.poll.as_ref().map(|poll| poll.question.clone());
-        let vote = question.map(|question| RoomAction::Vote { question, chosen: [nth].into() });
+        let open = room.poll.as_ref().filter(|_| !room.revealed);
+        let vote = open
+            .map(|poll| RoomAction::Vote { question: poll.question.clone(), chosen: [nth].into() });
         let state = state.clone();
         let onclick = Callback::from(move |_: MouseEvent| {
             vote.iter().for_each(|vote| state.ask(vote.clone()));
@@ -171,11 +193,10 @@ fn choices(shared: &Shared, state: &RoomState, client: &Client, texts: &[PageCho
             </li>
         }
     };
-    let status = vote_receipt(client).map(|key| shared.text(key));
     html! {
         <>
             <ol class={classes!("choices", if room.revealed { "settled" } else { "unsettled" })}>{ for display_order(room.poll.as_ref()).map(choice) }</ol>
-            <p role="status">{ status }</p>
+            <div role="status"><VoteReceipt /></div>
         </>
     }
 }
@@ -264,10 +285,29 @@ pub(super) fn RoomAnswers(props: &RoomAnswersProps) -> Html {
     html! {
         <div class="room-answers">
             <p role="status">{ status }</p>
+            { first_scores(&shared, &client) }
             if !missing.is_empty() { <small>{ waiting_for(&shared, &missing) }</small> }
             if room.revealed && !is_challenge { <ol>{ for display_order(room.poll.as_ref()).map(bar) }</ol> }
         </div>
     }
+}
+
+/// Renders the scores of a reopened question, unless its bars show the same votes.
+fn first_scores(shared: &Shared, client: &Client) -> Option<Html> {
+    let room = client.room();
+    let mut scored = client.journal().scored_votes(&room.poll.as_ref()?.question);
+    scored.retain(|id, _| room.participants.contains_key(id));
+    let text = match &room.correct {
+        _ if scored.is_empty() => return None,
+        Some(_) if scored == room.votes => return None,
+        Some(correct) => {
+            let right = scored.values().filter(|chosen| *chosen == correct).count();
+            let counts = [("right", right.into()), ("answered", scored.len().into())];
+            shared.texts.with(key!("room-first-scores"), &counts)
+        }
+        None => shared.texts.get(key!("room-reopened")),
+    };
+    Some(html! { <p class="room-first-scores">{ text }</p> })
 }
 
 /// Describes how many participants have answered or, after the reveal, how many were correct.

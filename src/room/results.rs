@@ -3,7 +3,7 @@
 use app_state::sync::review;
 use role_play::Round;
 use role_play::results::{Standing, Subject, Tally, ranking};
-use room::Room;
+use room::{Client, Room};
 use text::key;
 use yew::prelude::*;
 
@@ -13,6 +13,7 @@ use super::export::results_csv;
 use super::game_labels::{groups_done, tally_text, title};
 use super::labels::name_by_id;
 use super::mistakes::Mistake;
+use super::poll_labels::LessonTexts;
 use crate::lesson::Library;
 use crate::ui::button::Button;
 use crate::ui::download::save_text;
@@ -43,7 +44,8 @@ pub(super) fn Results(props: &ResultsProps) -> Html {
         let has_failed = has_failed.setter();
         Callback::from(move |_: MouseEvent| {
             let saved = room.client().map(|client| {
-                let csv = results_csv(&shared, &library, &client, &room.play());
+                let lessons = LessonTexts { library: &library, room: &room };
+                let csv = results_csv(&shared, lessons, &client, &room.play());
                 save_text(
                     &csv,
                     "text/csv;charset=utf-8",
@@ -56,7 +58,8 @@ pub(super) fn Results(props: &ResultsProps) -> Html {
     let (standings, missed) =
         (ranking(client.room(), &play), review::of_class(client.journal(), &play));
     let mistake = |(subject, tally): &(Subject, Tally)| {
-        Mistake::new(&shared, &library, subject).with_tally(&shared, *tally)
+        Mistake::new(&shared, LessonTexts { library: &library, room: &room }, subject)
+            .with_tally(&shared, *tally)
     };
     let minimum = standings.iter().find_map(|it| it.missed_minimum);
     html! {
@@ -67,7 +70,7 @@ pub(super) fn Results(props: &ResultsProps) -> Html {
                 if *has_failed { <p role="alert">{ shared.text(key!("room-export-failed")) }</p> }
             </div>
             if room.has_unsaved_results() { <p class="mistake" role="alert">{ shared.text(key!("room-results-unsaved")) }</p> }
-            if standings.is_empty() { <p>{ shared.text(key!("room-results-empty")) }</p> }
+            { remark(&shared, &client, standings.is_empty()) }
             <div class="room-results">
                 if !play.rounds().is_empty() {
                     <section>
@@ -92,6 +95,19 @@ pub(super) fn Results(props: &ResultsProps) -> Html {
                 }
             </div>
         </>
+    }
+}
+
+/// Renders the number of votes that only the CSV has, or else says that there are no answers.
+fn remark(shared: &Shared, client: &Client, has_no_scores: bool) -> Html {
+    let answers = review::answered_questions(client).into_iter().flat_map(|asked| asked.answers);
+    let unscored = answers.filter(|answer| answer.is_correct.is_none()).count();
+    html! {
+        if unscored > 0 {
+            <p>{ shared.texts.with(key!("room-results-unscored"), &[("count", unscored.into())]) }</p>
+        } else if has_no_scores {
+            <p>{ shared.text(key!("room-results-empty")) }</p>
+        }
     }
 }
 

@@ -17,6 +17,7 @@ use room::{
 use text::key;
 use yew::prelude::*;
 
+use super::confirm::ConfirmedButton;
 use super::controller::RoomState;
 use super::game_labels::title;
 use super::games::resume_button;
@@ -54,7 +55,7 @@ pub(super) fn participants(shared: &Shared, state: &RoomState, client: &Client) 
     let has_offline = room.participants.keys().any(|id| !client.connected().contains(id));
     let remove_offline = {
         let state = state.clone();
-        Callback::from(move |_: MouseEvent| state.change(Session::remove_offline))
+        Callback::from(move |()| state.change(Session::remove_offline))
     };
     html! {
         <section class="lobby-people">
@@ -65,7 +66,9 @@ pub(super) fn participants(shared: &Shared, state: &RoomState, client: &Client) 
                 <Toggle name={shared.text(key!("room-lock"))} on={room.locked}
                     onclick={state.submit(RoomAction::Lock(!room.locked))} />
                 if room.locked && has_offline {
-                    <Button name={shared.text(key!("room-remove-offline"))} onclick={remove_offline} />
+                    <ConfirmedButton name={shared.text(key!("room-remove-offline"))}
+                        question={shared.text(key!("room-remove-offline-question"))}
+                        action={shared.text(key!("room-remove-confirm"))} onconfirm={remove_offline} />
                 }
             </div>
             <ul class="room-people scrolls">{ for people }</ul>
@@ -168,9 +171,10 @@ fn person(
 ) -> Html {
     let is_connected = client.connected().contains(&id);
     let name = name_by_id(shared, client.room(), id);
-    let remove = shared.texts.with(key!("room-remove"), &[("name", name.clone().into())]);
+    let text = |key| shared.texts.with(key, &[("name", name.clone().into())]);
+    let (remove, question) = (text(key!("room-remove")), text(key!("room-remove-question")));
     let state = state.clone();
-    let onclick = Callback::from(move |_: MouseEvent| state.ask(RoomAction::Remove(id)));
+    let onconfirm = Callback::from(move |()| state.ask(RoomAction::Remove(id)));
     html! {
         <li key={id.0} class={(!is_connected).then_some("away")}>
             if let Some(seat) = it.seat { <b>{ format!("S{}", seat.server) }</b> }
@@ -178,7 +182,8 @@ fn person(
             if !is_connected { <small>{ shared.text(key!("room-offline")) }</small> }
             if let Some(tally) = tally { <small>{ format!("{}/{}", tally.correct, tally.answered) }</small> }
             if it.has_diverged { <small>{ shared.text(key!("room-has-differed")) }</small> }
-            <Button name={remove} icon={Icon::Cross} compact=true {onclick} />
+            <ConfirmedButton name={remove} icon={Icon::Cross} {question}
+                action={shared.text(key!("room-remove-confirm"))} {onconfirm} />
         </li>
     }
 }

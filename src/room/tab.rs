@@ -158,6 +158,7 @@ impl Tab {
     /// Connects to the host to join or open a room.
     pub(super) fn enter(&self, session: Session) {
         ended::close();
+        self.get_mut().connection.close();
         let TabState { changed, version, .. } = self.0.take();
         self.0.replace(TabState {
             session: Some(session),
@@ -273,8 +274,6 @@ impl TabState {
         // Copy the watched group's new moves to the stage, until the stage shows something else.
         self.watch.take_if(|watch| !watch.follow(session.play(), shared, state));
         let now = Now { ms: now_ms(), virtual_time: shared.now(), random: fresh_seed() as u32 };
-        let reading = state.lessons().open_reading();
-        session.set_open_source(reading.and_then(|reading| reading.lesson().source.clone()));
         session.sync(state, now, self.connection.is_reconnecting())
     }
 }

@@ -1,26 +1,14 @@
 //! Plays one short game on the phones while the room's host fails, and exports the results.
 
-use std::fs;
-
-use test_support::programs::{Nats, TempDir};
+use test_support::programs::Nats;
 
 use crate::catalog::t;
 use crate::host::RoomHost;
 use crate::page::{PHONE, Page};
 use crate::role_play::{PLAY, groups, start, titles, wait_for_goals, wait_for_screen};
 use crate::room::{
-    enter_room, expect_only_connection_errors, join, open_room, wait_for_participants,
+    enter_room, expect_only_connection_errors, export, join, open_room, wait_for_participants,
 };
-
-/// Exports the results and returns the file's content.
-fn export(presenter: &Page, code: &str) -> String {
-    let dir = TempDir::new("results");
-    let file = dir.0.join(format!("raft-room-{code}.csv"));
-    presenter.set_download_dir(&dir.0);
-    presenter.click(t!("room-export"));
-    presenter.until("the file is saved", |_| fs::metadata(&file).is_ok_and(|it| it.len() > 0));
-    fs::read_to_string(file).expect("the file is UTF-8")
-}
 
 fn play_through_a_failure(host: &mut RoomHost, fail_host: fn(&mut RoomHost)) {
     let (presenter, code) = open_room(host, "seed=7");

@@ -43,7 +43,7 @@ fn caddy_proxies_rooms() {
 fn check_static_files(start: Start) {
     let dist = required_env("RAFT_WORKSHOP_DIST");
     let server = start(("/srv/raft-workshop", &format!("{dist:?}")));
-    let site = Site::read(Path::new(&dist)).expect("the page is built");
+    let site = Site::read(Path::new(&dist), |_| false).expect("the page is built");
     let is_copy =
         |name: &&str| static_site::CODINGS.iter().any(|(_, suffix)| name.ends_with(suffix));
     let names: Vec<&str> = site.names().filter(|name| !is_copy(name)).chain([""]).collect();

@@ -140,6 +140,8 @@ fn a_presenter_can_resume_the_room_after_a_crash_or_closing_the_tab() {
     for failure in [crash, close] {
         presenter.script::<()>(failure, &[]);
         presenter.reload();
+        presenter.click(t!("room-resume-dismiss"));
+        presenter.click(t!("room-cancel"));
         presenter.click(t!("room-resume", code = code));
         presenter.until("the page presents again", |page| room_status(page).0 == "presenter");
     }

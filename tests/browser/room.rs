@@ -5,7 +5,10 @@
 //! participant without a seat only watches, and has the room role `follower`, which is unrelated to
 //! Raft's follower role.
 
+use std::fs;
+
 use serde_json::json;
+use test_support::programs::TempDir;
 
 use crate::catalog::t;
 use crate::host::{Relay, RoomHost};
@@ -127,6 +130,16 @@ pub fn pause_before_reveal(presenter: &Page) {
     pause_before_key(presenter);
 }
 
+/// Exports the results and returns the file's content.
+pub fn export(presenter: &Page, code: &str) -> String {
+    let dir = TempDir::new("results");
+    let file = dir.0.join(format!("raft-room-{code}.csv"));
+    presenter.set_download_dir(&dir.0);
+    presenter.click(t!("room-export"));
+    presenter.until("the file is saved", |_| fs::metadata(&file).is_ok_and(|file| file.len() > 0));
+    fs::read_to_string(file).expect("the file is UTF-8")
+}
+
 pub fn has_question(page: &Page) -> bool {
     page.script("return !!document.querySelector('.seat-question');", &[])
 }
@@ -153,6 +166,7 @@ fn phones_play_servers_across_reloads_and_a_host_restart() {
     wait_for_participants(&presenter, 4);
     assert!(presenter.body().contains("<b>Bob</b>"), "a name is not treated as markup");
     presenter.click(t!("room-remove", name = "Eve"));
+    presenter.click(t!("room-remove-confirm"));
     spectator.until("Eve is removed", |page| page.body().contains(t!("room-sent-out")));
 
     presenter.click(t!("room-lots"));
@@ -624,6 +638,29 @@ fn a_custom_lesson_reaches_the_phones_as_text() {
     pause_before_reveal(&presenter);
     presenter.press(&["PageDown"]);
     phone.until("the phone shows the reason", |page| page.body().contains("It is markup."));
+
+    presenter.press(&["PageUp"]);
+    let scored = t!("room-vote-scored", answer = "Certainly not");
+    phone.until("the phone names the scored vote", |page| page.body().contains(scored));
+    phone.click("Of course");
+    phone.until("the vote is received", |page| !page.body().contains(t!("room-vote-pending")));
+    presenter.click(t!("room-badge", code = code));
+    presenter.click(t!("room-end"));
+    presenter.click(t!("room-end-confirm"));
+    let rank = t!("room-own-rank", rank = 1, people = 1);
+    phone.until("the phone shows its rank", |page| page.body().contains(rank));
+    presenter.button(t!("room-open"));
+    let csv = export(&presenter, &code);
+    for ending in
+        ["\"Certainly not\",\"1\"", &format!("\"Of course\",\"\",\"{}\"", t!("room-csv-unscored"))]
+    {
+        assert!(
+            csv.lines().any(|row| row.contains("<img src=x>") && row.ends_with(ending)),
+            "{csv}"
+        );
+    }
+    presenter.click(t!("room-open"));
+    presenter.until("another room is open", |page| page.body().contains(t!("room-title-open")));
 }
 
 #[test]
@@ -694,6 +731,10 @@ fn the_exam_runs_from_either_device_and_is_scored() {
         phone.click(t!("exam-answer"));
         phone.until("the answer is submitted", |page| exam(page).contains(t!("room-voted")));
     }
+    bob.click("S1");
+    bob.until("the change is not shown as received", |page| {
+        exam(page).contains(t!("room-vote-unsent")) && !exam(page).contains(t!("room-voted"))
+    });
     ann.reload();
     ann.until("the answer is still submitted", |page| exam(page).contains(t!("room-voted")));
     let marked = "return [...document.querySelectorAll('.exam [aria-pressed=true]')].map((it) => it.innerText);";

@@ -177,7 +177,7 @@ fn search(toolbox: &Toolbox) -> Result<()> {
 }
 
 /// Measures how quickly an action reaches everyone in a room, and compares that with an echo
-/// server. A room is a session that several browsers share.
+/// server. Also measures the cost of a vote with 60 and with 600 participants.
 fn room(toolbox: &Toolbox) -> Result<()> {
     shell::run(&mut native_bench(toolbox, CLI, "room"))
 }

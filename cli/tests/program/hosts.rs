@@ -83,9 +83,11 @@ fn two_hosts_share_a_room_and_survive_the_loss_of_one() {
 
     let room = fetch_room(&second, &code, 5);
     assert_eq!(room.number, 4 + 2 * ACTIONS, "four joins plus the actions");
+    let everything = fetch_room(&second, &code, 1);
     for participant in [&mut anna, &mut boris] {
         participant.read_until(&second, room.number);
-        assert_eq!(*participant.client.room(), room);
+        let you = participant.client.participant_id().expect("it has joined");
+        assert_eq!(participant.client.room().seen_by(you), everything.seen_by(you));
         let questions = participant
             .entries
             .iter()

@@ -52,13 +52,14 @@ fn concurrent_actions_are_neither_lost_nor_duplicated() {
     assert!(room.participants.values().all(|it| it.action_count == 1 + ACTIONS_EACH), "{room:?}");
     for writer in &mut writers {
         writer.read_until(last);
-        assert_eq!(*writer.client.room(), room);
+        let you = writer.client.participant_id().expect("the writer is a participant");
+        assert_eq!(writer.client.room().seen_by(you), room.seen_by(you));
         for (number, entry) in writer.log.range(u64::from(WRITERS) + 1..) {
             assert_eq!(acknowledged.get(number), Some(&entry.action));
         }
     }
     let fresh_host = Host::on_nats(&servers[2].url());
-    assert_eq!(*Member::participant(&fresh_host, &code, 10).client.room(), room);
+    assert_eq!(*Member::presenter(&fresh_host).client.room(), room);
 }
 
 #[test]
@@ -88,7 +89,8 @@ fn followers_keep_up_when_any_one_server_is_killed() {
         Admin::connect(&servers[index]).healthy_leader();
     }
     presenter.read_until(last);
-    assert_eq!(presenter.client.room(), participant.client.room());
+    let you = participant.client.participant_id().expect("it has joined");
+    assert_eq!(presenter.client.room().seen_by(you), participant.client.room().seen_by(you));
 }
 
 #[test]
@@ -115,10 +117,45 @@ fn a_cluster_of_two_is_explained_while_the_host_waits_for_a_third_server() {
 
 #[test]
 #[ignore = "needs the NATS server"]
-fn a_single_replica_stream_is_scaled_up_and_holds_a_large_room() {
+fn a_backup_moves_the_rooms_of_a_single_server_to_a_cluster() {
+    let single = Server::start("");
+    let host = Host::on_nats(&single.url());
+    let mut presenter = Member::presenter(&host);
+    drop(Member::participant(&host, presenter.client.code(), 2));
+    for nth in 0..4 {
+        presenter.submit(&large_edit(nth));
+    }
+    presenter.submit(&ask(7));
+    let admin = Admin::connect(&single);
+    eventually("the stream has a gap", || (admin.info().state.first_sequence > 1).then_some(()));
+    drop(host);
+    let backup = admin.backup();
+
+    let mut servers = Server::cluster::<3>();
+    let admin = Admin::connect(&servers[0]);
+    admin.restore(&backup, 3);
+    // NATS calls a replica current before it has copied the backup.
+    eventually("every server has the rooms", || {
+        servers.iter().all(|server| server.stored_bytes() > 190_000).then_some(())
+    });
+    admin.healthy_leader();
+    let host = Host::on_nats(&servers[0].url());
+    let mut moved = Member::presenter(&host);
+    assert!(moved.client.room() == presenter.client.room());
+    moved.submit(&ask(8));
+
+    // The server that received the backup is not the only one that has it.
+    let leader = admin.healthy_leader();
+    servers[leader].process.kill();
+    let host = Host::on_nats(&servers[(leader + 1) % 3].url());
+    assert!(Member::presenter(&host).client.room() == moved.client.room());
+}
+
+#[test]
+#[ignore = "needs the NATS server"]
+fn a_cluster_holds_a_large_room() {
     let servers = Server::cluster::<3>();
     let admin = Admin::connect(&servers[0]);
-    admin.create_format_1_stream();
     let host = Host::on_nats(&servers[0].url());
     assert_eq!(admin.info().config.num_replicas, 3);
     admin.healthy_leader();

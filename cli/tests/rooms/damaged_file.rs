@@ -2,12 +2,13 @@
 
 use std::fs;
 use std::path::Path;
+use std::process::Command;
 
 use redb::{Database, TableDefinition};
 use room::{FromHost, ToHost};
 use test_support::programs::TempDir;
 
-use crate::program::host::{Host, Process, ask, eventually, token};
+use crate::program::host::{Host, Process, ask, eventually, fetch_room, token};
 
 const PAGE_BYTES: usize = 4096;
 
@@ -80,30 +81,71 @@ fn is_rejected(store: &[u8], context: &str) -> bool {
 #[test]
 fn damage_to_a_rewritten_store_never_erases_a_room_in_silence() {
     use super::file_store::end_room_with_guest;
-    use crate::program::host::fetch_room;
 
     let mut host = Host::start("damaged-rewrite", &[]);
     let (mut presenter, code) = host.open_room();
     presenter.submit(1, ask(7));
     end_room_with_guest(&host, "Zenobia");
     host.kill();
-    let store = fs::read(host.store()).expect("the store is readable");
+    assert_damage_loses_nothing(&host, &code, 7);
+}
+
+#[test]
+fn damage_to_the_last_write_never_loses_an_action_in_silence() {
+    let mut host = Host::start("damaged-write", &[]);
+    let (mut presenter, code) = host.open_room();
+    for id in 1..=3 {
+        presenter.submit(id, ask(id));
+    }
+    host.kill();
+    assert_damage_loses_nothing(&host, &code, 3);
+}
+
+/// Flips one bit in each page in use, in each of redb's two commits, and in the byte that selects the
+/// commit. The host must then either refuse the file or have the room's last question.
+fn assert_damage_loses_nothing(killed: &Host, code: &str, question: u64) {
+    const HEADER_OFFSETS: [usize; 3] = [9, 80, 208];
+    let store = fs::read(killed.store()).expect("the store is readable");
+    let in_pages = store.chunks(PAGE_BYTES).enumerate().filter_map(|(page, bytes)| {
+        Some(page * PAGE_BYTES + bytes.iter().position(|byte| *byte != 0)? + 9)
+    });
     let mut rejections = 0;
-    for (page, bytes) in store.chunks(PAGE_BYTES).enumerate() {
-        let Some(used) = bytes.iter().position(|byte| *byte != 0) else { continue };
+    for offset in in_pages.chain(HEADER_OFFSETS) {
         let mut damaged = store.clone();
-        damaged[page * PAGE_BYTES + used + 9] ^= 1;
+        damaged[offset] ^= 1;
         match start(&damaged) {
             Ok(host) => {
-                assert_eq!(fetch_room(&host, &code, 1).exam_number(), Some(7), "page {page}")
+                assert_eq!(
+                    fetch_room(&host, code, 1).exam_number(),
+                    Some(question),
+                    "byte {offset}"
+                )
             }
             Err(mut process) => {
-                assert_reports_damage(&mut process, &format!("page {page}"));
+                assert_reports_damage(&mut process, &format!("byte {offset}"));
                 rejections += 1;
             }
         }
     }
     assert!(rejections >= 2, "{rejections}");
+}
+
+#[test]
+fn a_kill_during_the_first_start_leaves_a_usable_store() {
+    for _ in 0..20 {
+        let dir = TempDir::new("first-start");
+        let mut command = Command::new(env!("CARGO_BIN_EXE_raft-workshop"));
+        let mut process = Process::spawn(
+            command.args(["serve", "--port", "0", "--rooms"]).arg(dir.0.join("rooms")),
+        );
+        // Polling without a pause catches the host in the middle of creating the database.
+        let has_data = |name| fs::metadata(dir.0.join(name)).is_ok_and(|file| file.len() > 0);
+        while !["rooms", "rooms.rewrite"].into_iter().any(has_data) {
+            assert!(matches!(process.child.try_wait(), Ok(None)), "{}", process.log());
+        }
+        process.kill();
+        assert!(opens_a_room(&Host::in_dir(dir, &[])));
+    }
 }
 
 #[test]

@@ -8,4 +8,6 @@ mod cluster;
 mod connections;
 mod damaged_file;
 mod file_store;
+mod privacy;
+mod secrets;
 mod stream;

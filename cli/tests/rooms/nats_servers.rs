@@ -6,6 +6,8 @@ use std::{env, fs};
 use async_nats::HeaderMap;
 use async_nats::jetstream::stream::{Config, Info};
 use async_nats::jetstream::{self, Context};
+use futures_util::StreamExt;
+use serde_json::{Value, json};
 use test_support::port::Port;
 use test_support::programs::TempDir;
 use tokio::runtime::{self, Runtime};
@@ -60,6 +62,13 @@ impl Server {
         format!("nats://{}", self.address)
     }
 
+    /// Returns the size of the files in which this server keeps the room stream's messages.
+    pub fn stored_bytes(&self) -> u64 {
+        let dir = self.dir.0.join(format!("data/jetstream/$G/streams/{STREAM}/msgs"));
+        let files = fs::read_dir(dir).into_iter().flatten().flatten();
+        files.filter_map(|file| Some(file.metadata().ok()?.len())).sum()
+    }
+
     /// Starts a killed server again with the same data and port.
     pub fn restart(&mut self) {
         (self.process, self.address) = spawn(&self.dir, &self.port);
@@ -86,6 +95,9 @@ fn spawn(dir: &TempDir, port: &Port) -> (Process, String) {
     });
     (process, address)
 }
+
+/// A copy of the room stream: its configuration and state, and the chunks of its archive.
+pub struct Backup(Value, Vec<Vec<u8>>);
 
 /// A NATS client that inspects and modifies the room stream directly.
 pub struct Admin {
@@ -132,6 +144,46 @@ impl Admin {
         eventually("the stream is created", || {
             self.runtime.block_on(self.jetstream.create_stream(config.clone())).ok()
         });
+    }
+
+    /// Sends the requests that `nats stream backup` does.
+    pub fn backup(&self) -> Backup {
+        let client = self.jetstream.client();
+        self.runtime.block_on(async {
+            let inbox = client.new_inbox();
+            let mut messages = client.subscribe(inbox.clone()).await.expect("NATS is reachable");
+            let (subject, request) =
+                (format!("STREAM.SNAPSHOT.{STREAM}"), json!({"deliver_subject": inbox}));
+            let reply: Value = self.jetstream.request(subject, &request).await.expect("it replies");
+            let mut chunks = Vec::new();
+            while let Some(chunk) = messages.next().await.filter(|chunk| !chunk.payload.is_empty())
+            {
+                chunks.push(chunk.payload.to_vec());
+                if let Some(subject) = chunk.reply {
+                    client.publish(subject, "".into()).await.expect("NATS is reachable");
+                }
+            }
+            Backup(json!({"config": reply["config"], "state": reply["state"]}), chunks)
+        })
+    }
+
+    /// Sends the requests that `nats stream restore --replicas` does.
+    pub fn restore(&self, Backup(description, chunks): &Backup, replicas: usize) {
+        let mut request = description.clone();
+        request["config"]["num_replicas"] = replicas.into();
+        let subject = eventually("the cluster accepts the backup", || {
+            let reply = self.jetstream.request(format!("STREAM.RESTORE.{STREAM}"), &request);
+            let reply: Value = self.runtime.block_on(reply).ok()?;
+            Some(
+                reply["deliver_subject"].as_str().filter(|subject| !subject.is_empty())?.to_owned(),
+            )
+        });
+        let client = self.jetstream.client();
+        for chunk in chunks.iter().cloned().chain([Vec::new()]) {
+            let reply = self.runtime.block_on(client.request(subject.clone(), chunk.into()));
+            let reply = reply.expect("the server takes the chunk").payload;
+            assert!(!String::from_utf8_lossy(&reply).contains("error"), "{reply:?}");
+        }
     }
 
     pub fn update(&self, change: impl FnOnce(&mut Config)) {

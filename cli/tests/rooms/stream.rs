@@ -43,6 +43,15 @@ fn a_server_without_jetstream_is_reported() {
 
 #[test]
 #[ignore = "needs the NATS server"]
+fn a_server_with_a_small_max_payload_is_rejected() {
+    let server = Server::start("max_payload: 16KB");
+    expect![[r#"
+        error: the NATS server has a max_payload of 16384 bytes, but rooms need at least 1048576; set max_payload: 1MB in its configuration
+    "#]].assert_eq(&startup_error(&["--nats", &server.url()]));
+}
+
+#[test]
+#[ignore = "needs the NATS server"]
 fn a_format_1_stream_is_migrated() {
     let fixture: Value = serde_json::from_str(FORMAT_1).expect("the fixture is JSON");
     let text = |value: &Value| value.as_str().expect("the field is a string").to_owned();
@@ -57,7 +66,10 @@ fn a_format_1_stream_is_migrated() {
         );
     }
     let code = text(&fixture["code"]);
-    let expected: Room = serde_json::from_value(fixture["room"].clone()).expect("the room parses");
+    let stored: Room = serde_json::from_value(fixture["room"].clone()).expect("the room parses");
+    // The host revokes the room's pending invitation when its presenter returns.
+    let expected =
+        Room { number: stored.number + 1, action_count: stored.action_count + 1, ..stored };
 
     let mut host = Host::on_nats(&server.url());
     assert_eq!(fetch_room(&host, &code, 1), expected);

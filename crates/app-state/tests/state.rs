@@ -9,6 +9,7 @@ mod state {
     mod animation;
     mod attachments;
     mod attendance;
+    mod ballots;
     mod clock;
     mod controls;
     mod cut_links;

@@ -109,8 +109,15 @@ pub fn ranking(room: &Room, play: &RolePlay) -> Vec<Standing> {
 pub enum Subject {
     /// A rule of Raft, which many questions apply to different states.
     Rule(Topic),
-    /// A question from a lesson or the exam, and its correct choices.
-    Poll(RoomQuestion, BTreeSet<u8>),
+    /// A question from a lesson or the exam.
+    Poll {
+        /// The question's id.
+        question: RoomQuestion,
+        /// The version of the custom lesson that has the question.
+        lesson_version: Option<usize>,
+        /// The correct choices.
+        correct: BTreeSet<u8>,
+    },
 }
 
 impl Decision {

@@ -1,9 +1,9 @@
 //! Rooms, in which many people share one simulation.
 //!
 //! A room is a replicated log. A page submits an action ([`RoomAction`]). The host validates it,
-//! appends it as a numbered [`RoomEntry`], persists it and broadcasts it. [`Room`] is the state
-//! machine that the host and every page compute from those entries. A page that joins late gets a
-//! snapshot of the [`Room`] instead of the whole log. The host never runs Raft.
+//! appends it as a numbered [`RoomEntry`], persists it and sends it to the members who may see it.
+//! [`Room`] is the state machine that the host and every page compute from their entries. A page that
+//! joins late gets a snapshot of the [`Room`] instead of the whole log. The host never runs Raft.
 //!
 //! The crate does no I/O. [`RoomHost`] is the host's side of the protocol and [`Client`] is a
 //! page's side. [`Watchdog`] detects a dead connection. `docs/room-protocol.md` describes the wire
@@ -19,7 +19,7 @@
 //! - A *group* is a set of participants with its own cluster and run. The wire name is `table`.
 //! - A *seat* is the server that a participant plays. A seated participant's [`SeatRequest`]s are
 //!   queued in the room until the conductor executes them.
-//! - The [`Journal`] stores the participants' scored answers and the *posts*, which are short
+//! - The [`Journal`] stores the participants' answers and the *posts*, which are short
 //!   strings such as the moves in the role-play games.
 
 mod client;
@@ -35,7 +35,8 @@ pub use model::action::{
     Answering, GroupView, ParticipantId, Poll, RoomAction, RoomEntry, RoomQuestion, RoomSeat,
     SharedSeatRule, ShownLesson,
 };
-pub use model::journal::{Journal, ScoredQuestion};
+pub use model::cue::{LessonPart, Ranks};
+pub use model::journal::{Journal, ScoredQuestion, UnscoredQuestion, Votes};
 pub use model::post::Post;
 pub use model::rejection::RoomRejection;
 pub use model::run_text::{RunEdit, RunText};

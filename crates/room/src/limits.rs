@@ -84,7 +84,6 @@ pub(crate) const MAX_ROUND_BYTES: usize = 1 << 20;
 /// The number of rounds that raise [`MAX_JOURNAL_BYTES`] by [`MAX_ROUND_BYTES`].
 pub(crate) const MAX_RESERVED_ROUNDS: usize = 8;
 
-/// The maximum number of scored answers that a journal keeps, including both poll votes and answers
-/// given on behalf of a server. Answers that do not fit still count toward the participants'
-/// scores.
-pub(crate) const MAX_SCORED_ANSWERS: usize = 100_000;
+/// The maximum number of answers that a journal keeps. A vote that does not fit is rejected. An
+/// answer on behalf of a server that does not fit still counts toward the participant's score.
+pub(crate) const MAX_STORED_ANSWERS: usize = 250_000;

@@ -158,7 +158,7 @@ pub enum FromHost {
         you: Option<ParticipantId>,
         /// The id of the last action processed for this token.
         last_id: u64,
-        /// The number of the room's last entry.
+        /// The number that the page will have reached once it has those entries.
         number: u64,
         /// The host's public URL, such as `http://192.168.0.7:8080/`. If the string is empty, the
         /// page should use its own URL instead.
@@ -168,7 +168,7 @@ pub enum FromHost {
         #[serde(rename = "kept_hours")]
         retention_hours: u32,
     },
-    /// The log entries that the page does not have yet, in order.
+    /// The log entries that the page may see and does not have yet, in order.
     #[serde(rename = "news")]
     Entries(Vec<RoomEntry>),
     /// A snapshot that replaces the page's copy of the room. The host sends one whenever a page is

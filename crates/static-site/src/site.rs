@@ -25,11 +25,11 @@ impl Site {
         Self { headers: SiteHeaders::read(&headers), files }
     }
 
-    /// Loads all files under a directory.
+    /// Loads the files under a directory, except those for which `is_secret` returns `true`.
     ///
     /// # Errors
     /// Fails if a file or directory cannot be read.
-    pub fn read(dir: &Path) -> io::Result<Self> {
+    pub fn read(dir: &Path, is_secret: impl Fn(&Path) -> bool) -> io::Result<Self> {
         let mut files = Vec::new();
         let mut dirs = vec![(dir.to_path_buf(), String::new())];
         while let Some((dir, prefix)) = dirs.pop() {
@@ -38,7 +38,7 @@ impl Site {
                 let name = format!("{prefix}{}", entry.file_name().to_string_lossy());
                 if entry.file_type()?.is_dir() {
                     dirs.push((entry.path(), format!("{name}/")));
-                } else {
+                } else if !is_secret(&entry.path()) {
                     files.push((name, &*fs::read(entry.path())?.leak()));
                 }
             }

@@ -29,6 +29,11 @@ pub fn notice(shared: &Shared, room: &RoomState) -> Option<String> {
     if room.is_disconnected() {
         return Some(shared.texts.get(key!("room-lost")));
     }
+    if room.session().is_some_and(|session| session.is_vote_lost()) {
+        let reason = room.rejection().map(|reason| shared.texts.get(rejection_text(reason)));
+        let parts = [Some(shared.texts.get(key!("room-vote-lost"))), reason];
+        return Some(parts.into_iter().flatten().collect::<Vec<_>>().join(" "));
+    }
     let reason = room.rejection().map(rejection_text).or_else(|| room.error().map(error_text));
     let error = room.has_replay_error().then(|| key!("room-replay-waiting"));
     let reason = match room.divergence() {

@@ -3,6 +3,7 @@
 
 use std::rc::Rc;
 
+use app_state::sync::Session;
 use cluster::Node;
 use gloo_timers::callback::Timeout;
 use raft::{RoleKind, ServerSet};
@@ -90,7 +91,6 @@ pub(super) fn GameScreen() -> Html {
 fn PlayerScreen() -> Html {
     let shared = use_shared();
     let room = use_context::<RoomState>().unwrap_or_default();
-    let has_begun = use_state_eq(|| false);
     // The ID of the last task whose correction the player dismissed.
     let dismissed = use_state_eq(|| None);
     let (client, play) = (room.client(), room.play());
@@ -110,14 +110,14 @@ fn PlayerScreen() -> Html {
     let feedback = player.as_ref().and_then(|it| it.group.feedback(it.you));
     let correction_due = feedback
         .filter(|it| *dismissed != Some(it.task) && !it.decisions.iter().all(Decision::is_correct));
-    let shows_assignment = !*has_begun && feedback.is_none();
+    let shows_assignment = !room.session().is_some_and(|session| session.has_begun_game());
     let task = player
         .as_ref()
         .filter(|it| !it.round.is_paused && !shows_assignment && correction_due.is_none());
     let task = task.and_then(|it| it.seat.task.as_ref().filter(|task| task.player == it.you));
     let is_due = use_turn(&room, player.as_ref().map(|it| it.round), task);
     let may_dismiss = use_is_due(correction_due.map(|it| (it.task, CORRECTION_HOLD_MS)));
-    let awaited = player.as_ref().and_then(Player::awaited);
+    let awaited = player.as_ref().filter(|_| !shows_assignment).and_then(Player::awaited);
     let is_overdue = use_is_due(awaited.map(|(task, patience_ms)| (task.id, patience_ms)));
     use_vibration(if shows_assignment {
         Some(0)
@@ -138,7 +138,10 @@ fn PlayerScreen() -> Html {
     match task {
         _ if player.group.outcome().is_some() => player.finished(),
         _ if player.seat.away.contains(&player.you) => player.away(room.submit(Move::Join)),
-        _ if shows_assignment => player.assignment(Callback::from(move |_| has_begun.set(true))),
+        _ if shows_assignment => {
+            let room = room.clone();
+            player.assignment(Callback::from(move |_| room.change(Session::begin_game)))
+        }
         Some(task) if is_due => player.turn(task),
         Some(task) => player.timer(task),
         None => {

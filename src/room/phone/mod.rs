@@ -27,6 +27,7 @@ use super::discussion::decisions;
 use super::game_labels::{tally_text, title};
 use super::missed_votes;
 use super::mistakes::{Mistake, missed_rules};
+use super::poll_labels::LessonTexts;
 use super::question::{SharedPage, own_vote};
 use crate::lesson::Library;
 use crate::ui::button::Button;
@@ -134,10 +135,16 @@ fn DiscussionScreen() -> Html {
 }
 
 /// Renders a list item for each rule and each question that the participant got wrong.
-fn own_mistakes(shared: &Shared, library: &Library, client: &Client, play: &RolePlay) -> Vec<Html> {
+fn own_mistakes(
+    shared: &Shared,
+    lessons: LessonTexts<'_>,
+    client: &Client,
+    play: &RolePlay,
+) -> Vec<Html> {
     let Some(you) = client.participant_id() else { return Vec::new() };
-    let item = |(subject, count)| Mistake::new(shared, library, &subject).for_review(shared, count);
-    review::of_participant(you, play, &missed_votes::all(client)).into_iter().map(item).collect()
+    let item = |(subject, count)| Mistake::new(shared, lessons, &subject).for_review(shared, count);
+    let stored = missed_votes::stored(client).unwrap_or_default();
+    review::of_participant(you, client.journal(), play, &stored).into_iter().map(item).collect()
 }
 
 /// Renders the participant's own result, in the summary and after the room has ended.
@@ -167,7 +174,8 @@ fn ResultScreen() -> Html {
         let room = room.clone();
         Callback::from(move |_: MouseEvent| room.leave())
     };
-    let missed = own_mistakes(&shared, &library, &client, &play);
+    let missed =
+        own_mistakes(&shared, LessonTexts { library: &library, room: &room }, &client, &play);
     let status = if room.is_over() { key!("room-over") } else { key!("room-results") };
     html! {
         <Frame screen="result" status={shared.text(status)}>
@@ -175,11 +183,8 @@ fn ResultScreen() -> Html {
                 if let Some(standing) = standing {
                     <p class="phone-big">{ format!("{}%", standing.tally.percent()) }</p>
                     <p>{ tally_text(&shared, standing.tally) }</p>
-                    if !client.room().answering.hides_scores {
-                        <h2>{ shared.texts.with(key!("room-own-rank"), &[
-                            ("rank", standing.rank.into()),
-                            ("people", standings.len().into()),
-                        ]) }</h2>
+                    if let Some((rank, people)) = room.session().and_then(|session| session.own_rank()) {
+                        <h2>{ shared.texts.with(key!("room-own-rank"), &[("rank", rank.into()), ("people", people.into())]) }</h2>
                     }
                 } else {
                     <p>{ shared.text(key!("room-own-empty")) }</p>

@@ -13,7 +13,7 @@ use super::task::explanation;
 use crate::room::controller::RoomState;
 use crate::room::game_labels::question_and_rule;
 use crate::room::poll_labels::reply_wording;
-use crate::room::question::{own_vote, reply_vote, vote_receipt};
+use crate::room::question::{VoteReceipt, own_vote, reply_vote};
 use crate::seat::message_card;
 use crate::ui::button::Button;
 use crate::ui::prose::prose;
@@ -60,9 +60,8 @@ pub(super) fn reply_screen(
                         { for before.and_then(|cluster| reasons(shared, &cluster, &vote)).unwrap_or_default() }
                         if let Some((_, rule)) = vote.topic().map(question_and_rule) { <p class="phone-label">{ prose(shared.text(rule)) }</p> }
                     </div>
-                } else if let Some(receipt) = vote_receipt(&client) {
-                    { shared.text(receipt) }
                 }
+                <VoteReceipt />
             </div>
             { variables(shared) }
         </>

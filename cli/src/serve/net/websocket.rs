@@ -2,7 +2,7 @@
 //!
 //! We use `tungstenite` directly because axum's wrapper cannot send a message in fragments.
 
-use std::net::IpAddr;
+use std::net::{IpAddr, SocketAddr};
 use std::sync::Arc;
 use std::time::Duration;
 
@@ -94,9 +94,16 @@ fn is_same_origin(headers: &HeaderMap) -> bool {
 /// from a load balancer.
 fn client_address(peer: IpAddr, has_load_balancer: bool, headers: &HeaderMap) -> IpAddr {
     let is_trusted = has_load_balancer || peer.is_loopback();
-    let forwarded = headers.get("x-forwarded-for").filter(|_| is_trusted);
-    let last = forwarded.and_then(|value| value.to_str().ok()?.rsplit(',').next());
-    last.and_then(|address| address.trim().parse().ok()).unwrap_or(peer)
+    // Only the last address comes from the proxy, which appends either to the line or another line.
+    let line = headers.get_all("x-forwarded-for").iter().next_back().filter(|_| is_trusted);
+    let last = line.and_then(|line| line.as_bytes().rsplit(|byte| *byte == b',').next());
+    last.and_then(|address| parse_address(str::from_utf8(address).ok()?.trim())).unwrap_or(peer)
+}
+
+/// Parses an IP address, which may have a port or square brackets.
+fn parse_address(text: &str) -> Option<IpAddr> {
+    let with_port = text.parse().ok().map(|address: SocketAddr| address.ip());
+    with_port.or_else(|| text.trim_matches(['[', ']']).parse().ok())
 }
 
 struct Connection {
@@ -251,5 +258,20 @@ mod tests {
         assert_eq!(client_address(other, false, &forwarded), other);
         assert_eq!(client_address(other, true, &forwarded), IpAddr::from([192, 0, 2, 7]));
         assert_eq!(client_address(local, false, &headers(&[])), local);
+    }
+
+    #[test]
+    fn the_last_forwarded_address_counts_in_any_notation() {
+        for (line, client) in [
+            ("192.0.2.7", "192.0.2.7"),
+            ("192.0.2.1, 192.0.2.7:4711", "192.0.2.7"),
+            ("2001:db8::7", "2001:db8::7"),
+            ("[2001:db8::7]", "2001:db8::7"),
+            ("[2001:db8::7]:4711", "2001:db8::7"),
+            ("unknown", "127.0.0.1"),
+        ] {
+            let lines = headers(&[("x-forwarded-for", "192.0.2.2"), ("x-forwarded-for", line)]);
+            assert_eq!(client_address([127, 0, 0, 1].into(), false, &lines).to_string(), client);
+        }
     }
 }

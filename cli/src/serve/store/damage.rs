@@ -1,7 +1,7 @@
 //! Reports a damaged store file as an error, even if redb panics.
 //!
-//! `serve` never closes the file, so redb checks it at each start. It then rejects the whole file, or
-//! silently drops a damaged last commit. Damage that escapes the check can cause a panic. Release
+//! `serve` never closes the file, so redb checks it at each start, and rejects the whole file if any
+//! acknowledged data is damaged. Damage that escapes the check can cause a panic. Release
 //! builds abort instead of unwinding, so only a panic hook can handle it.
 
 use std::cell::Cell;

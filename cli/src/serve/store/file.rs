@@ -1,6 +1,6 @@
 //! The room store for a single host: one redb database file.
 
-use std::fs::{self, File, OpenOptions};
+use std::fs::{self, File, OpenOptions, TryLockError};
 use std::io::{self, ErrorKind};
 use std::path::{Path, PathBuf};
 use std::time::{Duration, Instant};
@@ -51,6 +51,8 @@ const ERASE_RETRY_DELAY: Duration = Duration::from_secs(60);
 
 /// A store that keeps rooms in a local file.
 pub struct FileStore {
+    /// The file's path as the user gave it, for messages.
+    name: PathBuf,
     /// The file's path with symbolic links resolved, so that a rewrite replaces the actual file and
     /// not a link to it.
     path: PathBuf,
@@ -67,14 +69,24 @@ impl FileStore {
     /// # Errors
     /// Fails if the file is unreadable, damaged, in use or in a newer format.
     pub fn open(path: &Path) -> Result<Self> {
+        Self::open_as(path, path)
+    }
+
+    /// Opens the file at `path`, and calls it `name` in messages.
+    fn open_as(path: &Path, name: &Path) -> Result<Self> {
         let open = || -> Result<Self> {
-            let database = open_database(path)?;
-            let needs_erase = migrate(&database, path)?;
+            let file = open_file(path)?;
             let path = fs::canonicalize(path)?;
+            let database = match create_if_empty(file, &path)? {
+                Some(database) => database,
+                None => open_database(&path)?,
+            };
+            let needs_erase = migrate(&database, name)?;
             sync_directory(&path);
-            Ok(Self { path, database: Some(database), needs_erase, next_erase: Instant::now() })
+            let (name, next_erase) = (name.to_owned(), Instant::now());
+            Ok(Self { name, path, database: Some(database), needs_erase, next_erase })
         };
-        exit_if_damaged(path, open).with_context(|| format!("cannot open {}", path.display()))
+        exit_if_damaged(name, open).with_context(|| format!("cannot open {}", name.display()))
     }
 
     /// Loads every room into `host`, first reopening the file if a write has failed.
@@ -82,7 +94,7 @@ impl FileStore {
         let database = match self.database.take() {
             Some(database) => database,
             None => {
-                let reopened = Self::open(&self.path)?;
+                let reopened = Self::open_as(&self.path, &self.name)?;
                 self.needs_erase = reopened.needs_erase;
                 let database = reopened.database.context("the store is closed")?;
                 self.access("write to", database, check_writable)?
@@ -108,20 +120,19 @@ impl FileStore {
         let start = Instant::now();
         let is_due = self.needs_erase && start >= self.next_erase;
         let Some(database) = self.database.as_ref().filter(|_| is_due) else { return };
-        let temporary = self.path.with_added_extension("rewrite");
-        match exit_if_damaged(&self.path, || rewrite(database, &temporary, &self.path)) {
+        match exit_if_damaged(&self.name, || replace(&self.path, |copy| copy_rooms(database, copy)))
+        {
             Ok(rewritten) => {
                 // Closing the old database writes to it.
-                exit_if_damaged(&self.path, || self.database = Some(rewritten));
+                exit_if_damaged(&self.name, || self.database = Some(rewritten));
                 self.needs_erase = false;
                 self.next_erase = Instant::now() + start.elapsed() * ERASE_PAUSE_FACTOR;
             }
             Err(error) => {
-                let _ = fs::remove_file(&temporary);
                 self.next_erase = Instant::now() + ERASE_RETRY_DELAY;
                 print_diagnostic(format_args!(
                     "warning: cannot erase ended rooms from {}, retrying in a minute: {error:#}",
-                    self.path.display()
+                    self.name.display()
                 ));
             }
         }
@@ -134,11 +145,21 @@ impl FileStore {
         database: Database,
         operation: impl FnOnce(&Database) -> Result<(), redb::Error>,
     ) -> Result<Database> {
-        let result = exit_if_damaged(&self.path, || operation(&database).map(|()| database));
+        let result = exit_if_damaged(&self.name, || operation(&database).map(|()| database));
         result
             .map_err(convert_error)
-            .with_context(|| format!("cannot {verb} {}", self.path.display()))
+            .with_context(|| format!("cannot {verb} {}", self.name.display()))
     }
+}
+
+/// Returns the files that the store at `path` can have.
+pub fn files(path: &Path) -> [PathBuf; 2] {
+    let path = fs::canonicalize(path).unwrap_or_else(|_| path.to_owned());
+    [temporary_path(&path), path]
+}
+
+fn temporary_path(path: &Path) -> PathBuf {
+    path.with_added_extension("rewrite")
 }
 
 /// Converts a redb error. If it wraps an I/O error, we return the inner error so that callers can
@@ -163,13 +184,49 @@ fn convert_error(error: impl Into<redb::Error>) -> anyhow::Error {
     }
 }
 
-/// Opens a database. A new file is readable only by its owner, because it holds names and tokens.
-fn open_database(path: &Path) -> Result<Database> {
+/// Opens or creates a file. A new one is readable only by its owner, because it holds names and tokens.
+fn open_file(path: &Path) -> io::Result<File> {
     let mut options = OpenOptions::new();
     #[cfg(unix)]
     std::os::unix::fs::OpenOptionsExt::mode(&mut options, 0o600);
-    options.write(true).create(true).truncate(false).open(path)?;
+    options.write(true).create(true).truncate(false).open(path)
+}
+
+fn open_database(path: &Path) -> Result<Database> {
+    open_file(path)?;
     Database::builder().set_cache_size(CACHE_BYTES).create(path).map_err(convert_error)
+}
+
+/// Replaces an empty file with a new store. redb takes several writes to create a database, and a
+/// crash between them would leave a file that looks damaged.
+///
+/// Returns `None` if the caller must open the file as it is. That includes an empty file that cannot
+/// be replaced, such as one that is mounted into a container.
+fn create_if_empty(file: File, path: &Path) -> Result<Option<Database>> {
+    // The lock keeps a second host from replacing the new store. Some file systems have no locks.
+    if matches!(file.try_lock(), Err(TryLockError::WouldBlock)) {
+        return Err(convert_error(redb::Error::DatabaseAlreadyOpen));
+    }
+    if fs::metadata(path)?.len() > 0 {
+        return Ok(None);
+    }
+    let create = |database: &Database| {
+        let transaction = database.begin_write()?;
+        initialize(&transaction, false)?;
+        commit(database, transaction)
+    };
+    Ok(replace(path, create).ok())
+}
+
+/// Commits a transaction so that it cannot be lost unnoticed.
+///
+/// redb keeps its last two commits, and silently opens the older one if the newer one is damaged. An
+/// empty second commit gives both the same data, so the file either opens whole or is rejected.
+/// redb's two-phase commit also takes two syncs, but it rejects files that this can still open, and
+/// it leaves unprotected the bit that selects the commit.
+fn commit(database: &Database, transaction: WriteTransaction) -> Result<(), redb::Error> {
+    transaction.commit()?;
+    Ok(database.begin_write()?.commit()?)
 }
 
 /// Upgrades a database to the current format. Returns whether it may still contain data from
@@ -188,7 +245,7 @@ fn migrate(database: &Database, path: &Path) -> Result<bool> {
     }
     // A format 1 file may still contain data from deleted rooms, and it was created world-readable.
     initialize(&transaction, has_tables).map_err(convert_error)?;
-    transaction.commit().map_err(convert_error)?;
+    commit(database, transaction).map_err(convert_error)?;
     if let Err(error) = restrict_to_owner(path) {
         print_diagnostic(format_args!("warning: cannot make {} private: {error}", path.display()));
     }
@@ -257,7 +314,7 @@ fn write_records(database: &Database, records: &[StoreOp]) -> Result<(), redb::E
             entries.retain_in((code, 0)..=(code, u64::MAX), |_, _| false)?;
         }
     }
-    Ok(transaction.commit()?)
+    commit(database, transaction)
 }
 
 /// Checks that the disk accepts writes again.
@@ -270,19 +327,26 @@ fn check_writable(database: &Database) -> Result<(), redb::Error> {
     Ok(transaction.commit()?)
 }
 
-/// Copies a database to `temporary` and then renames the copy to `path`. A crash at any point
-/// leaves a complete file at `path`. The copy is locked before it is renamed, so no other host can
+/// Fills a temporary database and then renames it to `path`. A crash at any point leaves either the
+/// old file or the complete new one. The new one is locked before it is renamed, so no other host can
 /// open it in between.
-fn rewrite(source: &Database, temporary: &Path, path: &Path) -> Result<Database> {
-    match fs::remove_file(temporary) {
+fn replace(
+    path: &Path,
+    fill: impl FnOnce(&Database) -> Result<(), redb::Error>,
+) -> Result<Database> {
+    let temporary = temporary_path(path);
+    match fs::remove_file(&temporary) {
         Err(error) if error.kind() != ErrorKind::NotFound => return Err(error.into()),
         _ => {}
     }
-    let copy = open_database(temporary)?;
-    copy_rooms(source, &copy).map_err(convert_error)?;
-    fs::rename(temporary, path)?;
-    sync_directory(path);
-    Ok(copy)
+    let write = || -> Result<Database> {
+        let database = open_database(&temporary)?;
+        fill(&database).map_err(convert_error)?;
+        fs::rename(&temporary, path)?;
+        sync_directory(path);
+        Ok(database)
+    };
+    write().inspect_err(|_| drop(fs::remove_file(&temporary)))
 }
 
 /// Copies the records without parsing them, so that unreadable rooms are preserved too.
@@ -301,9 +365,7 @@ fn copy_rooms(source: &Database, target: &Database) -> Result<(), redb::Error> {
             entries.insert(key.value(), text.value())?;
         }
     }
-    transaction.commit()?;
-    // redb silently drops a damaged last commit, so the one with all the rooms must not be the last.
-    Ok(target.begin_write()?.commit()?)
+    commit(target, transaction)
 }
 
 /// Makes a file's directory entry durable. Errors are ignored because Windows and some network file

@@ -2,7 +2,8 @@
 //!
 //! Only the presenter knows who is connected, so the conductor replaces disconnected players. The
 //! waiting phones skip a player who is merely silent, which works without the presenter. A player
-//! keeps their question for as long as nobody is waiting for them.
+//! keeps their question for as long as nobody is waiting for them, and nobody waits before they have
+//! left the game's opening screen.
 
 use std::collections::BTreeMap;
 
@@ -25,6 +26,8 @@ pub(super) struct Absences {
     offline: BTreeMap<ParticipantId, u64>,
     /// The keys are the indexes of a round and a group, and the ID of a task.
     awaited: BTreeMap<(usize, usize, u32), u64>,
+    /// The index of the round whose opening screen this tab's player has left.
+    pub(super) begun_round: Option<usize>,
 }
 
 /// Makes `keys` the keys of `since`. A new key gets the time `now_ms`.
@@ -33,6 +36,12 @@ fn track<K: Ord + Copy>(since: &mut BTreeMap<K, u64>, keys: impl Iterator<Item =
 }
 
 impl Absences {
+    /// Returns whether this tab's player has left a round's opening screen.
+    pub(super) fn has_begun(&self, you: ParticipantId, round: &Round) -> bool {
+        let has_played = |(nth, _): (usize, _)| round.groups[nth].feedback(you).is_some();
+        self.begun_round == Some(round.index) || round.find_seat(you).is_some_and(has_played)
+    }
+
     /// Returns the move that lets a group of the current round continue, if one is due.
     pub(super) fn next_move(
         &mut self,
@@ -46,7 +55,7 @@ impl Absences {
                 self.skip_silent(client.participant_id()?, round, now_ms)
             }
             _ => {
-                *self = Self::default();
+                *self = Self { begun_round: self.begun_round, ..Self::default() };
                 None
             }
         }
@@ -71,7 +80,9 @@ impl Absences {
     fn skip_silent(&mut self, you: ParticipantId, round: &Round, now_ms: u64) -> Option<Move> {
         let (nth, seat) = round.find_seat(you)?;
         let group = &round.groups[nth];
-        let is_waiting = !seat.away.contains(&you) && group.tasks().all(|task| task.player != you);
+        let is_waiting = self.has_begun(you, round)
+            && !seat.away.contains(&you)
+            && group.tasks().all(|task| task.player != you);
         let key = |task: &Task| (round.index, nth, task.id);
         track(&mut self.awaited, group.tasks().filter(|_| is_waiting).map(|it| key(it)), now_ms);
         let overdue = group.tasks().find(|task| {

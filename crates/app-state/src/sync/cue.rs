@@ -5,10 +5,10 @@
 use std::rc::Rc;
 
 use lesson::Catalog;
-use room::{Journal, RoomAction};
+use room::{Journal, LessonPart, Ranks, RoomAction};
 use serde::{Deserialize, Serialize};
 
-use super::lesson_source::{LessonPart, LessonSource};
+use super::lesson_source::LessonSource;
 use crate::lesson::Reading;
 use crate::room::LeftPage;
 
@@ -27,6 +27,8 @@ pub(super) enum Cue {
     KeepVotes,
     /// Records where the presenter left the plan, because a room publishes only an open lesson.
     Left { lesson: String, page: usize },
+    /// Gives each participant their rank.
+    Ranks(Ranks),
 }
 
 /// What a room shows when it has neither a game nor a poll.
@@ -60,6 +62,7 @@ pub(super) struct Cues {
     pub(super) order: Option<Rc<str>>,
     pub(super) lesson: LessonSource,
     pub(super) keeps_votes: bool,
+    pub(super) ranks: Ranks,
     /// The lesson's ID and the page of the latest [`Cue::Left`].
     left: Option<(String, usize)>,
 }
@@ -67,12 +70,14 @@ pub(super) struct Cues {
 impl Cues {
     /// Applies the journal's new cues.
     pub(super) fn catch_up(&mut self, journal: &Journal) {
-        let new = journal.posts().iter().skip(self.applied).filter(|post| post.by.is_none());
-        for CuePost { cue } in new.filter_map(|post| serde_json::from_str(&post.text).ok()) {
+        let new = journal.posts().iter().enumerate().skip(self.applied);
+        for (nth, post) in new.filter(|(_, post)| post.by.is_none()) {
+            let Ok(CuePost { cue }) = serde_json::from_str(&post.text) else { continue };
             match cue {
                 Cue::Show { screen, rounds } => self.screen = (screen, rounds),
                 Cue::Order(order) => self.order = Some(order.into()),
-                Cue::Lesson(part) => self.lesson.append(&part),
+                Cue::Lesson(part) => self.lesson.append(nth, &part),
+                Cue::Ranks(ranks) => self.ranks = ranks,
                 Cue::KeepVotes => self.keeps_votes = true,
                 Cue::Left { lesson, page } => self.left = Some((lesson, page)),
             }

@@ -2,7 +2,7 @@
 //! one.
 
 use role_play::{Game, Move, RolePlay, Rules};
-use room::{Client, RoomAction};
+use room::{Client, ParticipantId, Room, RoomAction, ShownLesson};
 
 use super::activity::Activity;
 use super::clicker::{self, is_playing};
@@ -21,6 +21,28 @@ pub(super) struct Scene<'a> {
     pub(super) seed: u32,
 }
 
+/// What changes on a room's stage only when the presenter acts.
+#[derive(PartialEq)]
+struct StageProgress {
+    conductor: Option<ParticipantId>,
+    lesson: Option<Box<ShownLesson>>,
+    commands: usize,
+    /// The position in the run, unless its clock is running.
+    paused_at: Option<u64>,
+}
+
+impl StageProgress {
+    fn of(room: &Room) -> Option<Self> {
+        let group = room.groups.get(usize::from(room.stage))?;
+        Some(Self {
+            conductor: room.conductor,
+            lesson: group.shown.lesson.clone(),
+            commands: group.run.commands.len(),
+            paused_at: (group.shown.slowdown == 0).then_some(group.shown.position),
+        })
+    }
+}
+
 /// The state of a presenter's tab that concerns the room's activities.
 #[derive(Default)]
 pub(super) struct Director {
@@ -28,6 +50,8 @@ pub(super) struct Director {
     shown: Option<Activity>,
     /// The panel that was open at that time.
     panel: Option<Panel>,
+    /// The stage at that time.
+    stage: Option<StageProgress>,
     /// The step to take once the host has answered all earlier actions.
     requested: Option<RoomStep>,
     /// The step that waits for confirmation, because groups are still playing.
@@ -70,11 +94,18 @@ impl Director {
         self.forward_while_switching = None;
         let previous_panel = std::mem::replace(&mut self.panel, panel);
         let previous = self.shown.replace(activity);
+        let is_stage_in_use = self.is_stage_used_elsewhere(client);
         if previous != Some(activity) {
             // A key that was pressed during the switch was meant for the previous activity.
             if activity.replaces_stage() || previous.is_some_and(Activity::replaces_stage) {
                 (self.requested, self.unconfirmed) = (None, None);
             }
+        }
+        // The projector must show what the presenter does on another device.
+        if is_stage_in_use && panel == Some(Panel::Room) && activity.panel().is_none() {
+            return vec![UiAction::Close.into()];
+        }
+        if previous != Some(activity) {
             return show(client, state, previous, activity).into_iter().map(Into::into).collect();
         }
         if !is_playing(play) || (panel != previous_panel && panel != Some(Panel::Room)) {
@@ -106,6 +137,12 @@ impl Director {
             client.submit(Cue::Show { screen: Screen::Stage, rounds }.into());
         }
         step.map(|step| self.take(step, client, scene)).unwrap_or_default()
+    }
+
+    /// Returns whether the presenter has acted on another device's stage since the last call.
+    fn is_stage_used_elsewhere(&mut self, client: &Client) -> bool {
+        let previous = std::mem::replace(&mut self.stage, StageProgress::of(client.room()));
+        !client.is_conductor() && previous.is_some() && previous != self.stage
     }
 
     /// Starts or resumes a game.

@@ -1,11 +1,12 @@
 //! Carries the Markdown source of a custom lesson through a room, in parts that each fit in a post.
 //! The source is untrusted, and every tab parses it for itself.
 
+use std::collections::BTreeMap;
 use std::rc::Rc;
 
 use lesson::MAX_LESSON_BYTES;
+use room::LessonPart;
 use room::limits::{MAX_JOURNAL_BYTES, MAX_PRESENTER_POST_BYTES};
-use serde::{Deserialize, Serialize};
 
 /// The maximum size of a part's text once it is escaped as JSON.
 const MAX_PART_BYTES: usize = MAX_PRESENTER_POST_BYTES - 100;
@@ -13,22 +14,15 @@ const MAX_PART_BYTES: usize = MAX_PRESENTER_POST_BYTES - 100;
 /// How much of the journal all lessons together may use. The rest is for the games.
 const MAX_SENT_BYTES: usize = MAX_JOURNAL_BYTES / 2;
 
-/// A part of a lesson's source. A part at offset 0 replaces the room's lesson.
-#[derive(Default, Serialize, Deserialize)]
-pub(super) struct LessonPart {
-    /// The position of `text` in the source, in bytes.
-    offset: usize,
-    /// The size of the whole source, or 0 if the room has no custom lesson.
-    total: usize,
-    text: String,
-}
-
 /// The custom lesson that a room holds.
 #[derive(Default)]
 pub(super) struct LessonSource {
     /// The parts that have arrived, and the size of the whole source.
     partial: (String, usize),
-    complete: Option<Rc<str>>,
+    /// The version whose parts are arriving, or have arrived last.
+    latest: usize,
+    /// The source of each version that is complete.
+    complete: BTreeMap<usize, Rc<str>>,
     /// The escaped size of all parts of all lessons so far.
     sent_bytes: usize,
 }
@@ -43,13 +37,20 @@ fn escaped_len(character: char) -> usize {
 }
 
 impl LessonSource {
-    /// Returns the source once all of its parts have arrived.
-    pub(super) fn get(&self) -> Option<&Rc<str>> {
-        self.complete.as_ref()
+    /// Returns the room's version of the lesson, once all of its parts have arrived.
+    pub(super) fn current(&self) -> Option<usize> {
+        self.complete.contains_key(&self.latest).then_some(self.latest)
     }
 
-    /// Adds a part. A part that is out of order or too large discards the lesson.
-    pub(super) fn append(&mut self, part: &LessonPart) {
+    /// Returns the source of each version that is complete.
+    pub(super) fn versions(&self) -> &BTreeMap<usize, Rc<str>> {
+        &self.complete
+    }
+
+    /// Adds the part in the post with this index. A part that is out of order or too large discards
+    /// the lesson.
+    pub(super) fn append(&mut self, post: usize, part: &LessonPart) {
+        self.latest = part.begun_version(post).unwrap_or(self.latest);
         self.sent_bytes += part.text.chars().map(escaped_len).sum::<usize>();
         let (mut text, total) = match part.offset {
             0 => (String::new(), part.total),
@@ -58,15 +59,18 @@ impl LessonSource {
         let is_valid = (part.offset, part.total) == (text.len(), total)
             && (text.len() + part.text.len()..=MAX_LESSON_BYTES).contains(&total);
         text.push_str(&part.text);
-        self.complete =
-            (is_valid && total > 0 && text.len() == total).then(|| text.as_str().into());
-        self.partial =
-            if is_valid && self.complete.is_none() { (text, total) } else { Default::default() };
+        self.complete.remove(&self.latest);
+        self.partial = Default::default();
+        if is_valid && total > 0 && text.len() == total {
+            self.complete.insert(self.latest, text.into());
+        } else if is_valid {
+            self.partial = (text, total);
+        }
     }
 
     /// Returns whether the room holds `source`.
     pub(super) fn holds(&self, source: &Rc<str>) -> bool {
-        self.complete.as_ref() == Some(source)
+        self.complete.get(&self.latest) == Some(source)
     }
 
     /// Returns the next part that the room needs in order to hold `source`. If there is no source
@@ -77,7 +81,7 @@ impl LessonSource {
             return None;
         }
         let part = source.and_then(|source| self.part_of(source));
-        part.or_else(|| self.complete.is_some().then(LessonPart::default))
+        part.or_else(|| self.current().is_some().then(LessonPart::default))
     }
 
     /// Returns the first part of `source` that the room lacks, unless the rest does not fit.
@@ -96,6 +100,7 @@ impl LessonSource {
             })
         };
         let text = rest.chars().map_while(take).collect();
-        fits.then_some(LessonPart { offset: source.len() - rest.len(), total: source.len(), text })
+        let offset = source.len() - rest.len();
+        fits.then_some(LessonPart { offset, total: source.len(), text, version: None })
     }
 }

@@ -6,6 +6,7 @@
 
 use std::collections::BTreeSet;
 
+use lesson::PageChoice;
 use lesson::seat::Topic;
 use room::{Client, Poll, Room, RoomAction, RoomQuestion};
 
@@ -14,12 +15,12 @@ use super::question::ReplyVote;
 use crate::{AppState, Reading};
 
 /// The question on the presenter's screen.
-struct OpenQuestion {
-    poll: Poll,
+pub(super) struct OpenQuestion {
+    pub(super) poll: Poll,
     /// The correct choices.
-    correct: Option<BTreeSet<u8>>,
+    pub(super) correct: Option<BTreeSet<u8>>,
     /// Whether the answer is revealed.
-    is_shown: bool,
+    pub(super) is_shown: bool,
 }
 
 /// Returns the action, if any, that opens, reveals or withdraws the room's poll to match `state`.
@@ -45,9 +46,8 @@ pub(super) fn poll_action(
         return withdraw;
     };
     if room.poll.as_ref() != Some(&poll) || (room.revealed && !is_shown) {
-        let mut scored = client.journal().scored().iter();
         let has_votes_to_show =
-            !is_shown || scored.any(|it| it.question.as_ref() == Some(&poll.question));
+            !is_shown || !client.journal().scored_votes(&poll.question).is_empty();
         return if has_votes_to_show && !is_over(state, &poll) {
             Some(RoomAction::StartPoll(poll))
         } else {
@@ -90,7 +90,8 @@ pub(super) fn open_question(state: &AppState, room: &Room) -> Option<RoomQuestio
     asked(state, room).filter(|it| !it.is_shown).map(|it| it.poll.question)
 }
 
-fn asked(state: &AppState, room: &Room) -> Option<OpenQuestion> {
+/// Returns the question of the open lesson's page, if it has one.
+pub(super) fn asked(state: &AppState, room: &Room) -> Option<OpenQuestion> {
     let reading = state.lessons().open_reading()?;
     // Participants who have seats answer for their own servers instead.
     let has_seats = room.participants.values().any(|it| it.seat.is_some());
@@ -133,9 +134,14 @@ fn page_question(reading: &Reading) -> Option<OpenQuestion> {
     let choices = reading.choices();
     (!choices.is_empty()).then(|| OpenQuestion {
         poll: poll(choices.len().try_into().unwrap_or(u8::MAX)),
-        correct: only(choices.iter().position(|choice| choice.is_correct)),
+        correct: correct_choice(choices),
         is_shown: !reading.has_open_question(),
     })
+}
+
+/// Returns the choice that a vote on a page's question must have in order to score.
+pub(super) fn correct_choice(choices: &[PageChoice]) -> Option<BTreeSet<u8>> {
+    only(choices.iter().position(|choice| choice.is_correct))
 }
 
 fn only(choice: Option<usize>) -> Option<BTreeSet<u8>> {

@@ -4,12 +4,13 @@
 use std::rc::Rc;
 
 use cluster::Cluster;
-use lesson::{FROM_A_FILE, Lesson};
+use lesson::FROM_A_FILE;
 use raft::Micros;
 use room::{Client, Room, RoomAction};
 
 use super::activity::Activity;
 use super::conductor::Conductor;
+use super::custom_lessons::CustomLesson;
 use super::follower::{Divergence, RunMirror};
 use super::polls::{poll_action, question_id};
 use super::side_groups::next_side_group_action;
@@ -30,26 +31,6 @@ pub struct Now {
     pub virtual_time: Micros,
     /// A random number, which seeds a game if one starts.
     pub random: u32,
-}
-
-/// This tab's copy of the room's custom lesson.
-#[derive(Clone, PartialEq, Default)]
-pub(super) enum CustomLesson {
-    /// The room has no custom lesson, or it is invalid.
-    #[default]
-    None,
-    /// The tab has yet to parse the lesson.
-    Pending,
-    Parsed(Rc<Lesson>),
-}
-
-impl CustomLesson {
-    pub(super) fn get(&self) -> Option<&Rc<Lesson>> {
-        match self {
-            Self::Parsed(lesson) => Some(lesson),
-            Self::None | Self::Pending => None,
-        }
-    }
 }
 
 /// Whether a presenter's tab may publish its runs.
@@ -139,8 +120,10 @@ impl Presenting {
     }
 
     pub(super) fn set_custom_lesson(&mut self, lesson: CustomLesson) {
-        self.custom_lesson = lesson;
-        self.groups.iter_mut().for_each(|group| group.last_seen = None);
+        if self.custom_lesson != lesson {
+            self.custom_lesson = lesson;
+            self.groups.iter_mut().for_each(|group| group.last_seen = None);
+        }
     }
 
     /// Requests that the stage show the group with this index.

@@ -11,18 +11,20 @@ use lesson::{FROM_A_FILE, Lesson};
 use role_play::RolePlay;
 use role_play::results::ranking;
 use room::{
-    Client, FromHost, HostError, ParticipantId, Reception, RoomAction, RoomRejection, ToHost,
+    Client, FromHost, HostError, ParticipantId, Ranks, Reception, RoomAction, RoomRejection, ToHost,
 };
 
 use super::absence::Absences;
 use super::activity::Activity;
 use super::cue::{Cue, Cues};
+use super::custom_lessons::{CustomLesson, CustomLessons};
 use super::director::{Director, Scene, submit};
 use super::follower::{Divergence, MirrorError};
 use super::following::Following;
 use super::key_guard::{Decision, KeyGuard};
 use super::polls::open_question;
-use super::presenting::{CustomLesson, Now, Presenting};
+use super::presenting::{Now, Presenting};
+use super::reveals::Reveals;
 use crate::{Action, AppState, Forward, RoomKeys, RoomStep, RunAction, SeatAction, UiAction};
 
 /// How long to show the warning that an action came too late, in milliseconds. The host rejects an
@@ -93,10 +95,12 @@ pub struct Session {
     director: Director,
     presenting: Presenting,
     following: Following,
-    /// The source of the custom lesson that this tab was last asked to parse.
-    parsed_source: Option<Rc<str>>,
-    /// The source of the lesson that is open in this tab, if it is a custom lesson.
-    open_source: Option<Rc<str>>,
+    reveals: Reveals,
+    custom_lessons: CustomLessons,
+    /// Whether the presenter has asked to end the room.
+    is_ending: bool,
+    /// Whether the host has rejected this participant's latest vote.
+    is_vote_rejected: bool,
     /// Whether the room cannot carry the custom lesson that is open in this tab.
     is_lesson_unsent: bool,
     /// The reason why the last action was rejected, and the time at which to forget it.
@@ -119,8 +123,10 @@ impl Session {
             director: Director::default(),
             presenting: conducted.map(Presenting::conducting).unwrap_or_default(),
             following: Following::default(),
-            parsed_source: None,
-            open_source: None,
+            reveals: Reveals::default(),
+            custom_lessons: CustomLessons::default(),
+            is_ending: false,
+            is_vote_rejected: false,
             is_lesson_unsent: false,
             rejection: None,
             removals: (Vec::new(), 0),
@@ -164,7 +170,7 @@ impl Session {
         };
         effect
             .into_iter()
-            .chain(self.parse_new_lesson())
+            .chain(self.parse_new_lessons())
             .chain(self.send())
             .chain([Effect::Render])
             .collect()
@@ -175,40 +181,33 @@ impl Session {
         self.cues.catch_up(self.client.journal());
     }
 
-    fn parse_new_lesson(&mut self) -> Option<Effect> {
-        let source = self.cues.lesson.get();
-        if source == self.parsed_source.as_ref() {
-            return None;
-        }
-        self.parsed_source = source.cloned();
-        self.presenting
-            .set_custom_lesson(source.map_or(CustomLesson::None, |_| CustomLesson::Pending));
-        source.cloned().map(Effect::ParseLesson)
+    /// Returns the effects that parse the custom lessons which this tab lacks.
+    fn parse_new_lessons(&mut self) -> Vec<Effect> {
+        let sources = self.custom_lessons.request_new(&self.cues.lesson, &self.client);
+        self.adopt_custom_lesson();
+        sources.into_iter().map(Effect::ParseLesson).collect()
     }
 
     /// Completes an [`Effect::ParseLesson`]. `lesson` is `None` if the source is invalid.
     pub fn set_parsed_lesson(&mut self, source: &Rc<str>, lesson: Option<Rc<Lesson>>) {
-        if self.parsed_source.as_ref() == Some(source) {
-            self.presenting
-                .set_custom_lesson(lesson.map_or(CustomLesson::None, CustomLesson::Parsed));
-        }
+        self.custom_lessons.set_parsed(source, lesson);
+        self.adopt_custom_lesson();
     }
 
-    /// Reports the source of the open lesson before a [`sync`](Self::sync). Only a custom lesson
-    /// has one.
-    pub fn set_open_source(&mut self, source: Option<Rc<str>>) {
-        self.open_source = source;
+    fn adopt_custom_lesson(&mut self) {
+        let current = self.custom_lessons.get(self.cues.lesson.current());
+        self.presenting.set_custom_lesson(current.cloned().unwrap_or_default());
     }
 
     /// Sends the next part of the custom lesson that the conductor has open, if the room lacks it.
     fn send_lesson(&mut self, state: &AppState) {
-        let is_custom =
-            state.lessons.open_reading().is_some_and(|it| it.lesson().slug == FROM_A_FILE);
         self.is_lesson_unsent = false;
-        if !is_custom || !self.client.is_conductor() || !self.presenting.conducts() {
+        let lesson = state.lessons.open_reading().map(|reading| reading.lesson());
+        let Some(lesson) = lesson.filter(|lesson| lesson.slug == FROM_A_FILE && self.conducts())
+        else {
             return;
-        }
-        let (stored, source) = (&self.cues.lesson, self.open_source.as_ref());
+        };
+        let (stored, source) = (&self.cues.lesson, lesson.source.as_ref());
         // If the journal is full, retrying would only flood the host.
         let Some(part) =
             stored.next_part(source).filter(|_| self.rejection() != Some(RoomRejection::Full))
@@ -221,6 +220,11 @@ impl Session {
             self.client.submit(RoomAction::DismissPoll);
         }
         self.client.submit(Cue::Lesson(part).into());
+    }
+
+    /// Returns whether the room takes its runs and polls from this tab.
+    fn conducts(&self) -> bool {
+        self.client.is_conductor() && self.presenting.conducts()
     }
 
     fn reject(&mut self, action: RoomAction, reason: RoomRejection, now_ms: u64) {
@@ -236,8 +240,9 @@ impl Session {
                     self.rejection = Some((reason, now_ms + LATE_WARNING_MS));
                 }
             }
-            // The next question is already on the screen.
-            RoomAction::Vote { .. } if reason != RoomRejection::Revealed => {
+            RoomAction::Vote { question, .. } => {
+                let is_replaced = self.client.queued_votes().any(|(next, _)| *next == question);
+                self.is_vote_rejected |= !is_replaced;
                 self.rejection = Some((reason, now_ms + LATE_WARNING_MS));
             }
             _ => self.rejection = Some((reason, UNTIL_NEXT_ACTIVITY)),
@@ -255,9 +260,14 @@ impl Session {
     /// changed copy, which would undo the others.
     pub fn sync(&mut self, state: &AppState, now: Now, is_reconnecting: bool) -> Vec<Effect> {
         if self.client.room().has_ended {
-            return Self::sync_without_room(state);
+            // The results may come from the browser's storage, without any message from the host.
+            return [self.parse_new_lessons(), Self::sync_without_room(state)].concat();
         }
         self.presenting.finish_takeover();
+        match self.conducts() {
+            true => self.reveals.observe(state, &self.client),
+            false => self.reveals = Reveals::default(),
+        }
         self.guard.observe(self.decision(state), now.ms);
         let before = (self.is_confirming(), self.is_lesson_unsent);
         let has_expired = self.rejection.take_if(|(_, until_ms)| now.ms >= *until_ms).is_some();
@@ -364,6 +374,15 @@ impl Session {
             return actions;
         }
         if self.client.is_idle() {
+            // Anything else might withdraw the poll or replace its lesson.
+            self.keep_votes();
+            self.publish_reveals();
+        }
+        if self.client.is_idle() && std::mem::take(&mut self.is_ending) {
+            self.publish_ranks();
+            self.client.submit(RoomAction::End);
+        }
+        if self.client.is_idle() {
             let has_new_page = self.presenting.has_unpublished_page(&self.client, state);
             let (play, cues) = (&self.play, &self.cues);
             let scene = Scene { state, play, cues, has_new_page, seed: now.random };
@@ -373,11 +392,37 @@ impl Session {
             }
             self.remove_next(now.ms);
             self.send_lesson(state);
-            self.keep_votes();
             self.keep_left_page(state);
+            if self.activity() == Activity::Summary && self.conducts() && self.rejection.is_none() {
+                self.publish_ranks();
+            }
         }
         let activity = self.activity();
         self.presenting.sync(&mut self.client, activity, state, now)
+    }
+
+    /// Scores the votes on a question whose answer the screen has revealed.
+    fn publish_reveals(&mut self) {
+        // Another activity must not be interrupted by a poll, unless it is about to end anyway.
+        if self.activity().panel().is_none() || self.is_ending {
+            for action in self.reveals.next(&self.client, &self.cues.lesson) {
+                self.client.submit(action);
+            }
+        }
+    }
+
+    fn ranks(&self) -> Ranks {
+        let standings = ranking(self.client.room(), &self.play);
+        let ranks = standings.iter().map(|standing| (standing.player, standing.rank));
+        Ranks { count: standings.len(), ranks: ranks.collect() }
+    }
+
+    /// Gives the phones their ranks, unless the presenter hides the scores.
+    fn publish_ranks(&mut self) {
+        let ranks = self.ranks();
+        if ranks != self.cues.ranks && !self.client.room().answering.hides_scores {
+            self.client.submit(Cue::Ranks(ranks).into());
+        }
     }
 
     /// Asks the host to keep the votes, once the room has had a poll that the presenter can return to.
@@ -412,7 +457,7 @@ impl Session {
     /// Submits an action. During a long disconnection, the queue can fill up. Further actions are
     /// then dropped.
     pub fn ask(&mut self, action: RoomAction) -> Vec<Effect> {
-        self.rejection = None;
+        (self.rejection, self.is_vote_rejected) = (None, false);
         self.client.submit(action);
         self.send().into_iter().chain([Effect::Render]).collect()
     }
@@ -441,6 +486,46 @@ impl Session {
     pub fn request(&mut self, step: RoomStep) {
         self.rejection = None;
         self.director.request(step);
+    }
+
+    /// Ends the room, which a later [`sync`](Self::sync) does once the results are complete.
+    pub fn end_room(&mut self) {
+        self.is_ending = true;
+    }
+
+    /// Records that the player has left the opening screen of the current game.
+    pub fn begin_game(&mut self) {
+        self.absences.begun_round = self.play.current().map(|round| round.index);
+    }
+
+    /// Returns whether the player has left the opening screen of the current game.
+    #[must_use]
+    pub fn has_begun_game(&self) -> bool {
+        let player = self.client.participant_id().zip(self.play.current());
+        player.is_some_and(|(you, round)| self.absences.has_begun(you, round))
+    }
+
+    /// Returns whether the participant's latest vote will never count. This lasts until their next
+    /// action.
+    #[must_use]
+    pub fn is_vote_lost(&self) -> bool {
+        let (room, journal) = (self.client.room(), self.client.journal());
+        let unanswered = self.client.queued_votes().next_back().filter(|_| room.has_ended);
+        let is_missing = unanswered.is_some_and(|(question, chosen)| {
+            journal.latest_votes(room, question).values().all(|recorded| recorded != chosen)
+        });
+        self.is_vote_rejected || is_missing
+    }
+
+    /// Returns the participant's rank and the number of ranked participants, if they may see them.
+    #[must_use]
+    pub fn own_rank(&self) -> Option<(usize, usize)> {
+        let you =
+            self.client.participant_id().filter(|_| !self.client.room().answering.hides_scores)?;
+        // The results that an earlier release stored on a phone have everyone's scores instead.
+        let Ranks { count, ranks } =
+            if self.client.journal().is_partial() { self.cues.ranks.clone() } else { self.ranks() };
+        ranks.into_iter().find(|(id, _)| *id == you).map(|(_, rank)| (rank, count))
     }
 
     /// Starts to remove all participants who are disconnected.
@@ -509,7 +594,8 @@ impl Session {
     pub fn needs_lessons(&self) -> bool {
         let (room, is_presenter) = (self.client.room(), self.client.is_presenter());
         let has_lesson = room.groups.iter().any(|group| group.shown.lesson.is_some());
-        let has_votes = room.participants.values().any(|participant| participant.answered > 0);
+        let has_scores = room.participants.values().any(|participant| participant.answered > 0);
+        let has_votes = has_scores || !self.client.journal().unscored(room).is_empty();
         let has_results = has_votes && (is_presenter || self.activity() == Activity::Summary);
         has_lesson || has_results || (is_presenter && self.cues.has_plan())
     }
@@ -518,6 +604,14 @@ impl Session {
     #[must_use]
     pub fn custom_lesson(&self) -> Option<&Rc<Lesson>> {
         self.presenting.custom_lesson().get()
+    }
+
+    /// Returns the version of the custom lesson that a vote belongs to, once this tab has parsed it.
+    /// A vote from an earlier release has no version, which is no loss if the room had only one.
+    #[must_use]
+    pub fn custom_lesson_at(&self, version: Option<usize>) -> Option<&Rc<Lesson>> {
+        let only = self.cues.lesson.current().filter(|_| self.cues.lesson.versions().len() == 1);
+        self.custom_lessons.get(version.or(only)).and_then(CustomLesson::get)
     }
 
     /// Returns whether the room cannot carry the custom lesson that the presenter has open.

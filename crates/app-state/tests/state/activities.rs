@@ -236,7 +236,7 @@ fn the_keys_continue_the_lessons_without_a_connection() {
 }
 
 fn room(class: &Class) -> &Room {
-    class.tabs[1].session.client().room()
+    class.tabs[0].session.client().room()
 }
 
 #[test]
@@ -294,14 +294,15 @@ fn a_question_reopens_with_its_votes_and_scores_each_participant_once() {
         class.apply(0, LessonAction::Forward);
         class.vote(2);
         assert_eq!(class.tabs[2].session.rejection(), Some(RoomRejection::Revealed));
+        assert!(class.tabs[2].session.is_vote_lost());
         while room(&class).poll == poll {
             class.apply(0, LessonAction::Backward);
         }
-        assert_eq!(class.tabs[2].session.rejection(), None);
         class.apply(0, LessonAction::Forward);
         assert_eq!((&room(&class).votes, room(&class).revealed), (&votes, false));
         class.cast(1, 1);
         class.vote(2);
+        assert!(!class.tabs[2].session.is_vote_lost());
         class.apply(0, LessonAction::Forward);
         assert_eq!((room(&class).votes.len(), room(&class).revealed), (2, true));
         let scores: Vec<_> =
@@ -372,5 +373,19 @@ fn a_phone_neither_narrates_the_staging_of_a_lesson_nor_keeps_its_settings() {
     class.apply(0, LessonAction::Leave);
     for tab in &class.tabs {
         assert_eq!(*tab.state.cluster().settings(), cluster::Settings::default());
+    }
+}
+
+#[test]
+fn the_projector_leaves_the_room_panel_when_another_device_presents() {
+    let mut class = Class::new(Track::Workshop, 1);
+    class.apply(0, LessonAction::Open(lesson("game-1"), 0));
+    let tablet = class.add_device();
+    for _ in 0..6 {
+        class.apply(0, UiAction::Open(Panel::Room));
+        class.add_phone();
+        assert_eq!(class.tabs[0].state.ui().panel(), Some(Panel::Room));
+        class.apply(tablet, LessonAction::Forward);
+        assert_eq!(class.tabs[0].state.ui().panel(), None);
     }
 }

@@ -83,6 +83,7 @@ impl Trial<'_> {
             self.class.send(phone, Move::Join);
             return round.latecomer_seat().is_some();
         };
+        self.class.tabs[phone].session.begin_game();
         let is_playing = round.groups[nth].outcome().is_none();
         let task = seat.task.as_ref().filter(|task| task.player == you);
         if self.turns.get(&phone).map(|it| it.task.id) != task.map(|it| it.id) {
@@ -118,9 +119,11 @@ impl Trial<'_> {
     /// Checks how long the players who have nothing to do have been waiting for the others.
     fn check_waits(&mut self, now: u64) {
         let is_asleep = |id: ParticipantId| self.class.tabs[id.0 as usize].is_asleep;
+        let has_begun =
+            |id: &ParticipantId| self.class.tabs[id.0 as usize].session.has_begun_game();
         let mut waits = BTreeMap::new();
         for group in &self.round().groups {
-            let players = group.seats().iter().flat_map(|seat| seat.present());
+            let players = group.seats().iter().flat_map(|seat| seat.present()).filter(has_begun);
             for id in
                 players.filter(|id| !is_asleep(*id) && group.tasks().all(|it| it.player != *id))
             {
@@ -237,6 +240,17 @@ fn a_sleeping_player_gets_five_seconds_from_the_start_of_their_turn() {
 }
 
 #[test]
+fn nobody_is_skipped_before_another_player_has_begun() {
+    let (mut class, follower) = replication_game();
+    class.wait(600_000);
+    assert!(!first_group(&class).seats()[0].is_abandoned());
+    class.tabs[follower].session.begin_game();
+    class.wait(0);
+    class.wait(MAX_WAIT_S.1 * 1_000);
+    assert!(first_group(&class).seats()[0].is_abandoned());
+}
+
+#[test]
 fn a_phone_that_sleeps_through_the_end_has_its_score_and_only_a_final_rank() {
     let (mut class, follower) = replication_game();
     let last_results = |class: &Class, nth: usize| class.tabs[nth].session.last_results();
@@ -267,18 +281,23 @@ fn a_review_counts_reply_votes_under_the_rules_of_the_games() {
     let mut votes = vec![(page.clone(), [1].into())];
     votes.extend(MessageKind::ALL.into_iter().flat_map(|kind| [vote(kind, 0), vote(kind, 1)]));
     let (you, play) = (ParticipantId(follower as u32), class.tabs[0].session.play());
-    let mistakes = review::of_participant(you, play, &votes);
+    let journal = class.tabs[0].session.client().journal();
+    let mistakes = review::of_participant(you, journal, play, &votes);
     let counts = |mistakes: &[(Subject, usize)], subject: &Subject| -> Vec<usize> {
         mistakes.iter().filter(|(other, _)| other == subject).map(|(_, count)| *count).collect()
     };
     for topic in [Topic::GrantVote, Topic::CountVotes, Topic::AcceptEntries, Topic::StepDown] {
         let rule = Subject::Rule(topic);
-        let in_game: usize = counts(&review::of_participant(you, play, &[]), &rule).iter().sum();
+        let in_game: usize =
+            counts(&review::of_participant(you, journal, play, &[]), &rule).iter().sum();
         assert_eq!(counts(&mistakes, &rule), [in_game + 2], "{topic:?}");
     }
-    let polls: Vec<_> =
-        mistakes.into_iter().filter(|(subject, _)| matches!(subject, Subject::Poll(..))).collect();
-    assert_eq!(polls, [(Subject::Poll(page, [1].into()), 1)]);
+    let polls: Vec<_> = mistakes
+        .into_iter()
+        .filter(|(subject, _)| matches!(subject, Subject::Poll { .. }))
+        .collect();
+    let poll = Subject::Poll { question: page, lesson_version: None, correct: [1].into() };
+    assert_eq!(polls, [(poll, 1)]);
 }
 
 proptest! {

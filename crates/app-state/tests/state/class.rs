@@ -27,6 +27,12 @@ pub fn lesson(slug: &str) -> Rc<Lesson> {
     CATALOG.with(|catalog| catalog.get(slug).expect("the lesson exists").clone())
 }
 
+/// Parses a valid custom lesson, which keeps its source as it does in the page.
+pub fn custom_lesson(source: &str) -> Rc<Lesson> {
+    let lesson = lesson::read(FROM_A_FILE, source).expect("the lesson is valid");
+    Rc::new(Lesson { source: Some(source.into()), ..lesson })
+}
+
 #[derive(Default)]
 struct Queues(BTreeMap<PageId, Vec<Arc<str>>>);
 
@@ -50,8 +56,8 @@ impl PageQueues for Queues {
 pub struct Tab {
     pub session: Session,
     pub state: AppState,
-    /// The source of the latest custom lesson that this tab has parsed.
-    pub source: Option<Rc<str>>,
+    /// Whether this tab has been asked to parse a custom lesson.
+    pub has_parsed_lesson: bool,
     /// Whether the tab is frozen and disconnected, like that of a locked phone.
     pub is_asleep: bool,
     page: PageId,
@@ -182,7 +188,7 @@ impl Class {
         let tab = Tab {
             session: Session::new(client, conducted),
             state,
-            source: None,
+            has_parsed_lesson: false,
             is_asleep: false,
             page: PageId(0),
             was_exam_open: false,
@@ -226,9 +232,10 @@ impl Class {
                 Effect::Send(message) => tab.outbox.push_back(message),
                 Effect::Dispatch(action) => tab.dispatched.push_back(action),
                 Effect::ParseLesson(source) => {
-                    let lesson = lesson::read(FROM_A_FILE, &source).ok().map(Rc::new);
-                    tab.session.set_parsed_lesson(&source, lesson);
-                    tab.source.get_or_insert(source);
+                    let is_valid = lesson::read(FROM_A_FILE, &source).is_ok();
+                    tab.session
+                        .set_parsed_lesson(&source, is_valid.then(|| custom_lesson(&source)));
+                    tab.has_parsed_lesson = true;
                 }
                 Effect::Leave(error) => panic!("tab {nth} had to leave: {error:?}"),
                 Effect::RetryLater | Effect::Admitted | Effect::Ended | Effect::Render => {}
@@ -248,7 +255,6 @@ impl Class {
             self.has_delayed_action |= !tab.dispatched.is_empty();
             actions.into_iter().for_each(|action| tab.apply(action));
             let now = Now { ms: self.now_ms, virtual_time: tab.state.cluster().now(), random: 7 };
-            tab.session.set_open_source(tab.source.clone());
             let mut effects = tab.start_exam();
             if tab.dispatched.is_empty() {
                 effects.extend(tab.session.sync(&tab.state, now, false));
@@ -364,6 +370,21 @@ impl Class {
 
     /// Replaces the host with one that has only the stored records.
     pub fn restart_host(&mut self) {
+        self.stop_host();
+        self.awake().into_iter().for_each(|nth| self.connect(nth));
+        self.settle();
+    }
+
+    /// Lets the tabs reconnect to a stopped host one by one, beginning with tab `first`.
+    pub fn start_host(&mut self, first: usize) {
+        for nth in (first..self.tabs.len()).chain(0..first) {
+            self.connect(nth);
+            self.settle();
+        }
+    }
+
+    /// Disconnects every tab, and leaves the host only its stored records.
+    pub fn stop_host(&mut self) {
         let (mut snapshot, mut entries) = ("", Vec::new());
         for record in &self.disk {
             match record {
@@ -376,8 +397,6 @@ impl Class {
         host.restore(self.now_ms, &self.code(), snapshot, entries).expect("the records are valid");
         (0..self.tabs.len()).for_each(|nth| self.disconnect(nth));
         self.host = host;
-        self.settle();
-        self.awake().into_iter().for_each(|nth| self.connect(nth));
         self.settle();
     }
 

@@ -1,15 +1,13 @@
 //! Tests of a tab's session in a room: its reactions to the connection, and what it stores there.
 
-use std::rc::Rc;
-
 use app_state::sync::{Activity, Effect, RoomError, Session, SessionEvent};
 use app_state::{LessonAction, RoomStep};
-use lesson::{FROM_A_FILE, MAX_LESSON_BYTES, Track};
+use lesson::{FROM_A_FILE, Lesson, MAX_LESSON_BYTES, Track};
 use role_play::{Game, Move};
 use room::{Client, HostError, RoomAction, RoomRejection, RoomToken};
 use serde_json::json;
 
-use super::class::Class;
+use super::class::{Class, custom_lesson};
 
 const WELCOME: &str = r#"{"welcome":{"room":"KFRM4T","last_id":0,"number":0,"kept_hours":24}}"#;
 
@@ -99,9 +97,7 @@ fn open_custom(class: &mut Class, title: &str, padding: &str) {
     let source = format!(
         "{header}\nWho leads?\n\n- [x] Nobody\n  Yes.\n- [ ] S1\n  No.\n\n---\n\n{padding}.\n"
     );
-    let lesson = lesson::read(FROM_A_FILE, &source).expect("the lesson is valid");
-    class.tabs[0].source = Some(source.into());
-    class.apply(0, LessonAction::Open(Rc::new(lesson), 0));
+    class.apply(0, LessonAction::Open(custom_lesson(&source), 0));
 }
 
 fn title_on_phone(class: &Class) -> Option<&str> {
@@ -112,8 +108,10 @@ fn title_on_phone(class: &Class) -> Option<&str> {
 fn a_custom_lesson_reaches_the_phones_and_the_other_devices() {
     let mut class = Class::new(Track::Workshop, 1);
     open_custom(&mut class, "First", &"\"я\u{1}\\".repeat(MAX_LESSON_BYTES / 10));
-    let open = class.tabs[0].state.lessons().reading().map(|it| it.lesson());
-    assert_eq!((class.activity(), class.tabs[1].session.custom_lesson()), (Activity::Vote, open));
+    let last_page = |lesson: &Lesson| lesson.pages[1].body.clone();
+    let open = class.tabs[0].state.lessons().reading().map(|reading| last_page(reading.lesson()));
+    let on_phone = class.tabs[1].session.custom_lesson().map(|lesson| last_page(lesson));
+    assert_eq!((class.activity(), on_phone), (Activity::Vote, open));
     class.vote(1);
     open_custom(&mut class, "Second", "");
     assert_eq!((class.activity(), title_on_phone(&class)), (Activity::Vote, Some("Second")));
@@ -153,6 +151,6 @@ fn a_malformed_or_oversized_lesson_is_ignored() {
     for (offset, total, text) in parts {
         let part = json!({ "offset": offset, "total": total, "text": text });
         class.ask(0, RoomAction::Post(json!({ "cue": { "lesson": part } }).to_string()));
-        assert_eq!(class.tabs[1].source, None);
+        assert!(class.tabs.iter().all(|tab| !tab.has_parsed_lesson));
     }
 }

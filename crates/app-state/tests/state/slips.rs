@@ -126,7 +126,15 @@ fn assert_screens_agree(class: &Class) {
     let has_poll = matches!(activity, Activity::Vote | Activity::Challenge | Activity::Exam(_));
     assert_eq!(room(class).poll.is_some(), has_poll, "{activity:?}");
     for tab in class.tabs.iter().filter(|tab| !tab.is_asleep) {
-        assert_eq!(tab.session.client().room(), room(class));
+        let client = tab.session.client();
+        match client.participant_id().filter(|_| !client.is_presenter()) {
+            Some(you) => {
+                // The last entries may be the votes of others.
+                let view = |room: &Room| Room { number: 0, ..room.seen_by(you) };
+                assert_eq!(view(client.room()), view(room(class)));
+            }
+            None => assert_eq!(client.room(), room(class)),
+        }
         assert!(tab.session.play() == class.tabs[0].session.play());
     }
     for (nth, tab) in presenters(class) {

@@ -183,15 +183,15 @@ proptest! {
         }
         leave_with(&mut class, GroupView { group, lesson: progress.filter(|_| is_in_lesson), ..stage });
         class.add_phone();
-        let before = class.tabs[1].session.client().clone();
+        let before = class.tabs[0].session.client().clone();
         prop_assert_eq!(before.room().votes.len(), 2);
 
         class.resume(0);
-        let after = class.tabs[1].session.client();
+        let after = class.tabs[0].session.client();
         let scores = |client: &Client| -> Vec<_> {
             client.room().participants.values().map(|one| (one.correct, one.answered)).collect()
         };
-        prop_assert_eq!(scores(after), scores(&before));
+        prop_assert_eq!(scores(after), [scores(&before), vec![(0, 0)]].concat());
         prop_assert_eq!(after.journal().scored(), before.journal().scored());
         prop_assert!(after.journal().posts().starts_with(before.journal().posts()));
         if is_in_lesson {
@@ -206,6 +206,6 @@ proptest! {
             assert_has_control(&mut class, 0);
         }
         class.apply(0, LessonAction::Open(lesson("terms"), 1));
-        prop_assert_eq!(&class.tabs[1].session.client().room().votes, &before.room().votes);
+        prop_assert_eq!(&class.tabs[0].session.client().room().votes, &before.room().votes);
     }
 }

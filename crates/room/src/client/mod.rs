@@ -7,7 +7,7 @@ pub mod watchdog;
 
 use std::collections::{BTreeSet, VecDeque};
 
-use crate::model::action::{ParticipantId, RoomAction, RoomEntry};
+use crate::model::action::{ParticipantId, RoomAction, RoomEntry, RoomQuestion};
 use crate::model::journal::Journal;
 use crate::model::rejection::RoomRejection;
 use crate::model::state::Room;
@@ -52,7 +52,7 @@ pub struct Client {
     is_member: bool,
     /// Whether the host has admitted this page on the current connection.
     is_admitted: bool,
-    /// The number of the last entry in the room's log, as reported in the host's welcome message.
+    /// The number of the entry up to which the page must catch up, according to the host's welcome.
     welcome_number: u64,
     /// The id of the last action that the host has accepted or rejected.
     last_id: u64,
@@ -151,6 +151,15 @@ impl Client {
 
     /// Queues an action. Returns `false` if the queue is full.
     pub fn submit(&mut self, action: RoomAction) -> bool {
+        // A vote replaces the previous one, so a long outage cannot fill the queue with votes.
+        let is_replaceable = self.queue.len() > usize::from(self.was_sent);
+        if let (RoomAction::Vote { question, .. }, Some(RoomAction::Vote { question: queued, .. })) =
+            (&action, self.queue.back())
+            && question == queued
+            && is_replaceable
+        {
+            self.queue.pop_back();
+        }
         let has_space = self.queue.len() < MAX_QUEUED;
         if has_space {
             self.queue.push_back(action);
@@ -164,6 +173,10 @@ impl Client {
             return None;
         }
         let action = self.queue.front()?.clone();
+        // The lesson may have been replaced while the page was away.
+        if matches!(action, RoomAction::Vote { .. }) && !self.is_caught_up() {
+            return None;
+        }
         (self.is_in_flight, self.was_sent) = (true, true);
         Some(ToHost::Do { id: self.last_id + 1, action })
     }
@@ -175,7 +188,9 @@ impl Client {
     pub fn receive(&mut self, text: &str) -> Reception {
         let reception = if text.starts_with(FullSnapshot::PREFIX) {
             serde_json::from_str(text).map(|FullSnapshot { journal, room }| {
+                let version = self.journal.lesson_version;
                 (self.journal, self.room) = (journal, room);
+                self.expire_votes(version);
                 Reception::Updated
             })
         } else {
@@ -221,6 +236,7 @@ impl Client {
                     // than before, and the host could apply the action twice.
                     self.last_id = self.last_id.max(last_id);
                 }
+                self.journal.is_partial = !self.is_presenter;
                 (self.is_member, self.is_admitted, self.is_in_flight) = (true, true, false);
                 Reception::Updated
             }
@@ -228,18 +244,7 @@ impl Client {
                 self.room = *room;
                 Reception::Updated
             }
-            FromHost::Entries(entries) => {
-                let seen = self.room.number;
-                for entry in entries.iter().filter(|entry| entry.number > seen) {
-                    if entry.number != self.room.number + 1 {
-                        return Reception::Gap;
-                    }
-                    self.journal.record(&self.room, entry);
-                    self.room.apply(entry);
-                    self.record_arrival(entry);
-                }
-                Reception::Updated
-            }
+            FromHost::Entries(entries) => self.apply(&entries),
             FromHost::Accepted { id, .. } => {
                 self.complete(id);
                 Reception::Updated
@@ -254,6 +259,37 @@ impl Client {
                 Reception::Updated
             }
             FromHost::Error(error) => Reception::Error(error),
+        }
+    }
+
+    fn apply(&mut self, entries: &[RoomEntry]) -> Reception {
+        let (seen, version) = (self.room.number, self.journal.lesson_version);
+        for entry in entries.iter().filter(|entry| entry.number > seen) {
+            // Only a presenter page gets every entry.
+            if self.is_presenter && entry.number != self.room.number + 1 {
+                return Reception::Gap;
+            }
+            self.journal.record(&self.room, entry);
+            self.room.apply(entry);
+            self.record_arrival(entry);
+        }
+        self.expire_votes(version);
+        Reception::Updated
+    }
+
+    /// Keeps the queued votes on this version of the custom lesson from counting for a later one,
+    /// whose questions have the same ids. They are still sent, under an id that no poll has, because
+    /// only the host knows whether it has already accepted the first.
+    fn expire_votes(&mut self, version: Option<usize>) {
+        if version == self.journal.lesson_version {
+            return;
+        }
+        for action in &mut self.queue {
+            if let RoomAction::Vote { question, .. } = action
+                && question.is_custom()
+            {
+                *question = RoomQuestion::Page { lesson: String::new(), page: 0 };
+            }
         }
     }
 
@@ -368,8 +404,14 @@ impl Client {
     #[must_use]
     pub fn pending_vote(&self) -> Option<&BTreeSet<u8>> {
         let poll = self.room.poll.as_ref().filter(|_| !self.room.revealed)?;
-        self.queue.iter().rev().find_map(|action| match action {
-            RoomAction::Vote { question, chosen } if *question == poll.question => Some(chosen),
+        let (_, chosen) = self.queued_votes().rfind(|(question, _)| **question == poll.question)?;
+        Some(chosen)
+    }
+
+    /// Iterates over the votes that the host has yet to answer, oldest first.
+    pub fn queued_votes(&self) -> impl DoubleEndedIterator<Item = (&RoomQuestion, &BTreeSet<u8>)> {
+        self.queue.iter().filter_map(|action| match action {
+            RoomAction::Vote { question, chosen } => Some((question, chosen)),
             _ => None,
         })
     }

@@ -12,10 +12,12 @@
 //! idempotent.
 
 mod code;
-mod cue;
+mod handout;
 mod kept_votes;
 mod live_room;
+mod markdown;
 mod page_queues;
+mod privacy;
 mod rate_limit;
 mod record;
 mod stored_room;
@@ -107,8 +109,7 @@ impl RoomHost {
         snapshot: &str,
         entries: impl IntoIterator<Item = &'a str>,
     ) -> Result<(), serde_json::Error> {
-        let mut stored: StoredRoom = serde_json::from_str(snapshot)?;
-        stored.record_snapshot(snapshot.len());
+        let mut stored = StoredRoom::parse(snapshot)?;
         for text in entries {
             let record: StoredEntry = serde_json::from_str(text)?;
             if record.entry.number != stored.room().number + 1 {
@@ -140,8 +141,7 @@ impl RoomHost {
         let Some(room) = self.rooms.get_mut(code) else { return Ok(()) };
         if record.entry.number == room.stored().room().number + 1 {
             let removed = removed_by(&record.entry.action);
-            room.stored_mut().restore(record, text.len());
-            room.has_updates = true;
+            room.apply_remote(record, text.len());
             self.notify_removed(code, removed);
         }
         Ok(())
@@ -161,9 +161,8 @@ impl RoomHost {
     }
 
     fn unload(&mut self, code: &str, reason: HostError) {
-        for page in self.rooms.remove(code).into_iter().flat_map(|room| room.pages.into_keys()) {
-            self.disconnect(page, reason);
-        }
+        let Some(room) = self.rooms.remove(code) else { return };
+        room.pages().keys().for_each(|page| self.disconnect(*page, reason));
     }
 
     /// Adds a fresh snapshot of a room to the records to persist.
@@ -177,9 +176,9 @@ impl RoomHost {
     /// [`RoomHost::record_remote_clients`].
     pub fn local_clients(&self) -> String {
         let pages = |room: &LiveRoom| -> Vec<(Member, u64)> {
-            room.pages.values().map(|page| (page.member, page.since_ms)).collect()
+            room.pages().values().map(|page| (page.member, page.since_ms)).collect()
         };
-        let rooms = self.rooms.iter().filter(|(_, room)| !room.pages.is_empty());
+        let rooms = self.rooms.iter().filter(|(_, room)| !room.pages().is_empty());
         to_json(&rooms.map(|(code, room)| (code, pages(room))).collect::<BTreeMap<_, _>>())
     }
 
@@ -217,7 +216,7 @@ impl RoomHost {
         let PageMessage { now_ms, page, from, message, entropy } = received;
         let network = network_of(from);
         let has_entered = self.page_rooms.contains_key(&page);
-        let room_page = |member, seen| RoomPage { member, network, since_ms: now_ms, seen };
+        let room_page = |member| RoomPage { member, network, since_ms: now_ms };
         let result = match message {
             Ok(ToHost::Do { id, action }) if has_entered => {
                 self.handle_action(now_ms, page, id, action);
@@ -225,11 +224,11 @@ impl RoomHost {
             }
             Ok(ToHost::Open { token, .. }) if !has_entered => self
                 .open(now_ms, network, token, entropy)
-                .map(|code| self.welcome(page, &code, room_page(None, 0))),
+                .map(|code| self.welcome(page, &code, room_page(None), 0)),
             Ok(ToHost::Enter { room, token, name, seen, invitation, .. }) if !has_entered => {
                 let code = code::normalize(&room);
                 let member = self.enter(now_ms, network, &code, token, name, invitation);
-                member.map(|member| self.welcome(page, &code, room_page(member, seen)))
+                member.map(|member| self.welcome(page, &code, room_page(member), seen))
             }
             Ok(_) => Err(HostError::Unreadable),
             Err(error) => Err(error),
@@ -241,13 +240,22 @@ impl RoomHost {
 
     /// Records that a page has disconnected.
     pub fn remove_client(&mut self, now_ms: u64, page: PageId) {
-        let Some(room) = self.page_rooms.remove(&page).and_then(|code| self.rooms.get_mut(&code))
-        else {
-            return;
-        };
-        room.pages.remove(&page);
+        let Some(code) = self.page_rooms.remove(&page) else { return };
+        let Some(room) = self.rooms.get_mut(&code) else { return };
         room.last_occupied_ms = now_ms;
-        room.presence_changed = true;
+        if let Some(member) = room.remove_page(page) {
+            self.revoke_invitation(now_ms, &code, member);
+        }
+    }
+
+    /// Revokes the invitation of a member whose connection has ended, because the page that showed
+    /// it may be gone.
+    fn revoke_invitation(&mut self, now_ms: u64, code: &str, member: Member) {
+        let Some(room) = self.rooms.get_mut(code) else { return };
+        if room.stored().inviter() == Some(member) && !room.stored().room().has_ended {
+            let record = room.stored_mut().revoke_invitation(now_ms);
+            self.append_entry(code, record);
+        }
     }
 
     /// Runs the periodic work: expires empty rooms and sends presenters the list of connected
@@ -263,7 +271,7 @@ impl RoomHost {
             room.presence_changed = false;
             let presence = FromHost::Presence(room.connected_members().into_iter().collect());
             let is_presenter = |page: &RoomPage| room.stored().room().is_presenter(page.member);
-            let presenters = room.pages.iter().filter(|(_, page)| is_presenter(page));
+            let presenters = room.pages().iter().filter(|(_, page)| is_presenter(page));
             self.replies.extend(presenters.map(|(page, _)| (*page, presence.clone())));
         }
     }
@@ -290,14 +298,12 @@ impl RoomHost {
                 queues.close(page);
             }
         }
-        for room in self.rooms.values_mut().filter(|room| room.has_updates) {
-            room.broadcast(queues);
-        }
+        self.rooms.values_mut().for_each(|room| room.broadcast(queues));
     }
 
     fn send_update(&mut self, page: PageId, queues: &mut impl PageQueues) {
         if let Some(room) = self.page_rooms.get(&page).and_then(|code| self.rooms.get_mut(code)) {
-            room.send_update(page, queues, 1);
+            room.send_update(page, queues);
         }
     }
 
@@ -353,7 +359,7 @@ impl RoomHost {
         // already has a page on the same network, so that typos cannot lock out a class that shares
         // one IP address.
         let has_neighbor =
-            |room: &LiveRoom| room.pages.values().any(|page| page.network == network);
+            |room: &LiveRoom| room.pages().values().any(|page| page.network == network);
         if !self.rooms.get(code).is_some_and(has_neighbor) {
             let limit = self.wrong_codes.entry(network).or_default();
             charge_attempts(limit, now_ms, 1)?;
@@ -362,26 +368,31 @@ impl RoomHost {
             }
         }
         let room = self.rooms.get_mut(code).ok_or(HostError::NoSuchRoom)?;
+        if invitation.is_some() && !room.is_inviter_connected(now_ms) {
+            return Err(HostError::Rejected(RoomRejection::NotInvited));
+        }
         let admitted = room.stored_mut().admit(now_ms, token, name, invitation);
         let (newcomer, entry) = admitted.map_err(HostError::Rejected)?;
         self.append_entry(code, entry);
         Ok(Some(newcomer))
     }
 
-    /// Adds a page to a room, replacing any earlier page of the same member.
-    fn welcome(&mut self, page: PageId, code: &str, room_page: RoomPage) {
+    /// Adds a page to a room, replacing any earlier page of the same member. The page has the
+    /// entries up to number `seen`.
+    fn welcome(&mut self, page: PageId, code: &str, room_page: RoomPage, seen: u64) {
         let member = room_page.member;
+        self.revoke_invitation(room_page.since_ms, code, member);
         let Some(room) = self.rooms.get_mut(code) else { return };
-        let previous =
-            room.pages.iter().find(|(_, page)| page.member == member).map(|(page, _)| *page);
-        room.pages.retain(|page, _| Some(*page) != previous);
-        room.pages.insert(page, room_page);
-        (room.presence_changed, room.has_updates) = (true, true);
+        let previous = room.page_of(member);
+        if let Some(previous) = previous {
+            room.remove_page(previous);
+        }
+        let number = room.add_page(page, room_page, seen);
         let welcome = FromHost::Welcome {
             room: code.to_owned(),
             you: member,
             last_id: room.stored().last_id(member),
-            number: room.stored().room().number,
+            number,
             address: self.config.address.clone(),
             retention_hours: self.config.retention_hours,
         };
@@ -393,7 +404,7 @@ impl RoomHost {
     fn handle_action(&mut self, now_ms: u64, page: PageId, id: u64, action: RoomAction) {
         let Some(code) = self.page_rooms.get(&page).cloned() else { return };
         let Some(room) = self.rooms.get_mut(&code) else { return };
-        let Some(member) = room.pages.get(&page).map(|page| page.member) else { return };
+        let Some(member) = room.pages().get(&page).map(|page| page.member) else { return };
         let Some((outcome, entries)) = room.stored_mut().submit(now_ms, member, id, action) else {
             return;
         };
@@ -410,8 +421,8 @@ impl RoomHost {
         let Some(room) = self.rooms.get_mut(code) else { return };
         let (number, text) = (record.entry.number, to_json(&record));
         let removed = removed_by(&record.entry.action);
+        room.announce(&record.entry);
         room.stored_mut().push(record.entry, text.len());
-        room.has_updates = true;
         self.unsaved.push(StoreOp::Entry { code: code.to_owned(), number, text });
         if room.stored().needs_snapshot() {
             self.unsaved.push(take_snapshot(code, room.stored_mut()));
@@ -428,9 +439,8 @@ impl RoomHost {
     /// Notifies the pages of a participant who has just been removed.
     fn notify_removed(&mut self, code: &str, id: Option<ParticipantId>) {
         let Some(room) = self.rooms.get(code).filter(|_| id.is_some()) else { return };
-        let pages = room.pages.iter().filter(|(_, page)| page.member == id);
         let notice = FromHost::Error(HostError::Rejected(RoomRejection::Removed));
-        self.replies.extend(pages.map(|(page, _)| (*page, notice.clone())));
+        self.replies.extend(room.page_of(id).map(|page| (page, notice)));
     }
 }
 

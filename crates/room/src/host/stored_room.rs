@@ -6,10 +6,12 @@ use std::sync::Arc;
 use serde::{Deserialize, Serialize};
 
 use super::kept_votes::KeptVotes;
+use super::privacy::{Audience, Privacy};
 use super::rate_limit::RateLimit;
 use super::record::StoredEntry;
 use crate::limits::{MAX_ACTIONS_PER_SECOND, MAX_PARTICIPANTS, MAX_PRESENTER_ACTIONS_PER_SECOND};
 use crate::model::action::{ParticipantId, RoomAction, RoomEntry};
+use crate::model::cue::Cue;
 use crate::model::journal::Journal;
 use crate::model::rejection::RoomRejection;
 use crate::model::state::Room;
@@ -22,13 +24,23 @@ pub type Member = Option<ParticipantId>;
 /// The number of the entry that an action produced, or the reason it was rejected.
 pub type ActionOutcome = Result<u64, RoomRejection>;
 
-/// The kind of page that an update is sent to. This determines how much of the journal the update
-/// includes.
-#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
-pub enum Recipient {
-    WithoutJournal,
-    Participant,
-    Presenter,
+/// What a page is missing.
+#[derive(Clone, Debug)]
+pub enum Backlog {
+    /// The entries with these numbers.
+    Entries(Vec<u64>),
+    /// Too much to send as entries.
+    Snapshot,
+}
+
+/// An entry that is still in memory.
+#[derive(Clone, Debug)]
+struct RecentEntry {
+    entry: RoomEntry,
+    /// The entry's index in the journal, if it is a post.
+    post: Option<usize>,
+    /// The entry's stored size.
+    bytes: usize,
 }
 
 /// The burst size of the action rate limit, expressed as a duration. At 20 actions per second, a
@@ -60,14 +72,18 @@ pub struct StoredRoom {
     /// The single-use secret that lets another presenter page join.
     #[serde(default)]
     invitation: Option<RoomToken>,
+    /// The page that shows the invitation.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    inviter: Member,
     /// Everyone who has joined, up to [`MAX_MEMBER_RECORDS`]. Removed members stay here so that
     /// their tokens are rejected.
     #[serde(rename = "badges")]
     members: BTreeMap<ParticipantId, MemberRecord>,
-    /// The latest entries and their sizes. We use them to update pages that are only slightly
-    /// behind.
     #[serde(skip)]
-    recent: VecDeque<(RoomEntry, usize)>,
+    privacy: Arc<Privacy>,
+    /// The latest entries. We use them to update pages that are only slightly behind.
+    #[serde(skip)]
+    recent: VecDeque<RecentEntry>,
     #[serde(skip)]
     recent_bytes: usize,
     /// The size of the entries stored since the last snapshot.
@@ -76,10 +92,6 @@ pub struct StoredRoom {
     /// The size of the last snapshot.
     #[serde(skip)]
     snapshot_bytes: usize,
-    /// A cache of serialized updates. The key is the number of the receiving page's last entry and
-    /// the kind of page.
-    #[serde(skip)]
-    updates: BTreeMap<(u64, Recipient), Arc<str>>,
 }
 
 /// The host's private record of a member.
@@ -93,11 +105,20 @@ struct MemberRecord {
     outcome: ActionOutcome,
     #[serde(skip)]
     rate_limit: RateLimit,
+    /// The number of the last entry that the member had when they last entered.
+    #[serde(skip)]
+    entered_with: u64,
 }
 
 impl MemberRecord {
     fn new(token: RoomToken) -> Self {
-        Self { token, last_id: 0, outcome: Ok(0), rate_limit: RateLimit::default() }
+        Self {
+            token,
+            last_id: 0,
+            outcome: Ok(0),
+            rate_limit: RateLimit::default(),
+            entered_with: 0,
+        }
     }
 }
 
@@ -112,13 +133,23 @@ impl StoredRoom {
             kept_votes: KeptVotes::default(),
             presenter: MemberRecord::new(presenter),
             invitation: None,
+            inviter: None,
+            privacy: Arc::default(),
             members: BTreeMap::new(),
             recent: VecDeque::new(),
             recent_bytes: 0,
             bytes_since_snapshot: 0,
             snapshot_bytes: 0,
-            updates: BTreeMap::new(),
         }
+    }
+
+    /// Parses a snapshot, which may be from an earlier release.
+    pub(crate) fn parse(snapshot: &str) -> Result<Self, serde_json::Error> {
+        let mut stored: Self = serde_json::from_str(snapshot)?;
+        stored.kept_votes.migrate(&mut stored.journal);
+        stored.privacy = Arc::new(Privacy::new(&stored.journal));
+        stored.record_snapshot(snapshot.len());
+        Ok(stored)
     }
 
     /// Applies a stored entry.
@@ -137,7 +168,7 @@ impl StoredRoom {
     /// the token of a member who has just joined.
     fn record_token(&mut self, entry: &RoomEntry, token: Option<RoomToken>) {
         match (&entry.action, entry.by, token) {
-            (RoomAction::Invite(_), ..) => self.invitation = token,
+            (RoomAction::Invite(_), by, _) => (self.invitation, self.inviter) = (token, by),
             (action, Some(newcomer), Some(token)) => {
                 self.invitation.take_if(|_| *action == RoomAction::JoinAsPresenter);
                 if self.members.len() >= MAX_MEMBER_RECORDS {
@@ -149,7 +180,20 @@ impl StoredRoom {
         }
     }
 
-    /// Returns the state that all pages share.
+    /// Returns the presenter page whose invitation is pending, if there is one.
+    pub(crate) fn inviter(&self) -> Option<Member> {
+        let is_pending = self.invitation.is_some() && self.room.is_presenter(self.inviter);
+        is_pending.then_some(self.inviter)
+    }
+
+    /// Revokes the invitation. The caller must append the returned entry.
+    pub(crate) fn revoke_invitation(&mut self, now_ms: u64) -> StoredEntry {
+        let entry = self.next_entry(now_ms, self.inviter, RoomAction::Invite(None));
+        self.record_token(&entry, None);
+        StoredEntry { entry, id: 0, token: None }
+    }
+
+    /// Returns the state that presenter pages see.
     pub(crate) fn room(&self) -> &Room {
         &self.room
     }
@@ -230,9 +274,9 @@ impl StoredRoom {
         } else {
             Err(RoomRejection::TooFast)
         };
-        let checked = checked.and_then(|()| self.journal.check(is_presenter, &action));
+        let checked = checked.and_then(|()| self.journal.check(&self.room, is_presenter, &action));
         let around = checked.map(|()| self.kept_votes.around(&self.room, &self.journal, &action));
-        let (before, after) = around.unwrap_or_default();
+        let (before, mut after) = around.unwrap_or_default();
         let outcome = checked.map(|()| self.room.number + before.len() as u64 + 1);
         if let Some(record) = self.record_mut(member) {
             (record.last_id, record.outcome) = (id, outcome);
@@ -240,6 +284,7 @@ impl StoredRoom {
         if outcome.is_err() {
             return Some((outcome, Vec::new()));
         }
+        after.extend(self.privacy.disclosure(&self.room, &action).map(|post| (member, post)));
         let (action, token) = match action {
             RoomAction::Invite(secret) => (RoomAction::Invite(None), secret),
             action => (action, None),
@@ -265,14 +310,18 @@ impl StoredRoom {
 
     /// Appends an entry whose stored size is `bytes`.
     pub(crate) fn push(&mut self, entry: RoomEntry, bytes: usize) {
-        self.kept_votes.record(&self.room, &self.journal, &entry);
+        let post = matches!(entry.action, RoomAction::Post(_)).then(|| self.journal.posts().len());
         self.journal.record(&self.room, &entry);
         self.room.apply(&entry);
+        match post.and_then(|post| Some((post, self.journal.cue(post)?))) {
+            Some((_, Cue::KeepVotes)) => self.kept_votes.is_enabled = true,
+            Some((post, cue)) => Arc::make_mut(&mut self.privacy).record(post, cue),
+            None => {}
+        }
         self.last_ms = self.opened_ms + entry.at_ms;
-        self.updates.clear();
         self.bytes_since_snapshot += bytes;
         self.recent_bytes += bytes;
-        self.recent.push_back((entry, bytes));
+        self.recent.push_back(RecentEntry { entry, post, bytes });
     }
 
     /// Returns whether the log should be compacted. That is the case once the entries since the
@@ -286,41 +335,76 @@ impl StoredRoom {
         (self.snapshot_bytes, self.bytes_since_snapshot) = (bytes, 0);
         let limit = bytes.max(MIN_SNAPSHOT_BYTES);
         while self.recent_bytes > limit
-            && let Some((_, bytes)) = self.recent.pop_front()
+            && let Some(oldest) = self.recent.pop_front()
         {
-            self.recent_bytes -= bytes;
+            self.recent_bytes -= oldest.bytes;
         }
     }
 
-    /// Clears the cache of serialized updates, which could otherwise grow to hold one update per
-    /// page.
-    pub(crate) fn clear_updates(&mut self) {
-        self.updates.clear();
+    fn recent(&self, number: u64) -> Option<&RecentEntry> {
+        let index = number.checked_sub(self.recent.front()?.entry.number)?;
+        self.recent.get(index.try_into().ok()?)
     }
 
-    /// Returns the serialized update for a page whose last entry is number `seen`. The update
-    /// contains the entries that the page is missing, or a snapshot if the page has no entries yet
-    /// or the missing ones are no longer cached.
-    pub(crate) fn update_after(&mut self, seen: u64, recipient: Recipient) -> Arc<str> {
-        let (room, journal, recent) = (&self.room, &self.journal, &self.recent);
-        let updates = self.updates.entry((seen, recipient)).or_insert_with(|| {
-            let missed = room.number.checked_sub(seen).map_or(usize::MAX, |count| count as usize);
-            if seen > 0 && missed <= recent.len() {
-                let missed = recent.range(recent.len() - missed..);
-                let update = FromHost::Entries(missed.map(|(entry, _)| entry.clone()).collect());
-                return to_json(&update).into();
-            }
-            let journal = match recipient {
-                Recipient::WithoutJournal => Journal::default(),
-                Recipient::Participant => journal.for_participants(),
-                Recipient::Presenter => journal.clone(),
-            };
-            if journal.is_empty() {
-                return to_json(&FromHost::Snapshot(Box::new(room.clone()))).into();
-            }
-            to_json(&FullSnapshot { journal, room: room.clone() }).into()
-        });
-        Arc::clone(updates)
+    /// Returns the participant whose view a member gets, or `None` for a presenter page.
+    pub(crate) fn viewer(&self, member: Member) -> Option<ParticipantId> {
+        member.filter(|_| !self.room.is_presenter(member))
+    }
+
+    /// Returns what a member is missing who enters with the entries up to number `seen`.
+    pub(crate) fn backlog_on_entry(&mut self, member: Member, seen: u64) -> Option<Backlog> {
+        let record = self.record_mut(member)?;
+        let is_repeated = std::mem::replace(&mut record.entered_with, seen) == seen;
+        if seen == self.room.number {
+            return None;
+        }
+        if seen == 0 || self.recent(seen.saturating_add(1)).is_none() {
+            return Some(Backlog::Snapshot);
+        }
+        let viewer = self.viewer(member);
+        let is_visible = |entry: &&RoomEntry| {
+            entry.number > seen && viewer.is_none_or(|id| Audience::of(entry).includes(id))
+        };
+        let visible = self.recent.iter().map(|recent| &recent.entry).filter(is_visible);
+        let numbers: Vec<u64> = visible.map(|entry| entry.number).collect();
+        // A client that expects consecutive numbers drops the entries and asks for them again.
+        let has_gap = numbers.last()? - seen > numbers.len() as u64;
+        Some(if has_gap && is_repeated { Backlog::Snapshot } else { Backlog::Entries(numbers) })
+    }
+
+    /// Returns whether participants who get these entries get them in different forms.
+    pub(crate) fn is_personal(&self, numbers: &[u64]) -> bool {
+        let mut entries = numbers.iter().filter_map(|number| self.recent(*number));
+        entries.any(|recent| self.privacy.is_personal(&recent.entry, recent.post))
+    }
+
+    /// Serializes the entries with these numbers for a member. Returns `None` if one of them is no
+    /// longer in memory.
+    pub(crate) fn entries_for(&self, member: Member, numbers: &[u64]) -> Option<Arc<str>> {
+        let entry = |number: &u64| {
+            let RecentEntry { entry, post, .. } = self.recent(*number)?;
+            Some(match self.viewer(member) {
+                Some(viewer) => self.privacy.entry(entry, *post, viewer),
+                None => entry.clone(),
+            })
+        };
+        let entries = numbers.iter().map(entry).collect::<Option<_>>()?;
+        Some(to_json(&FromHost::Entries(entries)).into())
+    }
+
+    /// Serializes a snapshot for a member.
+    pub(crate) fn snapshot_for(&self, member: Member, wants_journal: bool) -> Arc<str> {
+        let viewer = self.viewer(member);
+        let room = viewer.map_or_else(|| self.room.clone(), |viewer| self.room.seen_by(viewer));
+        let journal = match viewer {
+            _ if !wants_journal => Journal::default(),
+            Some(viewer) => self.privacy.journal(&self.journal, viewer),
+            None => self.journal.clone(),
+        };
+        if journal.is_empty() {
+            return to_json(&FromHost::Snapshot(Box::new(room))).into();
+        }
+        to_json(&FullSnapshot { journal, room }).into()
     }
 }
 

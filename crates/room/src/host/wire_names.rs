@@ -7,6 +7,7 @@ use serde_json::{Value, json};
 
 use super::record::StoredEntry;
 use super::stored_room::StoredRoom;
+use crate::model::cue::Cue;
 use crate::protocol::FullSnapshot;
 use crate::{FromHost, HostError, RoomAction, RoomRejection, ToHost};
 
@@ -58,8 +59,12 @@ fn room() -> Value {
 fn journal() -> Value {
     json!({
         "posts": [{"by": 1, "text": "move"}],
-        "scored": [{"question": {"exam": 4}, "right": [2], "answers": [[1, [2], true]]}],
-        "bytes": 28,
+        "scored": [
+            {"question": {"exam": 4}, "right": [2], "answers": [[1, [2], true]]},
+            {"question": null, "lesson_version": 0, "right": [], "answers": []},
+        ],
+        "unscored": [{"question": {"exam": 5}, "lesson_version": 0, "votes": {"1": [0]}}],
+        "bytes": 28, "lesson_version": 0, "partial": true,
     })
 }
 
@@ -154,10 +159,43 @@ fn stored_records_keep_their_names() {
     assert_round_trips::<StoredEntry>(&json!([{"entry": entry(), "id": 2, "token": TOKEN}]));
     assert_round_trips::<StoredRoom>(&json!([{
         "opened_ms": 1, "last_ms": 2, "room": room(), "journal": journal(), "invitation": TOKEN,
-        "kept_votes": {
-            "is_enabled": true, "unscored": [[{"exam": 4}, {"1": [0]}]], "scored_before_lesson": 1,
-        },
+        "inviter": 2, "kept_votes": {"is_enabled": true},
         "presenter": {"token": TOKEN, "last_id": 2, "outcome": {"Ok": 9}},
         "badges": {"1": {"token": TOKEN, "last_id": 3, "outcome": {"Err": "too-late"}}},
     }]));
+}
+
+#[test]
+fn cues_keep_their_names() {
+    assert_round_trips::<Cue>(&json!([
+        "keep-votes",
+        {"lesson": {"offset": 0, "total": 1, "text": "a"}},
+        {"lesson": {"offset": 0, "total": 1, "text": "a", "version": 3}},
+        {"disclose": 2},
+        {"ranks": {"of": 2, "places": [[1, 2]]}},
+    ]));
+}
+
+#[test]
+fn the_kept_votes_of_an_earlier_release_move_to_the_journal() {
+    let question = json!({"page": {"lesson": "from-a-file", "page": 0}});
+    let lesson =
+        json!({"by": null, "text": r#"{"cue":{"lesson":{"offset":0,"total":1,"text":"a"}}}"#});
+    let scored = json!({"question": question, "right": [2], "answers": [[1, [2], true]]});
+    let earlier = json!({
+        "opened_ms": 1, "last_ms": 2, "room": room(), "badges": {},
+        "journal": {"posts": [lesson, lesson], "scored": [scored, scored], "bytes": 0},
+        "kept_votes": {
+            "is_enabled": true, "unscored": [[question, {"1": [0]}]], "scored_before_lesson": 1,
+        },
+        "presenter": {"token": TOKEN, "last_id": 2, "outcome": {"Ok": 9}},
+    });
+    let migrated = json!(StoredRoom::parse(&earlier.to_string()).expect("the room opens"));
+    let journal = &migrated["journal"];
+    let versions = [0, 1].map(|nth| journal["scored"][nth]["lesson_version"].as_u64());
+    assert_eq!(versions, [None, Some(1)]);
+    let unscored = json!([{"question": question, "lesson_version": 1, "votes": {"1": [0]}}]);
+    assert_eq!(journal["unscored"], unscored);
+    let reopened = StoredRoom::parse(&migrated.to_string()).expect("the room opens");
+    assert_eq!(json!(reopened), migrated);
 }

@@ -2,6 +2,7 @@
 
 use std::collections::BTreeSet;
 
+use lesson::FROM_A_FILE;
 use serde::{Deserialize, Deserializer, Serialize, Serializer};
 
 use super::run_text::RunEdit;
@@ -27,7 +28,8 @@ pub struct RoomSeat {
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct RoomEntry {
-    /// The position in the log. Entries are numbered consecutively, starting at 1.
+    /// The position in the log. Entries are numbered consecutively, starting at 1. A participant
+    /// gets only some of them.
     pub number: u64,
     /// Milliseconds since the room was opened.
     pub at_ms: u64,
@@ -92,7 +94,7 @@ pub enum RoomAction {
     /// Makes the sender, which must be a presenter page, the conductor.
     Conduct,
     /// Sets or revokes the single-use secret that lets another presenter page join. The host strips
-    /// the secret before it broadcasts the entry.
+    /// the secret before it sends the entry, and revokes it when the sender's connection ends.
     Invite(Option<RoomToken>),
     /// Publishes the current position in a cluster's run, along with any changes to that run.
     Show(GroupView),
@@ -288,6 +290,14 @@ pub enum RoomQuestion {
     },
     /// The exam question with this number.
     Exam(u64),
+}
+
+impl RoomQuestion {
+    /// Returns whether the question belongs to a custom lesson. All such lessons share one id.
+    #[must_use]
+    pub fn is_custom(&self) -> bool {
+        matches!(self, Self::Page { lesson, .. } if lesson.starts_with(FROM_A_FILE))
+    }
 }
 
 /// A multiple-choice question that the whole room votes on.

@@ -1,6 +1,7 @@
 //! The replicated data: the actions in a room's log and the state computed from them.
 
 pub mod action;
+pub mod cue;
 pub mod journal;
 mod name;
 pub mod post;

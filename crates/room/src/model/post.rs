@@ -33,7 +33,7 @@ pub struct Post {
 
 impl Post {
     /// Returns the approximate size of this post in a snapshot.
-    pub(super) fn bytes(&self) -> usize {
+    pub(crate) fn bytes(&self) -> usize {
         self.text.len() + POST_OVERHEAD
     }
 

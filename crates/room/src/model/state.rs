@@ -313,7 +313,8 @@ impl Room {
             RoomAction::Vote { question, chosen } => match &self.poll {
                 Some(poll) if poll.question != *question => Err(RoomRejection::TooLate),
                 Some(poll) if poll.accepts(chosen) => Ok(()),
-                _ => Err(RoomRejection::NoSuchChoice),
+                Some(_) => Err(RoomRejection::NoSuchChoice),
+                None => Err(RoomRejection::TooLate),
             },
             _ => Err(RoomRejection::OnlyPresenter),
         }

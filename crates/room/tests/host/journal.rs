@@ -1,118 +1,10 @@
 //! Tests a room's journal, its list of posts and scored answers, across snapshots and restarts, and
 //! with older clients that do not support it.
 
-use std::collections::BTreeMap;
-use std::net::Ipv4Addr;
-use std::sync::Arc;
-
 use room::limits::{MAX_POST_BYTES, MAX_PRESENTER_POST_BYTES};
-use room::{
-    Client, FromHost, PageId, PageMessage, PageQueues, ParticipantId, Poll, Reception, RoomAction,
-    RoomHost, RoomQuestion, RoomRejection, RoomToken, StoreOp, ToHost,
-};
+use room::{Client, ParticipantId, Poll, RoomAction, RoomQuestion, RoomRejection};
 
-/// The page that does not ask for the journal.
-const OLD_PAGE: u8 = 9;
-
-#[derive(Default)]
-struct Queues(BTreeMap<PageId, Vec<Arc<str>>>);
-
-impl PageQueues for Queues {
-    fn space(&self, _: PageId) -> usize {
-        usize::MAX
-    }
-
-    fn push(&mut self, page: PageId, text: Arc<str>) {
-        self.0.entry(page).or_default().push(text);
-    }
-
-    fn close(&mut self, _: PageId) {}
-
-    fn wants_journal(&self, page: PageId) -> bool {
-        page != PageId(OLD_PAGE.into())
-    }
-}
-
-/// A host and its pages. Page 0 is the presenter's.
-#[derive(Default)]
-struct Network {
-    host: RoomHost,
-    pages: BTreeMap<u8, Client>,
-    now_ms: u64,
-}
-
-fn token(page: u8) -> RoomToken {
-    RoomToken::new([page; 16])
-}
-
-impl Network {
-    fn open() -> Self {
-        let mut network = Self::default();
-        network.connect(0, Client::presenter(token(0)));
-        network
-    }
-
-    fn code(&self) -> String {
-        self.pages[&0].code().to_owned()
-    }
-
-    fn connect(&mut self, page: u8, client: Client) {
-        let greeting = client.greeting();
-        self.pages.insert(page, client);
-        self.send(page, greeting);
-    }
-
-    fn join(&mut self, page: u8) {
-        self.connect(page, Client::newcomer(token(page), &self.code(), ""));
-    }
-
-    /// Sends a message and delivers the host's output. Returns the reason if it was rejected.
-    fn send(&mut self, page: u8, message: ToHost) -> Option<RoomRejection> {
-        self.now_ms += 100;
-        let (page, from, message) = (PageId(page.into()), Ipv4Addr::LOCALHOST.into(), Ok(message));
-        self.host.handle(PageMessage { now_ms: self.now_ms, page, from, message, entropy: 1 });
-        let (mut queues, mut rejection) = (Queues::default(), None);
-        self.host.flush(&mut queues);
-        for (page, client) in &mut self.pages {
-            for text in queues.0.remove(&PageId((*page).into())).unwrap_or_default() {
-                let reception = match *page {
-                    OLD_PAGE => {
-                        client.handle(serde_json::from_str::<FromHost>(&text).expect(&text))
-                    }
-                    _ => client.receive(&text),
-                };
-                match reception {
-                    Reception::Rejected(_, reason) => rejection = Some(reason),
-                    other => assert_eq!(other, Reception::Updated),
-                }
-            }
-        }
-        rejection
-    }
-
-    fn submit(&mut self, page: u8, action: RoomAction) -> Option<RoomRejection> {
-        let client = self.pages.get_mut(&page).expect("the page is connected");
-        client.submit(action);
-        let message = client.next_message().expect("no other action is in flight");
-        self.send(page, message)
-    }
-
-    fn post(&mut self, page: u8, text: &str) -> Option<RoomRejection> {
-        self.submit(page, RoomAction::Post(text.to_owned()))
-    }
-
-    /// Replaces the host with one that has only a snapshot, and reloads the presenter's page.
-    fn restart(&mut self) {
-        let code = self.code();
-        self.host.snapshot(&code);
-        let Some(StoreOp::Room { text, .. }) = self.host.take_unsaved().pop() else {
-            panic!("the last record is the snapshot");
-        };
-        *self = Self::default();
-        self.host.restore(0, &code, &text, []).expect("the snapshot is valid");
-        self.connect(0, Client::returning(token(0), &code, None, true));
-    }
-}
+use crate::network::{Network, OLD_PAGE, token};
 
 #[test]
 fn the_journal_survives_a_restart_and_reaches_latecomers() {
@@ -140,7 +32,10 @@ fn the_journal_survives_a_restart_and_reaches_latecomers() {
     assert_eq!(network.pages[&0].journal(), &journal);
     assert_eq!(network.pages[&2].journal().posts(), journal.posts());
     assert_eq!(network.pages[&2].journal().scored(), []);
-    assert_eq!(network.pages[&OLD_PAGE].room(), network.pages[&0].room());
+    assert_eq!(
+        *network.pages[&OLD_PAGE].room(),
+        network.pages[&0].room().seen_by(ParticipantId(2))
+    );
 }
 
 #[test]
@@ -160,8 +55,8 @@ fn posts_are_bounded() {
 }
 
 /// Returns the post that starts a round with these players.
-fn start(players: impl IntoIterator<Item = u8>) -> String {
-    let players: Vec<u8> = players.into_iter().collect();
+fn start(players: impl IntoIterator<Item = u16>) -> String {
+    let players: Vec<u16> = players.into_iter().collect();
     serde_json::json!({ "start": { "game": "election", "seed": 1, "players": players } })
         .to_string()
 }
@@ -206,8 +101,7 @@ fn a_flood_is_reported_and_ends_with_its_round() {
     for page in 10..80 {
         network.join(page);
         accepted += (0..150).take_while(|_| network.post(page, &junk).is_none()).count();
-        network.pages.remove(&page);
-        network.host.remove_client(network.now_ms, PageId(page.into()));
+        network.close(page);
     }
     assert!(accepted * junk.len() < 1 << 20, "{accepted} posts");
     assert!(accepted < 70 * 150 && network.pages[&0].journal().is_round_flooded());

@@ -2,7 +2,9 @@
 
 mod journal;
 mod limits;
+mod network;
 mod presenters;
+mod privacy;
 mod replies;
 mod schedules;
 mod simulation;

@@ -58,14 +58,34 @@ fn an_invitation_works_once_and_can_be_revoked() {
 }
 
 #[test]
-fn an_invitation_survives_a_crash_and_works_on_another_host() {
-    let mut sim = Simulation::with_hosts(2);
-    let laptop = sim.open(1);
-    submit(&mut sim, &laptop, 1, RoomAction::Invite(Some(token(SECRET))))
-        .expect("the invitation is accepted");
-    (0..2).for_each(|_| sim.kill());
-    sim.enter_as_presenter(2, SECRET);
-    assert_eq!(sim.room().presenters.len(), 1);
+fn an_invitation_lasts_only_as_long_as_the_connection_that_sent_it() {
+    let endings: [fn(&mut Simulation, &Connection); 5] = [
+        |_, _| {},
+        |sim, laptop| sim.disconnect(laptop),
+        // The host does not always notice that a page has been reloaded before it returns.
+        |sim, _| _ = sim.open(1),
+        |sim, _| (0..2).for_each(|_| sim.kill()),
+        |sim, _| {
+            (0..2).for_each(|_| sim.kill());
+            sim.open(1);
+        },
+    ];
+    for hosts in 1..=2 {
+        for (nth, end) in endings.into_iter().enumerate() {
+            let mut sim = Simulation::with_hosts(hosts);
+            let laptop = sim.open(1);
+            submit(&mut sim, &laptop, 1, RoomAction::Invite(Some(token(SECRET))))
+                .expect("the invitation is accepted");
+            end(&mut sim, &laptop);
+            sim.persist();
+            sim.enter_as_presenter(2, SECRET);
+            assert_eq!(
+                sim.room().presenters.len(),
+                usize::from(nth == 0),
+                "{nth} on {hosts} hosts"
+            );
+        }
+    }
 }
 
 #[test]

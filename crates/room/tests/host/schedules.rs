@@ -118,6 +118,8 @@ impl World {
         let presenter = sim.open(0);
         let invite = RoomAction::Invite(Some(token(SECRET)));
         submit(&mut sim, &presenter, 1, invite).expect("the invitation is accepted");
+        let tablet = sim.enter_as_presenter(1, SECRET);
+        sim.disconnect(&tablet);
         sim.disconnect(&presenter);
         let pages = std::array::from_fn(|index| Page::new(index, &sim.code));
         Self { sim, pages, log: BTreeMap::new(), submitted: 0 }
@@ -228,7 +230,10 @@ impl World {
     fn check(&mut self) {
         let room = self.sim.room();
         for (index, page) in self.pages.iter().enumerate() {
-            assert_eq!(*page.client.room(), room, "page {index}");
+            match page.client.participant_id().filter(|_| index >= PRESENTERS) {
+                Some(you) => assert_eq!(page.client.room().seen_by(you), room.seen_by(you)),
+                None => assert_eq!(*page.client.room(), room, "page {index}"),
+            }
             assert!(page.client.is_idle() && page.pending.is_empty(), "page {index}");
             for (number, action) in &page.acknowledged {
                 let entry = self.log.get(number);

@@ -5,8 +5,8 @@
 use proptest::prelude::*;
 use proptest::sample::Index;
 use room::{
-    Answering, Client, FromHost, GroupView, HostError, PROTOCOL, ParticipantId, Poll, RoomAction,
-    RoomQuestion, RoomSeat, RunEdit, ToHost,
+    Answering, Client, FromHost, GroupView, HostError, PROTOCOL, ParticipantId, Poll, Room,
+    RoomAction, RoomQuestion, RoomSeat, RunEdit, ToHost,
 };
 use test_support::cases::cases;
 
@@ -137,7 +137,9 @@ proptest! {
             }
         }
         let room = sim.room();
-        prop_assert!(sim.is_closed(&observer) || *client.room() == room);
+        // The last entries may be private.
+        let view = |room: &Room| Room { number: 0, ..room.seen_by(ParticipantId(2)) };
+        prop_assert!(sim.is_closed(&observer) || view(client.room()) == view(&room));
         sim.kill();
         prop_assert_eq!(sim.room(), room, "the stored room matches the broadcast one");
     }

@@ -95,6 +95,7 @@ impl NatsStore {
     /// Connects to one of the comma-separated URLs, and opens or creates the stream.
     pub async fn connect(urls: &str) -> Result<Self> {
         let client = setup::connect(urls).await?;
+        setup::check_payload(&client)?;
         let mut jetstream = jetstream::new(client.clone());
         jetstream.set_timeout(REQUEST_TIMEOUT);
         Ok(Self {
@@ -117,6 +118,7 @@ impl NatsStore {
             let reopened = time::timeout(REOPEN_TIMEOUT, setup::reopen(&self.jetstream)).await;
             self.stream = reopened.ok().context("NATS is not responding")??;
         }
+        setup::check_payload(&self.client)?;
         setup::check(self.stream.cached_info())?;
         let last = self.stream.cached_info().state.last_sequence;
         (self.ledger, self.position, self.read_at_ms) = (Ledger::default(), Some(0), now_ms());
@@ -139,6 +141,7 @@ impl NatsStore {
             by_room.entry(record.code()).or_default().push(record);
         }
         let max_bytes = self.client.max_payload().saturating_sub(HEADER_BYTES);
+        warn_of_large_snapshots(records, max_bytes);
         let mut writes: Vec<Write> = Vec::new();
         for (code, records) in by_room {
             let changes = Change::pack(&records, max_bytes).into();
@@ -311,6 +314,21 @@ impl NatsStore {
         // Errors are ignored, because the next report follows in a second.
         let subject = format!("{PRESENCE_SUBJECTS}{}", self.id);
         let _ = self.client.publish(subject, host.local_clients().into()).await;
+    }
+}
+
+/// Reports the snapshots that [`Change::pack`] skips.
+fn warn_of_large_snapshots(records: &[StoreOp], max_bytes: usize) {
+    for record in records {
+        if let StoreOp::Room { text, .. } = record
+            && text.len() > max_bytes
+        {
+            print_diagnostic(format_args!(
+                "warning: cannot compact a room's log in NATS, so it keeps growing; raise \
+                 max_payload above {} bytes",
+                text.len() + HEADER_BYTES
+            ));
+        }
     }
 }
 

@@ -34,6 +34,10 @@ const MAX_AGE: Duration = Duration::from_secs(400 * 24 * 3_600);
 /// make space.
 const MAX_BYTES: i64 = 1 << 30;
 
+/// The smallest `max_payload` that a host accepts, which is the default of NATS. It fits any action,
+/// and the snapshot of all but the largest rooms.
+const MIN_PAYLOAD: usize = 1 << 20;
+
 /// The time between pings. The client gives up on a NATS server after two unanswered pings.
 const PING_INTERVAL: Duration = Duration::from_secs(3);
 
@@ -67,6 +71,17 @@ pub async fn connect(urls: &str) -> Result<Client> {
         ),
         _ => anyhow!("cannot connect to NATS: {error}"),
     })
+}
+
+/// Checks that the server accepts large enough messages.
+pub fn check_payload(client: &Client) -> Result<()> {
+    let bytes = client.max_payload();
+    ensure!(
+        bytes >= MIN_PAYLOAD,
+        "the NATS server has a max_payload of {bytes} bytes, but rooms need at least {MIN_PAYLOAD}; \
+         set max_payload: 1MB in its configuration"
+    );
+    Ok(())
 }
 
 /// Opens the stream at startup, creating or migrating it if necessary.
@@ -194,28 +209,23 @@ fn describe_open_error(error: CreateStreamError) -> anyhow::Error {
 }
 
 /// Adds the format number and retention limits to a format 1 stream, keeping any limits that an
-/// operator has set. Also adds replicas if the NATS server has joined a cluster since the stream
-/// was created. The host works without these changes, so a failure is only logged.
+/// operator has set. The host works without these changes, so a failure is only logged.
 async fn migrate(jetstream: &Context, info: &Info) {
     let mut config = info.config.clone();
-    let mut steps = Vec::new();
-    if format_of(&config) != Some(FORMAT) {
-        config.description = Some(format!("{DESCRIPTION}{FORMAT}"));
-        config.discard = DiscardPolicy::New;
-        if config.max_age.is_zero() {
-            config.max_age = MAX_AGE;
-        }
-        steps.push(("record the format of", config.clone()));
-        if config.max_bytes <= 0 {
-            // A limit below the current size would delete messages.
-            let doubled = i64::try_from(info.state.bytes.saturating_mul(2)).unwrap_or(i64::MAX);
-            config.max_bytes = MAX_BYTES.max(doubled);
-            steps.push(("limit the size of", config.clone()));
-        }
+    if format_of(&config) == Some(FORMAT) {
+        return;
     }
-    let is_clustered = info.cluster.as_ref().is_some_and(|cluster| cluster.name.is_some());
-    if is_clustered && config.num_replicas < REPLICAS {
-        steps.push(("add replicas to", Config { num_replicas: REPLICAS, ..config }));
+    config.description = Some(format!("{DESCRIPTION}{FORMAT}"));
+    config.discard = DiscardPolicy::New;
+    if config.max_age.is_zero() {
+        config.max_age = MAX_AGE;
+    }
+    let mut steps = vec![("record the format of", config.clone())];
+    if config.max_bytes <= 0 {
+        // A limit below the current size would delete messages.
+        let doubled = i64::try_from(info.state.bytes.saturating_mul(2)).unwrap_or(i64::MAX);
+        config.max_bytes = MAX_BYTES.max(doubled);
+        steps.push(("limit the size of", config));
     }
     for (action, config) in steps {
         if let Err(error) = jetstream.update_stream(config).await {
