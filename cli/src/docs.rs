@@ -28,7 +28,7 @@ use crate::player::{Outputs, TranscriptWriter, play};
 /// Runs a script from the docs and returns its transcript. Panics if the script fails.
 fn run_script(location: &str, script: &str, format: Format) -> String {
     let mut out = Vec::new();
-    let transcript = Some(TranscriptWriter { format, out: &mut out });
+    let transcript = Some(TranscriptWriter::new(format, &mut out));
     let result = play(script, Outputs { transcript, trace_writer: None });
     result.unwrap_or_else(|stop| panic!("{location}: {stop:?}"));
     String::from_utf8(out).expect("a transcript is text")
