@@ -1,5 +1,7 @@
 //! The page header: the title, the safety indicator and the page-level buttons.
 
+use std::rc::Rc;
+
 use app_state::{AppState, Panel, TravelAction, UiAction};
 use share::View;
 use text::{Key, Locale, key};
@@ -31,6 +33,9 @@ pub struct HeaderProps {
     /// Whether there is a command to rewind to.
     #[prop_or_default]
     pub can_rewind: bool,
+    /// The name of the bookmark whose scene is on the stage.
+    #[prop_or_default]
+    pub scene: Option<Rc<str>>,
     /// The callback that switches the language.
     #[prop_or_default]
     pub onlanguage: Callback<Locale>,
@@ -40,12 +45,14 @@ impl HeaderProps {
     /// Collects the properties from the app state.
     #[must_use]
     pub fn of(state: &AppState, onlanguage: Callback<Locale>, rules: Option<RuleRenderer>) -> Self {
+        let scene = state.timeline().shown_bookmark().filter(|_| !state.lessons().is_open());
         Self {
             safety: SafetyProps::of(state.cluster()).with_rules(rules),
             panel: state.ui().panel(),
             view: state.ui().view(),
             undo_redo: state.can_undo_redo(),
             can_rewind: state.timeline().last_command().is_some(),
+            scene: scene.map(|bookmark| bookmark.name.clone()),
             onlanguage,
         }
     }

@@ -21,7 +21,11 @@ pub fn ProjectorHeader(props: &HeaderProps) -> Html {
     html! {
         <>
             <header class="header">
-                <h1>{ shared.text(key!("app-title")) }</h1>
+                if let Some(scene) = props.scene.clone() {
+                    <h1 class="scene">{ scene }</h1>
+                } else {
+                    <h1>{ shared.text(key!("app-title")) }</h1>
+                }
                 <Safety ..props.safety.clone() />
                 <div class="header-buttons">
                     <Button class="presented-full" name={shared.text(key!("present-full-screen"))} key_name="F5"

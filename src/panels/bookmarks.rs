@@ -1,11 +1,9 @@
-//! The Bookmarks panel, where the user names points in the simulation's history and returns to
-//! them.
+//! The Bookmarks panel, where the user names points in the history, puts them in the order of a talk
+//! and returns to them.
 
-use std::rc::Rc;
-
-use app_state::{BranchAction, MAX_NAME_CHARS, TravelAction};
-use cluster::history::{Bookmark, Branch, MAX_BOOKMARKS};
+use app_state::{AppState, Bookmark, BookmarkAction, MAX_NAME_CHARS, TravelAction};
 use raft::Micros;
+use share::MAX_BOOKMARKS;
 use text::key;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
@@ -21,11 +19,18 @@ const NEW_NAME: KeptText = KeptText("raft-workshop-typed-bookmark");
 
 #[derive(Clone, PartialEq, Properties)]
 pub(super) struct BookmarksProps {
-    pub(super) branch: Rc<Branch>,
-    /// The current position in the history, counted in steps from the start.
-    pub(super) position: u64,
+    bookmarks: app_state::Bookmarks,
+    /// The index of the bookmark that is on the screen.
+    on_screen: Option<usize>,
     /// The current virtual time.
-    pub(super) now: Micros,
+    now: Micros,
+}
+
+impl BookmarksProps {
+    pub(super) fn of(state: &AppState) -> Self {
+        let (bookmarks, now) = (state.timeline().bookmarks().clone(), state.cluster().now());
+        Self { bookmarks, on_screen: state.bookmark_on_screen(), now }
+    }
 }
 
 /// Renders the list of bookmarks and a form for bookmarking the current position.
@@ -34,8 +39,8 @@ pub(super) fn Bookmarks(props: &BookmarksProps) -> Html {
     let shared = use_shared();
     let field = use_node_ref();
     let oninput = use_kept_input(&field, NEW_NAME);
-    let bookmarks = props.branch.bookmarks();
-    let existing = bookmarks.iter().find(|bookmark| bookmark.position == props.position);
+    let bookmarks = props.bookmarks.list();
+    let existing = props.on_screen.map(|index| &bookmarks[index]);
     let suggested =
         existing.map_or_else(|| next_number(bookmarks), |existing| existing.name.to_string());
     let is_full = existing.is_none() && bookmarks.len() >= MAX_BOOKMARKS;
@@ -48,7 +53,7 @@ pub(super) fn Bookmarks(props: &BookmarksProps) -> Html {
             let field = field.cast::<HtmlInputElement>();
             let typed = field.as_ref().map(HtmlInputElement::value).unwrap_or_default();
             let name = if typed.trim().is_empty() { suggested.clone() } else { typed };
-            shared.dispatch(BranchAction::Bookmark(name));
+            shared.dispatch(BookmarkAction::Add(name));
             NEW_NAME.set("");
             if let Some(field) = field {
                 field.set_value("");
@@ -71,14 +76,15 @@ pub(super) fn Bookmarks(props: &BookmarksProps) -> Html {
             if let Some(limit_message) = limit_message {
                 <p class="panel-reason">{ limit_message }</p>
             }
-            if bookmarks.is_empty() {
-                <p class="panel-reason">{ shared.text(key!("bookmark-none")) }</p>
-            }
-            <ul>
-                { for bookmarks.iter().map(|bookmark| html! {
-                    <BookmarkRow key={bookmark.position} bookmark={bookmark.clone()} />
+            <p class="panel-reason">
+                { shared.text(if bookmarks.is_empty() { key!("bookmark-none") } else { key!("bookmark-keys") }) }
+            </p>
+            <ol>
+                { for bookmarks.iter().enumerate().map(|(index, bookmark)| html! {
+                    <BookmarkRow {index} bookmark={bookmark.clone()} is_last={index + 1 == bookmarks.len()}
+                        is_current={props.bookmarks.current() == Some(index)} />
                 }) }
-            </ul>
+            </ol>
         </>
     }
 }
@@ -91,34 +97,42 @@ fn next_number(bookmarks: &[Bookmark]) -> String {
 
 #[derive(Clone, PartialEq, Properties)]
 struct BookmarkRowProps {
+    index: usize,
     bookmark: Bookmark,
+    is_current: bool,
+    is_last: bool,
 }
 
 /// Renders a bookmark with a text field in which the user can rename it.
 #[component]
 fn BookmarkRow(props: &BookmarkRowProps) -> Html {
     let shared = use_shared();
-    let Bookmark { position, at, ref name } = props.bookmark;
-    let name_arg = || [("name", name.to_string().into())];
+    let BookmarkRowProps { index, ref bookmark, is_current, is_last } = *props;
+    let named = |key| shared.texts.with(key, &[("name", bookmark.name.to_string().into())]);
+    let titled = |key| shared.texts.with(key, &[("title", bookmark.name.to_string().into())]);
     let onchange = {
         let shared = shared.clone();
         Callback::from(move |event: Event| {
             let field: HtmlInputElement = event.target_unchecked_into();
-            shared.dispatch(BranchAction::RenameBookmark(position, field.value()));
+            shared.dispatch(BookmarkAction::Rename(index, field.value()));
         })
     };
+    let number = [("number", (index + 1).into())];
     html! {
-        <li class="bookmark">
-            <input class="bookmark-name" type="text" autocomplete="off" value={name.to_string()}
+        <li class="bookmark" aria-current={is_current.then_some("true")}>
+            <Button compact=true icon={Icon::Deliver} name={named(key!("bookmark-go"))}
+                onclick={shared.callback(TravelAction::Bookmark(index))} />
+            <input class="bookmark-name" type="text" autocomplete="off" value={bookmark.name.to_string()}
                 maxlength={MAX_NAME_CHARS.to_string()} {onchange} onkeydown={on_enter(|_| true)}
-                aria-label={shared.texts.with(key!("bookmark-rename"), &[("time", explain::time(&shared.texts, at).into())])} />
-            <span class="bookmark-time">{ explain::time(&shared.texts, at) }</span>
-            <Button compact=true icon={Icon::Deliver}
-                name={shared.texts.with(key!("bookmark-go"), &name_arg())}
-                onclick={shared.callback(TravelAction::Seek(position))} />
-            <Button compact=true icon={Icon::Cross}
-                name={shared.texts.with(key!("bookmark-remove"), &name_arg())}
-                onclick={shared.callback(BranchAction::RemoveBookmark(position))} />
+                aria-label={shared.texts.with(key!("bookmark-rename"), &number)} />
+            <Button compact=true icon={Icon::Up} name={titled(key!("plan-earlier"))}
+                reason={(index == 0).then(|| shared.text(key!("bookmark-first")))}
+                onclick={shared.callback(BookmarkAction::MoveDown(index.saturating_sub(1)))} />
+            <Button compact=true icon={Icon::Down} name={titled(key!("plan-later"))}
+                reason={is_last.then(|| shared.text(key!("bookmark-last")))}
+                onclick={shared.callback(BookmarkAction::MoveDown(index))} />
+            <Button compact=true icon={Icon::Cross} name={named(key!("bookmark-remove"))}
+                onclick={shared.callback(BookmarkAction::Remove(index))} />
         </li>
     }
 }

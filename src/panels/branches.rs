@@ -97,7 +97,10 @@ fn row(
     let is_current = history.branch().id() == id;
     let name = AttrValue::from(explain::branch_name(&shared.texts, branch));
     let with_name = |key: Key| shared.texts.with(key, &[("name", name.to_string().into())]);
-    let delete_disabled_reason = is_current.then(|| shared.text(key!("branches-here")));
+    let delete_disabled_reason = match is_current {
+        true => Some(shared.text(key!("branches-here"))),
+        false => branch.has_bookmarks().then(|| shared.text(key!("branches-bookmarked"))),
+    };
     let onrename = {
         let renaming = renaming.clone();
         Callback::from(move |_| renaming.set(Some(id)))

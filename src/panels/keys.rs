@@ -58,6 +58,7 @@ pub const KEYS: [(Key, &[(&str, Key)]); 8] = [
             ("Ctrl+Z", key!("button-undo")),
             ("Ctrl+Shift+Z", key!("button-redo")),
             ("B", key!("bookmark-button")),
+            ("Home End", key!("keys-bookmark")),
             ("F", key!("button-branches")),
         ],
     ),

@@ -79,11 +79,7 @@ impl PanelContent {
                 settings: state.inherited_settings(),
                 stop_reason: state.timeline().stop_reason(),
             }),
-            OpenPanel::Bookmarks => Self::Bookmarks(BookmarksProps {
-                branch: state.history().branch().clone(),
-                position: state.position(),
-                now: cluster.now(),
-            }),
+            OpenPanel::Bookmarks => Self::Bookmarks(BookmarksProps::of(state)),
             part @ (OpenPanel::Keys | OpenPanel::Legend) => Self::Help(part),
             OpenPanel::Requests => Self::Requests(ClientsProps { cluster: cluster.clone() }),
             OpenPanel::Members => Self::Members(MembersProps {

@@ -3,7 +3,7 @@
 
 use std::rc::Rc;
 
-use app_state::RunAction;
+use app_state::{BranchAction, RunAction};
 use cluster::{Rejection, Settings, SettingsError};
 use raft::{ConfigError, MAX_SERVERS};
 use text::{Key, Texts, key};
@@ -226,7 +226,7 @@ fn FromHere(props: &FromHereProps) -> Html {
     html! {
         <div class="from-here">
             <Button name={shared.text(key!("new-from-here"))} {reason}
-                onclick={shared.callback(RunAction::FromHere)} />
+                onclick={shared.callback(BranchAction::FromHere)} />
             <p class="panel-reason">{ shared.text(key!("new-from-here-help")) }</p>
         </div>
     }

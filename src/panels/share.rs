@@ -10,7 +10,7 @@ use lesson::FROM_A_FILE;
 use script::Sentence;
 use share::file::{FileError, to_json};
 use share::link::{LinkError, to_fragment};
-use share::{Saved, to_script};
+use share::{Saved, to_script_with_bookmarks};
 use text::{Locale, key};
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
@@ -295,7 +295,7 @@ fn copy_script_callback(
     contents: &Rc<Contents>,
 ) -> Callback<MouseEvent> {
     let (shared, contents) = (shared.clone(), contents.clone());
-    Callback::from(move |_| match to_script(&contents.saved.run) {
+    Callback::from(move |_| match to_script_with_bookmarks(&contents.saved) {
         Ok(script) => copy.emit(script + &contents.remaining_script),
         Err(error) => shared.dispatch(UiAction::Notify(Notice::Script(error))),
     })

@@ -15,9 +15,10 @@ use yew::prelude::*;
 
 use super::command_line::CommandLine;
 use super::messages::messages;
+use super::outline::{Outline, OutlineProps};
 use super::thumbnail::Thumbnail;
 use crate::in_flight::items::use_marked_row_in_view;
-use crate::lesson::duration::{plan_summary, progress_text};
+use crate::lesson::duration::progress_text;
 use crate::lesson::markdown::blocks;
 use crate::ui::button::Button;
 use crate::ui::field::prevent_focus_on_click;
@@ -121,7 +122,7 @@ pub fn Dashboard(props: &DashboardProps) -> Html {
                 }
                 <div class="presenter-overview">
                     <Thumbnail name={props.text(key!("presenter-image"))} />
-                    { lessons(props) }
+                    { outline(props) }
                 </div>
             </main>
             { live.filter(|_| !is_replaced).map(|report| cluster_summary(props, report)) }
@@ -249,8 +250,9 @@ fn current_page(props: &DashboardProps) -> Html {
     let paragraph = |class: &'static str, text: Option<&String>| {
         text.map(|text| html! { <p class={class}>{ text }</p> })
     };
-    let aside =
-        report.filter(|report| report.has_diverged).map(|_| props.texts.get(key!("lesson-away")));
+    let aside = report.filter(|report| report.has_diverged).map(|report| {
+        props.texts.get(if report.offers_undo { key!("lesson-unfit") } else { key!("lesson-away") })
+    });
     let closed = props.open_lesson().filter(|(_, position)| position.is_closed);
     let aside = aside.or_else(|| closed.map(|_| props.texts.get(key!("presenter-aside"))));
     html! {
@@ -283,43 +285,42 @@ fn next_page(props: &DashboardProps) -> Html {
     }
 }
 
-/// Renders the lessons in the lesson plan, or all lessons if there is no plan.
-fn lessons(props: &DashboardProps) -> Html {
-    let plan = props.curriculum().plan;
-    let lessons = props.catalog.as_deref().map(|catalog| match plan.is_empty() {
-        true => catalog.lessons().to_vec(),
-        false => plan.lessons(catalog),
-    });
-    let title = if plan.is_empty() { key!("lessons-title") } else { key!("plan-title") };
-    let current = props.open_lesson().map(|(lesson, _)| lesson.slug.as_str());
-    let entry = |lesson: &Rc<Lesson>| {
-        let minutes = duration::minutes(std::slice::from_ref(lesson), props.plays_games());
-        let minutes = [("minutes", minutes.into())];
-        let is_open = current == Some(lesson.slug.as_str());
-        html! {
-            <li>
-                <button type="button" class="lesson-entry" aria-current={is_open.then_some("true")}
-                    disabled={!props.follower.is_connected()}
-                    onclick={props.send(PresenterCommand::Open(lesson.slug.clone(), 0))}>
-                    <span>{ &lesson.title }</span>
-                    <small>{ props.texts.with(key!("lessons-minutes"), &minutes) }</small>
-                </button>
-            </li>
-        }
+fn outline(props: &DashboardProps) -> Html {
+    let report = props.follower.report();
+    let outline = OutlineProps {
+        texts: props.texts.clone(),
+        bookmarks: report.map(|report| report.bookmarks.clone()).unwrap_or_default(),
+        bookmark: report.and_then(|report| report.bookmark),
+        open: props.open_lesson().map(|(lesson, position)| (lesson.clone(), position.clone())),
+        plan: props.curriculum().plan,
+        catalog: props.catalog.clone(),
+        lessons_failed: props.lessons_failed,
+        plays_games: props.plays_games(),
+        is_connected: props.follower.is_connected(),
+        oncommand: props.oncommand.clone(),
     };
-    let status =
-        if props.lessons_failed { key!("notice-no-lessons") } else { key!("lessons-loading") };
+    html! { <Outline ..outline /> }
+}
+
+/// Renders the buttons that go to the previous bookmark and to the next one, which they name.
+fn bookmark_buttons(
+    props: &DashboardProps,
+    report: &StageReport,
+    offline: &Option<AttrValue>,
+) -> Html {
+    let next = report.bookmarks.get(report.bookmark.map_or(0, |current| current + 1));
     html! {
-        <nav class="presenter-lessons" aria-labelledby="presenter-lessons">
-            <h2 id="presenter-lessons">{ props.text(title) }</h2>
-            { match &lessons {
-                Some(lessons) => html! { <>
-                    <p class="presenter-soft">{ plan_summary(&props.texts, lessons, props.plays_games()) }</p>
-                    <ol>{ for lessons.iter().map(entry) }</ol>
-                </> },
-                None => html! { <p role="status">{ props.text(status) }</p> },
-            } }
-        </nav>
+        <div role="group" aria-label={props.text(key!("bookmarks-title"))}>
+            <Button name={props.text(key!("bookmark-previous"))} icon={Icon::Back} key_name="Home" compact=true
+                reason={offline.clone()} onclick={props.send(PresenterCommand::PreviousBookmark)} />
+            if let Some(name) = next.cloned() {
+                <Button class="main" name={props.texts.with(key!("bookmark-next"), &[("name", name.into())])}
+                    icon={Icon::Flag} key_name="End" reason={offline.clone()}
+                    onclick={props.send(PresenterCommand::NextBookmark)} />
+            } else {
+                <span>{ props.text(key!("bookmark-last")) }</span>
+            }
+        </div>
     }
 }
 
@@ -432,6 +433,7 @@ fn controls(props: &DashboardProps, report: &StageReport) -> Html {
         <footer class="presenter-controls">
             <p class="presenter-notice" role="status">{ report.notice.clone() }</p>
             if report.is_guided || report.position.is_some() { { navigation(props, report, offline.clone()) } }
+            if !report.bookmarks.is_empty() { { bookmark_buttons(props, report, &offline) } }
             { screen_buttons(props, report, &offline) }
             <div role="group" aria-label={props.text(key!("actions-clock"))}>
                 { plain(key!("button-rewind"), ",", PresenterCommand::Rewind) }

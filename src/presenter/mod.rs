@@ -9,6 +9,7 @@ mod command_line;
 mod dashboard;
 mod memory;
 mod messages;
+mod outline;
 mod report;
 mod stage;
 mod thumbnail;

@@ -48,6 +48,7 @@ pub(super) fn report(state: &AppState, shared: &Shared) -> StageReport {
     StageReport {
         position: state.lessons().reading().map(lesson_position),
         task: state.lessons().reading().and_then(task_text),
+        offers_undo: forward == Some(Forward::Undo),
         is_guided: closes_panel || forward.is_some(),
         forward: match forward {
             _ if closes_panel => Some(texts.get(key!("button-close"))),
@@ -102,6 +103,9 @@ pub fn add_details(report: &mut StageReport, state: &AppState, texts: &Texts) {
         }
     };
     report.servers = state.cluster().nodes().iter().map(server).collect();
+    let bookmarks = state.timeline().bookmarks();
+    report.bookmarks = bookmarks.list().iter().map(|bookmark| bookmark.name.to_string()).collect();
+    report.bookmark = bookmarks.current();
     report.time = state.cluster().now();
     report.disabled = disabled(state, texts);
     // While the clock is running, messages arrive too quickly to be read.

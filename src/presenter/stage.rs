@@ -128,7 +128,7 @@ pub fn use_stage(
     let is_presented = room.is_some() || *is_projected || *audience != Audience::Alone;
     use_presented(shared, is_presented);
     use_wake_lock(presenter.is_projected);
-    use_pause_while(shared, presenter.is_blank, state.is_playing());
+    use_pause_while(shared, presenter.is_blank, state.is_playing(), current);
     use_effect_with(presenter.is_blank, |&is_blank| {
         // A key would otherwise be typed unseen.
         if is_blank {
@@ -155,16 +155,26 @@ fn callbacks(link: &Rc<RefCell<StageLink>>) -> PresenterState {
     }
 }
 
-/// Pauses a running clock for as long as the screen is blank.
+/// Pauses a running clock for as long as the screen is blank. It stays paused if the presenter has
+/// moved on in the meantime, for example to a bookmark.
 #[hook]
-fn use_pause_while(shared: &Shared, is_blank: bool, is_playing: bool) {
-    let resumes = use_mut_ref(|| false);
-    let shared = shared.clone();
+fn use_pause_while(
+    shared: &Shared,
+    is_blank: bool,
+    is_playing: bool,
+    current: &Callback<(), AppState>,
+) {
+    let paused_at = use_mut_ref(|| None);
+    let (shared, current) = (shared.clone(), current.clone());
     use_effect_with((is_blank, is_playing), move |_| {
+        let place = || {
+            let state = current.emit(());
+            Some((state.history().branch().id(), state.position()))
+        };
         if is_blank && is_playing {
-            resumes.replace(true);
             shared.dispatch(ClockAction::SetPlaying(false));
-        } else if !is_blank && resumes.take() {
+            paused_at.replace(place());
+        } else if !is_blank && paused_at.take() == place() {
             shared.dispatch(ClockAction::SetPlaying(true));
         }
     });

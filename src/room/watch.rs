@@ -6,7 +6,7 @@ use app_state::{AppState, ClusterAction, LessonAction, RunAction, SeatAction, Ui
 use cluster::Mode;
 use raft::ServerSet;
 use role_play::{RolePlay, Round};
-use share::{Attachments, Saved, Shown, View};
+use share::{Saved, Shown, View};
 
 use crate::ui::shared::Shared;
 
@@ -33,13 +33,7 @@ impl Watch {
         let is_live = group.outcome().is_none() && !round.is_stopped;
         let position = if is_live { copied } else { group.setup_len() } as u64;
         let shown = Shown { position, at: 0, mode: Mode::Hold, view: View::Cluster };
-        let saved = Saved {
-            run: group.run(),
-            shown,
-            bookmarks: Vec::new(),
-            name: None,
-            attachments: Attachments::default(),
-        };
+        let saved = Saved::new(group.run(), shown);
         shared.dispatch(LessonAction::Leave);
         shared.dispatch(SeatAction::TakeOnly(ServerSet::default()));
         shared.dispatch(RunAction::Open(Rc::new(saved)));

@@ -2,10 +2,11 @@
 //! action.
 
 use app_state::{
-    ClusterAction, Notice, RunAction, RunLimit, StorageError, Unattainable, UrlParameterError,
+    BranchAction, ClusterAction, Notice, RunLimit, StorageError, Unattainable, UrlParameterError,
 };
-use cluster::history::{Branch, MAX_BOOKMARKS, MAX_COMMANDS, MAX_STEPS};
+use cluster::history::{Branch, MAX_COMMANDS, MAX_STEPS};
 use cluster::{Cluster, Rejection};
+use share::MAX_BOOKMARKS;
 use text::{Texts, key};
 use yew::prelude::*;
 
@@ -40,7 +41,7 @@ pub fn NoticeLine(props: &NoticeProps) -> Html {
                 { notice_text(&shared.texts, notice) }
                 if notice.requires_new_run() {
                     <Button name={shared.text(key!("new-from-here"))} {reason}
-                        onclick={shared.callback(RunAction::FromHere)} />
+                        onclick={shared.callback(BranchAction::FromHere)} />
                 }
             </>
         }
@@ -176,6 +177,8 @@ pub(crate) fn notice_text(texts: &Texts, notice: &Notice) -> String {
             texts.with(key!("notice-kept-left-out"), &[("count", (*count).into())])
         }
         Notice::Storage(StorageError::OnlyInTab) => texts.get(key!("notice-kept-in-tab")),
+        Notice::NoEarlierBookmark => texts.get(key!("notice-no-earlier-bookmark")),
+        Notice::NoLaterBookmark => texts.get(key!("notice-no-later-bookmark")),
         Notice::TooManyBookmarks => {
             texts.with(key!("notice-bookmarks"), &[("most", MAX_BOOKMARKS.into())])
         }

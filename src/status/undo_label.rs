@@ -37,6 +37,8 @@ pub fn undo_label(texts: &Texts, label: &UndoLabel) -> String {
         UndoLabel::RenamedBranch(name) if name.is_empty() => texts.get(key!("undo-unnamed")),
         UndoLabel::RenamedBranch(name) => with_name(key!("undo-named"), name),
         UndoLabel::Bookmarked(name) => with_name(key!("undo-bookmarked"), name),
+        UndoLabel::ReorderedBookmarks => texts.get(key!("undo-reordered")),
+        UndoLabel::WentToBookmark(name) => with_name(key!("undo-went-to"), name),
         UndoLabel::RemovedBookmark(name) => with_name(key!("undo-unmarked"), name),
     }
 }

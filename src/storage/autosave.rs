@@ -109,7 +109,7 @@ fn restore(text: &str) -> Result<AppState, Notice> {
 pub(crate) fn restore_previous(shared: &Shared) {
     if let Some(text) = previous_text() {
         shared.dispatch(match restore(&text) {
-            Ok(state) => Action::Run(RunAction::Restore(state.into())),
+            Ok(state) => RunAction::Restore(state.into()).into(),
             Err(notice) => Action::Ui(UiAction::Notify(notice)),
         });
     }

@@ -6,7 +6,7 @@ use std::rc::Rc;
 
 use app_state::{Action, BranchAction, TravelAction};
 use cluster::history::MarkKind;
-use layout::timeline::{Band, Flag, MarkGroup, Strip, TimelineLayout};
+use layout::timeline::{Band, Flag, FlagTarget, MarkGroup, Strip, TimelineLayout};
 use text::key;
 use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlElement};
@@ -225,9 +225,13 @@ pub(super) fn Marks(props: &MarksProps) -> Html {
     let flag = |(nth, flag): (usize, &Flag)| {
         let nth = nth + layout.markers.len();
         let label = flag_label(&shared, flag);
-        let (icon, action) = match flag.branch {
-            Some(branch) => (Icon::Fork, Action::Branch(BranchAction::SwitchTo(branch))),
-            None => (Icon::Flag, Action::Travel(TravelAction::Seek(flag.position))),
+        let (icon, action) = match flag.target {
+            FlagTarget::Branch(branch) => {
+                (Icon::Fork, Action::Branch(BranchAction::SwitchTo(branch)))
+            }
+            FlagTarget::Bookmark(index) => {
+                (Icon::Flag, Action::Travel(TravelAction::Bookmark(index)))
+            }
         };
         html! {
             <button type="button" class={classes!("timeline-flag", later(flag.position))} style={at(flag.x)} tabindex={tab(nth)}
@@ -280,7 +284,9 @@ fn flag_label(shared: &Shared, flag: &Flag) -> String {
     let name = ("name", flag.name.to_string().into());
     let at = ("time", explain::time(&shared.texts, flag.at).into());
     match flag.count as u64 - 1 {
-        _ if flag.branch.is_some() => shared.texts.with(key!("timeline-parting"), &[name, at]),
+        _ if matches!(flag.target, FlagTarget::Branch(_)) => {
+            shared.texts.with(key!("timeline-parting"), &[name, at])
+        }
         0 => shared.texts.with(key!("timeline-flag"), &[name, at]),
         more => shared.texts.with(key!("timeline-flag-many"), &[name, at, ("more", more.into())]),
     }

@@ -12,13 +12,13 @@ mod scale;
 use std::cell::RefCell;
 use std::rc::Rc;
 
-use app_state::{Action, AppState, Panel, TravelAction, UiAction};
+use app_state::{Action, AppState, Bookmark, Panel, TravelAction, UiAction};
 use cluster::Cluster;
 use cluster::history::{Branch, History};
 use gloo_events::EventListener;
 use layout::timeline::{
-    ForkPoint, MIN_SPAN_US, Strip, TimelineLayout, TimelineRun, TimelineUnit, TimelineView,
-    TimelineWindow,
+    BookmarkPoint, ForkPoint, MIN_SPAN_US, Strip, TimelineLayout, TimelineRun, TimelineUnit,
+    TimelineView, TimelineWindow,
 };
 use raft::{Micros, ServerId, Term};
 use text::{Texts, key};
@@ -61,6 +61,8 @@ pub struct TimelineProps {
     pub branch: Rc<Branch>,
     /// All branches.
     pub history: Rc<History>,
+    /// The bookmarks of all branches.
+    pub bookmarks: Rc<Vec<Bookmark>>,
     /// The current position in the run, as a number of simulation steps.
     pub position: u64,
     /// The cluster at this position.
@@ -83,6 +85,7 @@ impl PartialEq for TimelineProps {
         Rc::ptr_eq(&self.branch, &other.branch)
             && Rc::ptr_eq(&self.history, &other.history)
             && Rc::ptr_eq(&self.cluster, &other.cluster)
+            && Rc::ptr_eq(&self.bookmarks, &other.bookmarks)
             && self.position == other.position
             && self.playing == other.playing
             && self.scrubbing == other.scrubbing
@@ -113,7 +116,7 @@ impl TimelineProps {
 pub fn timeline(state: &AppState, painter: &Painter) -> Html {
     html! {
         <Timeline branch={state.history().branch().clone()} position={state.position()}
-            history={state.history().clone()}
+            history={state.history().clone()} bookmarks={state.timeline().bookmarks().list().clone()}
             cluster={state.cluster().clone()} playing={state.is_playing()}
             scrubbing={state.timeline().is_scrubbing()} server={state.ui().selected_server()}
             bookmarks_open={state.ui().panel() == Some(Panel::Bookmarks)}
@@ -330,14 +333,31 @@ fn use_layout(
     let forks = ForkPoint::all(texts, &props.history);
     // A leader can step down without leaving a mark.
     let leaders = branch.tip().nodes().iter().filter(|node| node.is_leader()).count();
-    let inputs = (branch.id(), branch.fork(), newest, branch.bookmarks().to_vec(), forks, leaders);
+    let inputs = (branch.id(), branch.fork(), newest, bookmark_points(props), forks, leaders);
     // On a fitted axis, each step slightly moves whatever follows the last mark. That can wait until
     // the clock stops.
     let len = (!(props.playing && props.is_live())).then(|| branch.len());
     use_memo((texts.clone(), inputs, len, visible, strip), |(texts, inputs, ..)| {
-        let run = TimelineRun { branch: &branch, forks: &inputs.4, unit: unit.clone() };
+        let run = TimelineRun {
+            branch: &branch,
+            bookmarks: &inputs.3,
+            forks: &inputs.4,
+            unit: unit.clone(),
+        };
         TimelineLayout::new(texts, run, visible.1, strip)
     })
+}
+
+/// Returns the bookmarks that the current branch passes through.
+fn bookmark_points(props: &TimelineProps) -> Vec<BookmarkPoint> {
+    let mut points = Vec::new();
+    for (index, bookmark) in props.bookmarks.iter().enumerate() {
+        let (position, at) = bookmark.point();
+        if bookmark.is_on_the_way(&props.history) {
+            points.push(BookmarkPoint { index, position, at, name: bookmark.name.clone() });
+        }
+    }
+    points
 }
 
 /// Returns the size of the strip, and re-renders when it changes.

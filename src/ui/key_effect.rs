@@ -23,6 +23,10 @@ pub(crate) fn perform(effect: Effect, shared: &Shared, onscreen: &Callback<Scree
             shared.dispatch(UiAction::Close);
             shared.dispatch(action);
         }
+        Effect::Unblank(action) => {
+            onscreen.emit(ScreenEffect::ToggleBlank);
+            shared.dispatch(action);
+        }
         Effect::Press(control) => press(control),
         Effect::Screen(effect) => {
             // A pop-up menu would stay on top of a blank screen.

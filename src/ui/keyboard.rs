@@ -123,6 +123,7 @@ fn claim(target: &Element, key: &str, is_typing: bool) -> Claim {
                 || (around(".panel").is_some() && (scrolls(".panel") || scrolls(".side")))
         }
         _ if is_typing => return Claim::Required,
+        "Home" | "End" => is("select, [type=range]") || is_in_widget(),
         "ArrowLeft" | "ArrowRight" if is_in_widget() => return Claim::Required,
         "ArrowLeft" | "ArrowRight" => is("input, select"),
         // On any other element, these keys activate a control or scroll a panel.

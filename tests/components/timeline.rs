@@ -1,7 +1,8 @@
 //! Tests the timeline: its slider, markers, jump buttons and bookmarks.
 
 use app_state::{
-    Action, AppState, BranchAction, ClockAction, ClusterAction, Panel, TravelAction, UiAction,
+    Action, AppState, BookmarkAction, BranchAction, ClockAction, ClusterAction, Panel,
+    TravelAction, UiAction,
 };
 use cluster::Command;
 use expect_test::expect;
@@ -212,12 +213,11 @@ fn bookmarks_are_listed_with_their_names() {
     let state = apply(
         state,
         [
-            Action::Branch(BranchAction::Bookmark("leader <b>".to_owned())),
+            Action::from(BookmarkAction::Add("leader <b>".to_owned())),
             Action::Travel(TravelAction::Seek(2)),
         ],
     );
-    let rendered =
-        page(&apply(state, [Action::Branch(BranchAction::Bookmark("1".to_owned())), open]));
+    let rendered = page(&apply(state, [Action::from(BookmarkAction::Add("1".to_owned())), open]));
     let names: Vec<&str> =
         rendered.all(".bookmark input").iter().filter_map(|it| it.attr("value")).collect();
     assert_eq!(names, ["1", "leader <b>"]);

@@ -26,8 +26,10 @@ pub enum Action {
     Clock(ClockAction),
     /// Moves through the history.
     Travel(TravelAction),
-    /// Manages branches and bookmarks.
+    /// Manages branches.
     Branch(BranchAction),
+    /// Edits the bookmarks.
+    Bookmark(Deferred<BookmarkAction>),
     /// Changes the cluster.
     Cluster(ClusterAction),
     /// Lets the user play the role of a server.
@@ -35,12 +37,30 @@ pub enum Action {
     /// Navigates a lesson.
     Lesson(LessonAction),
     /// Replaces the run.
-    Run(RunAction),
+    Run(Deferred<RunAction>),
     /// Changes only the user interface.
     Ui(UiAction),
 }
 
-/// Implements `From<…> for Action` for each group of actions.
+/// An action together with its handler.
+///
+/// The page's first download has every function that [`AppState::after`] refers to. Only the code that
+/// creates such an action refers to its handler, so the handler is downloaded later, with that code.
+#[derive(Clone, Debug)]
+pub struct Deferred<A> {
+    pub(crate) action: A,
+    pub(crate) handler: fn(&mut AppState, A) -> Result<(), Notice>,
+}
+
+impl<A: PartialEq> PartialEq for Deferred<A> {
+    fn eq(&self, other: &Self) -> bool {
+        self.action == other.action
+    }
+}
+
+impl<A: Eq> Eq for Deferred<A> {}
+
+/// Implements `From<…> for Action` for each group of actions that is not [`Deferred`].
 macro_rules! impl_from_groups {
     ($($group:ident($actions:ident)),* $(,)?) => {$(
         impl From<$actions> for Action {
@@ -58,21 +78,10 @@ impl_from_groups! {
     Cluster(ClusterAction),
     Seat(SeatAction),
     Lesson(LessonAction),
-    Run(RunAction),
     Ui(UiAction),
 }
 
 impl Action {
-    /// Returns the action that runs script lines on the current cluster, or an action that reports
-    /// their syntax error.
-    #[must_use]
-    pub fn play_lines(text: &str) -> Self {
-        match script::parse(text) {
-            Ok(script) => Self::Cluster(ClusterAction::PlayLines(script.into())),
-            Err(error) => Self::Ui(UiAction::Notify(Notice::Script(error))),
-        }
-    }
-
     /// Returns the action that starts a new run from a script, or an action that reports the
     /// script's syntax error.
     #[must_use]
@@ -148,7 +157,7 @@ impl Action {
             Self::Travel(action) => matches!(action, TravelAction::WhatIf(..)),
             Self::Ui(_)
             | Self::Lesson(Open(..) | AdvanceStory | ContinuePage)
-            | Self::Run(RunAction::Mirror(_)) => false,
+            | Self::Run(Deferred { action: RunAction::Mirror(_), .. }) => false,
             _ => self.is_from_user(),
         }
     }
@@ -161,7 +170,11 @@ impl Action {
                 action,
                 Tick(_) | FinishStep(_) | FinishReading | Animate(_) | SkipRoutine(_)
             ),
-            Self::Travel(_) | Self::Branch(_) | Self::Cluster(_) | Self::Run(_) => true,
+            Self::Travel(_)
+            | Self::Branch(_)
+            | Self::Bookmark(_)
+            | Self::Cluster(_)
+            | Self::Run(_) => true,
             Self::Lesson(action) => {
                 matches!(action, LessonAction::Open(..) | LessonAction::OpenFile(..))
             }
@@ -174,6 +187,17 @@ impl Action {
     /// that tab becomes the conductor.
     pub(crate) fn needs_conductor(&self) -> bool {
         self.is_from_user() && !matches!(self, Self::Ui(_))
+    }
+
+    /// Returns whether this action stays in the run on screen, instead of selecting a branch or a bookmark.
+    pub(crate) fn keeps_run(&self) -> bool {
+        let is_selection = matches!(self, Self::Branch(_) | Self::Bookmark(_) | Self::Run(_));
+        !is_selection && !self.goes_to_bookmark()
+    }
+
+    pub(crate) fn goes_to_bookmark(&self) -> bool {
+        use TravelAction::{Bookmark, NextBookmark, PreviousBookmark};
+        matches!(self, Self::Travel(Bookmark(_) | NextBookmark | PreviousBookmark))
     }
 
     /// Returns whether an undo entry is recorded when this action changes the lesson's progress.
@@ -205,7 +229,7 @@ impl Action {
                 Some(Interference::Command)
             }
             Self::Travel(_) | Self::Branch(_) | Self::Run(_) => Some(Interference::Navigation),
-            Self::Clock(_) | Self::Lesson(_) | Self::Ui(_) => None,
+            Self::Clock(_) | Self::Bookmark(_) | Self::Lesson(_) | Self::Ui(_) => None,
         }
     }
 }
@@ -274,24 +298,38 @@ pub enum TravelAction {
     /// Goes to a position, disables or restores a Raft rule, and executes the step at that
     /// position again.
     WhatIf(u64, BreakableRule),
+    /// Goes to the bookmark with this index.
+    Bookmark(usize),
+    /// Goes to the bookmark after the current one.
+    NextBookmark,
+    /// Returns to the current bookmark or, from there, goes to the one before it.
+    PreviousBookmark,
 }
 
-/// An action on a branch or a bookmark. Giving a branch an empty name clears its name. Giving a
-/// bookmark an empty name removes the bookmark.
+/// An action on a branch. Giving a branch an empty name clears its name.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum BranchAction {
+    /// Starts a new run whose initial state is the current cluster.
+    FromHere,
     /// Switches to the end of another branch.
     SwitchTo(BranchId),
     /// Renames a branch.
     Rename(BranchId, String),
     /// Deletes a branch.
     Delete(BranchId),
-    /// Bookmarks the current position.
-    Bookmark(String),
-    /// Renames the bookmark at a position.
-    RenameBookmark(u64, String),
-    /// Removes the bookmark at a position.
-    RemoveBookmark(u64),
+}
+
+/// A change to the list of bookmarks. A number is a bookmark's index in that list.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub enum BookmarkAction {
+    /// Bookmarks what is on the screen, or renames the bookmark that it already has.
+    Add(String),
+    /// Renames a bookmark. An empty name removes it.
+    Rename(usize, String),
+    /// Removes a bookmark.
+    Remove(usize),
+    /// Swaps a bookmark with the one after it.
+    MoveDown(usize),
 }
 
 /// An action on the cluster.
@@ -335,8 +373,8 @@ pub enum ClusterAction {
     SplitPreset(Preset),
     /// Cuts the link from the first server to the second, or heals it if it is cut.
     ToggleLink(ServerId, ServerId, LinkDirections),
-    /// Runs script lines on the current cluster.
-    PlayLines(Rc<Script>),
+    /// Runs script lines on the current cluster. See [`Action::play_lines`].
+    PlayLines(Deferred<Rc<Script>>),
 }
 
 /// An action in the role-play. The user takes a server's *seat*, which means that a prompt asks the
@@ -372,9 +410,8 @@ pub enum SeatAction {
 pub enum RunAction {
     /// Starts a new cluster.
     NewCluster(Settings),
-    /// Starts a new run whose initial state is the current cluster.
-    FromHere,
-    /// Starts a new run from a script.
+    /// Starts a new run from a script. A script with bookmarks is run to its end at once, and opens at the
+    /// first of them.
     PlayScript(Program),
     /// Starts a new run from the setup lines of a script, and discards the other lines.
     LoadScenario(Program),

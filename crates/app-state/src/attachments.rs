@@ -60,8 +60,8 @@ impl AppState {
         }
     }
 
-    /// Returns the contents of a file: the current branch, its scripts, and the open
-    /// lesson.
+    /// Returns the contents of a file: the current branch, its scripts, the open lesson, and every
+    /// branch that has bookmarks.
     #[must_use]
     pub fn shareable(&self) -> Saved {
         let of_course = || {
@@ -78,7 +78,12 @@ impl AppState {
         let scripts = self.timeline.attached_scripts(&[(branch, Attachments::SAVED_RUN)]);
         let lesson =
             open.map(|(source, progress)| self.attached_lesson(source, progress, branch, &cursor));
-        Saved { attachments: Attachments { scripts, lesson }, ..self.saved_at(branch, &cursor) }
+        let others = self.history().branches().into_iter();
+        let others = others.filter(|other| other.has_bookmarks() && other.id() != branch);
+        let start = Cursor { position: 0, at: 0, ..cursor };
+        let other_branches = others.map(|other| self.saved_at(other.id(), &start)).collect();
+        let attachments = Attachments { scripts, lesson };
+        Saved { attachments, other_branches, ..self.saved_at(branch, &cursor) }
     }
 
     /// Returns the attachments for browser storage: the scripts of all
@@ -156,8 +161,9 @@ impl AppState {
     /// Adds the attachments to the run that has just been opened. Returns the notice to show.
     pub(crate) fn attach_to_opened(&mut self, opened: &Opened) -> Result<(), Notice> {
         let attachments = &opened.saved.attachments;
-        let other_runs = attachments.lesson.as_ref().map(|lesson| &lesson.other_runs[..]);
-        let ids = self.timeline.add_runs(other_runs.unwrap_or_default());
+        self.attach_bookmarks(&opened.saved);
+        let other_runs = attachments.lesson.iter().flat_map(|lesson| &lesson.other_runs);
+        let ids = self.timeline.add_runs(&other_runs.map(|run| (run, None)).collect::<Vec<_>>());
         let branch_of = |saved: BranchId| ids.get(saved.0 as usize).copied();
         if let Some(lesson) = &attachments.lesson {
             let saved = lesson.progress.as_ref();
@@ -173,6 +179,14 @@ impl AppState {
         self.attach_scripts(attachments, &branch_of)?;
         let warning = opened.notice();
         warning.map_or(Ok(()), |warning| Err(Notice::Replay { warning, skipped_branches: 0 }))
+    }
+
+    /// Adds the bookmarks of the run that has just been opened, and its other branches.
+    fn attach_bookmarks(&mut self, saved: &Saved) {
+        let others = saved.other_branches.iter().map(|branch| (&branch.run, branch.name.clone()));
+        let ids = self.timeline.add_runs(&others.collect::<Vec<_>>());
+        let lists = iter::once(saved).chain(&saved.other_branches).map(|run| &run.bookmarks[..]);
+        self.timeline.add_saved_bookmarks(&ids.into_iter().zip(lists).collect::<Vec<_>>(), true);
     }
 
     fn attach_scripts(

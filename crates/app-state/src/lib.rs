@@ -6,7 +6,7 @@
 //!
 //! | module | type | owns |
 //! | --- | --- | --- |
-//! | `history` | [`Timeline`] | the branches, and the cluster at the position on screen |
+//! | `history` | [`Timeline`] | the branches, the bookmarks, and the cluster at the position on screen |
 //! | `playback` | [`Playback`] | whether the clock runs, its speed, and what it is waiting for |
 //! | `spotlight` | `Spotlight` | the event that the narration, the inspector and the highlight describe |
 //! | `seat` | [`Seats`] | the servers whose roles the user plays, the last verdict and the score |
@@ -51,13 +51,13 @@ mod update;
 mod url_parameters;
 
 pub use self::action::{
-    Action, BranchAction, ClockAction, ClusterAction, LessonAction, LinkDirections, RunAction,
-    SeatAction, TravelAction, UiAction,
+    Action, BookmarkAction, BranchAction, ClockAction, ClusterAction, Deferred, LessonAction,
+    LinkDirections, RunAction, SeatAction, TravelAction, UiAction,
 };
 pub use self::frame_clock::{Frame, FrameClock};
 pub use self::history::{
-    DeviatingReply, Goal, MAX_NAME_CHARS, Preset, Program, RECENT_STEPS, Timeline, decides,
-    decisive_rules, elects_unopposed, goal_from, overwriting_commands,
+    Bookmark, Bookmarks, DeviatingReply, Goal, MAX_NAME_CHARS, Preset, Program, RECENT_STEPS,
+    Timeline, decides, decisive_rules, elects_unopposed, goal_from, overwriting_commands,
 };
 pub use self::lesson::{
     Completion, Forward, Lessons, Reading, Record, Records, parse_track_parameter,

@@ -80,8 +80,12 @@ pub enum Notice {
     File(FileError),
     /// The state cannot be fully saved to, or restored from, browser storage.
     Storage(StorageError),
-    /// The branch already has [`MAX_BOOKMARKS`](cluster::history::MAX_BOOKMARKS) bookmarks.
+    /// There would be more than [`MAX_BOOKMARKS`](share::MAX_BOOKMARKS) bookmarks.
     TooManyBookmarks,
+    /// There is no bookmark before the current one.
+    NoEarlierBookmark,
+    /// There is no bookmark after the current one.
+    NoLaterBookmark,
     /// A script line has a syntax error, was rejected, or has an expectation that failed.
     Script(script::Error),
     /// The translations for this language failed to load.

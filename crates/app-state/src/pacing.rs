@@ -15,11 +15,14 @@ impl AppState {
     }
 
     /// Returns the virtual time at which the running clock next has work to do. That includes the
-    /// fault injector's ticks, which go on even if every server is down.
+    /// fault injector's ticks, which go on even if every server is down, and a bookmark to pause at.
     pub(crate) fn due(&self) -> Option<Micros> {
         let tick = self.playback.faults().next_tick(self.cluster().now());
         let tick = tick.filter(|_| self.allows_faults());
-        self.timeline.due().into_iter().chain(tick).min()
+        let bookmark =
+            self.timeline.bookmark_between(self.timeline.point(), (self.position(), Micros::MAX));
+        let bookmark = bookmark.map(|bookmark| bookmark.cursor.at);
+        self.timeline.due().into_iter().chain(tick).chain(bookmark).min()
     }
 
     /// Returns the speed at which the clock runs until the next event.

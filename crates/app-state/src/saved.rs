@@ -7,7 +7,7 @@ use std::rc::Rc;
 use cluster::history::{BranchId, RunError};
 use lesson::seat::Score;
 use share::store::{Stored, StoredBranch, StoredSeats};
-use share::{Attachments, Opened, Saved, Shown};
+use share::{Opened, Saved, Shown};
 
 use crate::history::{Cursor, Timeline};
 use crate::state::AppState;
@@ -15,7 +15,7 @@ use crate::update::{prompt_before, set_seats, show_saved_position};
 
 impl AppState {
     /// Returns the current branch and the position on screen. Unlike [`shareable`](Self::shareable),
-    /// it leaves out the scripts and the lesson.
+    /// it leaves out the scripts, the lesson and the other branches.
     #[must_use]
     pub fn saved(&self) -> Saved {
         self.saved_at(self.timeline.branch_id(), &self.timeline.cursor())
@@ -24,11 +24,9 @@ impl AppState {
     pub(crate) fn saved_at(&self, branch: BranchId, cursor: &Cursor) -> Saved {
         let branch = self.history().get(branch).unwrap_or(self.history().branch());
         Saved {
-            run: branch.run(),
-            shown: self.shown_at(cursor),
-            bookmarks: branch.bookmarks().to_vec(),
+            bookmarks: self.timeline.bookmarks().saved(branch.id()),
             name: branch.name().map(Rc::from),
-            attachments: Attachments::default(),
+            ..Saved::new(branch.run(), self.shown_at(cursor))
         }
     }
 
@@ -37,9 +35,9 @@ impl AppState {
     /// # Errors
     /// Fails if the run cannot be replayed.
     pub fn opened(opened: &Opened) -> Result<Self, RunError> {
-        let Saved { run, shown, bookmarks, name, attachments } = opened.saved.clone();
+        let Saved { run, shown, name, attachments, .. } = opened.saved.clone();
         let id = BranchId(1);
-        let branch = StoredBranch { id, name, fork: None, run, bookmarks };
+        let branch = StoredBranch { id, name, fork: None, run, bookmarks: Vec::new() };
         let seats = StoredSeats::default();
         let stored = Stored {
             branches: vec![branch],

@@ -328,12 +328,14 @@ impl AppState {
         line.is_some_and(LineReplay::belongs_to_lesson)
     }
 
-    /// Collects what undo restores besides the history: form inputs, seats and lesson progress.
+    /// Collects what undo restores besides the history: form inputs, seats, lesson progress and
+    /// bookmarks.
     pub(crate) fn choices(&self) -> Choices {
         Choices {
             inputs: self.ui.inputs().clone(),
             seats: self.seats.taken(),
             reading: self.lessons.shared_reading().cloned(),
+            bookmarks: self.timeline.bookmarks().clone(),
         }
     }
 

@@ -49,6 +49,10 @@ pub enum UndoLabel {
     Bookmarked(Rc<str>),
     /// A bookmark was removed.
     RemovedBookmark(Rc<str>),
+    /// A bookmark was moved in the list.
+    ReorderedBookmarks,
+    /// The user went to the bookmark with this name.
+    WentToBookmark(Rc<str>),
 }
 
 impl UndoLabel {

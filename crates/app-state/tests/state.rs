@@ -41,6 +41,7 @@ mod state {
     mod steps;
     mod stored_stage;
     mod story;
+    mod talk;
     mod travel;
     mod two_pages;
     mod undo;

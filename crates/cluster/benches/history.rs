@@ -32,8 +32,8 @@ mod history {
         for events in SIZES {
             let run = with_requests(events);
             let mut history = History::new(Settings::default()).expect("the settings are valid");
-            let bytes = measure(|| history.open(&run, None, Vec::new()).expect("the run replays"))
-                .bytes_current;
+            let bytes =
+                measure(|| history.open(&run, None).expect("the run replays")).bytes_current;
             let mut seeks = seeks(&history);
             seeks.sort_by(f64::total_cmp);
             let (median, p99) = (seeks[SEEKS / 2], seeks[SEEKS * 99 / 100]);

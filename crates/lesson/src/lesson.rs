@@ -228,6 +228,12 @@ impl Page {
         text::display_width(&plain_text(self.explanation()))
     }
 
+    /// Returns the page's first heading or paragraph as plain text, for a list of pages.
+    #[must_use]
+    pub fn title(&self) -> String {
+        plain_text(&self.body[..self.body.len().min(1)]).trim().to_owned()
+    }
+
     /// Returns how many script lines run before the page is shown.
     ///
     /// Every line before the reader's first action runs in advance, so that the cluster is in the
@@ -262,7 +268,7 @@ impl Page {
 }
 
 /// Returns whether a script line acts on the running cluster, unlike setup lines and `expect`,
-/// `goal`, `limit` and `ask` lines.
+/// `bookmark`, `goal`, `limit` and `ask` lines.
 ///
 /// Only such a line can be a separate step in playback, but not every one is: the web app usually
 /// runs `timer` and `drop` together with the preceding step.
@@ -270,7 +276,11 @@ impl Page {
 pub fn is_step(command: &Instruction) -> bool {
     let is_declaration = matches!(
         command,
-        Instruction::Expect(_) | Instruction::Goal(_) | Instruction::Limit(_) | Instruction::Ask(_)
+        Instruction::Expect(_)
+            | Instruction::Bookmark(..)
+            | Instruction::Goal(_)
+            | Instruction::Limit(_)
+            | Instruction::Ask(_)
     );
     !command.is_setup() && !is_declaration
 }

@@ -100,6 +100,12 @@ pub enum PresenterCommand {
     Play(String),
     /// Opens the named lesson at the given page. Pages are numbered from 0.
     Open(String, usize),
+    /// Goes to this page of the open lesson. Pages are numbered from 0.
+    Page(usize),
+    /// Goes to the bookmark with this index.
+    Bookmark(usize),
+    NextBookmark,
+    PreviousBookmark,
     /// Pauses or resumes the lesson's timer.
     PauseTimer,
     ResetTimer,
@@ -131,6 +137,11 @@ impl PresenterCommand {
                 if screen == Screen::Blank =>
             {
                 Effect::Screen(ScreenEffect::ToggleBlank)
+            }
+            Self::Bookmark(_) | Self::NextBookmark | Self::PreviousBookmark
+                if screen == Screen::Blank =>
+            {
+                Effect::Unblank(self.action()?)
             }
             Self::Reveal => Effect::Screen(ScreenEffect::Reveal),
             _ => Effect::Dispatch(self.action()?),
@@ -172,6 +183,10 @@ impl PresenterCommand {
             Self::Redo => Action::Travel(TravelAction::Redo),
             Self::ToggleView(view) => Action::Ui(UiAction::ToggleView(*view)),
             Self::Play(lines) => Action::play_lines(lines),
+            Self::Page(page) => LessonAction::Visit(Some(*page)).into(),
+            Self::Bookmark(index) => TravelAction::Bookmark(*index).into(),
+            Self::NextBookmark => TravelAction::NextBookmark.into(),
+            Self::PreviousBookmark => TravelAction::PreviousBookmark.into(),
             Self::ReturnToLesson => Action::Lesson(LessonAction::Return),
             Self::LeaveLesson => Action::Lesson(LessonAction::Leave),
             Self::Hello
@@ -206,6 +221,14 @@ pub struct StageReport {
     pub is_guided: bool,
     /// Whether the simulation has diverged from the lesson's script.
     pub has_diverged: bool,
+    /// Whether a command has caused that, which the forward key would undo.
+    #[serde(default)]
+    pub offers_undo: bool,
+    /// The names of the bookmarks, in the order of the talk.
+    #[serde(default)]
+    pub bookmarks: Vec<String>,
+    /// The index of the current bookmark.
+    pub bookmark: Option<usize>,
     /// Whether the clock is running.
     pub is_playing: bool,
     /// Whether messages are held.

@@ -1,7 +1,7 @@
 //! Converts the commands of a recorded simulation (a *run*) into a script that replays it. The web
 //! app uses this for "copy as script".
 
-use cluster::{Command, EnvelopeId, Settings};
+use cluster::{Cluster, Command, EnvelopeId, Mode, Settings};
 use raft::Micros;
 
 use crate::language::instruction::{Instruction, MessageOp, Selector, Setting};
@@ -14,6 +14,21 @@ pub fn preamble(settings: &Settings) -> Vec<Instruction> {
     let disabled_rules =
         settings.raft.broken.iter().map(|rule| Instruction::apply(Command::Break(rule)));
     first.into_iter().chain(changes(&Settings::default(), settings)).chain(disabled_rules).collect()
+}
+
+/// Returns the script lines that go before the next [`preamble`]. A `cluster` line inherits the settings
+/// and the mode of the `previous` cluster, so these lines restore the defaults.
+#[must_use]
+pub fn reset(previous: &Cluster) -> Vec<Instruction> {
+    let settings = previous.settings();
+    let restored_rules = settings.raft.broken.iter().map(Command::Restore);
+    let flow = (previous.mode() == Mode::Hold).then_some(Command::Flow);
+    let mut lines: Vec<_> = restored_rules.chain(flow).map(Instruction::apply).collect();
+    lines.extend(changes(settings, &Settings::default()));
+    if !lines.is_empty() {
+        lines.insert(0, Instruction::Cluster(settings.servers));
+    }
+    lines
 }
 
 /// Returns the script lines for one command. `before` and `now` are the settings and the time

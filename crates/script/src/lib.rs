@@ -39,8 +39,9 @@ pub use language::action_limits::{ActionCounts, ActionKind, ActionLimits};
 pub use language::condition::{Condition, Conditions, Fact};
 pub use language::instruction::{ClockRates, Honesty, Instruction, MessageOp, Selector, Setting};
 pub use language::notation::{Comparison, Field, MessageFilter, MessageText, Number, Span};
+pub use language::view::View;
 pub use limits::{
-    MAX_EVENTS_PER_SCRIPT, MAX_LINE_BYTES, MAX_LINES, MAX_RUN_US, MAX_SCRIPT_BYTES,
+    MAX_EVENTS_PER_SCRIPT, MAX_LINE_BYTES, MAX_LINES, MAX_NAME_BYTES, MAX_RUN_US, MAX_SCRIPT_BYTES,
     MAX_STEPS_PER_LINE,
 };
 pub use runner::execute::{AppliedChange, Runner, work_cost};

@@ -1,14 +1,16 @@
 //! Exports a run (the settings and timed commands that define a simulation) as a script.
 
 use std::fmt::Write;
+use std::{iter, ptr};
 
 use cluster::history::{Run, TimedCommand};
-use cluster::{Cluster, Command, Rejection, Settings};
+use cluster::{Cluster, Command, Mode, Rejection};
 use raft::Micros;
 use script::{Error, MAX_RUN_US, MAX_STEPS_PER_LINE, Runner, Sentence, copy};
 use text::key;
 
 use crate::codec::script_line;
+use crate::saved::{Saved, SavedBookmark};
 
 /// Returns a script that reproduces the run.
 ///
@@ -23,18 +25,56 @@ use crate::codec::script_line;
 /// written as a script line, or if the run cannot be replayed. The error includes the number of the
 /// script line that failed.
 pub fn to_script(run: &Run) -> Result<String, Error> {
-    if run.start.is_some() {
-        return Err(Error { line: 1, message: Sentence::of(key!("error-goes-on")) });
+    write_parts(&[(run, Vec::new())])
+}
+
+/// Works like [`to_script`], but also writes the bookmarks, in their order. A script cannot go back,
+/// so it starts a new cluster wherever a bookmark does not lie ahead of the previous one. It ends
+/// with the saved run.
+///
+/// # Errors
+/// Fails if [`to_script`] fails for any of the branches.
+pub fn to_script_with_bookmarks(saved: &Saved) -> Result<String, Error> {
+    let mut all: Vec<(&Run, &SavedBookmark)> = Vec::new();
+    for branch in iter::once(saved).chain(&saved.other_branches) {
+        for bookmark in &branch.bookmarks {
+            let index = all.partition_point(|(_, other)| other.order <= bookmark.order);
+            all.insert(index, (&branch.run, bookmark));
+        }
     }
-    let mut writer = ScriptWriter::new(&run.settings)?;
-    writer.force_boot = starts_from_unreachable_state(run);
-    for action in &run.commands {
-        writer.step_to(action.after)?;
-        writer.wait_for(action.at)?;
-        writer.push_action(action)?;
+    let stretches = all.chunk_by(|(run, bookmark), (next_run, next)| {
+        ptr::eq(*run, *next_run) && (bookmark.position, bookmark.at) <= (next.position, next.at)
+    });
+    let mut parts: Vec<Part<'_>> = stretches
+        .map(|stretch| (stretch[0].0, stretch.iter().map(|(_, bookmark)| *bookmark).collect()))
+        .collect();
+    if parts.last().is_none_or(|(run, _)| !ptr::eq(*run, &saved.run)) {
+        parts.push((&saved.run, Vec::new()));
     }
-    writer.step_to(run.steps)?;
+    write_parts(&parts)
+}
+
+/// A run, and the bookmarks to write on its way, sorted by position.
+type Part<'a> = (&'a Run, Vec<&'a SavedBookmark>);
+
+fn write_parts(parts: &[Part<'_>]) -> Result<String, Error> {
+    let (text, runner) = (String::new(), Runner::new());
+    let mut writer = ScriptWriter { text, lines: 0, runner, position: 0, force_boot: false };
+    for (run, bookmarks) in parts {
+        writer.push_run(run, bookmarks)?;
+    }
     script::parse(&writer.text).map(|_| writer.text)
+}
+
+/// Returns whether a bookmark's line goes before that of a command. At the same position, it follows
+/// the commands that lead to the cluster which it shows: a boot, or a change to its mode.
+fn precedes(bookmark: &SavedBookmark, action: &TimedCommand) -> bool {
+    let leads_to_bookmark = match action.command {
+        Command::Hold => bookmark.mode == Some(Mode::Hold),
+        Command::Flow => bookmark.mode == Some(Mode::Flow) && action.at <= bookmark.at,
+        _ => !action.is_step(),
+    };
+    bookmark.position < action.after || (bookmark.position == action.after && !leads_to_bookmark)
 }
 
 /// Returns whether the run boots its servers into a state that Raft could never reach. If so, the
@@ -59,11 +99,42 @@ struct ScriptWriter {
 }
 
 impl ScriptWriter {
-    fn new(settings: &Settings) -> Result<Self, Error> {
-        let (text, runner) = (String::new(), Runner::new());
-        let mut writer = Self { text, lines: 0, runner, position: 0, force_boot: false };
-        copy::preamble(settings).iter().try_for_each(|line| writer.push(line))?;
-        Ok(writer)
+    fn push_run(&mut self, run: &Run, bookmarks: &[&SavedBookmark]) -> Result<(), Error> {
+        if run.start.is_some() {
+            return Err(Error { line: 1, message: Sentence::of(key!("error-goes-on")) });
+        }
+        let setup = [copy::reset(self.runner.cluster()), copy::preamble(&run.settings)].concat();
+        setup.iter().try_for_each(|line| self.push(line))?;
+        (self.position, self.force_boot) = (0, starts_from_unreachable_state(run));
+        let mut bookmarks = bookmarks.iter().peekable();
+        for action in &run.commands {
+            while let Some(bookmark) = bookmarks.next_if(|bookmark| precedes(bookmark, action)) {
+                let latest =
+                    if bookmark.position == action.after { action.at } else { Micros::MAX };
+                self.push_bookmark(bookmark, latest)?;
+            }
+            self.step_to(action.after)?;
+            self.wait_for(action.at)?;
+            self.push_action(action)?;
+        }
+        bookmarks.try_for_each(|bookmark| self.push_bookmark(bookmark, Micros::MAX))?;
+        self.step_to(run.steps)
+    }
+
+    /// Writes a bookmark at its position, and at its time unless that would change the run: the clock
+    /// must not pass `latest` or the next event.
+    fn push_bookmark(&mut self, bookmark: &SavedBookmark, latest: Micros) -> Result<(), Error> {
+        self.step_to(bookmark.position)?;
+        let (cluster, at) = (self.runner.cluster(), bookmark.at.min(latest));
+        let is_idle =
+            cluster.next().is_none_or(|(next, _)| at < next) && cluster.violation().is_none();
+        if cluster.mode() == Mode::Flow && is_idle && at > cluster.now() {
+            self.wait_for(at)?;
+        }
+        // A string in a script ends at the first quote, and cannot span lines.
+        let name = bookmark.name.replace('"', "'").replace(char::is_control, " ");
+        let name = if name.trim().is_empty() { "?".to_owned() } else { name };
+        self.push(&script::Instruction::Bookmark(name, bookmark.view))
     }
 
     fn error(&self, sentence: Sentence) -> Error {

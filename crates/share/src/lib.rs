@@ -17,7 +17,7 @@
 //! - [`to_script`]: the script language.
 //!
 //! Links, files and browser storage can also hold [`Attachments`]: the scripts and the custom lesson
-//! that were loaded.
+//! that were loaded. Links and files also hold the other branches that have bookmarks.
 //!
 //! All input is untrusted. Every decoder uses bounded time and memory, and returns either a value
 //! or an error that can be translated for the user. Every format is versioned, and old versions
@@ -47,9 +47,10 @@ mod saved;
 pub mod store;
 
 pub use attachments::{AttachedLesson, AttachedScript, Attachments, ScriptStep};
-pub use export::to_script;
+pub use export::{to_script, to_script_with_bookmarks};
 pub use replay::{
     Cause, Fidelity, Opened, RULES_VERSION, ReplayWarning, SkippedCommand, outcome_checksum,
     retime_room_run,
 };
-pub use saved::{MAX_NAME_BYTES, Saved, Shown, View};
+pub use saved::{MAX_BOOKMARKS, Saved, SavedBookmark, Shown};
+pub use script::View;

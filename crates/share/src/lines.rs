@@ -7,13 +7,13 @@
 
 use cluster::history::{Run, TimedCommand};
 use cluster::{Command, Mode, Settings};
-use script::Sentence;
+use script::{Sentence, View};
 use text::key;
 
 use crate::codec::script_line;
 use crate::codec::settings::settings_after;
 use crate::link::{LinkError, run_of, to_unstamped_fragment};
-use crate::saved::{Saved, Shown, View};
+use crate::saved::{Saved, Shown};
 
 /// The separator between the `set` lines of an action that changes several settings. No `set` line
 /// contains it.

@@ -12,6 +12,9 @@
 //!
 //! Version 4 appends the [`Attachments`], compressed with DEFLATE. A run without attachments is
 //! still written as version 3.
+//!
+//! Version 5 gives each bookmark a mode, a view and an order. It also appends the bodies of the other
+//! branches that have bookmarks, compressed together. It is written only if there are bookmarks.
 
 #[cfg(feature = "english")]
 use std::fmt;
@@ -27,20 +30,23 @@ use crate::attachments::Attachments;
 use crate::codec::bytes::{ByteReader, ByteWriter, FrameError, decode_frame, encode_frame};
 use crate::codec::run::{self as codec, StartSupport};
 use crate::replay::{self, Opened, ReplayError, Stamp};
-use crate::saved::Saved;
+use crate::saved::{MAX_BOOKMARKS, Saved};
 
 /// The letter that identifies a link.
 const KIND: char = 'r';
 
 /// The current format version.
-const VERSION: u64 = 4;
+const VERSION: u64 = 5;
+
+/// The last format version that holds only one branch.
+const LAST_VERSION_WITHOUT_BRANCHES: u64 = 4;
 
 /// The last format version that has no attachments.
 const LAST_VERSION_WITHOUT_ATTACHMENTS: u64 = 3;
 
-/// The maximum size of the attachments after decompression. It has room for a script and a lesson
-/// of the maximum size.
-const MAX_ATTACHMENT_BYTES: usize = 3 << 19;
+/// The maximum size of the attachments, and of the other branches, after decompression. It has room
+/// for a script and a lesson of the maximum size.
+const MAX_SECTION_BYTES: usize = 3 << 19;
 
 /// The DEFLATE level that gives the shortest links.
 const COMPRESSION_LEVEL: u8 = 9;
@@ -151,22 +157,49 @@ impl From<FrameError> for LinkError {
 /// Fails if the run exceeds a limit, cannot be replayed, or has an action that links cannot encode.
 /// Attachments that do not fit are never left out.
 pub fn to_fragment(saved: &Saved) -> Result<String, LinkError> {
-    let attached = saved.attachments.to_bytes();
-    if attached.len() > MAX_ATTACHMENT_BYTES {
+    let mut sections = vec![saved.attachments.to_bytes()];
+    let version = if !saved.bookmarks.is_empty() || !saved.other_branches.is_empty() {
+        sections.push(write_other_branches(saved)?);
+        VERSION
+    } else if saved.attachments.is_empty() {
+        sections.clear();
+        LAST_VERSION_WITHOUT_ATTACHMENTS
+    } else {
+        LAST_VERSION_WITHOUT_BRANCHES
+    };
+    if sections.iter().any(|section| section.len() > MAX_SECTION_BYTES) {
         return Err(LinkError::TooLong);
     }
-    let mut out = body(saved, VERSION, Some(&validate(&saved.run)?))?;
-    if saved.attachments.is_empty() {
-        return frame(LAST_VERSION_WITHOUT_ATTACHMENTS, out);
+    let mut out = body(saved, version, Some(&validate(&saved.run, MAX_LINK_WORK)?))?;
+    sections.iter().for_each(|section| out.bytes(&compress_to_vec(section, COMPRESSION_LEVEL)));
+    frame(version, out)
+}
+
+fn write_other_branches(saved: &Saved) -> Result<Vec<u8>, LinkError> {
+    if saved.other_branches.len() > MAX_BOOKMARKS {
+        return Err(LinkError::TooLong);
     }
-    out.bytes(&compress_to_vec(&attached, COMPRESSION_LEVEL));
-    frame(VERSION, out)
+    let mut out = ByteWriter::default();
+    out.number(saved.other_branches.len() as u64);
+    for branch in &saved.other_branches {
+        let end = validate(&branch.run, saved.share_of_work(branch, MAX_LINK_WORK))?;
+        out.bytes(&body(branch, VERSION, Some(&end))?.into_bytes());
+    }
+    Ok(out.into_bytes())
+}
+
+fn read_other_branches(section: &[u8]) -> Option<(Vec<Saved>, Vec<Stamp>)> {
+    let mut bytes = ByteReader::new(section);
+    let count = bytes.count(MAX_BOOKMARKS)?;
+    let branch = |_| read(VERSION, &mut ByteReader::new(bytes.bytes(MAX_SECTION_BYTES)?));
+    let branches = (0..count).map(branch).collect::<Option<_>>()?;
+    bytes.end().map(|()| branches)
 }
 
 /// Encodes a run in the oldest format version that can hold it, as version 1 of the room protocol
 /// requires. The resulting fragment has no stamp.
 pub(crate) fn to_unstamped_fragment(saved: &Saved) -> Result<String, LinkError> {
-    validate(&saved.run)?;
+    validate(&saved.run, MAX_LINK_WORK)?;
     let version = if saved.run.start.is_some() {
         LAST_VERSION_WITHOUT_STAMP
     } else {
@@ -201,9 +234,17 @@ fn frame(version: u64, body: ByteWriter) -> Result<String, LinkError> {
 /// Fails if the link is damaged, exceeds a limit, or holds a run that no release could have
 /// recorded.
 pub fn open(fragment: &str) -> Result<Opened, LinkError> {
-    let (mut opened, compressed) = replay_run(fragment)?;
-    if let Some(compressed) = compressed {
-        opened.saved.attachments = read_attachments(&compressed)?;
+    let (mut opened, sections) = replay_run(fragment)?;
+    if let Some(section) = sections.first() {
+        let attachments = Attachments::from_bytes(&decompress(section)?);
+        opened.saved.attachments = attachments.ok_or(LinkError::Altered)?;
+    }
+    if let Some(section) = sections.get(1) {
+        let (branches, stamps) =
+            read_other_branches(&decompress(section)?).ok_or(LinkError::Altered)?;
+        branches.iter().try_for_each(|branch| check_length(&branch.run))?;
+        opened.saved.other_branches = branches;
+        opened.open_other_branches(stamps, MAX_LINK_WORK).map_err(|(_, error)| error)?;
     }
     Ok(opened)
 }
@@ -218,8 +259,8 @@ pub(crate) fn run_of(fragment: &str) -> Result<Run, LinkError> {
     Ok(opened.into_complete().map_err(LinkError::Run)?.run)
 }
 
-/// Replays a link's run, and returns it with the compressed attachments.
-fn replay_run(fragment: &str) -> Result<(Opened, Option<Vec<u8>>), LinkError> {
+/// Replays a link's run, and returns it with the compressed sections that follow the body.
+fn replay_run(fragment: &str) -> Result<(Opened, Vec<Vec<u8>>), LinkError> {
     let fragment = fragment.trim();
     if fragment.len() > MAX_LINK_CHARS {
         return Err(LinkError::TooLong);
@@ -228,21 +269,21 @@ fn replay_run(fragment: &str) -> Result<(Opened, Option<Vec<u8>>), LinkError> {
     let (version, body) = decode_frame(KIND, VERSION, without_punctuation(frame))?;
     let mut bytes = ByteReader::new(&body);
     let (saved, stamp) = read(version, &mut bytes).ok_or(LinkError::Altered)?;
-    let has_attachments = version > LAST_VERSION_WITHOUT_ATTACHMENTS;
-    let compressed = has_attachments.then(|| bytes.bytes(MAX_LINK_CHARS).ok_or(LinkError::Altered));
-    let compressed = compressed.transpose()?;
+    let mut sections = Vec::new();
+    // Each later version has added one section.
+    for _ in LAST_VERSION_WITHOUT_ATTACHMENTS..version {
+        sections.push(bytes.bytes(MAX_LINK_CHARS).ok_or(LinkError::Altered)?.to_vec());
+    }
     bytes.end().ok_or(LinkError::Altered)?;
     check_length(&saved.run)?;
-    Ok((replay::open(saved, stamp, MAX_LINK_WORK)?, compressed.map(<[u8]>::to_vec)))
+    Ok((replay::open(saved, stamp, MAX_LINK_WORK)?, sections))
 }
 
-fn read_attachments(compressed: &[u8]) -> Result<Attachments, LinkError> {
-    let bytes = decompress_to_vec_with_limit(compressed, MAX_ATTACHMENT_BYTES);
-    let bytes = bytes.map_err(|error| match error.status {
+fn decompress(section: &[u8]) -> Result<Vec<u8>, LinkError> {
+    decompress_to_vec_with_limit(section, MAX_SECTION_BYTES).map_err(|error| match error.status {
         TINFLStatus::HasMoreOutput => LinkError::TooLong,
         _ => LinkError::Altered,
-    })?;
-    Attachments::from_bytes(&bytes).ok_or(LinkError::Altered)
+    })
 }
 
 /// Removes the punctuation that follows a link in a sentence. A browser percent-encodes some of it.
@@ -281,7 +322,8 @@ fn start_support(version: u64) -> StartSupport {
 fn read(version: u64, bytes: &mut ByteReader<'_>) -> Option<(Saved, Stamp)> {
     let run = codec::read_run(bytes, start_support(version))?;
     let shown = codec::read_display_state(bytes, run.steps)?;
-    let bookmarks = codec::read_bookmarks(bytes, run.steps)?;
+    let bookmarks =
+        codec::read_bookmarks(bytes, run.steps, version > LAST_VERSION_WITHOUT_BRANCHES)?;
     let name = codec::read_name(bytes)?.map(Into::into);
     let stamp = match version {
         // A link in format version 1 may have been recorded under rules version 1 or 2.
@@ -289,7 +331,7 @@ fn read(version: u64, bytes: &mut ByteReader<'_>) -> Option<(Saved, Stamp)> {
         LAST_VERSION_WITHOUT_STAMP => Stamp::RULES_2,
         _ => Stamp::read(bytes)?,
     };
-    Some((Saved { run, shown, bookmarks, name, attachments: Attachments::default() }, stamp))
+    Some((Saved { bookmarks, name, ..Saved::new(run, shown) }, stamp))
 }
 
 fn check_length(run: &Run) -> Result<(), LinkError> {
@@ -297,7 +339,7 @@ fn check_length(run: &Run) -> Result<(), LinkError> {
 }
 
 /// Checks that a link to the run would open, and returns the cluster's final state.
-fn validate(run: &Run) -> Result<Cluster, LinkError> {
+fn validate(run: &Run, max_work: usize) -> Result<Cluster, LinkError> {
     check_length(run)?;
-    Ok(replay::play(run, MAX_LINK_WORK)?)
+    Ok(replay::play(run, max_work)?)
 }

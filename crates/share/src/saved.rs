@@ -4,13 +4,17 @@
 use std::rc::Rc;
 
 use cluster::Mode;
-use cluster::history::{Bookmark, Run};
+use cluster::history::Run;
 use raft::Micros;
+use script::{MAX_NAME_BYTES, View};
 
 use crate::attachments::Attachments;
 
-/// The maximum length of a name, in bytes. Longer names are truncated when saved.
-pub const MAX_NAME_BYTES: usize = 200;
+/// The maximum number of bookmarks that a user can set, and that one saved run can have.
+pub const MAX_BOOKMARKS: usize = 100;
+
+/// The number of steps that a branch's length is increased by when branches share a work limit.
+const MIN_BRANCH_WEIGHT: u64 = 1_000;
 
 /// A run with its display state, bookmarks, name and attachments.
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -19,20 +23,56 @@ pub struct Saved {
     pub run: Run,
     /// The position and the view that were on screen.
     pub shown: Shown,
-    /// The bookmarks, sorted by position.
-    pub bookmarks: Vec<Bookmark>,
+    /// The bookmarks on this run, sorted by position.
+    pub bookmarks: Vec<SavedBookmark>,
     /// The name given by the user.
     pub name: Option<Rc<str>>,
     /// The scripts and the lesson that were loaded.
     pub attachments: Attachments,
+    /// The other branches that have bookmarks. They have no attachments or branches themselves.
+    pub other_branches: Vec<Self>,
 }
 
 impl Saved {
     /// Creates a saved run that has no bookmarks, name or attachments.
     #[must_use]
     pub fn new(run: Run, shown: Shown) -> Self {
-        Self { run, shown, bookmarks: Vec::new(), name: None, attachments: Attachments::default() }
+        let (bookmarks, other_branches) = (Vec::new(), Vec::new());
+        Self {
+            run,
+            shown,
+            bookmarks,
+            name: None,
+            attachments: Attachments::default(),
+            other_branches,
+        }
     }
+
+    /// Returns the part of `max_work` that one of the other branches may use in its replay.
+    pub(crate) fn share_of_work(&self, branch: &Self, max_work: usize) -> usize {
+        let weight = |branch: &Self| branch.run.steps + MIN_BRANCH_WEIGHT;
+        let total: u64 = self.other_branches.iter().map(weight).sum();
+        (max_work as u64 * weight(branch) / total) as usize
+    }
+}
+
+/// A named position in a saved run.
+#[derive(Clone, PartialEq, Eq, Debug, Default)]
+pub struct SavedBookmark {
+    /// The name given by the user.
+    pub name: Rc<str>,
+    /// The number of steps before the bookmark.
+    pub position: u64,
+    /// The virtual time.
+    pub at: Micros,
+    /// The clock mode, or `None` for the one in which the run reached the position.
+    pub mode: Option<Mode>,
+    /// The view in which the cluster is shown.
+    pub view: View,
+    /// The key by which the bookmarks of all branches are sorted. Equal keys keep their order.
+    pub order: u32,
+    /// Whether this is the bookmark that the user has reached last.
+    pub is_current: bool,
 }
 
 /// The display state of a run: which point in the run was on screen, and in which view.
@@ -53,32 +93,6 @@ pub struct Shown {
     pub view: View,
 }
 
-/// A view of the cluster on the page.
-#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug, Default)]
-pub enum View {
-    /// The main view, in which messages travel between server cards.
-    #[default]
-    Cluster,
-    /// A sequence diagram: one lifeline per server and one arrow per message.
-    Diagram,
-    /// The servers' logs, aligned by index.
-    Logs,
-}
-
-impl View {
-    /// All views. Links identify a view by its index in this array, so the order must never change.
-    pub const ALL: [Self; 3] = [Self::Cluster, Self::Diagram, Self::Logs];
-
-    /// Returns the view's name in run files.
-    pub(crate) fn name(self) -> &'static str {
-        match self {
-            Self::Cluster => "table",
-            Self::Diagram => "diagram",
-            Self::Logs => "logs",
-        }
-    }
-}
-
 /// Truncates a name to [`MAX_NAME_BYTES`], ending it with an ellipsis if it was longer.
 pub(crate) fn truncate_name(name: &str) -> String {
     const ELLIPSIS: &str = "…";
@@ -89,15 +103,12 @@ pub(crate) fn truncate_name(name: &str) -> String {
     name[..end].to_string() + ELLIPSIS
 }
 
-/// Sorts bookmarks by position and keeps only the first at each position, because a run allows only
-/// one bookmark per position.
-pub(crate) fn sort_bookmarks(bookmarks: Vec<Bookmark>) -> Vec<Bookmark> {
-    let mut ordered: Vec<Bookmark> = Vec::new();
+/// Sorts bookmarks by position, and keeps the order of those that share one.
+pub(crate) fn sort_bookmarks(bookmarks: Vec<SavedBookmark>) -> Vec<SavedBookmark> {
+    let mut sorted: Vec<SavedBookmark> = Vec::new();
     for bookmark in bookmarks {
-        let found = ordered.binary_search_by_key(&bookmark.position, |other| other.position);
-        if let Err(index) = found {
-            ordered.insert(index, bookmark);
-        }
+        let index = sorted.partition_point(|other| other.position <= bookmark.position);
+        sorted.insert(index, bookmark);
     }
-    ordered
+    sorted
 }

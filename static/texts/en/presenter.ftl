@@ -22,6 +22,7 @@ presenter-notes = Speaker notes
 presenter-no-notes = This page has no speaker notes.
 presenter-now = Current page
 presenter-next = Next
+presenter-pages = Pages
 presenter-way = Lesson outline
 presenter-clock = Current time
 presenter-timer = Lesson timer

@@ -148,12 +148,6 @@ jump-nothing-after = There is no later { $what }.
 
 bookmarks-title = Bookmarks
 bookmark-button = Bookmark
-bookmark-name = Bookmark name
-bookmark-add = Add
-bookmark-rename = Name of the bookmark at { $time }
-bookmark-go = Go to “{ $name }”
-bookmark-remove = Remove “{ $name }”
-bookmark-none = No bookmarks yet.
 
 ## Undo labels. Each follows "Undone:" or "Redone:", so it starts in lowercase and has no full stop.
 
@@ -205,6 +199,8 @@ undo-named = renaming a branch to “{ $name }”
 undo-unnamed = clearing a branch’s name
 undo-bookmarked = setting the bookmark “{ $name }”
 undo-unmarked = removing the bookmark “{ $name }”
+undo-reordered = reordering the bookmarks
+undo-went-to = going to the bookmark “{ $name }”
 
 ## The labels of the timeline's markers. Each is followed by a time.
 

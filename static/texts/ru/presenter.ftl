@@ -14,6 +14,7 @@ presenter-notes = Заметки докладчика
 presenter-no-notes = У этой страницы нет заметок.
 presenter-now = Текущая страница
 presenter-next = Далее
+presenter-pages = Страницы
 presenter-way = План урока
 presenter-clock = Текущее время
 presenter-timer = Таймер урока

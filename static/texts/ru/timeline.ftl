@@ -141,12 +141,6 @@ jump-nothing-after = Позже таких событий нет: { $what }.
 
 bookmarks-title = Закладки
 bookmark-button = Закладка
-bookmark-name = Название закладки
-bookmark-add = Добавить
-bookmark-rename = Название закладки на { $time }
-bookmark-go = Перейти к закладке «{ $name }»
-bookmark-remove = Удалить «{ $name }»
-bookmark-none = Закладок пока нет.
 
 ## Undo labels. Each follows "Undone:" or "Redone:", so it starts in lowercase and has no full stop.
 
@@ -198,6 +192,8 @@ undo-named = переименование ветки в «{ $name }»
 undo-unnamed = сброс названия ветки
 undo-bookmarked = закладка «{ $name }»
 undo-unmarked = удаление закладки «{ $name }»
+undo-reordered = изменение порядка закладок
+undo-went-to = переход к закладке «{ $name }»
 
 ## The labels of the timeline's markers. Each is followed by a time.
 

@@ -14,6 +14,7 @@ presenter-notes = 演讲者备注
 presenter-no-notes = 本页没有备注。
 presenter-now = 当前页
 presenter-next = 接下来
+presenter-pages = 页面
 presenter-way = 课程大纲
 presenter-clock = 当前时间
 presenter-timer = 课程计时器

@@ -137,12 +137,6 @@ jump-nothing-after = 之后没有这类事件：{ $what }。
 
 bookmarks-title = 书签
 bookmark-button = 书签
-bookmark-name = 书签名称
-bookmark-add = 添加
-bookmark-rename = { $time } 处书签的名称
-bookmark-go = 跳到“{ $name }”
-bookmark-remove = 删除“{ $name }”
-bookmark-none = 还没有书签。
 
 ## Undo labels. Each follows "Undone:" or "Redone:", so it starts in lowercase and has no full stop.
 
@@ -194,6 +188,8 @@ undo-named = 把分支重命名为“{ $name }”
 undo-unnamed = 清除分支名称
 undo-bookmarked = 设置书签“{ $name }”
 undo-unmarked = 删除书签“{ $name }”
+undo-reordered = 调整书签顺序
+undo-went-to = 跳到书签“{ $name }”
 
 ## The labels of the timeline's markers. Each is followed by a time.
 

@@ -2,6 +2,7 @@
 //! screen.
 
 mod aftermath;
+mod bookmarks;
 mod overwrite;
 mod partition;
 mod played;
@@ -14,6 +15,8 @@ mod timeline;
 mod walkthrough;
 mod what_if;
 
+pub(crate) use self::bookmarks::Point;
+pub use self::bookmarks::{Bookmark, Bookmarks};
 pub use self::overwrite::overwriting_commands;
 pub use self::partition::{Preset, elects_unopposed};
 pub(crate) use self::played::PlayedScript;

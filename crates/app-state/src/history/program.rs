@@ -67,6 +67,16 @@ impl Program {
         self.source.starts_with(Self::WALKTHROUGH)
     }
 
+    /// Returns the script's lines.
+    pub(crate) fn lines(&self) -> &[Statement] {
+        &self.lines
+    }
+
+    /// Returns whether the script sets a bookmark.
+    pub(crate) fn has_bookmarks(&self) -> bool {
+        self.lines.iter().any(|line| matches!(line.command, Instruction::Bookmark(..)))
+    }
+
     /// Returns whether the script creates more than one cluster.
     pub(super) fn has_several_clusters(&self) -> bool {
         self.lines.iter().filter(|line| matches!(line.command, Instruction::Cluster(_))).count() > 1

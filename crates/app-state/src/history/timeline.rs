@@ -11,13 +11,14 @@ use std::collections::VecDeque;
 use std::rc::Rc;
 
 use cluster::history::{
-    Bookmark, Branch, BranchId, History, Mark, MarkKind, RecordedStep, Run, RunError, TimedCommand,
+    Branch, BranchId, History, Mark, MarkKind, RecordedStep, Run, RunError, TimedCommand,
 };
 use cluster::{Cluster, Command, Event, Mode, Rejection, Settings, SettingsError};
 use raft::{Micros, ServerId};
 use share::Saved;
 use share::store::StoredBranch;
 
+use super::bookmarks::Bookmarks;
 use super::played::{PlayedScript, Programs};
 use super::program::Program;
 use super::time::{at_time, in_mode, skip_to_first_event, time_of};
@@ -98,6 +99,7 @@ pub struct Timeline {
     pub(super) position: u64,
     pub(super) past: Rc<VecDeque<Rc<RecordedStep>>>,
     pub(super) programs: Programs,
+    pub(super) bookmarks: Bookmarks,
     /// The commands of the latest actions that issued more than one.
     pub(super) batches: Rc<Vec<Rc<[TimedCommand]>>>,
     /// Where Back left a change of mode behind. The history records one only with the next step.
@@ -287,10 +289,6 @@ impl Timeline {
         self.programs.covers(self.branch_id(), position)
     }
 
-    pub(crate) fn bookmark_at(&self, position: u64) -> Option<&Bookmark> {
-        self.history.branch().bookmarks().iter().find(|bookmark| bookmark.position == position)
-    }
-
     /// Checks that the cluster accepts `command` and that recording it would not exceed the run's
     /// size limits.
     pub(crate) fn check(&self, command: &Command) -> Result<(), Notice> {
@@ -349,6 +347,11 @@ impl Timeline {
         after: &Rc<Cluster>,
         events: Vec<Event>,
     ) -> Result<(), Notice> {
+        // During a talk, an improvised command must not become part of a prepared scene.
+        let is_prepared = self.bookmarks.is_being_given() && self.history.branch().has_bookmarks();
+        if is_prepared && self.is_at_end() && *command != Command::Step {
+            self.fork();
+        }
         let before = self.cluster.clone();
         let recorded = self.change_history(|history, position| {
             history.record(position, &before, command, after, &events)
@@ -478,8 +481,8 @@ impl Timeline {
     /// The recorded history is kept.
     pub(crate) fn reset(&mut self, settings: Settings) -> Result<(), SettingsError> {
         let fresh = Self::new(settings)?;
-        let Self { history, programs, batches, .. } = self.clone();
-        *self = Self { history, programs, batches, ..fresh };
+        let Self { history, programs, bookmarks, batches, .. } = self.clone();
+        *self = Self { history, programs, bookmarks, batches, ..fresh };
         Ok(())
     }
 
@@ -489,7 +492,7 @@ impl Timeline {
     }
 }
 
-// Branches, bookmarks and scripts. After switching branches, the caller must `seek` or `reset`.
+// Branches and scripts. After switching branches, the caller must `seek` or `reset`.
 impl Timeline {
     pub(crate) fn new(settings: Settings) -> Result<Self, SettingsError> {
         settings.validate()?;
@@ -502,6 +505,7 @@ impl Timeline {
             position: 0,
             past: Rc::default(),
             programs: Programs::default(),
+            bookmarks: Bookmarks::default(),
             batches: Rc::default(),
             unrecorded_mode: None,
             is_scrubbing: false,
@@ -528,17 +532,16 @@ impl Timeline {
 
     /// Replays a run from a link or a file into a new branch and switches to it.
     pub(crate) fn open(&mut self, saved: &Saved) -> Result<(), RunError> {
-        let Saved { run, name, bookmarks, .. } = saved;
-        self.history_mut().open(run, name.clone(), bookmarks.clone()).map(drop)
+        self.history_mut().open(&saved.run, saved.name.clone())
     }
 
-    /// Replays runs into new branches without leaving the current one. Returns the current branch,
+    /// Replays runs into new, named branches without leaving the current one. Returns the current branch,
     /// followed by the new ones up to the first run that fails.
-    pub(crate) fn add_runs(&mut self, runs: &[Run]) -> Vec<BranchId> {
+    pub(crate) fn add_runs(&mut self, runs: &[(&Run, Option<Rc<str>>)]) -> Vec<BranchId> {
         let current = self.branch_id();
         let mut ids = vec![current];
-        for run in runs {
-            if self.history_mut().open(run, None, Vec::new()).is_err() {
+        for (run, name) in runs {
+            if self.history_mut().open(run, name.clone()).is_err() {
                 break;
             }
             ids.push(self.branch_id());
@@ -559,16 +562,19 @@ impl Timeline {
         let budget = MAX_RESTORED_STEPS.saturating_sub(current.run.steps);
         let (mut budget, mut skipped) = (budget.max(MIN_OTHER_STEPS), 0);
         for branch in branches.iter().rev().filter(|branch| branch.id != current.id) {
-            let StoredBranch { id, fork, run, name, bookmarks } = branch;
+            let StoredBranch { id, fork, run, name, .. } = branch;
             let added = if let Some(remaining) = budget.checked_sub(run.steps) {
                 budget = remaining;
                 replay(branch).map(|other| history.merge(&other))
             } else {
-                history.add_unreplayed((*id, *fork), run, name.clone(), bookmarks.clone())
+                history.add_unreplayed((*id, *fork), run, name.clone())
             };
             skipped += usize::from(added.is_err());
         }
-        Ok((Self { history: Rc::new(history), ..fresh }, skipped))
+        let mut timeline = Self { history: Rc::new(history), ..fresh };
+        let bookmarks = branches.iter().map(|branch| (branch.id, &branch.bookmarks[..]));
+        timeline.add_saved_bookmarks(&bookmarks.collect::<Vec<_>>(), false);
+        Ok((timeline, skipped))
     }
 
     pub(crate) fn stored_branches(&self) -> Vec<StoredBranch> {
@@ -577,17 +583,18 @@ impl Timeline {
             name: branch.name().map(Rc::from),
             fork: branch.fork(),
             run: branch.run(),
-            bookmarks: branch.bookmarks().to_vec(),
+            bookmarks: self.bookmarks.saved(branch.id()),
         };
         self.history.branches().into_iter().map(stored).collect()
     }
 
     /// Makes the current branch match `run`, which a room's presenter published. Returns the number
     /// of steps that stayed the same. If `keep_old` is set, the replaced run remains as a
-    /// separate branch, so that a lesson can return to it.
+    /// separate branch, so that a lesson can return to it. So does a run with bookmarks.
     pub(crate) fn mirror(&mut self, run: &Run, keep_old: bool) -> Result<u64, RunError> {
         let (branch, len) = (self.branch_id(), self.history.branch().len());
         let history = self.history_mut();
+        let keep_old = keep_old || history.branch().has_bookmarks();
         let kept = if keep_old { history.follow_on_new_branch(run) } else { history.follow(run) }?;
         // Another tab has changed the run, so this tab's script no longer describes it.
         if self.branch_id() == branch && (kept, run.steps) != (len, len) {
@@ -615,7 +622,9 @@ impl Timeline {
         self.history_mut().rename(branch, name)
     }
 
+    /// Deletes a branch, unless it is the current one or has bookmarks.
     pub(crate) fn delete(&mut self, branch: BranchId) -> Option<Rc<Branch>> {
+        self.history.get(branch).filter(|branch| !branch.has_bookmarks())?;
         self.history_mut().delete(branch)
     }
 
@@ -625,17 +634,6 @@ impl Timeline {
             self.history_mut().restore(branch.clone());
             branch
         })
-    }
-
-    /// Sets or removes a bookmark and returns the old one. Returns `None` if the branch does not
-    /// exist or has too many bookmarks.
-    pub(crate) fn set_bookmark(
-        &mut self,
-        branch: BranchId,
-        position: u64,
-        bookmark: Option<Bookmark>,
-    ) -> Option<Option<Bookmark>> {
-        self.history_mut().bookmark(branch, position, bookmark)
     }
 
     /// Sets or removes a branch's script and returns the old one.
@@ -663,8 +661,8 @@ impl Timeline {
 }
 
 fn replay(branch: &StoredBranch) -> Result<History, RunError> {
-    let StoredBranch { id, fork, run, name, bookmarks } = branch;
-    History::from_stored((*id, *fork), run, name.clone(), bookmarks.clone())
+    let StoredBranch { id, fork, run, name, .. } = branch;
+    History::from_stored((*id, *fork), run, name.clone())
 }
 
 /// Trims a name and truncates it to [`MAX_NAME_CHARS`].

@@ -71,7 +71,7 @@ impl KeyPress {
             // In a field that the user has emptied, undo restores the text.
             "z" | "Z" | "y" | "Y" => self.has_control && field == IdleField::Sent,
             _ if self.has_control => false,
-            "ArrowLeft" | "ArrowRight" => !self.has_shift,
+            "ArrowLeft" | "ArrowRight" | "Home" | "End" => !self.has_shift,
             " " | "PageUp" | "PageDown" => true,
             "." => self.is_presenting(screen),
             _ => false,
@@ -98,6 +98,8 @@ impl KeyPress {
         let is_presenting = self.is_presenting(screen);
         let is_on_clicker = match self.key.as_str() {
             "PageDown" | "PageUp" | "ArrowRight" | "ArrowLeft" | "b" | "B" | "." => true,
+            // No clicker has these keys, but they lead through a talk in the same way.
+            "Home" | "End" => true,
             // A browser enters full screen only for a key in the same window.
             "F5" => self.window == Window::Main,
             "Escape" | " " => screen == Screen::Blank,

@@ -19,6 +19,12 @@ impl AppState {
         let may_be_clicker =
             !press.has_shift && (press.is_clicker(screen) || self.lessons.is_presented());
         match press.shortcut(screen)? {
+            // Without bookmarks, these keys scroll.
+            _ if matches!(&*press.key, "Home" | "End")
+                && self.timeline.bookmarks().list().is_empty() =>
+            {
+                None
+            }
             Effect::Dispatch(Action::Ui(UiAction::TogglePanel(_)))
                 if screen == Screen::Embedded =>
             {

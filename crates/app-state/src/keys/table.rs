@@ -14,6 +14,8 @@ pub enum Effect {
     Dispatch(Action),
     /// Closes the panel that covers the stage, and then dispatches an action.
     Uncover(Action),
+    /// Restores the blanked screen, and then dispatches an action.
+    Unblank(Action),
     /// Operates a control, if it is on the page.
     Press(Control),
     /// Changes the audience's screen.
@@ -72,6 +74,11 @@ impl KeyPress {
             let effect = match key.as_str() {
                 "f5" => ScreenEffect::FullScreen,
                 "b" | "." => ScreenEffect::ToggleBlank,
+                // A key that is held down would race through the talk.
+                "home" | "end" if self.is_repeat => return Some(Effect::Consume),
+                "home" | "end" if screen == Screen::Blank => {
+                    return action(&key).map(Effect::Unblank);
+                }
                 // These keys only restore the picture, so that the audience misses nothing.
                 _ if screen == Screen::Blank => ScreenEffect::ToggleBlank,
                 _ => return action(&key).map(Effect::Dispatch),
@@ -96,6 +103,8 @@ fn action(key: &str) -> Option<Action> {
         "arrowright" | "." => ClockAction::Step.into(),
         "arrowleft" => TravelAction::Back.into(),
         "," => TravelAction::Rewind.into(),
+        "home" => TravelAction::PreviousBookmark.into(),
+        "end" => TravelAction::NextBookmark.into(),
         "arrowdown" => UiAction::CycleMessage(true).into(),
         "arrowup" => UiAction::CycleMessage(false).into(),
         "0" => ClockAction::Auto.into(),

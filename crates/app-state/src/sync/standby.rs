@@ -52,7 +52,7 @@ impl AppState {
         let queued = self.room.leave_standby();
         self.room.stop_following();
         self.undo = UndoStack::default();
-        self.ui.continue_letters(self.timeline.history().branch());
+        self.ui.continue_letters(self.timeline.history().branch().commands());
         queued.iter().fold(self, |state, action| (action.apply)(state))
     }
 }

@@ -6,7 +6,7 @@ mod typed_value;
 
 use std::rc::Rc;
 
-use cluster::history::Branch;
+use cluster::history::TimedCommand;
 use cluster::{Cluster, Command, EnvelopeId};
 use raft::{BrokenRules, EntryId, ServerId, ServerSet, Value};
 use share::View;
@@ -254,9 +254,10 @@ impl Ui {
         self.inputs_mut().letters_used = usize::from(letter - b'a');
     }
 
-    /// Continues the default values after the last letter that a recorded run has requested.
-    pub(crate) fn continue_letters(&mut self, branch: &Branch) {
-        for recorded in branch.commands().iter().rev() {
+    /// Continues the default values after the last letter that these commands have requested.
+    pub(crate) fn continue_letters(&mut self, commands: &[TimedCommand]) {
+        self.inputs_mut().letters_used = 0;
+        for recorded in commands.iter().rev() {
             if let Command::Request(_, value) = &recorded.command
                 && let [letter @ b'a'..=b'z'] = value.as_str().as_bytes()
             {

@@ -7,10 +7,10 @@
 
 use std::rc::Rc;
 
-use cluster::history::{Bookmark, Branch, BranchId};
+use cluster::history::{Branch, BranchId};
 use raft::ServerSet;
 
-use crate::history::{Cursor, PlayedScript, Timeline};
+use crate::history::{Bookmarks, Cursor, PlayedScript, Timeline};
 use crate::lesson::{LessonPosition, Reading};
 use crate::ui::Inputs;
 use crate::undo_label::UndoLabel;
@@ -27,7 +27,7 @@ pub(crate) enum Change<S> {
     /// Deletes the branch, or restores it if it has already been deleted.
     Delete(Rc<Branch>),
     Rename(BranchId, Option<Rc<str>>),
-    Bookmark(BranchId, u64, Option<Bookmark>),
+    Bookmarks(Bookmarks),
     Script(BranchId, Option<PlayedScript>),
     /// Swaps in another state.
     Replace(Rc<S>),
@@ -44,12 +44,13 @@ pub(crate) struct UndoPoint {
 }
 
 /// The state outside the history that undo also restores: the form inputs, the servers that the
-/// user plays, and the lesson progress.
+/// user plays, the lesson progress and the bookmarks.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub(crate) struct Choices {
     pub(crate) inputs: Rc<Inputs>,
     pub(crate) seats: ServerSet,
     pub(crate) reading: Option<Rc<Reading>>,
+    pub(crate) bookmarks: Bookmarks,
 }
 
 impl Choices {

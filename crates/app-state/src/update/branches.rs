@@ -1,9 +1,8 @@
-//! Handles [`BranchAction`]. Every change to a branch or bookmark can be undone.
+//! Handles [`BranchAction`]. Every change to a branch can be undone.
 
-use cluster::history::{Bookmark, BranchId};
-use raft::Micros;
+use cluster::history::BranchId;
 
-use super::base::{Outcome, seek};
+use super::base::{Outcome, execute, reset, resume_if, seek};
 use super::step::finish_animation;
 use crate::action::BranchAction;
 use crate::history::clean_name;
@@ -14,6 +13,7 @@ use crate::undo_label::UndoLabel;
 
 pub(super) fn handle(state: &mut AppState, action: BranchAction) -> Outcome {
     match action {
+        BranchAction::FromHere => return start_from_here(state),
         BranchAction::SwitchTo(branch) => return switch_to(state, branch),
         BranchAction::Rename(branch, name) => rename(state, branch, &name),
         BranchAction::Delete(branch) => {
@@ -23,13 +23,6 @@ pub(super) fn handle(state: &mut AppState, action: BranchAction) -> Outcome {
                     .record(UndoLabel::DeletedBranch(deleted.clone()), Change::Delete(deleted));
             }
         }
-        BranchAction::Bookmark(name) => {
-            return set_bookmark(state, state.position(), state.cluster().now(), &name);
-        }
-        BranchAction::RenameBookmark(position, name) => {
-            return rename_bookmark(state, position, &name);
-        }
-        BranchAction::RemoveBookmark(position) => return rename_bookmark(state, position, ""),
     }
     Ok(())
 }
@@ -59,27 +52,19 @@ fn rename(state: &mut AppState, branch: BranchId, name: &str) {
     }
 }
 
-fn rename_bookmark(state: &mut AppState, position: u64, name: &str) -> Outcome {
-    let at = state.timeline.bookmark_at(position).map(|bookmark| bookmark.at);
-    at.map_or(Ok(()), |at| set_bookmark(state, position, at, name))
-}
-
-fn set_bookmark(state: &mut AppState, position: u64, at: Micros, name: &str) -> Outcome {
-    let name = clean_name(name);
-    let old_name =
-        state.timeline.bookmark_at(position).map(|it| it.name.clone()).unwrap_or_default();
-    if name == old_name {
-        return Ok(());
-    }
-    let bookmark = (!name.is_empty()).then(|| Bookmark { position, at, name: name.clone() });
-    let branch = state.timeline.branch_id();
-    let old =
-        state.timeline.set_bookmark(branch, position, bookmark).ok_or(Notice::TooManyBookmarks)?;
-    let label = if name.is_empty() {
-        UndoLabel::RemovedBookmark(old_name)
-    } else {
-        UndoLabel::Bookmarked(name)
-    };
-    state.undo.record(label, Change::Bookmark(branch, position, old));
+/// Starts a new run from the current cluster. If the clock was running, it keeps running. The
+/// script, if any, is not carried over.
+fn start_from_here(state: &mut AppState) -> Outcome {
+    finish_animation(state);
+    let cursor = state.timeline.cursor();
+    let disk_commands: Vec<_> = state.cluster().disk_commands().collect();
+    let settings = state.timeline.start_run_from_here()?;
+    let resumes = state.is_playing();
+    reset(state, settings)?;
+    state.timeline.show_initial_state();
+    // A starting state does not include per-server disk latencies.
+    disk_commands.iter().try_for_each(|command| execute(state, command))?;
+    resume_if(state, resumes);
+    state.undo.record_move(cursor, UndoLabel::FromHere);
     Ok(())
 }

@@ -1,16 +1,14 @@
 //! Handles [`ClusterAction`] by translating each action into cluster commands. Any animation has
 //! been finished beforehand.
 
-use cluster::{Cluster, Command, EnvelopeId};
+use cluster::{Command, EnvelopeId};
 use raft::ServerId;
-use script::{Runner, Script};
 
-use super::base::{Outcome, execute, execute_all};
+use super::base::{Outcome, execute};
 use super::messages::apply_to_each;
 use super::step::{self, submit};
 use crate::action::{ClusterAction, LinkDirections};
 use crate::history::toggle_command;
-use crate::notice::Notice;
 use crate::playback::PendingStep;
 use crate::state::AppState;
 use crate::ui::Panel;
@@ -84,7 +82,7 @@ fn translate(state: &mut AppState, action: ClusterAction) -> Outcome {
         ClusterAction::DeliverAll => deliver_all(state),
         ClusterAction::DropEach(ids) => apply_to_each(state, &ids, Command::Drop),
         ClusterAction::DropAll => apply_to_each(state, &in_flight(state), Command::Drop),
-        ClusterAction::PlayLines(script) => run_lines(state, &script),
+        ClusterAction::PlayLines(lines) => (lines.handler)(state, lines.action),
     }
 }
 
@@ -136,21 +134,6 @@ fn request_untyped(state: &mut AppState) -> Outcome {
     let outcome = request(state, None);
     state.ui.set_typed_value(typed);
     outcome
-}
-
-/// Runs script lines on the current cluster, and stops at the first one that fails.
-fn run_lines(state: &mut AppState, script: &Script) -> Outcome {
-    let cursor = state.timeline.cursor();
-    let mut runner = Runner::new();
-    runner.adopt(Cluster::clone(state.cluster()));
-    runner.record();
-    let result = script.lines.iter().try_for_each(|line| runner.run_line(line, &mut Vec::new()));
-    let played = runner.take_record();
-    if !played.is_empty() {
-        execute_all(state, &played)?;
-        state.undo.record_move(cursor, UndoLabel::Line);
-    }
-    result.map_err(Notice::Script)
 }
 
 fn split(state: &mut AppState, action: &ClusterAction) -> Outcome {

@@ -10,10 +10,10 @@ use super::base::{abandon_line, cancel_prompt};
 use super::step::finish_animation;
 use super::ui::end_sharing;
 use super::{
-    branches, clock, commands, lesson, lesson_steps, navigation, runs, seat, ui, walkthrough,
+    branches, clock, commands, lesson, lesson_steps, navigation, scenes, seat, ui, walkthrough,
 };
 use crate::action::{
-    Action, ClockAction, ClusterAction, Interference, LessonAction, RunAction, SeatAction,
+    Action, ClockAction, ClusterAction, Deferred, Interference, LessonAction, RunAction, SeatAction,
 };
 use crate::notice::Notice;
 use crate::room::QueuedAction;
@@ -27,7 +27,9 @@ impl AppState {
     pub fn after(mut self, action: impl Into<Action>) -> Self {
         self.timeline.hide_aftermath();
         match action.into() {
-            Action::Run(RunAction::Mirror(mirrored)) => self = Self::clone(&mirrored),
+            Action::Run(Deferred { action: RunAction::Mirror(mirrored), .. }) => {
+                self = Self::clone(&mirrored)
+            }
             action if self.room.is_standby() && action.needs_conductor() => {
                 queue(&mut self, action)
             }
@@ -108,15 +110,24 @@ fn apply(state: &mut AppState, action: Action) {
         state.ui.select_entry(None);
     }
     let (before, panel_before) = (state.snapshot(), state.ui.panel());
-    // Selecting or opening a branch is deliberate and needs no notice.
-    let announces_fork = !matches!(action, Action::Branch(_) | Action::Run(_));
+    let keeps_run = action.keeps_run();
+    let is_playing_on = state.is_playing()
+        && matches!(action, Action::Clock(ClockAction::Tick(_) | ClockAction::FinishStep(_)));
+    let (branch, from) = (state.timeline.branch_id(), state.timeline.point());
     let records_progress = action.records_lesson_progress();
 
     let was_command = handle(state, action);
+    if keeps_run && state.timeline.branch_id() == branch {
+        if is_playing_on {
+            scenes::pause_at_bookmark(state, from);
+        }
+        state.timeline.pass_bookmarks(from);
+    }
     lesson::show_repeated_outcome(state, before.choices.reading.as_deref());
     lesson::adapt_ui(state, before.choices.reading.as_deref(), panel_before);
 
-    if announces_fork && (keeps_notice || state.ui.notice().is_none()) {
+    // Selecting or opening a branch is deliberate and needs no notice.
+    if keeps_run && (keeps_notice || state.ui.notice().is_none()) {
         announce_fork(state, &before);
     }
     let choices = state.choices();
@@ -161,7 +172,8 @@ fn handle(state: &mut AppState, action: Action) -> bool {
         }
         Action::Seat(action) => seat::handle(state, action),
         Action::Lesson(action) => navigation::handle_lesson(state, action),
-        Action::Run(action) => runs::handle(state, action),
+        Action::Run(Deferred { action, handler }) => handler(state, action),
+        Action::Bookmark(Deferred { action, handler }) => handler(state, action),
         Action::Ui(action) => ui::handle(state, action),
     };
     let changed = !state.timeline.is_showing(&cluster);

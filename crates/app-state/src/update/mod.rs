@@ -3,10 +3,12 @@
 //! The functions here coordinate the parts of the state (the timeline, the clock, the lesson and so
 //! on) by calling each part's methods. The modules are layered, and each calls only those listed
 //! before it: `base`, `beat`, `messages`, `line`, `script`, `lesson_steps`, `step`, `seat`, `lesson`, `travel`, `undo`,
-//! `walkthrough`, `navigation`, and the handlers in `clock`, `commands`, `branches`, `runs` and `ui`.
+//! `walkthrough`, `scenes`, `navigation`, and the handlers in `clock`, `commands`, `branches`, `bookmarks`, `talk`,
+//! `runs` and `ui`.
 
 mod base;
 mod beat;
+mod bookmarks;
 mod branches;
 mod clock;
 mod commands;
@@ -17,9 +19,11 @@ mod line;
 mod messages;
 mod navigation;
 mod runs;
+mod scenes;
 mod script;
 mod seat;
 mod step;
+mod talk;
 mod travel;
 mod ui;
 mod undo;

@@ -5,7 +5,7 @@
 use super::base::{Outcome, seek_in_branch};
 use super::lesson::{self, open_lesson};
 use super::step::finish_animation;
-use super::{seat, travel, undo, walkthrough};
+use super::{scenes, seat, travel, undo, walkthrough};
 use crate::action::{LessonAction, TravelAction};
 use crate::lesson::Forward;
 use crate::notice::Notice;
@@ -28,6 +28,9 @@ pub(super) fn handle_travel(state: &mut AppState, action: TravelAction) -> Outco
             let position = state.timeline.goal(goal, forward).ok_or(Notice::NoSuchMoment)?;
             seek_in_branch(state, position);
         }
+        TravelAction::Bookmark(index) => return scenes::go_to(state, index),
+        TravelAction::NextBookmark => return scenes::go_to_next(state),
+        TravelAction::PreviousBookmark => return scenes::go_to_previous(state),
         TravelAction::WhatIf(position, rule) => return travel::what_if(state, position, rule),
     }
     Ok(())

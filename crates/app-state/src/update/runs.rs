@@ -3,13 +3,11 @@
 
 use share::{Saved, Shown};
 
-use super::base::{
-    Outcome, cancel_animation, execute, execute_all, reset, resume_if, seek, start_run,
-};
+use super::base::{Outcome, cancel_animation, execute_all, reset, seek, start_run};
 use super::step::finish_animation;
 use super::undo::swap_state;
-use super::walkthrough;
-use crate::action::RunAction;
+use super::{talk, walkthrough};
+use crate::action::{Action, Deferred, RunAction};
 use crate::history::Program;
 use crate::notice::Notice;
 use crate::playback::PendingStep;
@@ -17,14 +15,20 @@ use crate::state::AppState;
 use crate::undo::Change;
 use crate::undo_label::UndoLabel;
 
-pub(super) fn handle(state: &mut AppState, action: RunAction) -> Outcome {
+impl From<RunAction> for Action {
+    fn from(action: RunAction) -> Self {
+        Self::Run(Deferred { action, handler: handle })
+    }
+}
+
+fn handle(state: &mut AppState, action: RunAction) -> Outcome {
     match action {
         RunAction::NewCluster(settings) => {
             let cursor = state.timeline.cursor();
             start_run(state, settings)?;
             state.undo.record_move(cursor, UndoLabel::NewCluster);
         }
-        RunAction::FromHere => start_from_here(state)?,
+        RunAction::PlayScript(program) if program.has_bookmarks() => talk::load(state, &program)?,
         RunAction::PlayScript(program) => load(state, program)?,
         RunAction::LoadScenario(program) => {
             load(state, program)?;
@@ -92,23 +96,6 @@ fn leave_script(state: &mut AppState) {
     }
 }
 
-/// Starts a new run from the current cluster. If the clock was running, it keeps running. The
-/// script, if any, is not carried over.
-fn start_from_here(state: &mut AppState) -> Outcome {
-    finish_animation(state);
-    let cursor = state.timeline.cursor();
-    let disk_commands: Vec<_> = state.cluster().disk_commands().collect();
-    let settings = state.timeline.start_run_from_here()?;
-    let resumes = state.is_playing();
-    reset(state, settings)?;
-    state.timeline.show_initial_state();
-    // A starting state does not include per-server disk latencies.
-    disk_commands.iter().try_for_each(|command| execute(state, command))?;
-    resume_if(state, resumes);
-    state.undo.record_move(cursor, UndoLabel::FromHere);
-    Ok(())
-}
-
 /// Opens a run from a link or a file at the position where it was saved.
 fn open_saved(state: &mut AppState, saved: &Saved) -> Outcome {
     let cursor = state.timeline.cursor();
@@ -124,7 +111,7 @@ pub(crate) fn show_saved_position(state: &mut AppState, shown: &Shown) {
     state.timeline.idle_until(shown.at);
     state.timeline.set_mode(shown.mode);
     state.ui.set_view(shown.view);
-    state.ui.continue_letters(state.timeline.history().branch());
+    state.ui.continue_letters(state.timeline.history().branch().commands());
 }
 
 /// Switches to a state that was restored from browser storage. If that state has a notice for the

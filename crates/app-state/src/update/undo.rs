@@ -106,9 +106,7 @@ fn apply(state: &mut AppState, change: Change<AppState>) -> Option<Change<AppSta
         Change::Move(point) => Change::Move(move_to(state, &point)?),
         Change::Delete(branch) => Change::Delete(timeline.toggle_deleted(branch)),
         Change::Rename(branch, name) => Change::Rename(branch, timeline.rename(branch, name)?),
-        Change::Bookmark(branch, position, bookmark) => {
-            Change::Bookmark(branch, position, timeline.set_bookmark(branch, position, bookmark)?)
-        }
+        Change::Bookmarks(bookmarks) => Change::Bookmarks(timeline.replace_bookmarks(bookmarks)),
         Change::Script(branch, script) => {
             Change::Script(branch, timeline.swap_script(branch, script))
         }
@@ -134,6 +132,9 @@ pub(super) fn move_to(state: &mut AppState, point: &UndoPoint) -> Option<Box<Und
     state.ui.revert_inputs(&before.inputs, &after.inputs);
     if before.seats != after.seats {
         state.seats.set_taken(before.seats);
+    }
+    if before.bookmarks != after.bookmarks {
+        state.timeline.replace_bookmarks(before.bookmarks.clone());
     }
     if before.reading != after.reading {
         state.lessons.set_reading(before.reading.clone());

@@ -10,7 +10,7 @@ use super::undo::move_to;
 use crate::action::{Action, ClockAction, SeatAction, TravelAction};
 use crate::notice::Notice;
 use crate::state::{AppState, OwnRun};
-use crate::undo::UndoPoint;
+use crate::undo::{Choices, UndoPoint};
 use crate::undo_label::UndoLabel;
 
 /// Returns the notice for an action that would take the run off a walkthrough's schedule.
@@ -49,7 +49,7 @@ pub(super) fn leave(state: &mut AppState) -> Outcome {
         if !end.is_some_and(|end| return_to(state, &end)) {
             start_run(state, Settings::default())?;
         }
-        state.ui.continue_letters(state.timeline.history().branch());
+        state.ui.continue_letters(state.timeline.history().branch().commands());
     }
     state.undo.record_move(from, UndoLabel::LeftScript);
     Ok(())
@@ -61,7 +61,10 @@ fn restore_own_run(state: &mut AppState) -> Option<()> {
     let point = UndoPoint {
         cursor: snapshot.cursor.clone(),
         forks: snapshot.is_detached,
-        before: snapshot.choices.clone(),
+        before: Choices {
+            bookmarks: state.timeline.bookmarks().clone(),
+            ..snapshot.choices.clone()
+        },
         after: state.choices(),
     };
     move_to(state, &point)?;

@@ -212,9 +212,9 @@ fn only_playback_and_undo_pass_through_an_idle_field() {
                     presses.into_iter().map(|press| press.key).collect::<Vec<_>>().join("|")
                 })
             };
-            let all = format!(" |{period}ArrowLeft|ArrowRight|PageUp|PageDown");
+            let all = format!(" |{period}ArrowLeft|ArrowRight|PageUp|PageDown|Home");
             assert_eq!(shortcuts(false, false), ["", &all]);
-            let clicker = format!("{period}PageUp|PageDown");
+            let clicker = format!("{period}PageUp|PageDown|Home");
             assert_eq!(shortcuts(false, true), [" |ArrowLeft|ArrowRight", &clicker]);
             assert_eq!([shortcuts(true, false), shortcuts(true, true)], [[undo, ""]; 2]);
         }

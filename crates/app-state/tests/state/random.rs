@@ -2,8 +2,8 @@
 //! reversed.
 
 use app_state::{
-    Action, AppState, BranchAction, ClockAction, ClusterAction, Goal, LinkDirections, Panel,
-    Preset, RECENT_STEPS, RunAction, SeatAction, TravelAction, UiAction,
+    Action, AppState, BookmarkAction, BranchAction, ClockAction, ClusterAction, Goal,
+    LinkDirections, Panel, Preset, RECENT_STEPS, RunAction, SeatAction, TravelAction, UiAction,
 };
 use cluster::{Cluster, Command, EnvelopeId, Mode, Settings};
 use lesson::seat::{Answer, SeatResponse};
@@ -115,13 +115,11 @@ pub fn action(state: &AppState, (kind, a, b): Choice) -> Action {
                 Action::Seat(SeatAction::Continue)
             }
         }
-        49 => Action::Run(RunAction::NewCluster(Settings {
+        49 => Action::from(RunAction::NewCluster(Settings {
             servers: server.slot() + 1,
             ..*cluster.settings()
         })),
-        50 | 51 => {
-            Action::Branch(BranchAction::Bookmark(["", "x", "y"][usize::from(a) % 3].to_owned()))
-        }
+        50 | 51 => Action::from(BookmarkAction::Add(["", "x", "y"][usize::from(a) % 3].to_owned())),
         52 => {
             let branches = state.history().branches();
             let name = ["", "x"][usize::from(b) % 2].to_owned();

@@ -3,8 +3,8 @@
 //! answers do not change the run unless the user makes the server *deviate* from Raft.
 
 use app_state::{
-    Action, AppState, ClockAction, ClusterAction, Panel, RunAction, SeatAction, TravelAction,
-    UiAction,
+    Action, AppState, BranchAction, ClockAction, ClusterAction, Panel, RunAction, SeatAction,
+    TravelAction, UiAction,
 };
 use cluster::{Command, Deviation, Mode};
 use lesson::seat::{Answer, SeatInput, SeatResponse, Topic};
@@ -373,7 +373,7 @@ fn another_action_cancels_the_prompt() {
             Action::Seat(SeatAction::Leave(s(3))),
             Action::Seat(SeatAction::TakeOnly(servers(&[2]))),
             Action::Clock(ClockAction::ToggleHold),
-            Action::Run(RunAction::NewCluster(*app.cluster().settings())),
+            Action::from(RunAction::NewCluster(*app.cluster().settings())),
         ]
     };
     let mut app = seated();
@@ -597,7 +597,7 @@ fn a_new_run_from_here_keeps_the_deviation() {
     choose(&mut app, false);
     app.apply(SeatAction::Answer);
     app.apply(SeatAction::Deviate);
-    app.apply(RunAction::FromHere);
+    app.apply(BranchAction::FromHere);
     assert_eq!(app.0.position(), 0, "a new run has started");
     assert_eq!(app.cluster().deviators(), servers(&[3]));
     app.apply(ClusterAction::Execute(Command::Crash(s(3))));

@@ -128,7 +128,7 @@ fn a_stray_action_leaves_a_way_back_to_the_story() {
         (Action::Cluster(ClusterAction::Execute(Command::Crash(s3))), Forward::Undo),
         (Action::Cluster(ClusterAction::Request(None)), Forward::Undo),
         (Action::Clock(ClockAction::ToggleHold), Forward::Undo),
-        (Action::Run(RunAction::NewCluster(Settings::default())), Forward::Return),
+        (Action::from(RunAction::NewCluster(Settings::default())), Forward::Return),
     ] {
         let effect = state.clone().after(action.clone());
         assert_eq!((effect.forward(), effect.story_delay_ms()), (Some(offer), None), "{action:?}");

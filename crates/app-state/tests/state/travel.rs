@@ -4,8 +4,8 @@
 use std::rc::Rc;
 
 use app_state::{
-    Action, BranchAction, ClockAction, ClusterAction, Goal, MAX_NAME_CHARS, Notice, RECENT_STEPS,
-    RunAction, TravelAction, UiAction,
+    Action, BookmarkAction, BranchAction, ClockAction, ClusterAction, Goal, MAX_NAME_CHARS, Notice,
+    RECENT_STEPS, RunAction, TravelAction, UiAction,
 };
 use cluster::history::{MarkKind, RecordedStep};
 use cluster::{Command, Mode};
@@ -198,14 +198,16 @@ fn jumps_go_to_elections_commits_and_events_of_a_server() {
 fn bookmarks_can_be_added_and_removed() {
     let (mut app, _) = TestApp::with_leader(5);
     let position = app.0.position();
-    app.apply(BranchAction::Bookmark("a leader".to_owned()));
+    app.apply(BookmarkAction::Add("a leader".to_owned()));
     app.apply(ClockAction::Step);
     let names = |app: &TestApp| {
-        let bookmarks = app.0.history().branch().bookmarks().iter();
-        bookmarks.map(|bookmark| (bookmark.position, bookmark.name.to_string())).collect::<Vec<_>>()
+        let bookmarks = app.0.timeline().bookmarks().list().iter();
+        bookmarks
+            .map(|bookmark| (bookmark.point().0, bookmark.name.to_string()))
+            .collect::<Vec<_>>()
     };
     assert_eq!(names(&app), [(position, "a leader".to_owned())]);
-    app.apply(BranchAction::RemoveBookmark(position));
+    app.apply(BookmarkAction::Remove(0));
     assert_eq!(names(&app), []);
 }
 

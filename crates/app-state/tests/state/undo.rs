@@ -4,8 +4,8 @@
 use std::rc::Rc;
 
 use app_state::{
-    Action, BranchAction, ClockAction, ClusterAction, LessonAction, Notice, Preset, RunAction,
-    TravelAction, UiAction, UndoLabel,
+    Action, BookmarkAction, BranchAction, ClockAction, ClusterAction, LessonAction, Notice, Preset,
+    RunAction, TravelAction, UiAction, UndoLabel,
 };
 use cluster::{Command, Settings};
 use lesson::Lesson;
@@ -22,7 +22,21 @@ fn user_work(app: &TestApp) -> String {
     let state = &app.0;
     let branches = state.history().branches().into_iter();
     let branches: Vec<_> = branches
-        .map(|it| (it.id(), it.name().map(str::to_owned), it.bookmarks().to_vec(), it.len()))
+        .map(|it| {
+            (
+                it.id(),
+                it.name().map(str::to_owned),
+                state
+                    .timeline()
+                    .bookmarks()
+                    .list()
+                    .iter()
+                    .filter(|bookmark| bookmark.branch() == it.id())
+                    .cloned()
+                    .collect::<Vec<_>>(),
+                it.len(),
+            )
+        })
         .collect();
     let reading = state.lessons().reading().map(|it| {
         (it.lesson().slug.clone(), it.page(), it.steps(), it.is_closed(), has_next_step(state))
@@ -109,15 +123,14 @@ fn cluster_commands_can_be_undone() {
 #[test]
 fn bookmarks_can_be_undone() {
     let (mut app, _) = TestApp::with_leader(5);
-    let position = app.0.position();
-    assert_undoable_later(&mut app, Action::Branch(BranchAction::Bookmark("a leader".to_owned())));
+    assert_undoable_later(&mut app, Action::from(BookmarkAction::Add("a leader".to_owned())));
     app.apply(TravelAction::Redo);
-    app.apply(BranchAction::RenameBookmark(position, "first leader".to_owned()));
+    app.apply(BookmarkAction::Rename(0, "first leader".to_owned()));
     app.apply(TravelAction::Undo);
-    assert_eq!(&*app.0.history().branch().bookmarks()[0].name, "a leader");
+    assert_eq!(&*app.0.timeline().bookmarks().list()[0].name, "a leader");
     app.apply(TravelAction::Redo);
-    assert_eq!(&*app.0.history().branch().bookmarks()[0].name, "first leader");
-    assert_undoable_later(&mut app, Action::Branch(BranchAction::RemoveBookmark(position)));
+    assert_eq!(&*app.0.timeline().bookmarks().list()[0].name, "first leader");
+    assert_undoable_later(&mut app, BookmarkAction::Remove(0));
 }
 
 /// Giving a branch or a bookmark the name that it already has adds no undo entry.
@@ -125,11 +138,11 @@ fn bookmarks_can_be_undone() {
 fn an_unchanged_name_adds_no_undo_entry() {
     let (mut app, _) = TestApp::with_leader(5);
     let current = app.0.history().branch().id();
-    app.apply(BranchAction::Bookmark("a leader".to_owned()));
+    app.apply(BookmarkAction::Add("a leader".to_owned()));
     app.apply(BranchAction::Rename(current, "mine".to_owned()));
-    app.apply(BranchAction::Bookmark(" a leader ".to_owned()));
+    app.apply(BookmarkAction::Add(" a leader ".to_owned()));
     app.apply(BranchAction::Rename(current, "mine".to_owned()));
-    app.apply(BranchAction::RemoveBookmark(0));
+    app.apply(BookmarkAction::Remove(1));
     app.apply(TravelAction::Undo);
     app.apply(TravelAction::Undo);
     assert_eq!((app.0.history().branch().name(), app.0.can_undo_redo()), (None, (false, true)));
@@ -145,11 +158,10 @@ fn renaming_a_branch_can_be_undone() {
 }
 
 #[test]
-fn a_deleted_branch_is_restored_with_its_name_and_bookmarks() {
+fn a_deleted_branch_is_restored_with_its_name() {
     let (mut app, _) = TestApp::with_leader(5);
     app.apply(ClusterAction::CrashLeader);
     let old = app.0.history().branch().id();
-    app.apply(BranchAction::Bookmark("the crash".to_owned()));
     app.apply(BranchAction::Rename(old, "crash".to_owned()));
     app.apply(RunAction::NewCluster(Settings::default()));
     let before = user_work(&app);
@@ -158,7 +170,6 @@ fn a_deleted_branch_is_restored_with_its_name_and_bookmarks() {
     assert_eq!(user_work(&app), before);
     app.apply(BranchAction::SwitchTo(old));
     assert_eq!(app.0.history().branch().name(), Some("crash"));
-    assert_eq!(&*app.0.history().branch().bookmarks()[0].name, "the crash");
 }
 
 /// Undo also restores the inputs that were prepared for the old cluster.
@@ -175,7 +186,7 @@ fn a_new_cluster_can_be_undone() {
     }
     assert_undoable(
         &mut app,
-        Action::Run(RunAction::NewCluster(Settings { servers: 3, ..Settings::default() })),
+        Action::from(RunAction::NewCluster(Settings { servers: 3, ..Settings::default() })),
     );
 }
 
@@ -183,16 +194,16 @@ fn a_new_cluster_can_be_undone() {
 fn opening_a_run_or_script_can_be_undone() {
     let (mut other, _) = TestApp::with_leader(3);
     other.apply(UiAction::ToggleView(View::Diagram));
-    other.apply(BranchAction::Bookmark("there".to_owned()));
+    other.apply(BookmarkAction::Add("there".to_owned()));
     let (mut app, _) = TestApp::with_leader(5);
     app.apply(UiAction::SetRequestValue("typed".to_owned()));
-    assert_undoable(&mut app, Action::Run(RunAction::Open(Rc::new(other.0.saved()))));
+    assert_undoable(&mut app, Action::from(RunAction::Open(Rc::new(other.0.saved()))));
     app.apply(TravelAction::Undo);
     let script = "cluster 3\nseed 1\nhold\ntimeout S1\n";
     assert_undoable(&mut app, Action::play_script(script));
     app.apply(ClockAction::Step);
-    assert_undoable(&mut app, Action::Run(RunAction::LeaveScript));
-    assert_undoable(&mut app, Action::Run(RunAction::Open(Rc::new(other.0.saved()))));
+    assert_undoable(&mut app, Action::from(RunAction::LeaveScript));
+    assert_undoable(&mut app, Action::from(RunAction::Open(Rc::new(other.0.saved()))));
 }
 
 /// The restored state replaces the current one entirely.
@@ -203,8 +214,8 @@ fn restoring_a_saved_state_can_be_undone() {
     let (mut app, _) = TestApp::with_leader(5);
     app.apply(ClusterAction::CrashLeader);
     let crashed = run_state(&app);
-    app.apply(BranchAction::Bookmark("the crash".to_owned()));
-    assert_undoable(&mut app, Action::Run(RunAction::Restore(Rc::new(other.0))));
+    app.apply(BookmarkAction::Add("the crash".to_owned()));
+    assert_undoable(&mut app, Action::from(RunAction::Restore(Rc::new(other.0))));
     app.apply(TravelAction::Undo);
     app.apply(TravelAction::Undo);
     assert_eq!(run_state(&app), crashed, "earlier changes can still be undone");
@@ -301,7 +312,7 @@ fn undoing_a_command_in_the_past_restores_its_branch() {
     app.apply(ClusterAction::CrashLeader);
     let (current, end) = (app.0.history().branch().id(), app.0.position());
     for action in [
-        Action::Run(RunAction::NewCluster(Settings::default())),
+        Action::from(RunAction::NewCluster(Settings::default())),
         Action::Cluster(ClusterAction::Execute(Command::Pause(s(1)))),
         Action::Clock(ClockAction::ToggleHold),
     ] {
@@ -338,7 +349,9 @@ fn a_named_branch_is_kept_when_it_is_left() {
     let names = |app: &TestApp| {
         let branches = app.0.history().branches().into_iter();
         let names = branches.map(|it| {
-            let bookmarks = it.bookmarks().iter().map(|it| it.name.to_string());
+            let all = app.0.timeline().bookmarks().list().iter();
+            let bookmarks =
+                all.filter(|bookmark| bookmark.branch() == it.id()).map(|it| it.name.to_string());
             (it.name().map(str::to_owned), bookmarks.collect::<Vec<_>>())
         });
         names.collect::<Vec<_>>()
@@ -355,11 +368,11 @@ fn a_named_branch_is_kept_when_it_is_left() {
     assert_eq!(names(&app).len(), 1);
 
     let (mut app, first) = on_a_new_branch();
-    app.apply(BranchAction::Bookmark("before".to_owned()));
+    app.apply(BookmarkAction::Add("before".to_owned()));
     app.apply(BranchAction::SwitchTo(first));
     assert_eq!(names(&app), [(None, vec![]), (None, vec!["before".to_owned()])]);
     app.apply(TravelAction::Undo);
-    assert_eq!(app.0.history().branch().bookmarks().len(), 1);
+    assert_eq!(app.0.timeline().bookmarks().list().len(), 1);
 
     let (mut app, first) = on_a_new_branch();
     app.apply(BranchAction::Rename(app.0.history().branch().id(), "calm".to_owned()));

@@ -40,17 +40,6 @@ pub struct RecordedStep {
     pub events: Rc<[Event]>,
 }
 
-/// A named position in a run.
-#[derive(Clone, PartialEq, Eq, Debug)]
-pub struct Bookmark {
-    /// The bookmark's position: the number of steps before it.
-    pub position: u64,
-    /// The virtual time.
-    pub at: Micros,
-    /// The name given by the user.
-    pub name: Rc<str>,
-}
-
 /// The point where a branch forked from its parent.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct Fork {
@@ -78,16 +67,15 @@ struct Segment {
     heartbeats: u64,
 }
 
-/// A complete run, with its keyframes, marks and bookmarks.
+/// A complete run, with its keyframes and marks.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Branch {
     pub(super) id: BranchId,
     len: u64,
     pub(super) name: Option<Rc<str>>,
     pub(super) fork: Option<Fork>,
-    /// Sorted by position.
-    pub(super) bookmarks: Vec<Bookmark>,
-    /// Whether the user has named or bookmarked the branch.
+    pub(super) has_bookmarks: bool,
+    /// Whether the user has ever named or bookmarked the branch.
     pub(super) is_pinned: bool,
     initial_conditions: InitialConditions,
     actions: Rc<Vec<TimedCommand>>,
@@ -126,7 +114,7 @@ impl Branch {
             id,
             name: None,
             fork: None,
-            bookmarks: Vec::new(),
+            has_bookmarks: false,
             is_pinned: false,
             initial_conditions,
             actions: Rc::new(boots),
@@ -167,8 +155,8 @@ impl Branch {
 
     /// Returns this branch with everything that replaying its run yields.
     pub(super) fn replayed(&self) -> Result<Self, RunError> {
-        let Self { name, fork, bookmarks, is_pinned, .. } = self.clone();
-        Ok(Self { name, fork, bookmarks, is_pinned, ..Self::from_run(self.id, &self.run())? })
+        let Self { name, fork, has_bookmarks, is_pinned, .. } = self.clone();
+        Ok(Self { name, fork, has_bookmarks, is_pinned, ..Self::from_run(self.id, &self.run())? })
     }
 
     /// Returns a branch that has the same ID as this one but holds `run`. The two must have their
@@ -195,17 +183,18 @@ impl Branch {
         if self.initial_conditions != run.initial_conditions() {
             return 0;
         }
-        let same = self
-            .actions
-            .iter()
-            .zip(&run.commands)
-            .take_while(|(ours, theirs)| ours == theirs)
-            .count();
-        let first_difference = [self.actions.get(same), run.commands.get(same)]
+        self.steps_in_common(&run.commands, run.steps)
+    }
+
+    /// Compares this branch with a run that has the same start, these commands and this length.
+    fn steps_in_common(&self, commands: &[TimedCommand], len: u64) -> u64 {
+        let pairs = self.actions.iter().zip(commands);
+        let same = pairs.take_while(|(ours, theirs)| ours == theirs).count();
+        let first_difference = [self.actions.get(same), commands.get(same)]
             .into_iter()
             .flatten()
             .map(|action| action.after);
-        first_difference.chain([self.len, run.steps]).min().unwrap_or(0)
+        first_difference.chain([self.len, len]).min().unwrap_or(0)
     }
 
     /// Returns whether `run` contains all of this branch.
@@ -246,20 +235,18 @@ impl Branch {
             last.marks.truncate(marks);
             last.step_downs.retain(|(step, ..)| *step <= position);
         }
-        branch.bookmarks.retain(|bookmark| bookmark.position <= position);
         let fork = Fork { branch: self.id, position, at: at.now() };
         let term = highest_term(&at);
-        let (name, is_pinned) = (None, false);
-        Self { id, name, is_pinned, fork: Some(fork), len: position, term, tip: at, ..branch }
+        (branch.name, branch.has_bookmarks, branch.is_pinned) = (None, false, false);
+        Self { id, fork: Some(fork), len: position, term, tip: at, ..branch }
     }
 
     pub(super) fn with_identity(self, id: BranchId, fork: Option<Fork>) -> Self {
         Self { id, fork, ..self }
     }
 
-    pub(super) fn with_labels(self, name: Option<Rc<str>>, bookmarks: Vec<Bookmark>) -> Self {
-        let is_pinned = name.is_some() || !bookmarks.is_empty();
-        Self { name, bookmarks, is_pinned, ..self }
+    pub(super) fn with_name(self, name: Option<Rc<str>>) -> Self {
+        Self { is_pinned: name.is_some(), name, ..self }
     }
 
     /// Appends a step.
@@ -422,10 +409,18 @@ impl Branch {
         self.fork
     }
 
-    /// Returns the bookmarks, sorted by position.
+    /// Returns whether a bookmark lies on this branch.
     #[must_use]
-    pub fn bookmarks(&self) -> &[Bookmark] {
-        &self.bookmarks
+    pub fn has_bookmarks(&self) -> bool {
+        self.has_bookmarks
+    }
+
+    /// Returns the number of leading steps that two branches have in common, or `None` if they start
+    /// from different clusters.
+    #[must_use]
+    pub fn shared_steps(&self, other: &Self) -> Option<u64> {
+        let has_same_start = self.initial_conditions == other.initial_conditions;
+        has_same_start.then(|| self.steps_in_common(&other.actions, other.len))
     }
 
     /// Returns the number of steps.

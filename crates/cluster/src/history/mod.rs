@@ -11,8 +11,8 @@
 //!
 //! Memory use is bounded. Once there are [`MAX_BRANCHES`] branches, a new one evicts an old one.
 //! Each branch has at most [`MAX_STEPS`] steps and [`MAX_COMMANDS`] commands. Only the
-//! [`MAX_CACHED_BRANCHES`] most recently used branches keep their keyframes, and each of them keeps
-//! at most [`MAX_KEYFRAMES`](branch::MAX_KEYFRAMES).
+//! [`MAX_CACHED_BRANCHES`] most recently used branches and those with bookmarks keep their keyframes,
+//! and each of them keeps at most [`MAX_KEYFRAMES`](branch::MAX_KEYFRAMES).
 
 mod branch;
 mod mark;
@@ -21,20 +21,17 @@ mod run;
 use std::rc::Rc;
 
 use super::{Cluster, Command, Event, Settings, StartingState};
-pub use branch::{Bookmark, Branch, BranchId, Fork, RecordedStep};
+pub use branch::{Branch, BranchId, Fork, RecordedStep};
 pub use mark::{Mark, MarkKind, servers_involved};
 use run::InitialConditions;
 pub use run::{MAX_COMMANDS, MAX_STEPS, Run, RunError, TimedCommand};
 
 /// The maximum number of branches. Adding another evicts the least recently used branch. Branches
-/// with a name or a bookmark are evicted last.
+/// with a name are evicted last, and those with a bookmark never.
 pub const MAX_BRANCHES: usize = 100;
 
 /// The number of recently used branches that keep their keyframes.
 pub const MAX_CACHED_BRANCHES: usize = 4;
-
-/// The maximum number of bookmarks in a branch.
-pub const MAX_BOOKMARKS: usize = 100;
 
 /// All branches of a session, one of which is the current branch.
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -179,18 +176,13 @@ impl History {
         Ok(())
     }
 
-    /// Imports a run as a new branch, with its name and bookmarks.
+    /// Imports a run as a new branch.
     ///
     /// # Errors
     /// Returns the first command or step that cannot be replayed. The history is unchanged.
-    pub fn open(
-        &mut self,
-        run: &Run,
-        name: Option<Rc<str>>,
-        bookmarks: Vec<Bookmark>,
-    ) -> Result<(), RunError> {
+    pub fn open(&mut self, run: &Run, name: Option<Rc<str>>) -> Result<(), RunError> {
         let branch = Branch::from_run(self.next_id(), run)?;
-        self.add(branch.with_labels(name, bookmarks));
+        self.add(branch.with_name(name));
         Ok(())
     }
 
@@ -202,10 +194,8 @@ impl History {
         (id, fork): (BranchId, Option<Fork>),
         run: &Run,
         name: Option<Rc<str>>,
-        bookmarks: Vec<Bookmark>,
     ) -> Result<Self, RunError> {
-        let branch =
-            Branch::from_run(id, run)?.with_identity(id, fork).with_labels(name, bookmarks);
+        let branch = Branch::from_run(id, run)?.with_identity(id, fork).with_name(name);
         Ok(Self { branches: vec![Rc::new(branch)], last_id: id.0 })
     }
 
@@ -218,11 +208,10 @@ impl History {
         (id, fork): (BranchId, Option<Fork>),
         run: &Run,
         name: Option<Rc<str>>,
-        bookmarks: Vec<Bookmark>,
     ) -> Result<(), RunError> {
         let branch = Branch::unreplayed(id, run)?.with_identity(id, fork);
         self.last_id = self.last_id.max(id.0);
-        self.restore(Rc::new(branch.with_labels(name, bookmarks)));
+        self.restore(Rc::new(branch.with_name(name)));
         Ok(())
     }
 
@@ -250,7 +239,7 @@ impl History {
             let prefixes = self.branches.iter().filter(|branch| branch.is_prefix_of(run));
             match prefixes.max_by_key(|branch| branch.len()).map(|branch| branch.id()) {
                 Some(id) => drop(self.switch_to(id)),
-                None if reused == 0 => return self.open(run, None, Vec::new()).map(|()| 0),
+                None if reused == 0 => return self.open(run, None).map(|()| 0),
                 None => self.fork(reused),
             }
         }
@@ -309,7 +298,8 @@ impl History {
     /// Sets or clears the name of a branch. Returns the previous name, or `None` if there is no
     /// such branch.
     pub fn rename(&mut self, id: BranchId, name: Option<Rc<str>>) -> Option<Option<Rc<str>>> {
-        let branch = self.pin(id)?;
+        let branch = Rc::make_mut(self.branches.iter_mut().find(|branch| branch.id() == id)?);
+        branch.is_pinned = true;
         Some(std::mem::replace(&mut branch.name, name))
     }
 
@@ -332,22 +322,14 @@ impl History {
         }
     }
 
-    /// Sets or removes the bookmark at `position`. Returns the previous bookmark, or `None` if
-    /// there is no such branch or if adding the bookmark would exceed [`MAX_BOOKMARKS`].
-    pub fn bookmark(
-        &mut self,
-        id: BranchId,
-        position: u64,
-        bookmark: Option<Bookmark>,
-    ) -> Option<Option<Bookmark>> {
-        let bookmarks = &self.get(id)?.bookmarks;
-        let at = bookmarks.partition_point(|other| other.position < position);
-        let exists = bookmarks.get(at).is_some_and(|other| other.position == position);
-        if !exists && bookmark.is_some() && bookmarks.len() >= MAX_BOOKMARKS {
-            return None;
+    /// Records which branches have bookmarks.
+    pub fn set_bookmarked(&mut self, has_bookmarks: &dyn Fn(BranchId) -> bool) {
+        for branch in &mut self.branches {
+            if branch.has_bookmarks != has_bookmarks(branch.id) {
+                let branch = Rc::make_mut(branch);
+                (branch.has_bookmarks, branch.is_pinned) = (!branch.has_bookmarks, true);
+            }
         }
-        let end = at + usize::from(exists);
-        Some(self.pin(id)?.bookmarks.splice(at..end, bookmark).next())
     }
 
     /// Returns a copy of this history without keyframes.
@@ -356,15 +338,6 @@ impl History {
         let mut history = self.clone();
         history.branches.iter_mut().for_each(|branch| Rc::make_mut(branch).drop_keyframes());
         history
-    }
-
-    /// Pins a branch and returns it. A branch is pinned when the user names or bookmarks it. It
-    /// then no longer counts as detached, and is among the last to be evicted.
-    fn pin(&mut self, id: BranchId) -> Option<&mut Branch> {
-        let branch = self.branches.iter_mut().find(|branch| branch.id() == id)?;
-        let branch = Rc::make_mut(branch);
-        branch.is_pinned = true;
-        Some(branch)
     }
 
     fn current_mut(&mut self) -> &mut Branch {
@@ -383,9 +356,13 @@ impl History {
         self.branches.push(Rc::new(branch));
         if self.branches.len() > MAX_BRANCHES {
             // Never evict the branch that was just added.
-            let others = &self.branches[..MAX_BRANCHES];
-            let oldest = others.iter().position(|branch| !branch.is_pinned);
-            self.branches.remove(oldest.unwrap_or(0));
+            let others = || self.branches[..MAX_BRANCHES].iter();
+            let unnamed = others().position(|other| !other.has_bookmarks && other.name.is_none());
+            if let Some(oldest) =
+                unnamed.or_else(|| others().position(|other| !other.has_bookmarks))
+            {
+                self.branches.remove(oldest);
+            }
         }
         self.drop_unused_keyframes();
     }
@@ -394,7 +371,7 @@ impl History {
         let recent_from = self.branches.len().saturating_sub(MAX_CACHED_BRANCHES);
         let others = self.branches[..recent_from].iter_mut();
         others
-            .filter(|branch| branch.has_keyframes())
+            .filter(|branch| branch.has_keyframes() && !branch.has_bookmarks)
             .for_each(|it| Rc::make_mut(it).drop_keyframes());
     }
 }

@@ -1,11 +1,11 @@
-//! Tests of the history: recorded runs, branches, bookmarks, and the eviction of old branches. A
+//! Tests of the history: recorded runs, branches, and the eviction of old branches. A
 //! *position* is the number of steps before a point in the run.
 
 use std::rc::Rc;
 
 use cluster::history::{
-    Bookmark, Branch, BranchId, History, MAX_BOOKMARKS, MAX_BRANCHES, MAX_CACHED_BRANCHES,
-    MAX_COMMANDS, MAX_STEPS, MarkKind, Run, RunError, TimedCommand,
+    Branch, BranchId, History, MAX_BRANCHES, MAX_CACHED_BRANCHES, MAX_COMMANDS, MAX_STEPS,
+    MarkKind, Run, RunError, TimedCommand,
 };
 use cluster::{Cluster, Command, Event, EventKind, Rejection, ServerEvent, Settings};
 use raft::{Log, Persistent, ServerId, Timer};
@@ -84,7 +84,7 @@ fn a_forked_branch_replays_as_a_standalone_run() {
         [TimedCommand { after: 10, at: history.branch().seek(10).now(), command: crash(3) }];
     assert_eq!((&run.commands[..], run.steps), (&actions[..], 11));
     let mut other = History::new(Settings::default()).expect("the default settings are valid");
-    other.open(&run, None, Vec::new()).expect("a recorded run replays");
+    other.open(&run, None).expect("a recorded run replays");
     assert_eq!(other.branch().tip(), history.branch().tip());
     assert_eq!(marks(other.branch()), marks(history.branch()));
     assert_eq!(marks(other.branch()).last(), Some(&(11, MarkKind::Crashed(s(3)))));
@@ -138,8 +138,7 @@ fn eviction_spares_named_and_bookmarked_branches() {
     history.rename(named, Some("kept".into()));
     history.start_over(Settings::default(), &[]).expect("the default settings are valid");
     let bookmarked = history.branch().id();
-    let bookmark = Bookmark { position: 0, at: 0, name: "here".into() };
-    assert!(history.bookmark(bookmarked, 0, Some(bookmark)).is_some());
+    history.set_bookmarked(&|id| id == bookmarked);
     for _ in 0..2 * MAX_BRANCHES {
         history.start_over(Settings::default(), &[]).expect("the default settings are valid");
     }
@@ -164,43 +163,12 @@ fn a_new_branch_survives_even_if_all_others_are_named() {
 fn imported_branches_drop_their_keyframes() {
     let run = with_steps(300).branch().run();
     let stored = |id| {
-        History::from_stored((BranchId(id), None), &run, None, Vec::new())
-            .expect("a recorded run replays")
+        History::from_stored((BranchId(id), None), &run, None).expect("a recorded run replays")
     };
     let mut history = stored(1);
     (2..20).for_each(|id| history.merge(&stored(id)));
     let with_keyframes = history.branches().iter().filter(|branch| branch.has_keyframes()).count();
     assert_eq!((history.branches().len(), with_keyframes), (19, MAX_CACHED_BRANCHES));
-}
-
-#[test]
-fn bookmarks_can_be_set_replaced_and_removed() {
-    let mut history = with_steps(10);
-    let bookmark =
-        |position: u64, name: &str| Bookmark { position, at: position, name: name.into() };
-    let set_bookmark = |history: &mut History, position: u64, name: Option<&str>| {
-        let id = history.branch().id();
-        let before = history.bookmark(id, position, name.map(|name| bookmark(position, name)))?;
-        Some(before.map(|before| before.name.to_string()))
-    };
-    assert_eq!(set_bookmark(&mut history, 7, Some("seven")), Some(None));
-    assert_eq!(set_bookmark(&mut history, 3, Some("three")), Some(None));
-    assert_eq!(set_bookmark(&mut history, 7, Some("again")), Some(Some("seven".to_owned())));
-    assert_eq!(history.branch().bookmarks(), [bookmark(3, "three"), bookmark(7, "again")]);
-    record(&mut history, 5, &crash(1));
-    assert_eq!(
-        history.branch().bookmarks(),
-        [bookmark(3, "three")],
-        "a fork inherits earlier bookmarks"
-    );
-    assert_eq!(set_bookmark(&mut history, 3, None), Some(Some("three".to_owned())));
-    assert_eq!(history.branch().bookmarks(), []);
-    assert!(
-        (0..MAX_BOOKMARKS as u64).all(|at| set_bookmark(&mut history, at, Some("x")) == Some(None))
-    );
-    assert_eq!(set_bookmark(&mut history, 1_000, Some("one too many")), None);
-    assert_eq!(set_bookmark(&mut history, 5, Some("another")), Some(Some("x".to_owned())));
-    assert_eq!(history.bookmark(BranchId(99), 1, None), None, "there is no such branch");
 }
 
 #[test]

@@ -3,12 +3,12 @@
 use std::rc::Rc;
 use std::time::Instant;
 
-use cluster::history::{Bookmark, Branch, History, Mark, MarkKind};
+use cluster::history::{Branch, History, Mark, MarkKind};
 use cluster::{Cluster, Command, Settings};
 use expect_test::expect;
 use layout::timeline::{
-    EVENT_US, FittedAxis, ForkPoint, MIN_SPAN_US, SeekTarget, Strip, TimelineLayout, TimelineRun,
-    TimelineUnit, TimelineView, TimelineWindow,
+    BookmarkPoint, EVENT_US, FittedAxis, FlagTarget, ForkPoint, MIN_SPAN_US, SeekTarget, Strip,
+    TimelineLayout, TimelineRun, TimelineUnit, TimelineView, TimelineWindow,
 };
 use proptest::prelude::*;
 use raft::{Micros, ServerSet};
@@ -84,12 +84,6 @@ impl RecordedRun {
 
     fn timeline(&self) -> TimelineLayout {
         TimelineLayout::new(&Texts::english(), self.branch(), self.whole(), PROJECTOR)
-    }
-
-    fn bookmark(&mut self, step_index: u64, at: Micros, name: &str) {
-        let bookmark = Bookmark { position: step_index, at, name: name.into() };
-        let branch = self.history.branch().id();
-        assert!(self.history.bookmark(branch, step_index, Some(bookmark)).is_some());
     }
 
     fn x_of_mark(&self, wanted: impl Fn(MarkKind) -> bool) -> f64 {
@@ -212,17 +206,20 @@ fn overlapping_icons_merge_into_the_most_important() {
 fn bookmarks_are_labeled_if_the_name_fits() {
     let mut recorded = RecordedRun::new(3, 1);
     recorded.steps_until(|cluster| cluster.now() > 1_000_000);
-    recorded.bookmark(2, 400_000, "here");
-    recorded.bookmark(9, 700_000, "first of two");
-    recorded.bookmark(10, 701_000, "second of two");
-    let texts: Vec<_> = recorded.timeline().flags.iter().map(|flag| flag.text.clone()).collect();
+    let places =
+        [(2, 400_000, "here"), (9, 700_000, "first of two"), (10, 701_000, "second of two")];
+    let bookmarks = places.map(|(position, at, name)| BookmarkPoint {
+        index: 0,
+        position,
+        at,
+        name: name.into(),
+    });
+    let run = TimelineRun { bookmarks: &bookmarks, ..TimelineRun::from(recorded.branch()) };
+    let layout =
+        |strip| TimelineLayout::new(&Texts::english(), run.clone(), recorded.whole(), strip);
+    let texts: Vec<_> = layout(PROJECTOR).flags.iter().map(|flag| flag.text.clone()).collect();
     assert_eq!(texts, [Some("here".to_owned()), Some("first of two +1".to_owned())]);
-    let narrow = TimelineLayout::new(
-        &Texts::english(),
-        recorded.branch(),
-        recorded.whole(),
-        Strip { width: 200.0, ..PHONE },
-    );
+    let narrow = layout(Strip { width: 200.0, ..PHONE });
     assert!(narrow.flags.iter().all(|flag| flag.text.is_none()), "{:?}", narrow.flags);
 }
 
@@ -328,7 +325,7 @@ fn other_branches_are_flagged_at_their_forks() {
         let run = TimelineRun { forks: &forks, ..TimelineRun::from(recorded.branch()) };
         let flags = TimelineLayout::new(&texts, run, recorded.whole(), PROJECTOR).flags;
         let [flag] = &flags[..] else { panic!("expected one fork: {flags:?}") };
-        assert_eq!((flag.branch, flag.position), (Some(other), 3));
+        assert_eq!((flag.target, flag.position), (FlagTarget::Branch(other), 3));
         name.assert_eq(&flag.name);
         assert_eq!(flag.text.as_deref(), Some(&*flag.name));
         assert!(recorded.history.switch_to(first));

@@ -9,6 +9,7 @@ use raft::{MAX_SERVERS, Micros, Persistent, ServerId, ServerSet};
 use crate::language::action_limits::ActionLimits;
 use crate::language::condition::Conditions;
 use crate::language::notation::MessageFilter;
+use crate::language::view::View;
 
 /// The instruction on one line of a script. If you format an instruction and parse the result, you
 /// get the same instruction back.
@@ -56,6 +57,8 @@ pub enum Instruction {
     Remove(ServerSet),
     /// Fails unless the conditions hold.
     Expect(Conditions),
+    /// Sets a bookmark with this name and view on the page. It has no effect on the cluster.
+    Bookmark(String, View),
     /// Sets a goal that the reader of a lesson may reach in any way. The lines after it are a
     /// sample solution.
     Goal(Conditions),
@@ -120,7 +123,12 @@ impl Instruction {
         match self {
             Self::Apply { commands } => !commands.iter().all(is_setup),
             // The instruction inside `you` is checked when it is executed.
-            Self::Expect(_) | Self::Goal(_) | Self::Limit(_) | Self::Ask(_) | Self::You(_) => false,
+            Self::Expect(_)
+            | Self::Bookmark(..)
+            | Self::Goal(_)
+            | Self::Limit(_)
+            | Self::Ask(_)
+            | Self::You(_) => false,
             _ => !self.is_setup(),
         }
     }

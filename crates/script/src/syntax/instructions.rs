@@ -18,6 +18,8 @@ use crate::syntax::commands::{self, COMMANDS, Parser};
 
 use crate::language::notation::Span;
 use crate::language::print::PersistentText;
+use crate::language::view::View;
+use crate::limits::MAX_NAME_BYTES;
 use crate::sentence::Sentence;
 use crate::syntax::cursor::Cursor;
 
@@ -38,6 +40,7 @@ const INSTRUCTIONS: &[(&str, Parser)] = &[
         off_or(cursor, percent).map(Instruction::InjectFaults)
     }),
     ("expect", |cursor| conditions(cursor).map(Instruction::Expect)),
+    ("bookmark", bookmark),
     ("goal", |cursor| conditions(cursor).map(Instruction::Goal)),
     ("limit", |cursor| action_limits(cursor).map(Instruction::Limit)),
     ("ask", ask),
@@ -66,6 +69,20 @@ fn set_instruction(cursor: &mut Cursor<'_>) -> Result<Instruction, Sentence> {
 
 fn step(cursor: &mut Cursor<'_>) -> Result<Instruction, Sentence> {
     Ok(Instruction::Step(if cursor.is_done() { 1 } else { cursor.integer()? }))
+}
+
+fn bookmark(cursor: &mut Cursor<'_>) -> Result<Instruction, Sentence> {
+    let name = cursor.string()?.trim();
+    if !(1..=MAX_NAME_BYTES).contains(&name.len()) {
+        return Err(Sentence::with(key!("error-bookmark-name"), [("most", MAX_NAME_BYTES.into())]));
+    }
+    let view = match cursor.is_done() {
+        true => View::default(),
+        false => {
+            cursor.one_of(key!("error-what-view"), &View::ALL.map(|view| (view.word(), view)))?
+        }
+    };
+    Ok(Instruction::Bookmark(name.to_owned(), view))
 }
 
 fn ask(cursor: &mut Cursor<'_>) -> Result<Instruction, Sentence> {
@@ -105,6 +122,7 @@ impl Instruction {
             | Self::InjectFaults(_)
             | Self::SplitVote
             | Self::Expect(_)
+            | Self::Bookmark(..)
             | Self::Goal(_)
             | Self::Limit(_)
             | Self::Ask(_)
@@ -134,6 +152,8 @@ impl fmt::Display for Instruction {
             Self::Add(servers) => write!(f, "add {servers}"),
             Self::Remove(servers) => write!(f, "remove {servers}"),
             Self::Expect(conditions) => write!(f, "expect {conditions}"),
+            Self::Bookmark(name, View::Cluster) => write!(f, "bookmark \"{name}\""),
+            Self::Bookmark(name, view) => write!(f, "bookmark \"{name}\" {}", view.word()),
             Self::Goal(conditions) => write!(f, "goal {conditions}"),
             Self::Limit(limits) => write!(f, "limit {limits}"),
             Self::Ask(servers) if servers.is_empty() => write!(f, "ask nobody"),

@@ -4,15 +4,16 @@
 use std::rc::Rc;
 
 use cluster::MAX_TIME_US;
-use cluster::history::{Bookmark, MAX_BOOKMARKS, MAX_COMMANDS, MAX_STEPS, Run};
+use cluster::history::{MAX_COMMANDS, MAX_STEPS, Run};
 use raft::Micros;
+use script::{MAX_NAME_BYTES, View};
 
 use super::action::ActionCodec;
 use super::bytes::{ByteReader, ByteWriter};
 use super::settings::{read_settings, write_settings};
 use super::start::{read_start, write_start};
-use super::values::MODES;
-use crate::saved::{MAX_NAME_BYTES, Shown, View, sort_bookmarks, truncate_name};
+use super::values::{MODES, read_mode, write_mode};
+use crate::saved::{MAX_BOOKMARKS, SavedBookmark, Shown, sort_bookmarks, truncate_name};
 
 /// Whether a format version can hold a starting state.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -62,9 +63,12 @@ pub(crate) fn read_run(bytes: &mut ByteReader<'_>, start_support: StartSupport) 
 
 pub(crate) fn write_display_state(out: &mut ByteWriter, shown: &Shown) {
     write_position(out, shown.position, shown.at);
-    let view = View::ALL.iter().position(|view| *view == shown.view).unwrap_or(0);
     let mode = MODES.iter().position(|mode| *mode == shown.mode).unwrap_or(0);
-    out.byte((view * MODES.len() + mode) as u8);
+    out.byte((view_index(shown.view) * MODES.len() + mode) as u8);
+}
+
+fn view_index(view: View) -> usize {
+    View::ALL.iter().position(|known| *known == view).unwrap_or(0)
 }
 
 /// Reads a run's display state: the position, time, clock mode and view in which it was shown.
@@ -86,20 +90,39 @@ pub(crate) fn read_position(bytes: &mut ByteReader<'_>, steps: u64) -> Option<(u
     Some((bytes.number_up_to(steps)?, bytes.number_up_to(MAX_TIME_US)?))
 }
 
-pub(crate) fn write_bookmarks(out: &mut ByteWriter, bookmarks: &[Bookmark]) {
+/// Writes bookmarks with their details. An empty list is the same in every format version.
+pub(crate) fn write_bookmarks(out: &mut ByteWriter, bookmarks: &[SavedBookmark]) {
     let bookmarks = &bookmarks[..bookmarks.len().min(MAX_BOOKMARKS)];
     out.number(bookmarks.len() as u64);
     for bookmark in bookmarks {
         write_position(out, bookmark.position, bookmark.at);
         write_name(out, Some(&bookmark.name));
+        out.optional(bookmark.mode.as_ref(), |out, mode| write_mode(out, *mode));
+        out.number(view_index(bookmark.view) as u64);
+        out.number(bookmark.order.into());
+        out.byte(bookmark.is_current.into());
     }
 }
 
-pub(crate) fn read_bookmarks(bytes: &mut ByteReader<'_>, steps: u64) -> Option<Vec<Bookmark>> {
+/// Reads the bookmarks of a run with this many steps. Unless the format version `has_details`, each
+/// has only a position and a name.
+pub(crate) fn read_bookmarks(
+    bytes: &mut ByteReader<'_>,
+    steps: u64,
+    has_details: bool,
+) -> Option<Vec<SavedBookmark>> {
     let count = bytes.count(MAX_BOOKMARKS)?;
     let bookmark = |_| {
         let (position, at) = read_position(bytes, steps)?;
-        Some(Bookmark { position, at, name: read_name(bytes)??.into() })
+        let name = read_name(bytes)??.into();
+        let mut bookmark = SavedBookmark { name, position, at, ..SavedBookmark::default() };
+        if has_details {
+            bookmark.mode = bytes.optional(read_mode)?;
+            bookmark.view = View::ALL[bytes.count(View::ALL.len() - 1)?];
+            bookmark.order = bytes.number()?.try_into().ok()?;
+            bookmark.is_current = bytes.flag()?;
+        }
+        Some(bookmark)
     };
     (0..count).map(bookmark).collect::<Option<_>>().map(sort_bookmarks)
 }

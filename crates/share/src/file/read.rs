@@ -7,18 +7,20 @@
 
 use std::rc::Rc;
 
-use cluster::history::{Bookmark, MAX_BOOKMARKS, MAX_COMMANDS, MAX_STEPS, Run, TimedCommand};
+use cluster::history::{MAX_COMMANDS, MAX_STEPS, Run, TimedCommand};
 use cluster::{MAX_TIME_US, Mode, Settings, StartingState};
 use lesson::MAX_LESSON_BYTES;
 use raft::{BreakableRule, Config, MAX_SERVERS};
-use script::{Instruction, MAX_LINES, MAX_SCRIPT_BYTES, Sentence, Setting, parse_line};
+use script::{
+    Instruction, MAX_LINES, MAX_NAME_BYTES, MAX_SCRIPT_BYTES, Sentence, Setting, View, parse_line,
+};
 use serde_json::{Map, Value};
 use text::{Key, key};
 
 use super::error::FileError;
 use super::schema::{
     FORMAT, LAST_VERSION_WITHOUT_START, MAX_FILE_BYTES, MAX_FILE_WORK, MODES, PROGRESS_KIND,
-    PROGRESS_VERSION, START_KIND, START_VERSION, VERSION,
+    PROGRESS_VERSION, START_KIND, START_VERSION, VERSION, VIEWS,
 };
 use crate::attachments::{AttachedLesson, AttachedScript, Attachments, ScriptStep};
 use crate::codec::bytes::{ByteReader, decode_frame};
@@ -26,7 +28,7 @@ use crate::codec::script_line;
 use crate::codec::settings::{baseline_settings, settings_after};
 use crate::codec::start::read_start;
 use crate::replay::{self, Opened, Stamp};
-use crate::saved::{MAX_NAME_BYTES, Saved, Shown, View, sort_bookmarks};
+use crate::saved::{MAX_BOOKMARKS, Saved, SavedBookmark, Shown, sort_bookmarks};
 
 /// Settings that appear in every file saved under rules version 1, but rarely in a hand-written
 /// file.
@@ -72,6 +74,7 @@ pub fn open(bytes: &[u8]) -> Result<Opened, FileError> {
     // Earlier releases ignored this field, so a file may use it for something else.
     if let Some(attachments) = file.field("attachments")?.filter(|node| node.value.is_object()) {
         opened.saved.attachments = attachments.attachments()?;
+        attachments.open_branches(&mut opened)?;
     }
     Ok(opened)
 }
@@ -195,7 +198,7 @@ impl JsonNode<'_> {
         let name = self.field("name")?.map(|name| name.name()).transpose()?;
         let name = name.filter(|name| !name.is_empty()).map(Into::into);
         let run = Run { settings, start, commands, steps };
-        Ok(Saved { run, shown, bookmarks, name, attachments: Attachments::default() })
+        Ok(Saved { bookmarks, name, ..Saved::new(run, shown) })
     }
 
     /// Reads the rules version and the outcome checksum. If the version is missing, infers it from
@@ -320,27 +323,40 @@ impl JsonNode<'_> {
     }
 
     fn shown(&self, steps: u64) -> Result<Shown, FileError> {
-        let known = View::ALL.map(|view| (view.name(), view));
         Ok(Shown {
             position: self.required("event")?.number(steps)?,
             at: self.required("at_us")?.number(MAX_TIME_US)?,
-            mode: self.field("mode")?.map_or(Ok(Mode::Flow), |mode| mode.one_of(&MODES))?,
-            view: self.field("view")?.map_or(Ok(View::Cluster), |view| view.one_of(&known))?,
+            mode: self.mode()?.unwrap_or(Mode::Flow),
+            view: self.view()?,
         })
     }
 
-    fn bookmarks(&self, steps: u64) -> Result<Vec<Bookmark>, FileError> {
-        let bookmark = |item: JsonNode<'_>| {
-            let (position, at) = (item.required("event")?, item.required("at_us")?);
-            let name = item.required("name")?;
-            Ok(Bookmark {
-                position: position.number(steps)?,
-                at: at.number(MAX_TIME_US)?,
-                name: name.name().map(Into::into)?,
-            })
-        };
+    fn mode(&self) -> Result<Option<Mode>, FileError> {
+        self.field("mode")?.map(|mode| mode.one_of(&MODES)).transpose()
+    }
+
+    fn view(&self) -> Result<View, FileError> {
+        self.field("view")?.map_or(Ok(View::Cluster), |view| view.one_of(&VIEWS))
+    }
+
+    fn bookmarks(&self, steps: u64) -> Result<Vec<SavedBookmark>, FileError> {
         let items = self.items(MAX_BOOKMARKS)?.into_iter();
-        items.map(bookmark).collect::<Result<_, _>>().map(sort_bookmarks)
+        items.map(|item| item.bookmark(steps)).collect::<Result<_, _>>().map(sort_bookmarks)
+    }
+
+    fn bookmark(&self, steps: u64) -> Result<SavedBookmark, FileError> {
+        let (position, at) = (self.required("event")?, self.required("at_us")?);
+        let name = self.required("name")?;
+        let order = self.field("order")?.map_or(Ok(0), |order| order.number(u32::MAX.into()))?;
+        Ok(SavedBookmark {
+            position: position.number(steps)?,
+            at: at.number(MAX_TIME_US)?,
+            name: name.name()?.into(),
+            mode: self.mode()?,
+            view: self.view()?,
+            order: order as u32,
+            is_current: self.field("current")?.is_some_and(|current| *current.value == true),
+        })
     }
 }
 
@@ -351,6 +367,18 @@ impl JsonNode<'_> {
         Ok(Attachments {
             scripts: scripts.iter().flatten().map(Self::script).collect::<Result<_, _>>()?,
             lesson: self.field("lesson")?.map(|it| it.lesson()).transpose()?,
+        })
+    }
+
+    /// Reads and replays the other branches that have bookmarks.
+    fn open_branches(&self, opened: &mut Opened) -> Result<(), FileError> {
+        let Some(branches) = self.field("branches")? else { return Ok(()) };
+        let items = branches.items(MAX_BOOKMARKS)?;
+        opened.saved.other_branches = items.iter().map(Self::saved).collect::<Result<_, _>>()?;
+        let stamps = items.iter().map(Self::stamp).collect::<Result<_, _>>()?;
+        opened.open_other_branches(stamps, MAX_FILE_WORK).map_err(|(nth, error)| {
+            let FileError { path, message } = error.into();
+            FileError::new(format!("{}.{path}", items[nth].path), message)
         })
     }
 

@@ -2,6 +2,7 @@
 //! a recorded simulation (a *run*) saved as JSON.
 
 use cluster::Mode;
+use script::View;
 
 /// The value of the `format` field.
 pub(super) const FORMAT: &str = "raft-workshop-run";
@@ -33,3 +34,7 @@ pub const MAX_FILE_WORK: usize = 20_000_000;
 
 /// The clock modes (running and paused) and their names in a file.
 pub(super) const MODES: [(&str, Mode); 2] = [("flow", Mode::Flow), ("hold", Mode::Hold)];
+
+/// The views and their names in a file.
+pub(super) const VIEWS: [(&str, View); 3] =
+    [("table", View::Cluster), ("diagram", View::Diagram), ("logs", View::Logs)];

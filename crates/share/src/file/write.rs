@@ -1,8 +1,8 @@
 //! Writes run files. A *run file* is a recorded simulation (a *run*) saved as JSON. See
 //! `docs/run-format.md` for the format.
 
-use cluster::history::{Bookmark, MAX_BOOKMARKS, Run};
-use cluster::{Mode, Settings};
+use cluster::history::Run;
+use cluster::{Cluster, Settings};
 use script::{Sentence, Setting};
 use serde_json::Value;
 use text::key;
@@ -10,7 +10,7 @@ use text::key;
 use super::error::FileError;
 use super::schema::{
     FORMAT, LAST_VERSION_WITHOUT_START, MAX_FILE_BYTES, MAX_FILE_WORK, MODES, PROGRESS_KIND,
-    PROGRESS_VERSION, START_KIND, START_VERSION, VERSION,
+    PROGRESS_VERSION, START_KIND, START_VERSION, VERSION, VIEWS,
 };
 use crate::attachments::{AttachedScript, Attachments, ScriptStep};
 use crate::codec::bytes::{ByteWriter, encode_frame};
@@ -18,7 +18,7 @@ use crate::codec::script_line;
 use crate::codec::settings::settings_after;
 use crate::codec::start::write_start;
 use crate::replay::{self, RULES_VERSION, outcome_checksum};
-use crate::saved::{Saved, Shown, truncate_name};
+use crate::saved::{MAX_BOOKMARKS, Saved, SavedBookmark, Shown, truncate_name};
 
 /// Encodes a run as JSON. The JSON includes a checksum of the final state, which this function
 /// computes by replaying the run. If the replay fails, the checksum is omitted.
@@ -27,7 +27,29 @@ use crate::saved::{Saved, Shown, truncate_name};
 /// Fails if the file would be too large, or if the script language cannot express one of the run's
 /// commands. Attachments that do not fit are never left out.
 pub fn to_json(saved: &Saved) -> Result<String, FileError> {
-    let Saved { run, shown, bookmarks, name, attachments } = saved;
+    let mut fields = run_fields(saved, replay::play(&saved.run, MAX_FILE_WORK).ok())?;
+    let mut attached = attachment_fields(&saved.attachments);
+    if saved.other_branches.len() > MAX_BOOKMARKS {
+        return Err(FileError::too_large());
+    }
+    let mut branches = Vec::new();
+    for branch in &saved.other_branches {
+        let end = replay::play(&branch.run, saved.share_of_work(branch, MAX_FILE_WORK))?;
+        branches.push(object(&run_fields(branch, Some(end))?).replace('\n', "\n    "));
+    }
+    if !branches.is_empty() {
+        attached.push(format!("\"branches\": [{}]", branches.join(", ")));
+    }
+    if !attached.is_empty() {
+        fields.push(format!("\"attachments\": {{\n    {}\n  }}", attached.join(",\n    ")));
+    }
+    let text = object(&fields) + "\n";
+    if text.len() > MAX_FILE_BYTES { Err(FileError::too_large()) } else { Ok(text) }
+}
+
+/// Returns all fields except the attachments. `end` is the run's final state.
+fn run_fields(saved: &Saved, end: Option<Cluster>) -> Result<Vec<String>, FileError> {
+    let Saved { run, shown, bookmarks, name, .. } = saved;
     let mut fields = vec![
         format!("\"format\": {}", quoted(FORMAT)),
         format!(
@@ -53,15 +75,15 @@ pub fn to_json(saved: &Saved) -> Result<String, FileError> {
         fields.push(format!("\"bookmarks\": {}", list(&bookmarks.collect::<Vec<_>>())));
     }
     fields.push(format!("\"rules_version\": {RULES_VERSION}"));
-    if let Ok(end) = replay::play(run, MAX_FILE_WORK) {
+    if let Some(end) = end {
         fields.push(format!("\"outcome_checksum\": \"{:08x}\"", outcome_checksum(&end)));
     }
-    if !attachments.is_empty() {
-        let attached = attachment_fields(attachments).join(",\n    ");
-        fields.push(format!("\"attachments\": {{\n    {attached}\n  }}"));
-    }
-    let text = format!("{{\n  {}\n}}\n", fields.join(",\n  "));
-    if text.len() > MAX_FILE_BYTES { Err(FileError::too_large()) } else { Ok(text) }
+    Ok(fields)
+}
+
+/// Formats a JSON object with one field per line.
+fn object(fields: &[String]) -> String {
+    format!("{{\n  {}\n}}", fields.join(",\n  "))
 }
 
 /// Formats a JSON array with one item per line.
@@ -122,22 +144,26 @@ fn action_fields(run: &Run) -> Result<Vec<String>, FileError> {
 
 fn display_state_fields(shown: &Shown) -> String {
     let Shown { position, at, mode, view } = shown;
-    let (mode, view) = (mode_name(*mode), view.name());
+    let (mode, view) = (name_in(&MODES, *mode), name_in(&VIEWS, *view));
     format!(
         "{{\"event\": {position}, \"at_us\": {at}, \"mode\": \"{mode}\", \"view\": \"{view}\"}}"
     )
 }
 
-fn bookmark_fields(bookmark: &Bookmark) -> String {
-    let Bookmark { position, at, name } = bookmark;
+fn bookmark_fields(bookmark: &SavedBookmark) -> String {
+    let SavedBookmark { name, position, at, mode, view, order, is_current } = bookmark;
+    let (name, view) = (quoted(&truncate_name(name)), name_in(&VIEWS, *view));
+    let mode = mode.map(|mode| format!(", \"mode\": \"{}\"", name_in(&MODES, mode)));
     format!(
-        "{{\"event\": {position}, \"at_us\": {at}, \"name\": {}}}",
-        quoted(&truncate_name(name))
+        "{{\"event\": {position}, \"at_us\": {at}, \"name\": {name}{}, \"view\": \"{view}\", \
+         \"order\": {order}{}}}",
+        mode.unwrap_or_default(),
+        if *is_current { ", \"current\": true" } else { "" }
     )
 }
 
-fn mode_name(mode: Mode) -> &'static str {
-    MODES.iter().find(|(_, known)| *known == mode).map_or("flow", |(name, _)| name)
+fn name_in<T: PartialEq>(names: &[(&'static str, T)], value: T) -> &'static str {
+    names.iter().find(|(_, known)| *known == value).map_or("", |(name, _)| name)
 }
 
 fn attachment_fields(attachments: &Attachments) -> Vec<String> {
@@ -161,7 +187,7 @@ fn script_fields(script: &AttachedScript) -> String {
         format!(
             "\n      {{\"from\": {from}, \"to\": {to}, \"commands\": {commands_run}, \
              \"at_us\": {at}, \"mode\": \"{}\"}}",
-            mode_name(mode)
+            name_in(&MODES, mode)
         )
     };
     let steps: Vec<String> = script.steps.iter().map(step).collect();

@@ -21,7 +21,7 @@ mod stamp;
 mod trial;
 mod warning;
 
-use cluster::history::{Bookmark, Run, RunError};
+use cluster::history::{Run, RunError};
 use cluster::{Command, Rejection};
 use raft::Micros;
 use script::Sentence;
@@ -35,7 +35,7 @@ use trial::Trial;
 pub(crate) use trial::{ReplayError, Waypoint, play};
 pub use warning::{Cause, Fidelity, ReplayWarning, SkippedCommand};
 
-use crate::saved::{Saved, truncate_name};
+use crate::saved::Saved;
 
 /// A run that has been loaded from a file or a link and is ready to be shown.
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -51,6 +51,26 @@ impl Opened {
     #[must_use]
     pub fn notice(&self) -> Option<Sentence> {
         self.warning.as_ref().map(ReplayWarning::sentence)
+    }
+
+    /// Replays the other branches, which share `max_work`. `stamps` has one item for each.
+    ///
+    /// # Errors
+    /// Returns the index of the first branch that cannot be replayed, and the reason.
+    pub(crate) fn open_other_branches(
+        &mut self,
+        stamps: Vec<Stamp>,
+        max_work: usize,
+    ) -> Result<(), (usize, ReplayError)> {
+        let mut replayed = Vec::new();
+        for (nth, (branch, stamp)) in self.saved.other_branches.iter().zip(stamps).enumerate() {
+            let work = self.saved.share_of_work(branch, max_work);
+            let opened = open(branch.clone(), stamp, work).map_err(|error| (nth, error))?;
+            self.warning = self.warning.take().or(opened.warning);
+            replayed.push(opened.saved);
+        }
+        self.saved.other_branches = replayed;
+        Ok(())
     }
 
     /// Returns the run if no command was skipped. Otherwise, returns an error for the first skipped
@@ -69,20 +89,7 @@ pub(crate) fn open(mut saved: Saved, stamp: Stamp, max_work: usize) -> Result<Op
     let mut waypoints = bookmarks.iter_mut().map(Waypoint::from).collect();
     Waypoint::from(shown).insert_into(&mut waypoints);
     let warning = reconcile(run, &mut waypoints, stamp.upgraded_for(run), max_work)?;
-    merge_bookmarks(bookmarks);
     Ok(Opened { saved, warning })
-}
-
-/// Merges bookmarks that retiming has moved to the same position, because a run can have only one
-/// bookmark per position.
-pub(crate) fn merge_bookmarks(bookmarks: &mut Vec<Bookmark>) {
-    bookmarks.dedup_by(|later, earlier| {
-        let is_same_position = later.position == earlier.position;
-        if is_same_position {
-            earlier.name = truncate_name(&[&*earlier.name, &*later.name].join(" / ")).into();
-        }
-        is_same_position
-    });
 }
 
 /// Makes `run` replayable under the current rules, and returns a warning if the replay may differ

@@ -1,12 +1,12 @@
 //! Replays a saved run exactly as it was recorded, within a work limit, and checks the replay
 //! against the recorded times.
 
-use cluster::history::{Bookmark, Run, RunError};
+use cluster::history::{Run, RunError};
 use cluster::{Cluster, Command, Mode};
 use raft::Micros;
 use script::work_cost;
 
-use crate::saved::Shown;
+use crate::saved::{SavedBookmark, Shown};
 
 /// The reason why a saved run cannot be opened.
 #[derive(Clone, Copy)]
@@ -42,8 +42,8 @@ impl<'a> Waypoint<'a> {
     }
 }
 
-impl<'a> From<&'a mut Bookmark> for Waypoint<'a> {
-    fn from(bookmark: &'a mut Bookmark) -> Self {
+impl<'a> From<&'a mut SavedBookmark> for Waypoint<'a> {
+    fn from(bookmark: &'a mut SavedBookmark) -> Self {
         Self { position: &mut bookmark.position, at: &mut bookmark.at }
     }
 }

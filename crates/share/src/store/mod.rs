@@ -13,7 +13,7 @@ mod seats;
 use std::fmt;
 use std::rc::Rc;
 
-use cluster::history::{Bookmark, BranchId, Fork, History, MAX_BRANCHES, Run};
+use cluster::history::{BranchId, Fork, History, MAX_BRANCHES, Run};
 use cluster::{Cluster, Mode};
 use script::Sentence;
 use text::key;
@@ -24,13 +24,17 @@ use crate::codec::bytes::{ByteReader, ByteWriter, FrameError, decode_frame, enco
 use crate::codec::run::{self as codec, StartSupport};
 pub use crate::progress::{StoredCheckpoint, StoredLesson};
 use crate::replay::{self, ReplayWarning, Stamp, Waypoint};
-use crate::saved::Shown;
+use crate::saved::{SavedBookmark, Shown};
 
 /// The letter that identifies a stored session.
 const KIND: char = 's';
 
 /// The current format version.
-const VERSION: u64 = 6;
+const VERSION: u64 = 7;
+
+/// The last version whose bookmarks have only a position and a name. A session that has no bookmarks
+/// is still written in this version or an earlier one.
+const LAST_VERSION_WITH_PLAIN_BOOKMARKS: u64 = 6;
 
 /// The last version without attachments. A session that has none is still written in this version.
 const LAST_VERSION_WITHOUT_ATTACHMENTS: u64 = 5;
@@ -102,7 +106,7 @@ pub struct StoredBranch {
     /// The complete run, including the part shared with the parent.
     pub run: Run,
     /// The bookmarks, sorted by position.
-    pub bookmarks: Vec<Bookmark>,
+    pub bookmarks: Vec<SavedBookmark>,
 }
 
 /// An encoded session.
@@ -252,7 +256,6 @@ pub fn open(text: &str) -> Result<OpenedStore, StoreError> {
         };
         let stamp = stamp.upgraded_for(run);
         let checked = replay::reconcile(run, &mut waypoints, stamp, max_work);
-        replay::merge_bookmarks(bookmarks);
         if let Some(warning) = checked.unwrap_or_else(|_| stamp.unverified()) {
             warnings.insert(if is_current { 0 } else { warnings.len() }, (*id, warning));
         }
@@ -266,7 +269,7 @@ impl Stored {
     /// computed. Without it, only the rules version is recorded.
     ///
     /// If space runs out, the oldest unnamed branches are left out first, then the oldest named
-    /// ones. A branch that is too large to fit even on its own is always left out. If this happens
+    /// ones, and those with bookmarks last. A branch that is too large to fit even on its own is always left out. If this happens
     /// to the current branch, the session reopens at the point where that branch forked. The
     /// attachments get the space that the branches leave, and the last script is left out first.
     ///
@@ -306,13 +309,16 @@ impl Stored {
             let attached = attachments.to_bytes();
             if body.len() + attached.len() <= MAX_BODY_BYTES {
                 body.extend(attached);
-                version = VERSION;
+                version = LAST_VERSION_WITH_PLAIN_BOOKMARKS;
                 break;
             }
             lacks_attachments = true;
             if attachments.scripts.pop().is_none() {
                 attachments.lesson = None;
             }
+        }
+        if retained.iter().any(|branch| !branch.bookmarks.is_empty()) {
+            version = VERSION;
         }
         Ok(StoreText { text: encode_frame(KIND, version, &body), left_out, lacks_attachments })
     }
@@ -347,7 +353,8 @@ impl Stored {
     /// Returns a branch's priority. When space runs out, the branch with the lowest priority is
     /// dropped first.
     fn priority(&self, branch: &StoredBranch) -> impl Ord + use<> {
-        (branch.id == self.current_branch, branch.name.is_some(), branch.id)
+        let has_bookmarks = !branch.bookmarks.is_empty();
+        (branch.id == self.current_branch, has_bookmarks, branch.name.is_some(), branch.id)
     }
 
     /// Decodes a session exactly as it was saved, without replaying or checking its runs. Use
@@ -377,12 +384,7 @@ impl Stored {
         let (mut branches, mut stamps) = (Vec::new(), Vec::new());
         for _ in 0..count {
             let mut bytes = ByteReader::new(bytes.bytes(MAX_STORE_BYTES)?);
-            let start_support = if version <= LAST_VERSION_WITHOUT_START {
-                StartSupport::FreshOnly
-            } else {
-                StartSupport::Optional
-            };
-            branches.push(StoredBranch::read(&mut bytes, start_support)?);
+            branches.push(StoredBranch::read(&mut bytes, version)?);
             stamps.push(if version <= LAST_VERSION_WITHOUT_START {
                 Stamp::RULES_1
             } else if version <= LAST_VERSION_WITHOUT_STAMP {
@@ -398,9 +400,10 @@ impl Stored {
                 (seats, StoredLesson::read(&mut bytes, version > LAST_VERSION_WITHOUT_ANSWERS)?)
             }
         };
-        let attachments = match version {
-            ..=LAST_VERSION_WITHOUT_ATTACHMENTS => bytes.end().map(|()| Attachments::default())?,
-            _ => Attachments::from_bytes(bytes.rest())?,
+        let attachments = match bytes.rest() {
+            [] => Attachments::default(),
+            _ if version <= LAST_VERSION_WITHOUT_ATTACHMENTS => return None,
+            rest => Attachments::from_bytes(rest)?,
         };
         let mut ids = branches.iter().map(|branch| branch.id).enumerate();
         let is_first = |(at, id)| branches.iter().position(|branch| branch.id == id) == Some(at);
@@ -429,7 +432,7 @@ impl StoredBranch {
         Ok(out.into_bytes())
     }
 
-    fn read(bytes: &mut ByteReader<'_>, start_support: StartSupport) -> Option<Self> {
+    fn read(bytes: &mut ByteReader<'_>, version: u64) -> Option<Self> {
         let id = read_id(bytes)?;
         let name = codec::read_name(bytes)?.map(Into::into);
         let fork = match bytes.byte()? {
@@ -437,11 +440,16 @@ impl StoredBranch {
             1 => Some(read_fork(bytes)?),
             _ => return None,
         };
+        let start_support = match version {
+            ..=LAST_VERSION_WITHOUT_START => StartSupport::FreshOnly,
+            _ => StartSupport::Optional,
+        };
         let run = codec::read_run(bytes, start_support)?;
         if fork.is_some_and(|fork| fork.position > run.steps) {
             return None;
         }
-        let bookmarks = codec::read_bookmarks(bytes, run.steps)?;
+        let bookmarks =
+            codec::read_bookmarks(bytes, run.steps, version > LAST_VERSION_WITH_PLAIN_BOOKMARKS)?;
         Some(Self { id, name, fork, run, bookmarks })
     }
 }

@@ -1,12 +1,13 @@
 //! Checks `docs/run-format.md` against the implementation.
 
-use cluster::history::{MAX_BOOKMARKS, MAX_COMMANDS, MAX_STEPS, TimedCommand};
+use cluster::history::{MAX_COMMANDS, MAX_STEPS, TimedCommand};
 use cluster::{Command, Settings};
 use raft::ServerSet;
+use script::MAX_NAME_BYTES;
 use serde_json::Value;
 use share::file::{MAX_FILE_BYTES, from_json, open, to_json};
 use share::link::{MAX_LINK_CHARS, MAX_LINK_STEPS};
-use share::{MAX_NAME_BYTES, Saved};
+use share::{MAX_BOOKMARKS, Saved};
 use test_support::s;
 
 use super::attachments::attached;
@@ -49,7 +50,10 @@ fn sorted(mut names: Vec<String>) -> Vec<String> {
 }
 
 fn complete_example() -> Saved {
-    Saved { attachments: attached(&["crash S1"], Some("---")), ..example() }
+    let mut saved = Saved { attachments: attached(&["crash S1"], Some("---")), ..example() };
+    saved.other_branches = vec![example()];
+    (saved.bookmarks[0].mode, saved.bookmarks[0].is_current) = (Some(cluster::Mode::Hold), true);
+    saved
 }
 
 fn example() -> Saved {

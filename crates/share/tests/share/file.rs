@@ -4,10 +4,11 @@ use cluster::history::{Run, RunError, TimedCommand};
 use cluster::{Command, Mode, Rejection, Settings};
 use expect_test::expect;
 use proptest::prelude::*;
+use script::MAX_NAME_BYTES;
 use script::{Sentence, parse_line};
 use serde_json::{Value, json};
 use share::file::{FileError, MAX_FILE_BYTES, from_json, reason_to_reject, to_json};
-use share::{MAX_NAME_BYTES, Saved, Shown, View};
+use share::{Saved, Shown, View};
 use test_support::s;
 use text::key;
 

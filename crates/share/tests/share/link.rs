@@ -1,6 +1,6 @@
 //! Tests of share links, which encode a recorded simulation (a *run*) in a URL fragment.
 
-use cluster::history::{Bookmark, Run, RunError, TimedCommand};
+use cluster::history::{Run, RunError, TimedCommand};
 use cluster::{ClockDrifts, Command, EnvelopeId, Mode, Rejection, Settings};
 use expect_test::expect;
 use proptest::prelude::*;
@@ -11,7 +11,7 @@ use raft::{
 use script::Sentence;
 use share::lines::write_header;
 use share::link::{LinkError, MAX_LINK_CHARS, MAX_LINK_STEPS, from_fragment, open, to_fragment};
-use share::{Opened, Saved, Shown, View};
+use share::{Opened, Saved, SavedBookmark, Shown, View};
 use test_support::{at, granted, persistent_state, s, servers, value};
 use text::key;
 
@@ -36,7 +36,8 @@ proptest! {
     fn links_round_trip(saved in saved(0..80)) {
         let fragment = to_fragment(&saved);
         let fragment = fragment.expect("a short run has a link");
-        prop_assert!(fragment.starts_with("#r3."));
+        let version = if saved.bookmarks.is_empty() { "#r3." } else { "#r5." };
+        prop_assert!(fragment.starts_with(version));
         let safe = |c: char| c.is_ascii_alphanumeric() || "-_.".contains(c);
         prop_assert!(fragment[1..].chars().all(safe), "{}", fragment);
         let Opened { saved: opened, warning } = open(&fragment).expect("a link opens");
@@ -174,7 +175,12 @@ fn every_command() -> Saved {
     ];
     let run = in_sequence(settings, &actions);
     let shown = Shown { position: run.steps, at: 100, mode: Mode::Flow, view: View::Diagram };
-    let bookmark = |position, name: &str| Bookmark { position, at: position, name: name.into() };
+    let bookmark = |position, name: &str| SavedBookmark {
+        position,
+        at: position,
+        name: name.into(),
+        ..SavedBookmark::default()
+    };
     let bookmarks = vec![bookmark(2, "mended"), bookmark(9, "<b>stands</b>")];
     Saved { bookmarks, name: Some("led by hand".into()), ..Saved::new(run, shown) }
 }
@@ -189,10 +195,16 @@ fn version_1_links_still_open() {
     assert_eq!(write_header(&saved().run).as_deref(), Ok(empty), "rooms still write version 1");
 }
 
+#[test]
+fn a_version_3_link_with_bookmarks_still_opens() {
+    let link = "#r3.qwID0qfNCQsAoI0GwZoMAcC4AgKowAIDiCfwLgUBBgMHAQkBCgHIAQsCDAGAtRgCABkcAAAnYm9vdCBTMSB0ZXJtIDIgdm90ZWQgUzMgbG9nIDEuMUAxIDIuMkAyAQHqAQMB4QoDAeoKAwEJAwcACgAMAAMBEgEBvwMBSgVlYXJseQMBL4COzhwDASQDAVECAwFRBAMBNgMBPwN4PTEDAbQDAWMCAwFaAwMBGwEBACxmb3JnZSBTMi0-UzMgUmVxdWVzdFZvdGVSZXBseSB0ZXJtIDkgZ3JhbnRlZAMBxg8DAYEDAYoDAW0DAXYDAZACCQIDAZwBAwGiAwHYAhlkAgICAgZtZW5kZWQJCQ08Yj5zdGFuZHM8L2I-C2xlZCBieSBoYW5kBwHc85vHCDJleB4";
+    assert_eq!(from_fragment(link), Ok(VERSION_1_LINKS[1].1()));
+}
+
 /// The encoding is frozen. If you add a format version, add a new test for it: these links must
 /// keep opening.
 #[test]
-fn version_3_links_are_encoded_as_specified() {
+fn links_are_encoded_as_specified() {
     let links = VERSION_1_LINKS.map(|(_, saved)| to_fragment(&saved()).expect("the run is short"));
     expect![[r#"
         #r3.EwUBAAAAAAAAAAAAAAcBgN6c3g38o163
@@ -259,7 +271,7 @@ fn other_fragments_are_not_links() {
 
 #[test]
 fn a_newer_link_version_is_reported() {
-    assert_eq!(from_fragment("#r5.anything"), Err(LinkError::UnsupportedVersion(5)));
+    assert_eq!(from_fragment("#r6.anything"), Err(LinkError::UnsupportedVersion(6)));
     assert_eq!(key_of(&LinkError::UnsupportedVersion(4).sentence()), key!("link-newer-version"));
 }
 

@@ -123,10 +123,10 @@ fn a_link_with_a_different_outcome_opens_with_a_warning() {
 /// Returns a session with one branch per run, together with its history. The last branch is the
 /// current one.
 fn session(runs: &[Run]) -> (Stored, History) {
-    let mut history = History::from_stored((BranchId(1), None), &runs[0], None, Vec::new());
+    let mut history = History::from_stored((BranchId(1), None), &runs[0], None);
     let history = history.as_mut().expect("the run replays");
     for run in &runs[1..] {
-        history.open(run, None, Vec::new()).expect("the run replays");
+        history.open(run, None).expect("the run replays");
     }
     let branches = history.branches().into_iter().map(|branch| {
         let (id, run) = (branch.id(), branch.run());
@@ -307,7 +307,7 @@ proptest! {
         let Opened { saved: opened, warning } = open(&json);
         prop_assert_eq!(opened.run.play(|_, _| ()).err(), None);
         prop_assert!(opened.shown.position <= opened.run.steps);
-        prop_assert!(opened.bookmarks.is_sorted_by(|a, b| a.position < b.position));
+        prop_assert!(opened.bookmarks.is_sorted_by(|a, b| a.position <= b.position));
 
         let skipped = warning.map_or(Vec::new(), |warning| warning.skipped);
         let is_kept = |number| skipped.iter().all(|skipped| skipped.number != number);

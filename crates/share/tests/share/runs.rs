@@ -3,14 +3,14 @@
 
 use std::rc::Rc;
 
-use cluster::history::{Bookmark, History, Run};
+use cluster::history::{History, Run};
 use cluster::{Cluster, Command, Event, Mode, Settings};
 use proptest::collection::vec;
 use proptest::option;
 use proptest::prelude::*;
 use proptest::sample::select;
 use raft::{BreakableRule, Config, Micros, Persistent};
-use share::{Saved, Shown, View};
+use share::{Saved, SavedBookmark, Shown, View};
 use test_support::messages::MessageFields;
 use test_support::schedule::{self, RandomAction};
 use test_support::{s, servers, value};
@@ -207,18 +207,21 @@ pub fn saved(lengths: std::ops::Range<usize>) -> impl Strategy<Value = Saved> {
         |(run, (position, at, hold), view, bookmarks, name)| {
             let position_in = |index: proptest::sample::Index| index.index(run.steps as usize + 1);
             let mode = if hold { Mode::Hold } else { Mode::Flow };
-            let mut bookmarks: Vec<Bookmark> = bookmarks
+            let mut bookmarks: Vec<SavedBookmark> = bookmarks
                 .into_iter()
                 .filter_map(|(position, at, name)| {
-                    Some(Bookmark {
+                    Some(SavedBookmark {
                         position: position_in(position) as u64,
                         at,
                         name: name?.into(),
+                        mode: (at % 2 == 0).then_some(mode),
+                        view,
+                        order: at as u32,
+                        is_current: at % 3 == 0,
                     })
                 })
                 .collect();
             bookmarks.sort_by_key(|bookmark| bookmark.position);
-            bookmarks.dedup_by_key(|bookmark| bookmark.position);
             let shown = Shown { position: position_in(position) as u64, at, mode, view };
             Saved { bookmarks, name: name.map(Into::into), ..Saved::new(run, shown) }
         },

@@ -21,7 +21,7 @@ fn saved(run: Run) -> Saved {
 }
 
 fn stored(run: Run) -> Stored {
-    let Saved { run, shown, bookmarks, name, attachments } = saved(run);
+    let Saved { run, shown, bookmarks, name, attachments, .. } = saved(run);
     let id = BranchId(1);
     let only = StoredBranch { id, name, fork: None, run, bookmarks };
     let seats = StoredSeats::default();

@@ -223,7 +223,7 @@ fn small_branches_are_saved_when_the_current_one_is_too_large() {
 
 #[test]
 fn newer_foreign_and_oversized_texts_are_rejected() {
-    assert_eq!(Stored::from_text("s7.AAAA"), Err(StoreError::UnsupportedVersion(7)));
+    assert_eq!(Stored::from_text("s8.AAAA"), Err(StoreError::UnsupportedVersion(8)));
     assert_eq!(Stored::from_text("r1.AAAA"), Err(StoreError::Damaged));
     assert_eq!(Stored::from_text(""), Err(StoreError::Damaged));
     let long = "s1.".to_string() + &"A".repeat(MAX_STORE_BYTES);
