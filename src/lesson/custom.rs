@@ -1,13 +1,14 @@
 //! Custom lessons: those that come from a file, a link or a room rather than from the course.
 //!
 //! The page keeps the Markdown source of each one, so that it can pass the lesson on. Every custom
-//! lesson is untrusted, whatever its origin. Its size is limited, its text never becomes markup, it
-//! is labeled as not being part of the course, and its web links show where they lead.
+//! lesson is untrusted, whatever its origin. Its size is limited, its text never becomes markup, and
+//! its web links show where they lead. Unless it is from the user's own file, it is labeled as not
+//! being part of the course.
 
 use std::cell::Cell;
 use std::rc::Rc;
 
-use app_state::{LessonAction, Notice, UiAction};
+use app_state::{LessonAction, Notice, Reading, UiAction};
 use lesson::{Block, FROM_A_FILE, Inline, Lesson, LessonError, LessonErrorKind, Link};
 use text::{Texts, key};
 use wasm_bindgen_futures::spawn_local;
@@ -24,6 +25,9 @@ const PACKED: KeptText = KeptText("raft-workshop-packed-lesson");
 
 /// The source of that lesson.
 const SOURCE: KeptText = KeptText("raft-workshop-lesson-source");
+
+/// The source of the latest lesson that the user has opened from a file.
+const OWN_SOURCE: KeptText = KeptText("raft-workshop-own-lesson");
 
 /// The address of the Raft paper, to which references such as "§5.2" link.
 const PAPER: &str = "https://raft.github.io/raft.pdf";
@@ -98,6 +102,20 @@ pub fn label(texts: &Texts, slug: &str) -> Html {
             <p class="lesson-custom">{ texts.get(key!("lesson-custom")) }</p>
         }
     }
+}
+
+/// Records that the user has opened a file with this lesson, so they know where it comes from.
+pub(crate) fn remember_as_own(source: &str) {
+    OWN_SOURCE.set(source);
+}
+
+/// Returns whether the user has opened this lesson from a file, rather than from a link or a room.
+#[hook]
+pub(super) fn use_is_own(reading: &Reading) -> bool {
+    let is_in_own_file = use_memo(reading.lesson().source.clone(), |source| {
+        source.is_some() && OWN_SOURCE.get().as_deref() == source.as_deref()
+    });
+    reading.is_draft() || *is_in_own_file
 }
 
 /// Saves `lesson` as the tab's latest custom lesson, for the presenter window and the browser's

@@ -61,7 +61,7 @@ pub(crate) use self::story::STORY;
 use self::story::{StoryOffer, StoryTimer};
 use self::task::{Task, TaskAnnouncer, TaskProps};
 use self::warnings::Warnings;
-use crate::ui::presenter::PresenterButton;
+use crate::ui::presenter::{PresenterButton, PresenterState};
 use crate::ui::prose::prose;
 use crate::ui::shared::{Shared, use_shared};
 
@@ -165,12 +165,18 @@ pub fn Lesson(props: &LessonProps) -> Html {
     let shared = use_shared();
     let LessonProps { reading, forward, delay_ms, .. } = props.clone();
     use_continue(props.continues, task_key(&reading));
+    let is_own = custom::use_is_own(&reading);
+    // The presenter's window says this instead.
+    let is_projected = use_context::<Option<PresenterState>>()
+        .flatten()
+        .is_some_and(|presenter| presenter.is_projected);
     let detour_hint = detour_hint(forward.as_ref(), shows_goal(&reading));
+    let detour_hint = detour_hint.filter(|_| !is_projected || forward != Some(Forward::Undo));
     let has_goal = reading.lesson().pages[reading.page()].goal().is_some();
     html! {
         <section class="lesson" aria-labelledby="lesson-title">
             { title_bar(&shared, props) }
-            { custom::label(&shared.texts, &reading.lesson().slug) }
+            if !is_own { { custom::label(&shared.texts, &reading.lesson().slug) } }
             if reading.is_draft() && !props.has_audience { <Warnings lesson={reading.lesson().clone()} /> }
             <PageText reading={reading.clone()} has_audience={props.has_audience}
                 results={props.poll.answers.clone()} has_panel={props.has_panel} />

@@ -82,6 +82,9 @@ async fn read(file: File) -> Result<Action, (String, Sentence)> {
         });
     }
     let opened = share::file::open(text.as_bytes()).map_err(|error| (error.path, error.message))?;
+    if let Some(lesson) = &opened.saved.attachments.lesson {
+        custom::remember_as_own(&lesson.source);
+    }
     Ok(Action::open(opened))
 }
 
@@ -97,6 +100,7 @@ async fn open_lesson(file_name: String, text: &str) -> Action {
     match checked {
         Ok(lesson) => {
             custom::remember(&lesson);
+            custom::remember_as_own(text);
             LessonAction::OpenFile(lesson, file_name.into()).into()
         }
         Err(error) => Action::Ui(UiAction::Notify(Notice::Lesson(error))),
