@@ -14,6 +14,7 @@ use web_sys::{Element, HtmlElement};
 use yew::prelude::*;
 
 use super::card::label;
+use crate::status::notice::reason_to_disable;
 use crate::ui::button::Button;
 use crate::ui::shared::{Shared, use_shared};
 use crate::ui::{browser, focus};
@@ -150,11 +151,27 @@ pub fn ServerMenu(props: &ServerMenuProps) -> Html {
             { progress(&shared.texts, cluster, node) }
             <div class="server-actions">
                 { for actions.map(|action| action.button(&shared, cluster, server)) }
+                { far_away_button(&shared, cluster, server) }
                 <Button key="seat" class="seat-toggle switch" pressed={is_user_controlled} key_name="I"
                     name={shared.texts.with(key!("seat-take"), &[("server", server.into())])}
                     onclick={close_and_dispatch(&shared, server, seat.into())} />
             </div>
         </div>
+    }
+}
+
+/// Renders the switch that gives a server a high latency, or the cluster's latency again.
+fn far_away_button(shared: &Shared, cluster: &Cluster, server: ServerId) -> Html {
+    let mut settings = *cluster.settings();
+    let own = settings.server_latencies.of(server);
+    let is_far = own.is_some_and(|(_, max)| max >= settings.latency_max_us);
+    let latency = (!is_far).then(|| settings.far_latency_us());
+    settings.server_latencies = settings.server_latencies.with(server, latency);
+    let action = ClusterAction::Execute(Command::Set(settings));
+    html! {
+        <Button key="far" class="switch" name={shared.text(key!("server-far"))} pressed={is_far}
+            reason={reason_to_disable(&shared.texts, cluster, &action)}
+            onclick={close_and_dispatch(shared, server, action.into())} />
     }
 }
 

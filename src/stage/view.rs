@@ -9,10 +9,10 @@ use app_state::{AppState, Pace, Reading, UiAction};
 use cluster::history::RecordedStep;
 use cluster::{Cluster, Envelope, EnvelopeId, Event, EventKind, NetworkEvent, Node};
 use layout::{
-    ClientTraffic, Contest, Flight, Layout, Membership, Quorum, Scene, ServerView, TimerDetail,
+    ClientTraffic, Contest, Flight, Layout, Quorum, Scene, ServerView, TimerDetail,
     Traffic, Weight,
 };
-use raft::{Micros, RoleKind, ServerId, ServerSet};
+use raft::{Micros, ServerId, ServerSet};
 use text::{Texts, key};
 use web_sys::Element;
 use yew::prelude::*;
@@ -306,19 +306,13 @@ impl StageProps {
         }
         let is_user_controlled = self.seats.contains(id);
         let player = self.options.players.get(id.slot()).filter(|name| !name.is_empty()).cloned();
-        // A server that has not learned of its removal may still be a candidate or the leader.
-        let is_removed =
-            server.membership == Membership::NonMember && server.role != RoleKind::Follower;
-        let is_outdated =
-            self.undisclosed.is_empty() && layout::outdated_leaders(&self.cluster).contains(id);
-        let keys = [
-            (is_user_controlled && player.is_none()).then_some(key!("card-you")),
-            is_removed.then_some(key!("state-outsider")),
-            is_outdated.then_some(key!("state-outdated")),
-            server.deviates.then_some(key!("state-deviates")),
-        ];
-        let keys = keys.into_iter().flatten().map(|key| texts.get(key).into());
-        (server, player.into_iter().chain(keys).chain(quorum::tag(quorums, id)).collect())
+        let you = || is_user_controlled.then(|| texts.get(key!("card-you")).into());
+        let mut tags: Vec<AttrValue> = player.or_else(you).into_iter().collect();
+        for tag in layout::state_tags(texts, &self.cluster, &server, self.undisclosed.is_empty()) {
+            tags.push(tag.into());
+        }
+        tags.extend(quorum::tag(quorums, id));
+        (server, tags)
     }
 
     fn prepared_side(&self, server: ServerId) -> Option<usize> {

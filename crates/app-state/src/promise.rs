@@ -120,6 +120,7 @@ fn is_predictable(cluster: &Cluster, forced: &cluster::SplitVote) -> bool {
     };
     !config.pre_vote
         && !config.protects_leases()
+        && cluster.settings().server_latencies.is_empty()
         && !configuration.is_joint()
         && !cluster.leaders().any(|leader| expects_entry(cluster, leader))
         && cluster.nodes().iter().all(is_ordinary)

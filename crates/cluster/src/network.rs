@@ -231,7 +231,7 @@ impl Network {
     ) -> &Rc<Envelope> {
         let id = EnvelopeId(self.next_id);
         self.next_id += 1;
-        let latency = self.random_between(settings.latency_min_us, settings.latency_max_us);
+        let latency = self.draw_latency(settings, from, to);
         let fate = if self.is_cut(from, to) {
             Fate::LostToPartition
         } else if self.with_probability(settings.loss_percent) {
@@ -251,6 +251,16 @@ impl Network {
             arrives_at,
             fate,
         }))
+    }
+
+    /// Draws the latency of a message, within [`Settings::link_latency_us`].
+    #[inline]
+    fn draw_latency(&mut self, settings: &Settings, from: ServerId, to: ServerId) -> Micros {
+        let mut draw = |(min, max)| self.random_between(min, max);
+        match (settings.server_latencies.of(from), settings.server_latencies.of(to)) {
+            (Some(sender), Some(receiver)) => draw(sender).max(draw(receiver)),
+            _ => draw(settings.link_latency_us(from, to)),
+        }
     }
 
     /// Exempts a manually delivered message from random loss. A partition still stops it.

@@ -23,6 +23,8 @@ pub struct Settings {
     pub latency_min_us: Micros,
     /// The maximum message latency. Each latency is chosen at random between the two bounds.
     pub latency_max_us: Micros,
+    /// The servers whose messages have a latency of their own.
+    pub server_latencies: ServerLatencies,
     /// The percentage of messages that are lost.
     pub loss_percent: u8,
     /// The percentage of messages that are duplicated.
@@ -36,6 +38,45 @@ pub struct Settings {
     pub disk_lies: ServerSet,
     /// The drift of each server's clock.
     pub clocks: ClockDrifts,
+}
+
+/// The minimum and maximum latency of the servers that have their own. It replaces the cluster's
+/// latency for the messages that such a server sends or receives.
+#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug, Default)]
+pub struct ServerLatencies {
+    servers: ServerSet,
+    /// The bounds in microseconds, or zeros. They are narrow because every command is as large as
+    /// the settings.
+    ranges: [(u32, u32); MAX_SERVERS],
+}
+
+impl ServerLatencies {
+    /// Returns whether every server has the cluster's latency.
+    #[must_use]
+    pub fn is_empty(&self) -> bool {
+        self.servers.is_empty()
+    }
+
+    /// Returns this server's own latency, if it has one.
+    #[must_use]
+    pub fn of(&self, server: ServerId) -> Option<(Micros, Micros)> {
+        let (min, max) = self.ranges[server.slot()];
+        self.servers.contains(server).then_some((min.into(), max.into()))
+    }
+
+    /// Returns a copy in which `server` has this latency, or the cluster's if it is `None`.
+    #[must_use]
+    pub fn with(mut self, server: ServerId, latency: Option<(Micros, Micros)>) -> Self {
+        // A bound that does not fit stays above `MAX_LATENCY_US`, so validation still rejects it.
+        let narrow = |bound: Micros| u32::try_from(bound).unwrap_or(u32::MAX);
+        let (min, max) = latency.unwrap_or_default();
+        self.ranges[server.slot()] = (narrow(min), narrow(max));
+        self.servers = match latency {
+            Some(_) => self.servers.with(server),
+            None => self.servers.without(server),
+        };
+        self
+    }
 }
 
 /// The drift of each server's clock, in percent. A positive drift means that the clock runs fast.
@@ -68,6 +109,7 @@ impl Default for Settings {
             raft: Config::default(),
             latency_min_us: 10_000,
             latency_max_us: 15_000,
+            server_latencies: ServerLatencies::default(),
             loss_percent: 0,
             duplication_percent: 0,
             client_retry_us: None,
@@ -159,16 +201,49 @@ impl Settings {
         }
     }
 
+    /// Returns the minimum and maximum latency of a message between two servers. If both have their
+    /// own latency, each draws one, and the larger counts.
+    #[must_use]
+    pub fn link_latency_us(&self, one: ServerId, other: ServerId) -> (Micros, Micros) {
+        match (self.server_latencies.of(one), self.server_latencies.of(other)) {
+            (Some(first), Some(second)) => (first.0.max(second.0), first.1.max(second.1)),
+            (Some(own), None) | (None, Some(own)) => own,
+            (None, None) => (self.latency_min_us, self.latency_max_us),
+        }
+    }
+
+    /// Returns bounds on the latency of a message between any two servers.
+    #[must_use]
+    pub fn latency_bounds_us(&self) -> (Micros, Micros) {
+        let (mut min, mut max) = (self.latency_min_us, self.latency_max_us);
+        let latencies = &self.server_latencies;
+        for own in latencies.servers.iter().filter_map(|server| latencies.of(server)) {
+            (min, max) = (min.min(own.0), max.max(own.1));
+        }
+        (min, max)
+    }
+
+    /// Returns the latency that the page gives a server to move it far away. By default, that is 80
+    /// to 100 ms.
+    #[must_use]
+    pub fn far_latency_us(&self) -> (Micros, Micros) {
+        let add = |latency: Micros, extra| (latency + extra).min(MAX_LATENCY_US);
+        (add(self.latency_min_us, 70_000), add(self.latency_max_us, 85_000))
+    }
+
     /// Checks that every setting is within its range.
     ///
     /// # Errors
     /// Returns the first [`SettingsError`] found.
     pub fn validate(&self) -> Result<(), SettingsError> {
         self.raft.validate()?;
+        let (_, max_latency_us) = self.latency_bounds_us();
+        let is_ordered = self.latency_min_us <= self.latency_max_us
+            && self.server_latencies.ranges.iter().all(|(min, max)| min <= max);
         let checks = [
             ((1..=MAX_SERVERS).contains(&self.servers), SettingsError::Servers),
-            (self.latency_min_us <= self.latency_max_us, SettingsError::LatencyReversed),
-            (self.latency_max_us <= MAX_LATENCY_US, SettingsError::LatencyRange),
+            (is_ordered, SettingsError::LatencyReversed),
+            (max_latency_us <= MAX_LATENCY_US, SettingsError::LatencyRange),
             (self.loss_percent <= 100, SettingsError::Percent),
             (self.duplication_percent <= 100, SettingsError::Percent),
             (

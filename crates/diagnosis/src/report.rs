@@ -149,7 +149,8 @@ impl Report {
     /// can arrive.
     #[must_use]
     pub fn covers_timeout(&self, later: &Self) -> bool {
-        let first_arrival = self.after.now() + self.after.settings().latency_min_us;
+        let (min_latency, _) = self.after.settings().latency_bounds_us();
+        let first_arrival = self.after.now() + min_latency;
         // The cluster's clock may have run on to the end of the frame, but the events have the step's time.
         let is_close = later.step.events.iter().all(|event| event.at < first_arrival);
         self.milestone() == Some(Milestone::Timeout)

@@ -28,11 +28,12 @@ fn expects_heartbeat(cluster: &Cluster, server: &Server, timer: Countdown) -> bo
     let (id, settings) = (server.id(), cluster.settings());
     let will_send = |leader: &Server| {
         let sends_at = leader.role().as_leader().map(|role| role.heartbeat_at);
+        let (_, max_latency) = settings.link_latency_us(leader.id(), id);
         leader.current_term() >= server.current_term()
             && leader.receivers().contains(id)
             && !cluster.network().is_cut(leader.id(), id)
             && settings.loss_percent < 100
-            && sends_at.is_some_and(|at| at + settings.latency_max_us <= timer.ends_at)
+            && sends_at.is_some_and(|at| at + max_latency <= timer.ends_at)
     };
     let will_arrive = |envelope: &Envelope| {
         matches!(envelope.message, Message::AppendEntries(_) | Message::InstallSnapshot(_))

@@ -2,12 +2,16 @@
 
 use cluster::history::RecordedStep;
 use cluster::{Cluster, Event, EventKind, Mode, ServerEvent};
-use raft::{BreakableRule, Micros, Timer};
+use raft::{BreakableRule, Micros, Server, ServerSet, Timer};
+
+use crate::quorum::{contenders, reaches_majority};
+use crate::reach::reached;
 
 /// The timing of a cluster in which most candidates time out before their votes return.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct ShortTimeout {
-    /// The shortest and the longest time from a request to its reply.
+    /// The shortest and the longest time from a request to its reply. If latencies differ, this is the
+    /// slowest link that the best-placed candidate needs for a majority.
     pub round_trip: (Micros, Micros),
     /// The shortest and the longest election timeout.
     pub timeout: (Micros, Micros),
@@ -17,13 +21,42 @@ impl ShortTimeout {
     /// Returns the timing if an average round trip takes at least an average election timeout. While
     /// messages are held, no time passes, so the timing does not matter.
     pub(crate) fn of(cluster: &Cluster) -> Option<Self> {
-        let settings = cluster.settings();
-        let round_trip = (2 * settings.latency_min_us, 2 * settings.latency_max_us);
+        let (min_latency, max_latency) = election_latency(cluster);
+        let round_trip = (2 * min_latency, 2 * max_latency);
         let timeout = timeout_range(cluster);
         let is_too_short = round_trip.0 + round_trip.1 >= timeout.0 + timeout.1;
         (is_too_short && cluster.mode() == Mode::Flow && cluster.members().len() > 1)
             .then_some(Self { round_trip, timeout })
     }
+}
+
+/// Returns the latency that limits the fastest possible election.
+fn election_latency(cluster: &Cluster) -> (Micros, Micros) {
+    let settings = cluster.settings();
+    let usual = (settings.latency_min_us, settings.latency_max_us);
+    if settings.server_latencies.is_empty() {
+        return usual;
+    }
+    let electable = contenders(cluster).filter(|server| reaches_majority(cluster, server));
+    let latencies = electable.filter_map(|server| majority_latency(cluster, server));
+    latencies.min_by_key(|(min, max)| min + max).unwrap_or(usual)
+}
+
+/// Returns the latency of the slowest link that a server needs to reach its nearest majority.
+fn majority_latency(cluster: &Cluster, server: &Server) -> Option<(Micros, Micros)> {
+    let (id, settings) = (server.id(), cluster.settings());
+    let peers = reached(cluster, id).without(id);
+    let average = |peer| {
+        let (min, max) = settings.link_latency_us(id, peer);
+        min.midpoint(max)
+    };
+    let completes_majority = |farthest| {
+        let near: ServerSet =
+            peers.iter().filter(|peer| average(*peer) <= average(farthest)).collect();
+        server.configuration().has_quorum(near.with(id), settings.raft.broken)
+    };
+    let farthest = peers.iter().filter(|peer| completes_majority(*peer)).min_by_key(|peer| average(*peer))?;
+    Some(settings.link_latency_us(id, farthest))
 }
 
 /// The timing of a cluster in which a follower can time out between two heartbeats.
@@ -43,7 +76,8 @@ impl SlowHeartbeat {
         let settings = cluster.settings();
         let (interval, timeout) = (settings.raft.heartbeat_us, timeout_range(cluster));
         // A heartbeat can still cancel a pre-vote until its replies are back.
-        let pre_vote_us = if settings.raft.pre_vote { 3 * settings.latency_max_us } else { 0 };
+        let (_, max_latency) = settings.latency_bounds_us();
+        let pre_vote_us = if settings.raft.pre_vote { 3 * max_latency } else { 0 };
         let deposes_every_leader = interval > timeout.1 + pre_vote_us;
         let timing = Self { interval, timeout, deposes_every_leader };
         (interval > timeout.0 && cluster.members().len() > 1).then_some(timing)
@@ -77,7 +111,8 @@ impl SlowHeartbeat {
 #[must_use]
 pub fn narrow_timeout(cluster: &Cluster) -> Option<(Micros, Micros)> {
     let (min, max) = timeout_range(cluster);
-    (2 * (max - min) <= cluster.settings().latency_min_us).then_some((min, max))
+    let (min_latency, _) = cluster.settings().latency_bounds_us();
+    (2 * (max - min) <= min_latency).then_some((min, max))
 }
 
 /// Returns the shortest and the longest election timeout that a server can draw.

@@ -55,4 +55,5 @@ pub use panels::server_state::{
     transition_key,
 };
 pub use protocol::step::{explain_step, explain_step_with_state};
+pub use protocol::timing::latency_tag;
 pub use values::Values;

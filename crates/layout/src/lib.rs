@@ -31,6 +31,7 @@ pub use stage::quorum::{Quorum, QuorumKind, quorums, side_label};
 pub use stage::request::{ClientTraffic, RequestEffects};
 pub use stage::ring::{Group, Layout, sides};
 pub use stage::server::{Membership, ServerView, Unwritten};
+pub use stage::tags::state_tags;
 pub use stage::timers::{TimerDetail, TimerLabel, TimerView, time_left_text};
 pub use stage::traffic::{Emphasis, Scene, Traffic};
 pub use stage::weight::{Weight, weights};

@@ -208,6 +208,7 @@ impl Target {
                 let more = |server| Self::Server(server, Some(CardPart::More));
                 servers.iter().map(more).collect()
             }
+            Instruction::Set(Setting::LatencyOf(server, _)) => vec![Self::Server(*server, None)],
             Instruction::Set(_) => button(Control::Settings),
             _ => Vec::new(),
         }

@@ -25,6 +25,10 @@ pub fn sentence(texts: &Texts, command: &Instruction) -> String {
             };
             texts.with(key, &[("notes", messages(texts, selector).into())])
         }
+        Instruction::Set(Setting::LatencyOf(server, latency)) => {
+            let key = if latency.is_some() { key!("task-far") } else { key!("task-near") };
+            texts.with(key, &[("server", (*server).into())])
+        }
         Instruction::Set(setting) => {
             let task = disk_task(texts, *setting).or_else(|| switch_task(texts, *setting));
             task.unwrap_or_else(|| script_task(texts, command))
@@ -106,6 +110,7 @@ pub fn hint(texts: &Texts, command: &Instruction) -> String {
         Instruction::Messages(..) => key!("hint-message"),
         Instruction::Add(_) | Instruction::Remove(_) => key!("hint-members"),
         Instruction::Set(Setting::DiskOf(..)) => key!("hint-more"),
+        Instruction::Set(Setting::LatencyOf(..)) => key!("hint-card"),
         Instruction::Set(_) => key!("hint-settings"),
         Instruction::Apply { commands: actions, .. } => {
             actions.first().map_or(key!("hint-button"), button_hint)

@@ -227,6 +227,7 @@ fn settings_changed(narrator: &Narrator<'_>, settings: &Settings) -> Explanation
     let single_change = |before: Settings| {
         switch_sentence(narrator, &before, settings)
             .or_else(|| timing::change(narrator.texts, &before, settings))
+            .or_else(|| timing::server_latency_change(narrator.texts, narrator.before?, settings))
             .or_else(|| lying_disk_sentence(narrator, &before, settings))
     };
     if let Some(sentence) = before.and_then(single_change) {

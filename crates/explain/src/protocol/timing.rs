@@ -1,6 +1,6 @@
 //! Describes the timing of a cluster and of its network.
 
-use cluster::Settings;
+use cluster::{Cluster, Settings};
 use raft::Micros;
 use text::{Arg, Texts, key};
 
@@ -39,4 +39,34 @@ pub(super) fn change(texts: &Texts, before: &Settings, now: &Settings) -> Option
         return None;
     };
     Some(texts.with(key, &[("value", value)]))
+}
+
+/// Describes a change to only one server's latency, and what it means for commits. Returns `None`
+/// for any other change.
+pub(super) fn server_latency_change(
+    texts: &Texts,
+    before: &Cluster,
+    now: &Settings,
+) -> Option<String> {
+    let old = before.settings();
+    let server = before.servers().iter().find(|server| {
+        let latency = now.server_latencies.of(*server);
+        let server_latencies = old.server_latencies.with(*server, latency);
+        old != now && *now == Settings { server_latencies, ..*old }
+    })?;
+    let Some(latency) = now.server_latencies.of(server) else {
+        return Some(texts.with(key!("timing-reset-server-latency"), &[("server", server.into())]));
+    };
+    let needs_followers = before.leader() == Some(server) && before.members().len() > 1;
+    let key = match needs_followers {
+        true => key!("timing-set-leader-latency"),
+        false => key!("timing-set-server-latency"),
+    };
+    Some(texts.with(key, &[("server", server.into()), ("value", range(texts, latency))]))
+}
+
+/// Returns the label of a server that has a latency of its own.
+#[must_use]
+pub fn latency_tag(texts: &Texts, latency: (Micros, Micros)) -> String {
+    texts.with(key!("state-latency"), &[("value", range(texts, latency))])
 }

@@ -15,6 +15,7 @@ pub(crate) mod request;
 pub(crate) mod rest;
 pub(crate) mod ring;
 pub(crate) mod server;
+pub(crate) mod tags;
 pub(crate) mod timers;
 pub(crate) mod traffic;
 pub(crate) mod weight;

@@ -181,6 +181,8 @@ pub enum Setting {
     Retry(Micros),
     /// The minimum and maximum one-way latency.
     Latency(Micros, Micros),
+    /// The minimum and maximum one-way latency to and from one server, or `None` for the cluster's.
+    LatencyOf(ServerId, Option<(Micros, Micros)>),
     /// The percentage of messages that are lost.
     Loss(u8),
     /// The percentage of messages that are duplicated.
@@ -263,9 +265,9 @@ impl FromIterator<(ServerId, i8)> for ClockRates {
 impl Setting {
     /// Splits a cluster's settings into individual settings.
     #[must_use]
-    pub fn all_of(settings: &Settings) -> [Self; 21] {
+    pub fn all_of(settings: &Settings) -> Vec<Self> {
         let Settings { raft, latency_min_us, latency_max_us, .. } = *settings;
-        [
+        let mut all = vec![
             Self::ElectionTimeout(raft.election_timeout_min_us, raft.election_timeout_max_us),
             Self::Heartbeat(raft.heartbeat_us),
             Self::Retry(raft.retry_us),
@@ -287,7 +289,11 @@ impl Setting {
             Self::BackUpByTerms(raft.back_up_by_terms),
             Self::Pipeline(raft.pipeline),
             Self::SingleServerChanges(raft.single_server_changes),
-        ]
+        ];
+        for server in ServerSet::first(MAX_SERVERS).iter() {
+            all.push(Self::LatencyOf(server, settings.server_latencies.of(server)));
+        }
+        all
     }
 
     /// Returns whether this setting is left out when a transcript or a run file lists the settings.
@@ -296,7 +302,7 @@ impl Setting {
     #[must_use]
     pub fn is_omitted(self) -> bool {
         match self {
-            Self::Disk(time) => time.is_none(),
+            Self::Disk(time) | Self::LatencyOf(_, time) => time.is_none(),
             Self::DiskLies(servers) => servers.is_empty(),
             Self::Lease(on) => !on,
             Self::Clock(rates) => rates == ClockRates::default(),
@@ -332,6 +338,9 @@ impl Setting {
             Self::Latency(min, max) => {
                 settings.latency_min_us = min;
                 settings.latency_max_us = max;
+            }
+            Self::LatencyOf(server, latency) => {
+                settings.server_latencies = settings.server_latencies.with(server, latency);
             }
             Self::Loss(percent) => settings.loss_percent = percent,
             Self::Duplication(percent) => settings.duplication_percent = percent,

@@ -17,6 +17,10 @@ impl fmt::Display for Setting {
             Self::Heartbeat(time) => write!(f, "heartbeat {}", Span(*time)),
             Self::Retry(time) => write!(f, "retry {}", Span(*time)),
             Self::Latency(min, max) => write!(f, "latency {}..{}", Span(*min), Span(*max)),
+            Self::LatencyOf(server, None) => write!(f, "latency {server} off"),
+            Self::LatencyOf(server, Some((min, max))) => {
+                write!(f, "latency {server} {}..{}", Span(*min), Span(*max))
+            }
             Self::Loss(percent) => write!(f, "loss {percent}%"),
             Self::Duplication(percent) => write!(f, "duplication {percent}%"),
             Self::MaxEntries(count) => write!(f, "max-entries {count}"),

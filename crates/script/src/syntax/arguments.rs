@@ -55,7 +55,7 @@ const SETTINGS: [(&str, SettingParser); 21] = [
     }),
     ("heartbeat", |cursor| cursor.time().map(Setting::Heartbeat)),
     ("retry", |cursor| cursor.time().map(Setting::Retry)),
-    ("latency", |cursor| cursor.time_range().map(|(min, max)| Setting::Latency(min, max))),
+    ("latency", latency),
     ("loss", |cursor| cursor.percent().map(Setting::Loss)),
     ("duplication", |cursor| cursor.percent().map(Setting::Duplication)),
     ("max-entries", |cursor| count(cursor).map(Setting::MaxEntries)),
@@ -80,6 +80,14 @@ const SETTINGS: [(&str, SettingParser); 21] = [
         cursor.one_of(key!("error-what-membership"), &known).map(Setting::SingleServerChanges)
     }),
 ];
+
+/// Parses the rest of `set latency`, which may start with a server.
+fn latency(cursor: &mut Cursor<'_>) -> Result<Setting, Sentence> {
+    if cursor.at_server() {
+        return Ok(Setting::LatencyOf(cursor.server()?, off_or(cursor, Cursor::time_range)?));
+    }
+    cursor.time_range().map(|(min, max)| Setting::Latency(min, max))
+}
 
 /// Parses the rest of `set disk`. This is either the write latency, or a keyword (`lies` or
 /// `honest`) followed by a list of servers.

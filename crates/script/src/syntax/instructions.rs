@@ -6,11 +6,11 @@
 
 use std::fmt;
 
-use cluster::{Command, DEFAULT_FAULT_PERCENT};
+use cluster::{Command, DEFAULT_FAULT_PERCENT, Settings};
 use raft::ServerSet;
 use text::key;
 
-use crate::language::instruction::Instruction;
+use crate::language::instruction::{Instruction, Setting};
 use crate::syntax::arguments::{
     action_limits, conditions, count, off_or, persistent, server_set, setting,
 };
@@ -109,6 +109,9 @@ impl Instruction {
     #[must_use]
     pub fn has_a_button(&self) -> bool {
         match self {
+            Self::Set(Setting::LatencyOf(_, Some(latency))) => {
+                *latency == Settings::default().far_latency_us()
+            }
             Self::Set(_) | Self::Step(_) | Self::Messages(..) | Self::Add(_) | Self::Remove(_) => {
                 true
             }

@@ -1,7 +1,7 @@
 //! The binary encoding of a cluster's settings. Only the differences from a fixed baseline are
 //! stored.
 
-use cluster::{ClockDrifts, Command, Settings};
+use cluster::{ClockDrifts, Command, ServerLatencies, Settings};
 use raft::{BreakableRule, BrokenRules, Config, MAX_SERVERS, ServerId, ServerSet};
 use script::{ClockRates, Setting};
 
@@ -52,6 +52,7 @@ pub(crate) fn baseline_settings() -> Settings {
         },
         latency_min_us: 10_000,
         latency_max_us: 15_000,
+        server_latencies: ServerLatencies::default(),
         loss_percent: 0,
         duplication_percent: 0,
         client_retry_us: None,
@@ -152,6 +153,10 @@ fn write_setting(out: &mut ByteWriter, setting: Setting) {
         Setting::BackUpByTerms(on) => tag(20, &[on.into()]),
         Setting::Pipeline(depth) => tag(21, &[depth as u64]),
         Setting::SingleServerChanges(on) => tag(22, &[on.into()]),
+        Setting::LatencyOf(server, None) => tag(23, &[server.number() as u64, 0]),
+        Setting::LatencyOf(server, Some((min, max))) => {
+            tag(23, &[server.number() as u64, 1, min, max]);
+        }
     }
 }
 
@@ -188,6 +193,11 @@ fn read_setting(bytes: &mut ByteReader<'_>) -> Option<Setting> {
         20 => Setting::BackUpByTerms(bytes.flag()?),
         21 => Setting::Pipeline(bytes.count(usize::MAX)?),
         22 => Setting::SingleServerChanges(bytes.flag()?),
+        23 => {
+            let server = ServerId::new(bytes.count(MAX_SERVERS)?)?;
+            let range = if bytes.flag()? { Some((bytes.number()?, bytes.number()?)) } else { None };
+            Setting::LatencyOf(server, range)
+        }
         _ => return None,
     })
 }

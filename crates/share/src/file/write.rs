@@ -117,7 +117,12 @@ fn settings_fields(settings: &Settings) -> Vec<String> {
 /// Formats a setting as it would appear in a script, and splits the text into a name and a value.
 fn name_and_value(setting: Setting) -> (String, String) {
     let text = setting.to_string();
-    let (name, value) = text.split_once(' ').unwrap_or((&text, ""));
+    let parts = match setting {
+        // The name includes the server, because several servers can have their own latency.
+        Setting::LatencyOf(..) => text.rsplit_once(' '),
+        _ => text.split_once(' '),
+    };
+    let (name, value) = parts.unwrap_or((&text, ""));
     (name.to_string(), value.to_string())
 }
 

@@ -140,6 +140,7 @@ fn every_command() -> Saved {
         disk_us: None,
         disk_lies: ServerSet::default(),
         clocks: ClockDrifts::default(),
+        server_latencies: cluster::ServerLatencies::default(),
     };
     let restored = Config { broken: BrokenRules::default(), ..raft };
     let changed = Config { no_op: false, snapshot_at: None, ..restored };
