@@ -206,7 +206,7 @@ impl Report {
                 point,
                 Committed(..)
                     | CommittedEverywhere(..)
-                    | Elected(_, _, Some(_))
+                    | Elected(_, _, Some(_), _)
                     | Overwritten { .. }
             )
         })

@@ -3,7 +3,7 @@
 use cluster::history::RecordedStep;
 use cluster::{Cluster, EventKind, NetworkEvent, Node, ServerEvent};
 use raft::{
-    Effect, Index, Payload, Reason, RoleKind, Rule, Server, ServerId, ServerSet, StepEvent, Term,
+    Effect, Index, Micros, Payload, Reason, RoleKind, Rule, Server, ServerId, ServerSet, StepEvent, Term,
 };
 
 use crate::durability::Survivor;
@@ -19,8 +19,9 @@ use crate::timing::ShortTimeout;
 pub enum TurningPoint {
     /// These servers, which can win, took this role in this term: candidate or pre-candidate.
     TimedOut(ServerSet, RoleKind, Term),
-    /// This server became the leader of this term, with the previous leader's write if it survived.
-    Elected(ServerId, Term, Option<Survivor>),
+    /// This server became the leader of this term, with the previous leader's write if it survived,
+    /// and with the time for which no server led if the run had a leader before.
+    Elected(ServerId, Term, Option<Survivor>, Option<Micros>),
     /// This leader stepped down, possibly on seeing this higher term.
     SteppedDown(ServerId, Option<Term>),
     /// The first server, which was a leader until it crashed or gave up, now follows the second one in
@@ -116,7 +117,11 @@ impl TurningPoint {
                     !author
                         .is_some_and(|author| author != id && reached(after, id).contains(author))
                 };
-                Self::Elected(id, term, Survivor::of_failover(after, server).filter(is_in_doubt))
+                let survivor = Survivor::of_failover(after, server).filter(is_in_doubt);
+                // The cluster's clock may have run on, but the events have the step's time.
+                let elected_at = step.events.first()?.at;
+                let vacancy = step.before.leaderless_since().map(|since| elected_at - since);
+                Self::Elected(id, term, survivor, vacancy)
             }
             Effect::MembersChanged { from, to }
                 if matches!(event.rule, Rule::ChangeMembers | Rule::ChangeOneServer) =>
@@ -176,7 +181,7 @@ impl TurningPoint {
             Self::TimedOut(servers, kind, term) => {
                 servers.iter().all(|id| role(id) == Some((*kind, *term)))
             }
-            Self::Elected(id, term, _) => role(*id) == Some((RoleKind::Leader, *term)),
+            Self::Elected(id, term, ..) => role(*id) == Some((RoleKind::Leader, *term)),
             Self::Rejoined(id, _, term) => role(*id) == Some((RoleKind::Follower, *term)),
             Self::Defeated(id, term) => {
                 role(*id) == Some((RoleKind::Candidate, *term))

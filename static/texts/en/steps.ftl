@@ -78,6 +78,7 @@ narration-all-cut-off = Leader { $server } cannot reach a majority: it cannot co
 narration-outdated = { $server } still acts as the leader: it has not heard that term { $term } has begun.
 narration-two-leaders = { $server } is the leader of term { $term }. Unaware of that, { $other } still acts as leader of term { $old }.
 narration-still-leads = { $other } still acts as leader of term { $old }.
+narration-vacancy = There was no leader for { $ms } ms.
 narration-write-survived = The write “{ $value }” survived: only a server that stores it can win.
 narration-no-op = It appends an optional no-op (∅) to commit any earlier entries.
 narration-waits-for-disk = Its reply waits for the disk: whatever it acknowledges must survive a crash.

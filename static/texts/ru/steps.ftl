@@ -73,6 +73,7 @@ narration-all-cut-off = Лидеру { $server } недоступно больш
 narration-outdated = { $server } всё ещё считает себя лидером: он не знает, что начался терм { $term }.
 narration-two-leaders = { $server } — лидер терма { $term }. Не зная этого, { $other } считает себя лидером терма { $old }.
 narration-still-leads = { $other } всё ещё считает себя лидером терма { $old }.
+narration-vacancy = Лидера не было { $ms } мс.
 narration-write-survived = Запись «{ $value }» сохранилась: победить может только тот, у кого она есть.
 narration-no-op = Он добавляет необязательную пустую запись (∅), чтобы зафиксировать прежние.
 narration-waits-for-disk = Ответ ждёт записи на диск: всё подтверждённое должно пережить сбой.

@@ -66,6 +66,7 @@ narration-all-cut-off = 领导者 { $server } 联系不上多数派：它无法�
 narration-outdated = { $server } 仍以领导者自居：它还不知道任期 { $term } 已经开始。
 narration-two-leaders = { $server } 是任期 { $term } 的领导者。{ $other } 并不知情，仍以任期 { $old } 的领导者自居。
 narration-still-leads = { $other } 仍自认为是任期 { $old } 的领导者。
+narration-vacancy = 此前 { $ms } 毫秒没有领导者。
 narration-write-survived = 写入的“{ $value }”保留了下来：只有存有它的服务器才能当选。
 narration-no-op = 它追加可选的空操作条目（∅），以提交之前的条目。
 narration-waits-for-disk = 回复要等磁盘写入完成：确认过的内容在崩溃后也不能丢失。

@@ -126,7 +126,11 @@ impl Cluster {
             return;
         };
         self.corrections.observe_input(self.now, running, input);
+        let was_leader = running.is_leader();
         running.step(self.now, input, &mut self.step_events);
+        if was_leader && !running.is_leader() {
+            self.leader_lost_at = Some(self.now);
+        }
         self.corrections.observe_step(self.now, running, input, &self.step_events);
         if let Some(safety) = &mut self.safety
             && Safety::is_affected_by(running, &self.step_events)

@@ -73,6 +73,8 @@ pub struct Cluster {
     network: Network,
     clients: Clients,
     split_vote: Option<SplitVote>,
+    /// The latest time at which a running leader crashed, was paused or stepped down.
+    leader_lost_at: Option<Micros>,
     /// The simulated disks, or `None` as long as every disk writes instantly and reliably.
     disks: Option<Box<Disks>>,
     /// The per-server write latency ranges, which override [`Settings::disk_us`].
@@ -158,6 +160,7 @@ impl Cluster {
             network: Network::new(random(&settings, 0)),
             clients: Clients::default(),
             split_vote: None,
+            leader_lost_at: None,
             disks: None,
             disk_latencies: Vec::new(),
             wiped: ServerSet::default(),
@@ -459,6 +462,13 @@ impl Cluster {
     #[must_use]
     pub fn leader(&self) -> Option<ServerId> {
         self.leaders().next().map(Server::id)
+    }
+
+    /// Returns the time since which no running server has been a leader. Returns `None` if one is,
+    /// or if this run has not had a leader yet.
+    #[must_use]
+    pub fn leaderless_since(&self) -> Option<Micros> {
+        self.leader_lost_at.filter(|_| self.leader().is_none())
     }
 
     /// Returns whether a term has ended without a leader: no server won it, a majority has moved on

@@ -203,6 +203,7 @@ impl Cluster {
             safety,
             steps: _,
             deliveries: _,
+            leader_lost_at: _,
             disks: _,
             disk_latencies: _,
             wiped: _,
@@ -270,6 +271,7 @@ impl Cluster {
                 ..Clients::default()
             },
             split_vote: state.split_vote.clone(),
+            leader_lost_at: None,
             disks: None,
             disk_latencies: Vec::new(),
             wiped: ServerSet::default(),

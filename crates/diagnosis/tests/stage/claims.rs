@@ -323,7 +323,7 @@ fn turning_point(now: &Cluster, report: &Report, claim: &TurningPoint) -> Checke
             let cards = || servers.iter().map(|id| card(now, id));
             require!(cards().all(|it| (it.role, it.term) == (*role, *term)), claim);
         }
-        TurningPoint::Elected(id, term, survivor) => {
+        TurningPoint::Elected(id, term, survivor, _) => {
             survivor.map_or(Ok(()), |survivor| survived(&report.after, *id, survivor))?;
             require!(is_leader(now, *id) && card(now, *id).term == *term, claim);
         }

@@ -3,7 +3,7 @@
 use cluster::history::RecordedStep;
 use cluster::{Cluster, EventKind, ServerEvent, Violation};
 use diagnosis::{Report, Survivor, TurningPoint, committed_term, message_of};
-use raft::{BreakableRule, Effect, EntryId, Payload, RoleKind, Rule, ServerId, ServerSet, Term};
+use raft::{BreakableRule, Effect, EntryId, Micros, Payload, RoleKind, Rule, ServerId, ServerSet, Term};
 use text::{Texts, key};
 
 use super::outlook::{count_args, split_vote_text};
@@ -37,9 +37,9 @@ pub(super) fn turning_point_line(
         TurningPoint::TimedOut(set, role, term) => {
             return Some(timeouts_line(texts, &report.step, *set, *role, *term));
         }
-        TurningPoint::Elected(id, term, survivor) => {
+        TurningPoint::Elected(id, term, survivor, vacancy) => {
             let line = by(*id, &[Rule::CountVotes])?;
-            return Some(with_election_remarks(texts, cluster, (*id, *term), *survivor, line));
+            return Some(with_election_remarks(texts, cluster, (*id, *term), *survivor, *vacancy, line));
         }
         TurningPoint::Defeated(id, term) => {
             (key!("narration-defeated"), vec![("server", (*id).into()), ("term", (*term).into())])
@@ -188,13 +188,14 @@ fn applied_in(step: &RecordedStep) -> impl Iterator<Item = (EntryId, Payload)> {
     })
 }
 
-/// Adds to the `line` about an election that the winner appends a no-op, and that an earlier leader
-/// remains or else that its last write survived.
+/// Adds to the `line` about an election that the winner appends a no-op, for how long no server led,
+/// and that an earlier leader remains or else that its last write survived.
 fn with_election_remarks(
     texts: &Texts,
     cluster: &Cluster,
     (winner, term): (ServerId, Term),
     survivor: Option<Survivor>,
+    vacancy: Option<Micros>,
     line: Explanation,
 ) -> Explanation {
     let predecessor = match cluster.leaders().find(|leader| leader.current_term() < term) {
@@ -217,6 +218,11 @@ fn with_election_remarks(
         // The line has no room for three sentences with their reasons.
         let election = if predecessor.is_some() { headline_only(text) } else { text };
         text = join_sentences(texts, election, texts.get(key!("narration-no-op")));
+    }
+    // While messages are held, a whole election can take no time.
+    if let Some(ms) = vacancy.map(|span| (span + 500) / 1_000).filter(|ms| *ms > 0) {
+        let remark = texts.with(key!("narration-vacancy"), &[("ms", ms.into())]);
+        text = join_sentences(texts, text, remark);
     }
     if let Some(remark) = predecessor {
         text = join_sentences(texts, text, remark);

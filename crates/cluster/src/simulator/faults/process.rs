@@ -76,6 +76,11 @@ impl Cluster {
 
     pub(crate) fn update_node(&mut self, id: ServerId, change: impl FnOnce(Node) -> Node) {
         let node = &mut self.nodes[id.slot()];
+        let is_running_leader = |node: &Node| node.is_up() && node.is_leader();
+        let was_running_leader = is_running_leader(node);
         *node = change(node.clone());
+        if was_running_leader && !is_running_leader(node) {
+            self.leader_lost_at = Some(self.now);
+        }
     }
 }
