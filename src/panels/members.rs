@@ -30,15 +30,17 @@ pub(super) fn MembersForm(props: &MembersProps) -> Html {
     let shared = use_shared();
     let MembersProps { cluster, target } = props;
     let next = ServerId::new(cluster.nodes().len() + 1);
+    let addition = |next: ServerId| Command::ChangeMembers(cluster.members().with(next));
+    let add_reason = next.and_then(|next| check_command(&shared, cluster, &addition(next)));
     let add = |next: ServerId| {
-        let command = Command::ChangeMembers(cluster.members().with(next));
-        let reason = check_command(&shared, cluster, &command);
+        let command = addition(next);
         let name = shared.texts.with(key!("members-add"), &[("server", next.into())]);
         html! {
             <>
-                <Button {name} {reason} action={command_action(command.clone())}
+                <Button {name} reason={add_reason.clone()} action={command_action(command.clone())}
                     onclick={shared.callback(ClusterAction::Execute(command))} />
                 { learner_button(&shared, cluster, (LearnerChange::Add, next), None) }
+                if let Some(reason) = add_reason.clone() { <p class="panel-reason">{ reason }</p> }
             </>
         }
     };
@@ -54,12 +56,13 @@ pub(super) fn MembersForm(props: &MembersProps) -> Html {
     let count = last.map_or(0, |last| last.slot() + 1);
     let offered = ServerSet::first(MAX_SERVERS.min(count + 1));
     let reason = check_command(&shared, cluster, &Command::ChangeMembers(*target));
+    let is_reason_shown = reason == add_reason;
     let voters = html! {
         <>
             <div class="segmented">{ for offered.iter().map(choice) }</div>
             <Button class="main" name={shared.text(key!("members-apply"))} reason={reason.clone()}
                 action="apply-members" onclick={shared.callback(ClusterAction::ChangeMembers)} />
-            if let Some(reason) = reason { <p class="panel-reason">{ reason }</p> }
+            if let Some(reason) = reason.filter(|_| !is_reason_shown) { <p class="panel-reason">{ reason }</p> }
         </>
     };
     html! {

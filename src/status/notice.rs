@@ -108,6 +108,7 @@ pub(crate) fn notice_text(texts: &Texts, notice: &Notice) -> String {
             Unattainable::NoRival => key!("rejection-split-vote-no-rival"),
             Unattainable::Lease => key!("rejection-split-vote-lease"),
             Unattainable::NoTie => key!("rejection-split-vote-no-tie"),
+            Unattainable::NoLeaderForChange => key!("rejection-no-leader-for-change"),
         }),
         Notice::Script(error) => {
             let sentence = explain::sentence(texts, &error.message);

@@ -119,6 +119,8 @@ pub enum Unattainable {
     Lease,
     /// The election would not end in a tie, for example because of messages in flight or cut links.
     NoTie,
+    /// There is no leader to commit a membership change.
+    NoLeaderForChange,
 }
 
 /// A limit that a run has reached.

@@ -34,9 +34,16 @@ impl ClusterAction {
                 (Notice::Rejected(Rejection::NoLeader), Some(paused)) => {
                     Notice::Rejected(Rejection::IsPaused(paused.id()))
                 }
+                (Notice::Rejected(Rejection::NoLeader), None) if self.changes_members() => {
+                    Notice::Unattainable(Unattainable::NoLeaderForChange)
+                }
                 (notice, _) => notice,
             }
         })
+    }
+
+    fn changes_members(&self) -> bool {
+        matches!(self, Self::Execute(Command::ChangeMembers(_) | Command::ChangeLearner(..)))
     }
 
     fn plan(&self, cluster: &Cluster) -> Result<Vec<Command>, Notice> {

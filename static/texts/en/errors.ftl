@@ -16,6 +16,7 @@ rejection-is-not-paused = { $server } is not paused.
 rejection-is-leader = { $server } is a leader, so it has no election timer.
 rejection-is-not-leader = { $server } is not a leader, so it cannot send heartbeats.
 rejection-no-leader = There is no leader right now.
+rejection-no-leader-for-change = There is no leader right now. A change of members is a log entry, so it too needs a leader and a majority of the current voters.
 rejection-receiver-paused = Message { $note } cannot be delivered until { $server } resumes.
 rejection-held-back = Message { $note } is delayed until the split vote ends.
 rejection-too-many-messages = At most { $most } { $most ->

@@ -14,6 +14,7 @@ rejection-is-not-paused = { $server } не приостановлен.
 rejection-is-leader = { $server } — лидер, поэтому у него нет таймера выборов.
 rejection-is-not-leader = { $server } не лидер и не может отправлять heartbeat.
 rejection-no-leader = Сейчас лидера нет.
+rejection-no-leader-for-change = Сейчас лидера нет. Изменение состава — это запись в журнале, поэтому ему тоже нужны лидер и большинство нынешних голосующих серверов.
 rejection-receiver-paused = Сообщение { $note } нельзя доставить, пока { $server } приостановлен.
 rejection-held-back = Сообщение { $note } задержано до конца разделения голосов.
 rejection-too-many-messages = Достигнут предел числа сообщений в пути: { $most }.

@@ -14,6 +14,7 @@ rejection-is-not-paused = { $server } 没有暂停。
 rejection-is-leader = { $server } 是领导者，没有选举计时器。
 rejection-is-not-leader = { $server } 不是领导者，不能发送心跳。
 rejection-no-leader = 当前没有领导者。
+rejection-no-leader-for-change = 当前没有领导者。成员变更也是一条日志条目，因此同样需要领导者和现有投票成员中的多数派。
 rejection-receiver-paused = { $server } 恢复运行后才能投递消息 { $note }。
 rejection-held-back = 消息 { $note } 被延迟到选票瓜分结束。
 rejection-too-many-messages = 传输中的消息最多 { $most } 条。
