@@ -34,7 +34,7 @@ impl AppState {
     /// is narrated as if the user had picked it.
     pub(crate) fn narrates_lesson_step(&self) -> bool {
         let step = self.lessons.open_reading().and_then(Reading::last_step);
-        let is_picked = matches!(step, Some(Instruction::You(task)) if matches!(**task, Instruction::Messages(..)));
+        let is_picked = matches!(step, Some(Instruction::You(task)) if matches!(task.with_any_leader(), Instruction::Messages(..)));
         !is_picked && (self.is_following_lesson() || self.room.mirrors_lesson())
     }
 
@@ -62,8 +62,8 @@ impl AppState {
     /// the positions to ignore.
     fn picked_message(&self, staging: &[u64]) -> Option<u64> {
         let reading = self.lessons.reading().filter(|_| self.is_following_lesson())?;
-        let is_picked = match reading.last_step()? {
-            Instruction::Messages(_, Selector::Matching(filter)) => filter.servers().len() == 2,
+        let is_picked = match reading.last_step()?.with_any_leader() {
+            Instruction::Messages(_, Selector::Matching(filter)) => filter.names_one_link(),
             Instruction::Messages(..) => true,
             _ => !self.narrates_lesson_step(),
         };
@@ -78,8 +78,9 @@ impl AppState {
             self.is_following_lesson() && !self.is_playing() && self.prompted_server().is_none();
         let reading = self.lessons.reading().filter(|_| is_waiting)?;
         // A request that the script delivers by name is the subject of its step.
-        let skips_requests = match reading.last_step()? {
+        let skips_requests = match reading.last_step()?.with_any_leader() {
             Instruction::Settle | Instruction::Run(_) | Instruction::Until(_) => true,
+            Instruction::You(task) if task.only_waits() => true,
             Instruction::Messages(..) => false,
             _ => return None,
         };

@@ -244,7 +244,7 @@ impl Page {
         let lines = || self.lines.iter().map(|line| &line.command);
         let is_action = |command: &Instruction| matches!(command, Instruction::You(_));
         let assigns_server =
-            |command: &Instruction| matches!(command, Instruction::Ask(it) if !it.is_empty());
+            |command: &Instruction| matches!(command.with_any_leader(), Instruction::Ask(it) if !it.is_empty());
         // `ask` lets the reader act as a server. The first step after `ask` counts as an action,
         // because that step may deliver an input to the server, and the reader is then quizzed on
         // it.
@@ -275,7 +275,7 @@ impl Page {
 #[must_use]
 pub fn is_step(command: &Instruction) -> bool {
     let is_declaration = matches!(
-        command,
+        command.with_any_leader(),
         Instruction::Expect(_)
             | Instruction::Bookmark(..)
             | Instruction::Goal(_)

@@ -202,6 +202,8 @@ impl Target {
                     _ => vec![Self::Landmark(Landmark::Messages)],
                 }
             }
+            _ if command.is_crash_leader() => button(Control::CrashLeader),
+            _ if command.only_waits() => button(Control::Play),
             Instruction::Step(_) => button(Control::Step),
             Instruction::Add(_) | Instruction::Remove(_) => button(Control::Members),
             Instruction::Set(Setting::DiskOf(servers, _)) => {

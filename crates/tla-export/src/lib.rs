@@ -102,7 +102,7 @@ impl Tracer {
     /// # Errors
     /// Fails if the run cannot be traced.
     pub fn begin_command(&mut self, command: &Instruction) -> Result<(), Untraceable> {
-        match command {
+        match command.with_any_leader() {
             Instruction::Cluster(_) if self.emitted > 0 => return Err(Untraceable::StartedOver),
             Instruction::Cluster(servers) => *self = Self::new(*servers),
             // Check the setting here, because changing it before the run starts produces no event.

@@ -181,6 +181,8 @@ task-timeout =
        *[other] Make { $servers } time out, in that order.
     }
 task-crash = Crash { $servers }.
+task-crash-leader = Crash the leader.
+task-play = Let the clock run.
 task-restart = Restart { $servers }.
 task-pause = Pause { $servers }.
 task-resume = Resume { $servers }.

@@ -165,6 +165,8 @@ task-timeout =
        *[other] Вызовите таймаут выборов на { $servers } в этом порядке.
     }
 task-crash = Уроните { $servers }.
+task-crash-leader = Уроните лидера.
+task-play = Запустите часы.
 task-restart = Перезапустите { $servers }.
 task-pause = Приостановите { $servers }.
 task-resume = Возобновите работу { $servers }.

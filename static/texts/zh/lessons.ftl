@@ -160,6 +160,8 @@ task-timeout =
        *[other] 依次触发 { $servers } 的选举超时。
     }
 task-crash = 让 { $servers } 崩溃。
+task-crash-leader = 让领导者崩溃。
+task-play = 让时钟运行。
 task-restart = 重启 { $servers }。
 task-pause = 暂停 { $servers }。
 task-resume = 恢复运行 { $servers }。

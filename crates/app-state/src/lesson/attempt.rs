@@ -245,7 +245,7 @@ fn first_mark(reading: &Reading, has_moved_on: bool) -> Mark {
 /// Returns the pages on which the lesson prompts the user for a server that the user plays.
 fn pages_with_exercises(lesson: &Lesson) -> Vec<usize> {
     let mut found = Vec::new();
-    if !lesson.lines().any(|line| matches!(line.command, Instruction::Ask(_))) {
+    if !lesson.lines().any(|line| matches!(line.command.with_any_leader(), Instruction::Ask(_))) {
         return found;
     }
     let mut runner = Runner::new();
@@ -262,8 +262,8 @@ fn pages_with_exercises(lesson: &Lesson) -> Vec<usize> {
             if before.is_some_and(|before| prompts(&seats, before, &runner.take_record())) {
                 found.push(nth);
             }
-            if let Instruction::Ask(servers) = line.command {
-                seats.set_taken(servers);
+            if let Instruction::Ask(servers) = line.command.resolved(runner.cluster()) {
+                seats.set_taken(*servers);
             }
         }
     }

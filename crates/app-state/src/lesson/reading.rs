@@ -207,9 +207,16 @@ impl Reading {
     /// Returns the next line's instruction if it is a task, even one that has not been shown yet.
     pub(super) fn next_task(&self) -> Option<&Instruction> {
         match &self.next_line()?.command {
-            Instruction::You(instruction) => Some(instruction),
+            // The Crash leader button finds the leader by itself.
+            Instruction::You(task) if task.is_crash_leader() => Some(task),
+            Instruction::You(task) => Some(self.resolve(task)),
             _ => None,
         }
+    }
+
+    /// Replaces the word `leader` with the leader at the current checkpoint.
+    pub(super) fn resolve<'a>(&self, instruction: &'a Instruction) -> &'a Instruction {
+        instruction.resolved(self.current.runner.cluster())
     }
 
     /// Returns the page's goal, or `None` if it has none or the goal has been reached.
@@ -365,7 +372,7 @@ impl Reading {
     /// Returns the next line's instruction, regardless of whether the user or the lesson performs
     /// it.
     pub(crate) fn next_instruction(&self) -> Option<&Instruction> {
-        self.next_line().map(|line| strip_you_prefix(&line.command))
+        self.next_line().map(|line| self.resolve(strip_you_prefix(&line.command)))
     }
 
     /// Returns the server that the user is asked to act on. If there is none, returns the first

@@ -66,8 +66,13 @@ impl Reading {
         let mut candidates = vec![self.current.progress.clone()];
         for (before, after) in before.iter().zip(before[1..].iter().chain([&cluster])) {
             runner.adopt(Cluster::clone(before));
-            let covered: Vec<_> =
+            let mut covered: Vec<_> =
                 lines.iter().map(|line| coverage(&line.command, &runner, after)).collect();
+            // The task on screen names the leader at the checkpoint, which may have been replaced.
+            if let Some(task) = self.next_task() {
+                let next = &mut covered[self.current.progress.next()];
+                *next = next.or_else(|| coverage(task, &runner, after));
+            }
             candidates = candidates.iter().flat_map(|it| successors(it, lines, &covered)).collect();
             if candidates.is_empty() {
                 return None;
@@ -130,7 +135,7 @@ fn successors(
 /// message that matches the instruction's filter counts, not only the one that the lesson would
 /// pick.
 fn coverage(instruction: &Instruction, before: &Runner, after: &Cluster) -> Option<Coverage> {
-    let instruction = strip_you_prefix(instruction);
+    let instruction = strip_you_prefix(instruction).resolved(before.cluster());
     if instruction.has_a_button() {
         let goal = cluster_after(instruction, before)?;
         if goal == *after {

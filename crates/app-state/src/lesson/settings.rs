@@ -75,7 +75,24 @@ impl Reading {
             if is_at_end { self.current_page().lines.len() } else { self.current.progress.next() };
         let earlier: usize =
             self.lesson.pages[..self.page()].iter().map(|page| page.lines.len()).sum();
-        self.lesson.lines().take(earlier + on_page).map(|line| strip_you_prefix(&line.command))
+        let lines = self.lesson.lines().take(earlier + on_page);
+        lines.flat_map(|line| self.meanings(strip_you_prefix(&line.command)))
+    }
+
+    /// Returns what an executed instruction has meant. If it names the leader, which may have changed
+    /// since, that is each version whose setting is in effect at the current checkpoint.
+    fn meanings<'a>(&self, instruction: &'a Instruction) -> Vec<&'a Instruction> {
+        let Instruction::AtLeader(line) = instruction else { return vec![instruction] };
+        let cluster = self.current.runner.cluster();
+        let is_in_effect = |version: &&Instruction| match version {
+            Instruction::Set(setting) => setting.applied_to(*cluster.settings()) == *cluster.settings(),
+            Instruction::Apply { commands } => {
+                cluster.disk_commands().any(|disk| commands.contains(&disk))
+            }
+            _ => false,
+        };
+        let versions = cluster.servers().iter().map(|server| line.for_leader(server));
+        versions.filter(is_in_effect).collect()
     }
 
     fn scripted_settings(&self) -> Settings {

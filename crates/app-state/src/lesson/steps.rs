@@ -36,8 +36,7 @@ impl Reading {
 
     /// Returns whether the next line only lets time pass.
     pub(crate) fn next_line_only_waits(&self) -> bool {
-        let next = self.next_line().map(|line| &line.command);
-        matches!(next, Some(Instruction::Until(_) | Instruction::Run(_)))
+        self.next_instruction().is_some_and(Instruction::only_waits)
     }
 
     /// Returns the latest step that has been taken on this page.
@@ -105,8 +104,8 @@ impl Reading {
                 remaining -= 1;
                 first_step = first_step.or(Some(&line.command));
             }
-            if let Instruction::Ask(servers) = line.command {
-                seats = servers;
+            if let Instruction::Ask(servers) = line.command.resolved(runner.cluster()) {
+                seats = *servers;
             }
             progress = progress.with_next();
         }

@@ -55,7 +55,8 @@ impl Reading {
             if let Instruction::You(task) = &line.command {
                 let is_pending =
                     !self.repeats_choices() && self.current.progress.is_pending(index, lines);
-                tasks.push((Target::of_command(task).contains(control), is_pending));
+                let is_used = |form| Target::of_command(form).contains(control);
+                tasks.push((is_used(task) || is_used(self.resolve(task)), is_pending));
             }
         }
         if tasks.iter().any(|&(uses_control, _)| uses_control) {

@@ -122,5 +122,8 @@ pub(crate) fn since_last_reset(played: &[AppliedChange]) -> &[AppliedChange] {
 
 /// Returns whether an instruction lets the clock run.
 pub(crate) fn takes_time(command: &Instruction) -> bool {
-    matches!(command, Instruction::Until(_) | Instruction::Run(_) | Instruction::SplitVote)
+    match command {
+        Instruction::You(task) => takes_time(task),
+        _ => command.only_waits() || *command == Instruction::SplitVote,
+    }
 }

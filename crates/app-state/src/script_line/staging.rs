@@ -25,7 +25,7 @@ impl Staging {
     }
 
     pub(crate) fn of_instruction(instruction: &Instruction) -> Option<Self> {
-        match instruction {
+        match instruction.with_any_leader() {
             Instruction::Messages(MessageOp::Drop, _) => Some(Self::Drop),
             Instruction::Set(_) => Some(Self::Setting),
             Instruction::Apply { commands, .. } => Self::of_command(commands.first()?),

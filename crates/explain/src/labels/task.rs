@@ -36,6 +36,8 @@ pub fn sentence(texts: &Texts, command: &Instruction) -> String {
         Instruction::Step(count) => texts.with(key!("task-step"), &[("count", (*count).into())]),
         Instruction::Add(servers) => with_servers(texts, key!("task-add"), servers.iter()),
         Instruction::Remove(servers) => with_servers(texts, key!("task-remove"), servers.iter()),
+        _ if command.is_crash_leader() => texts.get(key!("task-crash-leader")),
+        _ if command.only_waits() => texts.get(key!("task-play")),
         _ => script_task(texts, command),
     }
 }

@@ -345,7 +345,20 @@ impl<'a> Fence<'a> {
             return Ok(());
         }
         let command = script::parse_line(line).map_err(LessonErrorKind::Script)?;
-        page.lines.extend(command.map(|command| Statement::new(number, command)));
+        let commands = command.into_iter().flat_map(split_task);
+        page.lines.extend(commands.map(|command| Statement::new(number, command)));
         Ok(())
+    }
+}
+
+/// Splits `you split-vote` into the reader's click, which only begins the election, and the rest of
+/// the election. Any other instruction stays whole.
+fn split_task(instruction: Instruction) -> Vec<Instruction> {
+    match instruction {
+        Instruction::You(task) if *task == Instruction::SplitVote => {
+            let click = Instruction::apply(cluster::Command::SplitVote);
+            vec![Instruction::You(Box::new(click)), Instruction::FinishSplitVote]
+        }
+        whole => vec![whole],
     }
 }

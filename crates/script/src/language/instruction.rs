@@ -3,7 +3,9 @@
 //! In *hold mode*, the clock is paused and messages stay in flight until a script line delivers
 //! them. A `boot` line sets a server's initial persistent state.
 
-use cluster::{ClockDrifts, Command, EnvelopeId, Settings};
+use std::sync::{Arc, OnceLock};
+
+use cluster::{ClockDrifts, Cluster, Command, EnvelopeId, Settings};
 use raft::{MAX_SERVERS, Micros, Persistent, ServerId, ServerSet};
 
 use crate::language::action_limits::ActionLimits;
@@ -51,6 +53,9 @@ pub enum Instruction {
     /// The line `split-vote begin` (`Command::SplitVote`) only sets up the split vote. You get that
     /// line if you step through a split vote and then copy the session as a script.
     SplitVote,
+    /// Runs the clock until the forced split vote in progress, if any, is over. Scripts write this as
+    /// `split-vote finish`.
+    FinishSplitVote,
     /// Asks the leader to add these members.
     Add(ServerSet),
     /// Asks the leader to remove these members.
@@ -70,7 +75,51 @@ pub enum Instruction {
     /// Asks the reader of a lesson to perform this instruction. Outside a lesson, the instruction
     /// is simply executed.
     You(Box<Self>),
+    /// Executes an instruction that names the leader in place of a server, such as `crash leader`.
+    AtLeader(LeaderLine),
 }
+
+/// A line in which the word `leader` stands for the server that leads when the line runs.
+#[derive(Clone, Debug)]
+pub struct LeaderLine {
+    text: String,
+    /// The function that parses `text` for a given leader.
+    parse: fn(&str, ServerId) -> Instruction,
+    /// The instruction for each leader, once it has been needed.
+    parsed: Arc<[OnceLock<Box<Instruction>>; MAX_SERVERS]>,
+}
+
+impl LeaderLine {
+    pub(crate) fn new(text: &str, parse: fn(&str, ServerId) -> Instruction) -> Self {
+        let words: Vec<&str> = text.split_whitespace().collect();
+        Self { text: words.join(" "), parse, parsed: Arc::default() }
+    }
+
+    /// Returns the server that is used as the leader wherever the choice does not matter.
+    pub(crate) fn placeholder() -> ServerId {
+        ServerId::new(1).expect("1 is a valid server number")
+    }
+
+    /// Returns the line's text.
+    #[must_use]
+    pub fn text(&self) -> &str {
+        &self.text
+    }
+
+    /// Returns the instruction that the line means while this server leads.
+    #[must_use]
+    pub fn for_leader(&self, leader: ServerId) -> &Instruction {
+        self.parsed[leader.slot()].get_or_init(|| Box::new((self.parse)(&self.text, leader)))
+    }
+}
+
+impl PartialEq for LeaderLine {
+    fn eq(&self, other: &Self) -> bool {
+        self.text == other.text
+    }
+}
+
+impl Eq for LeaderLine {}
 
 impl Instruction {
     /// Returns the instruction that applies this command.
@@ -93,6 +142,34 @@ impl Instruction {
     pub fn apply_to_each(servers: &[ServerId], command: fn(ServerId) -> Command) -> Self {
         assert!(!servers.is_empty(), "the list of servers is empty");
         Self::Apply { commands: servers.iter().map(|server| command(*server)).collect() }
+    }
+
+    /// Returns the instruction with the cluster's newest leader in place of the word `leader`. If
+    /// there is no leader, the word stays.
+    #[must_use]
+    pub fn resolved(&self, cluster: &Cluster) -> &Self {
+        let Self::AtLeader(line) = self else { return self };
+        cluster.leader().map_or(self, |leader| line.for_leader(leader))
+    }
+
+    /// Returns the instruction with an arbitrary server in place of the word `leader`. Use it to find
+    /// out what kind of instruction this is, but not which servers it affects.
+    #[must_use]
+    pub fn with_any_leader(&self) -> &Self {
+        let Self::AtLeader(line) = self else { return self };
+        line.for_leader(LeaderLine::placeholder())
+    }
+
+    /// Returns whether this is `crash leader`, which has a button of its own.
+    #[must_use]
+    pub fn is_crash_leader(&self) -> bool {
+        matches!(self, Self::AtLeader(line) if line.text() == "crash leader")
+    }
+
+    /// Returns whether the instruction does nothing but let time pass, as the Play button does.
+    #[must_use]
+    pub fn only_waits(&self) -> bool {
+        matches!(self, Self::Run(_) | Self::Until(_) | Self::FinishSplitVote)
     }
 
     /// Returns whether the instruction only configures the cluster, without advancing the

@@ -194,7 +194,15 @@ impl Runner {
             }
             Instruction::Settle => self.settle(events),
             Instruction::InjectFaults(percent) => self.set_fault_rate(*percent, events),
-            Instruction::SplitVote => self.split_vote(events),
+            Instruction::SplitVote => {
+                self.apply(&cluster::Command::SplitVote, events)?;
+                self.finish_split_vote(events)
+            }
+            Instruction::FinishSplitVote => self.finish_split_vote(events),
+            Instruction::AtLeader(line) => {
+                let leader = self.cluster.leader().ok_or(Rejection::NoLeader)?;
+                self.execute(line.for_leader(leader), events)
+            }
             Instruction::Add(servers) => {
                 let target = self.current_members().union(*servers);
                 self.apply(&cluster::Command::ChangeMembers(target), events)
@@ -596,8 +604,7 @@ impl Runner {
             .into())
     }
 
-    fn split_vote(&mut self, events: &mut EventSink<'_>) -> Result<(), EarlyExit> {
-        self.apply(&cluster::Command::SplitVote, events)?;
+    fn finish_split_vote(&mut self, events: &mut EventSink<'_>) -> Result<(), EarlyExit> {
         for _ in 0..MAX_STEPS_PER_LINE {
             if self.cluster.split_vote().is_none() || self.is_stopped() {
                 return Ok(());

@@ -465,6 +465,8 @@ fn exact(number: Number) -> Result<u64, Sentence> {
 
 /// Parses conditions separated by `and`.
 pub(crate) fn conditions(cursor: &mut Cursor<'_>) -> Result<Conditions, Sentence> {
+    // In a condition, `leader` is a keyword of its own.
+    cursor.leader = None;
     let mut conditions = Conditions::from(condition(cursor)?);
     while cursor.eat_word(AND) {
         conditions.0.push(condition(cursor)?);

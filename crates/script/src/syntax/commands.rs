@@ -483,5 +483,8 @@ fn heal(cursor: &mut Cursor<'_>) -> Result<Instruction, Sentence> {
 }
 
 fn split_vote(cursor: &mut Cursor<'_>) -> Result<Instruction, Sentence> {
+    if cursor.eat_word("finish") {
+        return Ok(Instruction::FinishSplitVote);
+    }
     if cursor.eat_word("begin") { apply(Command::SplitVote) } else { Ok(Instruction::SplitVote) }
 }

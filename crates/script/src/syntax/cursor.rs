@@ -24,15 +24,22 @@ pub(crate) const AND: &str = "and";
 /// The keyword between conditions that must hold one after another.
 pub(crate) const THEN: &str = "then";
 
+/// The word that can replace a server's name in a command.
+const LEADER: &str = "leader";
+
 /// The part of a line that has not been parsed yet. It never starts with whitespace.
 #[derive(Clone, Copy)]
 pub(crate) struct Cursor<'a> {
     rest: &'a str,
+    /// The server that the word `leader` names, or `None` where it does not name one.
+    pub(crate) leader: Option<ServerId>,
+    /// Whether that word has been parsed as a server.
+    pub(crate) has_named_leader: bool,
 }
 
 impl<'a> Cursor<'a> {
     pub(crate) fn new(line: &'a str) -> Self {
-        Self { rest: line.trim() }
+        Self { rest: line.trim(), leader: None, has_named_leader: false }
     }
 
     /// Returns the unparsed text.
@@ -143,6 +150,12 @@ impl<'a> Cursor<'a> {
     }
 
     pub(crate) fn server(&mut self) -> Result<ServerId, Sentence> {
+        if let Some(leader) = self.leader
+            && self.eat_word(LEADER)
+        {
+            self.has_named_leader = true;
+            return Ok(leader);
+        }
         let word = self.peek();
         let server =
             parse_server(word).ok_or_else(|| self.expected(key!("error-what-server")))??;
@@ -152,7 +165,7 @@ impl<'a> Cursor<'a> {
 
     /// Returns whether a server name comes next. A name counts even if its number is out of range.
     pub(crate) fn at_server(self) -> bool {
-        parse_server(self.peek()).is_some()
+        parse_server(self.peek()).is_some() || (self.leader.is_some() && self.peek() == LEADER)
     }
 
     /// Parses one or more servers, up to the next symbol or the end of the condition.

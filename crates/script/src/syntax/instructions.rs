@@ -7,10 +7,10 @@
 use std::fmt;
 
 use cluster::{Command, DEFAULT_FAULT_PERCENT, Settings};
-use raft::ServerSet;
+use raft::{ServerId, ServerSet};
 use text::key;
 
-use crate::language::instruction::{Instruction, Setting};
+use crate::language::instruction::{Instruction, LeaderLine, Setting};
 use crate::syntax::arguments::{
     action_limits, conditions, count, off_or, persistent, server_set, setting,
 };
@@ -47,7 +47,25 @@ const INSTRUCTIONS: &[(&str, Parser)] = &[
     ("you", you),
 ];
 
+/// Parses an instruction, in which `leader` may replace a server's name.
 pub(crate) fn command(cursor: &mut Cursor<'_>) -> Result<Instruction, Sentence> {
+    let text = cursor.rest();
+    cursor.leader = Some(LeaderLine::placeholder());
+    let instruction = keyword_and_arguments(cursor)?;
+    if !std::mem::take(&mut cursor.has_named_leader) {
+        return Ok(instruction);
+    }
+    let text = &text[..text.len() - cursor.rest().len()];
+    Ok(Instruction::AtLeader(LeaderLine::new(text, parse_for_leader)))
+}
+
+fn parse_for_leader(text: &str, leader: ServerId) -> Instruction {
+    let mut cursor = Cursor::new(text);
+    cursor.leader = Some(leader);
+    keyword_and_arguments(&mut cursor).expect("a line that parses for one leader parses for all")
+}
+
+fn keyword_and_arguments(cursor: &mut Cursor<'_>) -> Result<Instruction, Sentence> {
     let mut parsers = [COMMANDS, INSTRUCTIONS].concat();
     // Several commands can share a keyword. Remove the repeats, because an error message lists the
     // valid keywords.
@@ -97,15 +115,16 @@ fn you(cursor: &mut Cursor<'_>) -> Result<Instruction, Sentence> {
         return Err(Sentence::of(key!("error-two-you")));
     }
     let instruction = command(cursor)?;
-    if instruction.has_a_button() {
+    // Play lets time pass, and a whole split vote takes Force split vote and then Play.
+    let needs_play = instruction.only_waits() || instruction == Instruction::SplitVote;
+    if instruction.has_a_button() || needs_play {
         return Ok(Instruction::You(Box::new(instruction)));
     }
     Err(Sentence::with(key!("error-no-action"), [("act", instruction.to_string().into())]))
 }
 
 impl Instruction {
-    /// Returns whether the page has a button for this instruction, so that a lesson can ask the
-    /// reader to perform it.
+    /// Returns whether the page has a button that performs this instruction at once.
     #[must_use]
     pub fn has_a_button(&self) -> bool {
         match self {
@@ -116,6 +135,7 @@ impl Instruction {
                 true
             }
             Self::Apply { commands } => commands.iter().all(|it| commands::button(it).is_some()),
+            Self::AtLeader(_) => self.with_any_leader().has_a_button(),
             Self::Cluster(_)
             | Self::Seed(_)
             | Self::BootUnchecked(..)
@@ -124,6 +144,7 @@ impl Instruction {
             | Self::Settle
             | Self::InjectFaults(_)
             | Self::SplitVote
+            | Self::FinishSplitVote
             | Self::Expect(_)
             | Self::Bookmark(..)
             | Self::Goal(_)
@@ -152,6 +173,8 @@ impl fmt::Display for Instruction {
             Self::InjectFaults(None) => write!(f, "faults off"),
             Self::InjectFaults(Some(percent)) => write!(f, "faults {percent}%"),
             Self::SplitVote => write!(f, "split-vote"),
+            Self::FinishSplitVote => write!(f, "split-vote finish"),
+            Self::AtLeader(line) => f.write_str(line.text()),
             Self::Add(servers) => write!(f, "add {servers}"),
             Self::Remove(servers) => write!(f, "remove {servers}"),
             Self::Expect(conditions) => write!(f, "expect {conditions}"),
