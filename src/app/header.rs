@@ -27,6 +27,9 @@ pub struct HeaderProps {
     /// The selected main view.
     #[prop_or_default]
     pub view: View,
+    /// Whether the role diagram is turned on.
+    #[prop_or_default]
+    pub shows_roles: bool,
     /// Two flags: whether there is a change to undo, and whether there is one to redo.
     #[prop_or_default]
     pub undo_redo: (bool, bool),
@@ -50,6 +53,7 @@ impl HeaderProps {
             safety: SafetyProps::of(state.cluster()).with_rules(rules),
             panel: state.ui().panel(),
             view: state.ui().view(),
+            shows_roles: state.ui().shows_roles(),
             undo_redo: state.can_undo_redo(),
             can_rewind: state.timeline().last_command().is_some(),
             scene: scene.map(|bookmark| bookmark.name.clone()),
@@ -74,7 +78,7 @@ pub fn Header(props: &HeaderProps) -> Html {
                 <Button name={shared.text(key!("button-lessons"))} key_name="E" action="lessons"
                     pressed={props.panel == Some(Panel::Lessons)}
                     onclick={shared.callback(UiAction::TogglePanel(Panel::Lessons))} />
-                <Views view={props.view} />
+                <Views view={props.view} shows_roles={props.shows_roles} />
                 <Button name={shared.text(key!("button-present"))} action="present"
                     reason={presenter.project.is_none().then(|| shared.text(key!("deferred-needed")))}
                     onclick={presenter.project.clone().unwrap_or_default()} />

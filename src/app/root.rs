@@ -221,7 +221,7 @@ thread_local! {
     static HISTORY: Callback<HistoryProps, Html> = Callback::from(|props| part(Part::History(props)));
 }
 
-/// Renders the content above the stage: the header, the warning banner and, during a lesson, the
+/// Renders the content above the stage: the header, the warning banner and the
 /// state diagram of the server roles.
 fn top_section(
     state: &AppState,
@@ -247,7 +247,7 @@ fn top_section(
                         <Banner cluster={state.cluster().clone()} in_lesson={state.lessons().is_open()}
                             assumptions={broken_assumptions(texts, state, &state.cluster().settings().raft)} />
                     }
-                    if state.lessons().is_open() { { part(Part::Roles(state.clone())) } }
+                    if state.lessons().is_open() || state.ui().shows_roles() { { part(Part::Roles(state.clone())) } }
                 }
             </div>
         </>

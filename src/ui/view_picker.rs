@@ -1,4 +1,5 @@
-//! The menu that selects the main view: the cluster, the space-time diagram or the logs.
+//! The menu that selects the main view: the cluster, the space-time diagram or the logs. It also
+//! turns the role diagram on and off.
 
 use app_state::UiAction;
 use share::View;
@@ -14,6 +15,9 @@ use crate::ui::shared::use_shared;
 pub struct ViewsProps {
     /// The current view.
     pub view: View,
+    /// Whether the role diagram is turned on, or `None` if the page has no room for it.
+    #[prop_or_default]
+    pub shows_roles: Option<bool>,
 }
 
 /// The element ID of the menu that lists the views.
@@ -47,6 +51,10 @@ pub fn Views(props: &ViewsProps) -> Html {
                 onclick={Callback::noop()} />
             <div id={VIEWS} class="menu" popover="auto" role="group" aria-label={shared.text(key!("views-label"))}>
                 { for views.into_iter().map(button) }
+                if let Some(pressed) = props.shows_roles {
+                    <Button class="switch" name={shared.text(key!("view-roles"))} {pressed} popover={VIEWS}
+                        onclick={shared.callback(UiAction::ToggleRoles)} />
+                }
             </div>
         </div>
     }

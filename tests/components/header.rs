@@ -21,6 +21,7 @@ fn the_header_has_the_title_and_all_buttons() {
         en!("view-cluster"),
         en!("view-diagram"),
         en!("view-logs"),
+        en!("view-roles"),
         en!("button-present"),
         en!("button-share"),
         en!("button-menu"),

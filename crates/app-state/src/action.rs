@@ -509,6 +509,8 @@ pub enum UiAction {
     ShowWhatBreaks(BrokenRules),
     /// Switches to a view, or back to the stage if that view is already shown.
     ToggleView(View),
+    /// Shows or hides the role diagram above the view.
+    ToggleRoles,
     /// Opens a server's menu. `None` closes the menu.
     SelectServer(Option<ServerId>),
     /// Selects a message, or clears the selection.

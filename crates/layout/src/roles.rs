@@ -2,7 +2,7 @@
 //! recent role change so that its arrow can be highlighted.
 
 use cluster::{Cluster, Event, EventKind, Node, OperatorEvent, ServerEvent};
-use raft::{Effect, Micros, RoleKind, Rule, ServerId};
+use raft::{Effect, Micros, RoleKind, Rule, ServerId, ServerSet};
 
 use super::geometry::{Point, Rect};
 
@@ -69,7 +69,21 @@ impl Transition {
     }
 }
 
+/// Returns the servers that are in a role. A crashed server has none.
+#[must_use]
+pub fn servers_in_role(cluster: &Cluster, role: RoleKind) -> ServerSet {
+    let servers = cluster.nodes().iter().filter_map(Node::server);
+    servers.filter(|server| server.role().kind() == role).map(raft::Server::id).collect()
+}
+
 impl Roles {
+    /// Lays out the roles that this cluster's servers have or can take.
+    #[must_use]
+    pub fn of(cluster: &Cluster) -> Self {
+        let has_pre_candidate = !servers_in_role(cluster, RoleKind::PreCandidate).is_empty();
+        Self::new(cluster.settings().raft.pre_vote || has_pre_candidate)
+    }
+
     /// Lays out the paper's three roles, plus the pre-candidate if pre-vote is enabled
     /// (dissertation §9.6).
     #[must_use]

@@ -13,7 +13,7 @@ use crate::diagram::{Diagram, DiagramProps};
 use crate::experiment::ExperimentView;
 use crate::inspector::history::{History, HistoryProps};
 use crate::lesson::{
-    LessonList, LessonListProps, UnsavedWarning, lesson_page, plan_overview, role_strip,
+    LessonList, LessonListProps, UnsavedWarning, lesson_page, plan_overview,
 };
 use crate::panels::panel;
 use crate::print::{PrintView, PrintViewProps};
@@ -24,6 +24,7 @@ use crate::room::{
 use crate::search::rules::{RuleGroup, RuleGroupProps};
 use crate::search::walkthrough::walkthrough;
 use crate::seat::{seat_bar, seat_panel};
+use crate::stage::roles::role_strip;
 
 /// An amount of deferred code. Each scope includes the ones before it.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]

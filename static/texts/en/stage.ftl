@@ -66,6 +66,7 @@ views-label = Views
 view-cluster = Cluster
 view-diagram = Diagram
 view-logs = Logs
+view-roles = Role diagram
 
 ## The value of a client request
 

@@ -64,6 +64,7 @@ views-label = Виды
 view-cluster = Кластер
 view-diagram = Диаграмма
 view-logs = Журналы
+view-roles = Диаграмма ролей
 
 ## The value of a client request
 

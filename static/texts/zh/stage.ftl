@@ -64,6 +64,7 @@ views-label = 视图列表
 view-cluster = 集群
 view-diagram = 时空图
 view-logs = 日志
+view-roles = 角色图
 
 ## The value of a client request
 

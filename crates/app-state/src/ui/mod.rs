@@ -22,6 +22,7 @@ pub struct Ui {
     selected_server: ServerId,
     is_menu_open: bool,
     cuts_one_way: bool,
+    shows_roles: bool,
     selected_message: Option<EnvelopeId>,
     /// The log entry whose safety is being explained.
     selected_entry: Option<EntryId>,
@@ -52,6 +53,7 @@ impl Ui {
             selected_server: first_server(),
             is_menu_open: false,
             cuts_one_way: false,
+            shows_roles: false,
             selected_message: None,
             selected_entry: None,
             inputs: Rc::new(Inputs { sides: vec![0; servers], ..Inputs::default() }),
@@ -70,6 +72,12 @@ impl Ui {
     #[must_use]
     pub fn view(&self) -> View {
         self.inputs.view
+    }
+
+    /// Returns whether the user has turned on the role diagram.
+    #[must_use]
+    pub fn shows_roles(&self) -> bool {
+        self.shows_roles
     }
 
     /// Returns the most recently selected server. Either the user or the lesson may have selected
@@ -178,6 +186,10 @@ impl Ui {
 
     pub(crate) fn set_view(&mut self, view: View) {
         self.inputs_mut().view = view;
+    }
+
+    pub(crate) fn toggle_roles(&mut self) {
+        self.shows_roles = !self.shows_roles;
     }
 
     /// Selects `server` and opens its menu. If `server` is `None`, closes the menu.
@@ -316,10 +328,10 @@ impl Ui {
         self.close_panel_if(|panel| matches!(panel, Panel::Server(id) if id.slot() >= servers));
     }
 
-    /// Prepares for a new run. Only the view is kept.
+    /// Prepares for a new run. Only the view and the role diagram are kept.
     pub(crate) fn reset(&mut self, servers: usize) {
         let view = self.view();
-        *self = Self::new(servers);
+        *self = Self { shows_roles: self.shows_roles, ..Self::new(servers) };
         self.set_view(view);
     }
 

@@ -23,6 +23,7 @@ pub(super) fn handle(state: &mut AppState, action: UiAction) -> Outcome {
         UiAction::ToggleView(view) => {
             state.ui.set_view(if state.ui.view() == view { View::Cluster } else { view });
         }
+        UiAction::ToggleRoles => state.ui.toggle_roles(),
         UiAction::SelectServer(server) => state.ui.select_server(server),
         UiAction::SelectMessage(message) => state.ui.select_message(message),
         UiAction::SelectEntry(entry) => {

@@ -1,27 +1,27 @@
-//! The role diagram from Figure 4 of the paper, which is shown above the cluster during lessons
-//! about roles. It shows each server's current role and highlights the latest transitions.
+//! The role diagram from Figure 4 of the paper, which is shown above the cluster on request and
+//! during lessons about roles. It shows each server's current role and highlights the latest transitions.
 
 use std::rc::Rc;
 
 use app_state::{AppState, Reading};
 use cluster::history::RecordedStep;
-use cluster::{Cluster, Node};
+use cluster::Cluster;
 use layout::{RoleArrow, Roles, Transition};
 use lesson::{Landmark, Target};
-use raft::{RoleKind, Server};
+use raft::RoleKind;
 use text::key;
 use yew::prelude::*;
 
 use crate::ui::names::role_symbol;
 use crate::ui::shared::{Shared, use_shared};
 
-/// Renders the diagram if the current lesson page refers to it.
+/// Renders the diagram if the user has turned it on, or the current lesson page refers to it.
 pub(crate) fn role_strip(state: &AppState) -> Html {
     let is_about_roles = |reading: &&Reading| {
         let page = &reading.lesson().pages[reading.page()];
         !reading.is_closed() && page.targets().contains(&Target::Landmark(Landmark::Roles))
     };
-    if state.lessons().reading().filter(is_about_roles).is_none() {
+    if !state.ui().shows_roles() && state.lessons().reading().filter(is_about_roles).is_none() {
         return html! {};
     }
     html! { <RoleStrip cluster={state.cluster().clone()} latest={state.timeline().latest().cloned()} /> }
@@ -42,10 +42,7 @@ fn RoleStrip(props: &RoleStripProps) -> Html {
     let latest = || props.latest.iter().map(|moment| (&*moment.before, &*moment.events));
     let taken: Vec<Transition> =
         cluster.servers().iter().filter_map(|id| layout::last_transition(latest(), id)).collect();
-    let has_pre_candidate =
-        cluster.nodes().iter().any(|it| role_of(it) == Some(RoleKind::PreCandidate));
-    let Roles { nodes, arrows: transitions, .. } =
-        Roles::new(cluster.settings().raft.pre_vote || has_pre_candidate);
+    let Roles { nodes, arrows: transitions, .. } = Roles::of(cluster);
     let index_of =
         |role: RoleKind| nodes.iter().position(|(it, _)| *it == role).unwrap_or_default();
     let span = |arrow: &RoleArrow| arrow.from.map(|from| (index_of(from), index_of(arrow.to)));
@@ -79,16 +76,10 @@ fn RoleStrip(props: &RoleStripProps) -> Html {
     }
 }
 
-fn role_of(node: &Node) -> Option<RoleKind> {
-    node.server().map(Server::role).map(raft::Role::kind)
-}
-
-/// Renders the servers that are currently in this role. A crashed server has no role.
+/// Renders the servers that are currently in this role.
 fn servers_in(cluster: &Cluster, role: RoleKind) -> Html {
-    let servers = cluster.nodes().iter().filter(|node| role_of(node) == Some(role));
-    servers
-        .map(|node| html! { <i key={node.id().number()}>{ node.id().to_string() }</i> })
-        .collect()
+    let servers = layout::servers_in_role(cluster, role).iter();
+    servers.map(|id| html! { <i key={id.number()}>{ id.to_string() }</i> }).collect()
 }
 
 /// Renders the condition for a role transition, highlighted if a server has just made that
