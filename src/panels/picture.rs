@@ -1,8 +1,9 @@
-//! The part of the Share panel that exports the cluster and its logs as an image.
+//! The part of the Share panel that exports the cluster, its logs, its roles or its terms as an image.
 
 use std::rc::Rc;
 
 use cluster::Cluster;
+use cluster::history::History;
 use layout::diagram::{DARK, LIGHT};
 use layout::picture::{self, Parts, Subject};
 use text::{Key, key};
@@ -20,9 +21,14 @@ const PARTS: [(Parts, Key); 3] = [
     (Parts::Logs, key!("share-picture-logs")),
 ];
 
+/// The figures of the paper. They have their own row, because one row has no room for all choices.
+const FIGURES: [(Parts, Key); 2] =
+    [(Parts::Roles, key!("share-picture-roles")), (Parts::Terms, key!("share-picture-terms"))];
+
 #[derive(Clone, PartialEq, Properties)]
 pub(super) struct PictureExportProps {
     pub(super) cluster: Rc<Cluster>,
+    pub(super) history: Rc<History>,
 }
 
 /// Renders the button that shows the export options.
@@ -42,20 +48,35 @@ pub(super) fn PictureExport(props: &PictureExportProps) -> Html {
     };
     let render = {
         let (texts, cluster, parts) = (shared.texts.clone(), props.cluster.clone(), *parts);
+        let history = props.history.clone();
         Callback::from(move |dark| {
-            let subject = Subject { cluster: &cluster, texts: &texts, status, value: short_value };
+            let subject = Subject {
+                cluster: &cluster,
+                branch: history.branch(),
+                texts: &texts,
+                status,
+                value: short_value,
+            };
             picture::draw(subject, parts, if dark { &DARK } else { &LIGHT })
         })
     };
     let steps = props.cluster.steps();
+    let name = match *parts {
+        Parts::Roles => "roles",
+        Parts::Terms => "terms",
+        Parts::Both | Parts::Cluster | Parts::Logs => "cluster",
+    };
     html! {
         <>
             <Button name={shared.text(key!("diagram-save"))} pressed={*is_open} onclick={toggle} />
             if *is_open {
                 <div class="share-picture" role="group" aria-label={shared.text(key!("diagram-save"))}>
-                    <ImageOptions {render} name={move |()| format!("raft-cluster-{steps}")}>
+                    <ImageOptions {render} name={move |()| format!("raft-{name}-{steps}")}>
                         <div class="segmented" role="group" aria-label={shared.text(key!("share-picture-part"))}>
                             { for PARTS.map(choice) }
+                        </div>
+                        <div class="segmented" role="group" aria-label={shared.text(key!("share-picture-figure"))}>
+                            { for FIGURES.map(choice) }
                         </div>
                     </ImageOptions>
                 </div>

@@ -5,6 +5,7 @@ use std::rc::Rc;
 
 use app_state::{AppState, Notice, UiAction};
 use cluster::Cluster;
+use cluster::history::History;
 use layout::qr::{Code, MAX_QR_CHARS};
 use lesson::FROM_A_FILE;
 use script::Sentence;
@@ -61,6 +62,7 @@ struct Contents {
     /// Whether the lesson resumes before a step that the user did out of order.
     resumes_earlier: bool,
     cluster: Rc<Cluster>,
+    history: Rc<History>,
 }
 
 impl ShareProps {
@@ -79,6 +81,7 @@ impl ShareProps {
                 script: state.timeline().program().map(|it| it.source().clone()),
                 slowdown: (!state.playback().is_auto()).then(|| state.playback().slowdown()),
                 cluster: state.cluster().clone(),
+                history: state.history().clone(),
             })
         };
         Self { contents: (!state.is_playing()).then(contents) }
@@ -149,7 +152,7 @@ fn ShareOptions(props: &ShareOptionsProps) -> Html {
             if let Ok(link) = moment {
                 <EmbedRow {link} slowdown={contents.slowdown} {starts_paused} oncopy={on_copy.clone()} />
             }
-            { group(&shared, key!("share-group-image"), html! { <PictureExport cluster={contents.cluster.clone()} /> }) }
+            { group(&shared, key!("share-group-image"), html! { <PictureExport cluster={contents.cluster.clone()} history={contents.history.clone()} /> }) }
             { group(&shared, key!("share-group-file"), file) }
             { group(&shared, key!("share-script"), script) }
             <ScriptField loaded={contents.script.clone()} />

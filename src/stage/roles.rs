@@ -4,8 +4,8 @@
 use std::rc::Rc;
 
 use app_state::{AppState, Reading};
-use cluster::history::RecordedStep;
 use cluster::Cluster;
+use cluster::history::RecordedStep;
 use layout::{RoleArrow, Roles, Transition};
 use lesson::{Landmark, Target};
 use raft::RoleKind;

@@ -9,8 +9,7 @@ use app_state::{AppState, Pace, Reading, UiAction};
 use cluster::history::RecordedStep;
 use cluster::{Cluster, Envelope, EnvelopeId, Event, EventKind, NetworkEvent, Node};
 use layout::{
-    ClientTraffic, Contest, Flight, Layout, Quorum, Scene, ServerView, TimerDetail,
-    Traffic, Weight,
+    ClientTraffic, Contest, Flight, Layout, Quorum, Scene, ServerView, TimerDetail, Traffic, Weight,
 };
 use raft::{Micros, ServerId, ServerSet};
 use text::{Texts, key};

@@ -98,7 +98,9 @@ pub use network::{Envelope, EnvelopeId, Fate, MAX_ENVELOPES, Network, Origin};
 pub use node::{Node, NodeState};
 pub use rejection::Rejection;
 pub use request::{Request, RequestId, RequestState, WriteFate};
-pub use settings::{CLOCK_PERCENT, ClockDrifts, MAX_LATENCY_US, ServerLatencies, Settings, SettingsError};
+pub use settings::{
+    CLOCK_PERCENT, ClockDrifts, MAX_LATENCY_US, ServerLatencies, Settings, SettingsError,
+};
 pub use simulator::{
     ClockMove, Cluster, DEFAULT_FAULT_PERCENT, FaultInjector, MAX_START_ID, MAX_START_US, Mode,
     Next, ProcessState, SplitVote, StartError, StartingNode, StartingState, next_fault_at,

@@ -227,7 +227,7 @@ impl Settings {
     /// to 100 ms.
     #[must_use]
     pub fn far_latency_us(&self) -> (Micros, Micros) {
-        let add = |latency: Micros, extra| (latency + extra).min(MAX_LATENCY_US);
+        let add = |latency: Micros, extra: Micros| (latency + extra).min(MAX_LATENCY_US);
         (add(self.latency_min_us, 70_000), add(self.latency_max_us, 85_000))
     }
 

@@ -12,9 +12,7 @@ use crate::app::start;
 use crate::diagram::{Diagram, DiagramProps};
 use crate::experiment::ExperimentView;
 use crate::inspector::history::{History, HistoryProps};
-use crate::lesson::{
-    LessonList, LessonListProps, UnsavedWarning, lesson_page, plan_overview,
-};
+use crate::lesson::{LessonList, LessonListProps, UnsavedWarning, lesson_page, plan_overview};
 use crate::panels::panel;
 use crate::print::{PrintView, PrintViewProps};
 use crate::room::{

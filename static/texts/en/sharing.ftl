@@ -38,9 +38,16 @@ share-not-stored = the browser’s storage has no room for a loaded script or le
 share-source-too-long = the text can be at most { $most } bytes long
 share-no-steps = expected at least one step, for the script’s setup
 share-picture-part = Contents of the image
+share-picture-figure = Figures of the Raft paper
 share-picture-both = Cluster and logs
 share-picture-cluster = Cluster
 share-picture-logs = Logs
+share-picture-roles = Roles
+share-picture-terms = Terms
+share-picture-terms-title = Terms of a Raft cluster
+share-picture-terms-scale = The time axis is not to scale.
+share-picture-leader = leader { $leaders }
+share-picture-no-winner = no winner
 share-picture-title = Raft cluster at { $time }
 share-picture-earlier = Earlier entries not shown: { $count }
 

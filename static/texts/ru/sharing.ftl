@@ -43,9 +43,16 @@ share-not-stored = в хранилище браузера нет места дл
 share-source-too-long = размер текста в байтах не может превышать { $most }
 share-no-steps = нужен хотя бы один шаг: начальная настройка скрипта
 share-picture-part = Содержимое изображения
+share-picture-figure = Рисунки из статьи о Raft
 share-picture-both = Кластер и журналы
 share-picture-cluster = Кластер
 share-picture-logs = Журналы
+share-picture-roles = Роли
+share-picture-terms = Термы
+share-picture-terms-title = Термы кластера Raft
+share-picture-terms-scale = Ось времени не в масштабе.
+share-picture-leader = лидер { $leaders }
+share-picture-no-winner = без лидера
 share-picture-title = Кластер Raft в момент { $time }
 share-picture-earlier = Не показано более ранних записей: { $count }
 

@@ -36,9 +36,16 @@ share-not-stored = 浏览器存储空间不足，无法保存已加载的脚本�
 share-source-too-long = 文本最多为 { $most } 字节
 share-no-steps = 至少需要一个步骤，即脚本的初始设置
 share-picture-part = 图片内容
+share-picture-figure = Raft 论文中的图
 share-picture-both = 集群和日志
 share-picture-cluster = 集群
 share-picture-logs = 日志
+share-picture-roles = 角色
+share-picture-terms = 任期
+share-picture-terms-title = Raft 集群的任期
+share-picture-terms-scale = 时间轴未按比例绘制。
+share-picture-leader = 领导者 { $leaders }
+share-picture-no-winner = 无人当选
 share-picture-title = { $time } 时的 Raft 集群
 share-picture-earlier = 未显示的较早条目：{ $count }
 

@@ -4,6 +4,7 @@ use std::fmt::Write;
 
 use crate::diagram::{Color, FONTS, Palette, Shape, Stroke, escape, px};
 use crate::geometry::{Point, Rect};
+use crate::stage::lane::Lane;
 
 /// The width of the image in pixels, chosen to fit a slide.
 pub(super) const WIDTH: f64 = 1500.0;
@@ -94,6 +95,28 @@ impl<'a> Canvas<'a> {
         );
         escape(&mut self.svg, text);
         self.svg.push_str("</text>");
+    }
+
+    /// Writes a text whose last line is at `at`. If it is wider than `max_width`, it is broken in two
+    /// at the space that is nearest to its middle.
+    pub(super) fn wrapped_text(&mut self, at: Point, text: &str, font: Font, max_width: f64) {
+        let spaces = text.match_indices(' ').map(|(index, _)| index);
+        match spaces.min_by_key(|index| index.abs_diff(text.len() / 2)) {
+            Some(index) if text_width(text) * font.size > max_width => {
+                self.text(at.offset(0.0, -1.2 * font.size), &text[..index], font, max_width);
+                self.text(at, &text[index + 1..], font, max_width);
+            }
+            _ => self.text(at, text, font, max_width),
+        }
+    }
+
+    /// Draws an arrow through these points, with a head for the font size `em`.
+    pub(super) fn arrow(&mut self, points: &[Point], em: f64, color: Color) {
+        let [earlier @ .., start, end] = points else { return };
+        let head = Lane { start: *start, end: *end }.arrowhead(em);
+        let base = head[1].toward(head[2], 0.5);
+        self.shape(&Shape::Line([earlier, &[*start, base]].concat(), Stroke::new(color, 2.0)));
+        self.shape(&Shape::Polygon(head.to_vec(), color, Stroke::new(color, 0.0)));
     }
 
     pub(super) fn finish(self, title: &str) -> String {

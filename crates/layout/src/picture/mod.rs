@@ -1,9 +1,11 @@
-//! Draws the cluster and its logs as a standalone SVG image, from the same layout as the page.
+//! Draws the cluster, its logs, its roles or its terms as a standalone SVG image, from the same layout as the page.
 
 mod canvas;
 mod logs;
+mod roles;
 mod stage;
 mod subject;
+mod terms;
 
 use cluster::Rejection;
 use text::key;
@@ -22,6 +24,10 @@ pub enum Parts {
     Cluster,
     /// The logs.
     Logs,
+    /// The role diagram, as in Figure 4 of the paper.
+    Roles,
+    /// The terms of the whole run, as in Figure 5 of the paper.
+    Terms,
 }
 
 /// Returns a self-contained SVG file.
@@ -29,7 +35,10 @@ pub enum Parts {
 pub fn draw(subject: Subject<'_>, parts: Parts, palette: &Palette) -> String {
     let Subject { cluster, texts, .. } = subject;
     let time = explain::time(texts, cluster.now());
-    let title = texts.with(key!("share-picture-title"), &[("time", time.into())]);
+    let title = match parts {
+        Parts::Terms => texts.get(key!("share-picture-terms-title")),
+        _ => texts.with(key!("share-picture-title"), &[("time", time.into())]),
+    };
     let mut canvas = Canvas::new(palette);
     let font = Font::new(REM, Color::Muted).aligned(Align::Start);
     canvas.text(Point { x: REM, y: REM * 1.2 }, &title, font, WIDTH / 2.0);
@@ -39,11 +48,15 @@ pub fn draw(subject: Subject<'_>, parts: Parts, palette: &Palette) -> String {
         canvas.text(Point { x: WIDTH - REM, y: REM * 1.2 }, &text, font, WIDTH * 0.6);
     }
     canvas.advance(REM * 2.2);
-    if parts != Parts::Logs {
-        stage::draw(&mut canvas, subject);
-    }
-    if parts != Parts::Cluster {
-        logs::draw(&mut canvas, subject);
+    match parts {
+        Parts::Both => {
+            stage::draw(&mut canvas, subject);
+            logs::draw(&mut canvas, subject);
+        }
+        Parts::Cluster => stage::draw(&mut canvas, subject),
+        Parts::Logs => logs::draw(&mut canvas, subject),
+        Parts::Roles => roles::draw(&mut canvas, subject),
+        Parts::Terms => terms::draw(&mut canvas, subject),
     }
     canvas.finish(&title)
 }

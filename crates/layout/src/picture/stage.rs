@@ -4,7 +4,7 @@ use std::f64::consts::TAU;
 use std::rc::Rc;
 
 use cluster::{Envelope, NodeState};
-use diagnosis::Votes;
+use diagnosis::{Side, Votes};
 use raft::{Entry, RoleKind, ServerSet};
 use text::{Texts, key};
 
@@ -16,8 +16,10 @@ use crate::geometry::{Point, Rect, Space};
 use crate::stage::face::{LabeledMessage, cell_width};
 use crate::stage::flight::{Flight, Form};
 use crate::stage::lane::{Lane, cut_links};
-use crate::stage::ring::{Layout, sides};
+use crate::stage::quorum::{quorums, side_label};
+use crate::stage::ring::{Group, Layout, sides};
 use crate::stage::server::ServerView;
+use crate::stage::tags::state_tags;
 use crate::stage::timers::{TimerDetail, TimerLabel, TimerView, time_left_text};
 use crate::stage::traffic::{Scene, Traffic};
 
@@ -33,7 +35,17 @@ const ARC_SEGMENTS: u32 = 48;
 pub(super) fn draw(canvas: &mut Canvas<'_>, subject: Subject<'_>) {
     let Subject { cluster, texts, .. } = subject;
     let space = Space { width: WIDTH, height: HEIGHT, rem: REM, is_touch: false };
-    let layout = Layout::new(space, cluster.nodes().len(), &sides(cluster));
+    let describe = |node| {
+        let server = ServerView::new(cluster, node);
+        let labels = state_tags(texts, cluster, &server, true);
+        (server, labels)
+    };
+    let servers: Vec<(ServerView, Vec<String>)> = cluster.nodes().iter().map(describe).collect();
+    let tagged = servers.iter().filter(|(_, labels)| !labels.is_empty());
+    let layout = Layout {
+        tagged: tagged.map(|(server, _)| server.id).collect(),
+        ..Layout::new(space, servers.len(), &sides(cluster))
+    };
     let measure = |envelope: &Envelope| {
         let message = LabeledMessage::new(texts, &Rc::new(envelope.clone()));
         let font = layout.em * MESSAGE_EM;
@@ -56,14 +68,21 @@ pub(super) fn draw(canvas: &mut Canvas<'_>, subject: Subject<'_>) {
     network(canvas, subject, &layout);
     for flight in traffic.flights().iter().filter(|flight| flight.count > 0) {
         let color = if flight.recedes() { Color::Grid } else { message_color(texts, flight) };
-        arrow(canvas, flight.lane, layout.em, color);
+        canvas.arrow(&[flight.lane.start, flight.lane.end], layout.em, color);
         if let Some(Lane { start, end }) = flight.connector() {
             canvas.shape(&Shape::Line(vec![start, end], Stroke::new(Color::Muted, 1.0)));
         }
     }
     let timers = TimerView::all(cluster, TimerDetail::Countdowns(cluster.servers()));
-    for ((node, rect), timer) in cluster.nodes().iter().zip(&layout.cards).zip(timers) {
-        card(canvas, subject, &ServerView::new(cluster, node), timer, *rect, layout.em);
+    for (((server, labels), rect), timer) in servers.iter().zip(&layout.cards).zip(timers) {
+        card(canvas, subject, server, timer, *rect, layout.em);
+        // As on the page, tags take the place of the label of the next timeout.
+        if labels.is_empty() && timer.is_some_and(|timer| timer.label == TimerLabel::Next) {
+            let font = Font::new(layout.em * 0.85, Color::Text).bold().aligned(Align::Start);
+            let at = rect.top_left().offset(0.0, -0.55 * layout.em);
+            canvas.text(at, &texts.get(key!("timer-next")), font, rect.width);
+        }
+        tags(canvas, labels, *rect, layout.em);
     }
     traffic.flights().iter().for_each(|flight| message(canvas, texts, flight, &layout));
     let hidden = traffic.overflow();
@@ -75,10 +94,16 @@ pub(super) fn draw(canvas: &mut Canvas<'_>, subject: Subject<'_>) {
     canvas.advance(HEIGHT + REM * 1.2);
 }
 
-/// Draws the sides of a partition and the cut links.
+/// Draws the sides of a partition with their labels, and the cut links.
 fn network(canvas: &mut Canvas<'_>, subject: Subject<'_>, layout: &Layout) {
-    for group in &layout.groups {
-        canvas.rect(group.area, Color::Background, Stroke::new(Color::Grid, 2.0));
+    let quorums = quorums(subject.cluster);
+    for Group { servers, area } in &layout.groups {
+        canvas.rect(*area, Color::Background, Stroke::new(Color::Grid, 2.0));
+        let side = Side::new(subject.cluster, *servers);
+        let label = side_label(subject.texts, &side, &quorums, false);
+        let color = if side.count.is_majority() { Color::Success } else { Color::Error };
+        let at = area.center.offset(0.0, layout.em * 0.8 - area.height / 2.0);
+        canvas.text(at, &label, Font::new(layout.em, color).bold(), area.width - layout.em);
     }
     for line in layout.partition_lines() {
         canvas.shape(&Shape::Line(line, Stroke::new(Color::Error, 4.0)));
@@ -87,17 +112,24 @@ fn network(canvas: &mut Canvas<'_>, subject: Subject<'_>, layout: &Layout) {
         let (lane, stroke) = (link.line(layout), Stroke::new(Color::Error, 2.0).dashed(8.0, 8.0));
         canvas.shape(&Shape::Line(vec![lane.start, lane.end], stroke));
         if let Some(lane) = link.arrow(layout) {
-            arrow(canvas, lane, layout.em, Color::Error);
+            canvas.arrow(&[lane.start, lane.end], layout.em, Color::Error);
         }
         canvas.text(lane.at(0.5), "✕", Font::new(layout.em, Color::Error).bold(), WIDTH);
     }
 }
 
-fn arrow(canvas: &mut Canvas<'_>, lane: Lane, em: f64, color: Color) {
-    let head = lane.arrowhead(em);
-    let base = head[1].toward(head[2], 0.5);
-    canvas.shape(&Shape::Line(vec![lane.start, base], Stroke::new(color, 2.0)));
-    canvas.shape(&Shape::Polygon(head.to_vec(), color, Stroke::new(color, 0.0)));
+/// Draws the tags above a server's card, from right to left.
+fn tags(canvas: &mut Canvas<'_>, tags: &[String], card: Rect, em: f64) {
+    let (size, padding) = (em * 0.78, em * 0.5);
+    let max_width = card.width / tags.len().max(1) as f64;
+    let mut right = card.center.offset(card.width / 2.0, -card.height / 2.0 - size * 0.8);
+    for tag in tags.iter().rev() {
+        let width = (text_width(tag) * size + padding).min(max_width);
+        let area = Rect::around(right.offset(-width / 2.0, 0.0), (width, size * 1.25));
+        canvas.rect(area, Color::Text, Stroke::new(Color::Background, 1.0));
+        canvas.text(area.center, tag, Font::new(size, Color::Background).bold(), width - padding);
+        right = right.offset(-width, 0.0);
+    }
 }
 
 /// Draws a server's card as the page does: a leader is filled, a candidate is dashed, and a server
@@ -130,11 +162,6 @@ fn card(
     canvas.text(name_at, &server.id.to_string(), Font::new(em * 1.4, ink).bold(), radius * 1.2);
     if let Some(timer) = timer {
         ring(canvas, subject, &timer, (center, radius), color);
-    }
-    if timer.is_some_and(|timer| timer.label == TimerLabel::Next) {
-        let font = Font::new(em * 0.85, Color::Text).bold().aligned(Align::Start);
-        let at = rect.top_left().offset(0.0, -0.55 * em);
-        canvas.text(at, &texts.get(key!("timer-next")), font, rect.width);
     }
     let lines = [
         ((subject.status)(texts, server), Font::new(em * 1.05, status_ink).bold()),

@@ -1,6 +1,7 @@
 //! What an image shows.
 
 use cluster::Cluster;
+use cluster::history::Branch;
 use raft::Payload;
 use text::Texts;
 
@@ -11,6 +12,8 @@ use crate::stage::server::ServerView;
 pub struct Subject<'a> {
     /// The cluster.
     pub cluster: &'a Cluster,
+    /// The run that the cluster is a moment of.
+    pub branch: &'a Branch,
     /// The localized strings.
     pub texts: &'a Texts,
     /// The function that returns a server's role or status.

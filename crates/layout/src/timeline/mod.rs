@@ -482,7 +482,7 @@ impl TimelineLayout {
             run.branch.fork().map(|fork| (run.unit.position(fork.position, fork.at), fork.at));
         let fork = fork.filter(|&(position, _)| window.contains(position));
         Self {
-            bands: bands(&spans(run, window), window, strip),
+            bands: term_bands(run, window, strip),
             markers: markers(run, window, strip),
             strokes: strokes(run, window, strip),
             ticks: ticks(texts, &run.unit, window, strip, &flags),
@@ -490,6 +490,11 @@ impl TimelineLayout {
             flags,
         }
     }
+}
+
+/// Returns the bands of the terms inside `window`.
+pub(crate) fn term_bands(run: &TimelineRun<'_>, window: TimelineWindow, strip: Strip) -> Vec<Band> {
+    bands(&spans(run, window), window, strip)
 }
 
 /// A term's extent on the axis.
@@ -714,7 +719,7 @@ fn ticks(
 }
 
 /// Returns the position and the label of each tick.
-fn tick_labels(
+pub(crate) fn tick_labels(
     texts: &Texts,
     unit: &TimelineUnit,
     window: TimelineWindow,
