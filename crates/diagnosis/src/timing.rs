@@ -55,7 +55,8 @@ fn majority_latency(cluster: &Cluster, server: &Server) -> Option<(Micros, Micro
             peers.iter().filter(|peer| average(*peer) <= average(farthest)).collect();
         server.configuration().has_quorum(near.with(id), settings.raft.broken)
     };
-    let farthest = peers.iter().filter(|peer| completes_majority(*peer)).min_by_key(|peer| average(*peer))?;
+    let farthest =
+        peers.iter().filter(|peer| completes_majority(*peer)).min_by_key(|peer| average(*peer))?;
     Some(settings.link_latency_us(id, farthest))
 }
 

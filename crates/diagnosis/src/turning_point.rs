@@ -3,7 +3,8 @@
 use cluster::history::RecordedStep;
 use cluster::{Cluster, EventKind, NetworkEvent, Node, ServerEvent};
 use raft::{
-    Effect, Index, Micros, Payload, Reason, RoleKind, Rule, Server, ServerId, ServerSet, StepEvent, Term,
+    Effect, Index, Micros, Payload, Reason, RoleKind, Rule, Server, ServerId, ServerSet, StepEvent,
+    Term,
 };
 
 use crate::durability::Survivor;

@@ -243,8 +243,7 @@ impl Page {
     pub fn setup_len(&self) -> usize {
         let lines = || self.lines.iter().map(|line| &line.command);
         let is_action = |command: &Instruction| matches!(command, Instruction::You(_));
-        let assigns_server =
-            |command: &Instruction| matches!(command.with_any_leader(), Instruction::Ask(it) if !it.is_empty());
+        let assigns_server = |command: &Instruction| matches!(command.with_any_leader(), Instruction::Ask(it) if !it.is_empty());
         // `ask` lets the reader act as a server. The first step after `ask` counts as an action,
         // because that step may deliver an input to the server, and the reader is then quizzed on
         // it.

@@ -37,7 +37,9 @@ pub mod transcript;
 
 pub use language::action_limits::{ActionCounts, ActionKind, ActionLimits};
 pub use language::condition::{Condition, Conditions, Fact};
-pub use language::instruction::{ClockRates, Honesty, Instruction, LeaderLine, MessageOp, Selector, Setting};
+pub use language::instruction::{
+    ClockRates, Honesty, Instruction, LeaderLine, MessageOp, Selector, Setting,
+};
 pub use language::notation::{Comparison, Field, MessageFilter, MessageText, Number, Span};
 pub use language::view::View;
 pub use limits::{

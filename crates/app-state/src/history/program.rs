@@ -267,7 +267,8 @@ impl Program {
                 && matches!(line.command, Instruction::Messages(MessageOp::Drop, _))
         };
         let line = self.next_paragraph().iter().find(|line| !is_cleanup(line))?;
-        let Instruction::Messages(MessageOp::Deliver, selector) = line.command.resolved(cluster) else {
+        let Instruction::Messages(MessageOp::Deliver, selector) = line.command.resolved(cluster)
+        else {
             return None;
         };
         let mut runner = Runner::new();

@@ -85,7 +85,9 @@ impl Reading {
         let Instruction::AtLeader(line) = instruction else { return vec![instruction] };
         let cluster = self.current.runner.cluster();
         let is_in_effect = |version: &&Instruction| match version {
-            Instruction::Set(setting) => setting.applied_to(*cluster.settings()) == *cluster.settings(),
+            Instruction::Set(setting) => {
+                setting.applied_to(*cluster.settings()) == *cluster.settings()
+            }
             Instruction::Apply { commands } => {
                 cluster.disk_commands().any(|disk| commands.contains(&disk))
             }

@@ -3,7 +3,9 @@
 use cluster::history::RecordedStep;
 use cluster::{Cluster, EventKind, ServerEvent, Violation};
 use diagnosis::{Report, Survivor, TurningPoint, committed_term, message_of};
-use raft::{BreakableRule, Effect, EntryId, Micros, Payload, RoleKind, Rule, ServerId, ServerSet, Term};
+use raft::{
+    BreakableRule, Effect, EntryId, Micros, Payload, RoleKind, Rule, ServerId, ServerSet, Term,
+};
 use text::{Texts, key};
 
 use super::outlook::{count_args, split_vote_text};
@@ -39,7 +41,14 @@ pub(super) fn turning_point_line(
         }
         TurningPoint::Elected(id, term, survivor, vacancy) => {
             let line = by(*id, &[Rule::CountVotes])?;
-            return Some(with_election_remarks(texts, cluster, (*id, *term), *survivor, *vacancy, line));
+            return Some(with_election_remarks(
+                texts,
+                cluster,
+                (*id, *term),
+                *survivor,
+                *vacancy,
+                line,
+            ));
         }
         TurningPoint::Defeated(id, term) => {
             (key!("narration-defeated"), vec![("server", (*id).into()), ("term", (*term).into())])
