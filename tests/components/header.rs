@@ -1,12 +1,15 @@
 //! Tests the page's header.
 
+use app_state::{RunAction, UiAction};
+use cluster::{Command, Settings};
 use raft_workshop::app::header::{Header, HeaderProps};
 use raft_workshop::app::projector::ProjectorHeader;
 use raft_workshop::status::safety::SafetyProps;
+use test_support::s;
 use yew::prelude::*;
 
-use super::render::{en, fragment, name};
-use super::states::fresh;
+use super::render::{en, fragment, name, page};
+use super::states::{apply, fresh, held, settled};
 
 #[test]
 fn the_header_has_the_title_and_all_buttons() {
@@ -54,4 +57,17 @@ fn the_projector_view_has_every_button_of_the_header() {
     {
         projected.button(&name(button));
     }
+}
+
+#[test]
+fn the_role_diagram_follows_the_cluster_until_it_is_turned_off() {
+    assert!(!page(&fresh(3)).has(".role-strip"));
+    let state = apply(held(3, [Command::Timeout(s(2))]), [UiAction::ToggleRoles]);
+    let rendered = page(&state);
+    assert_eq!(rendered.button(&en!("view-roles")).attr("aria-pressed"), Some("true"));
+    assert_eq!(rendered.all_texts(".role-place:last-child i"), [""; 0]);
+    assert_eq!(page(&settled(state.clone())).all_texts(".role-place:last-child i"), ["S2"]);
+    let state = apply(state, [RunAction::NewCluster(Settings::default())]);
+    assert!(page(&state).has(".role-strip"));
+    assert!(!page(&apply(state, [UiAction::ToggleRoles])).has(".role-strip"));
 }

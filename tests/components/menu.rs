@@ -112,3 +112,18 @@ fn the_legend_explains_every_abbreviation_and_every_kind_of_entry() {
         rendered.one(&format!(".legend .entry.{class}"));
     }
 }
+
+#[test]
+fn a_distant_server_is_marked_and_its_switch_is_on() {
+    let is_far = |state: AppState| {
+        menu(state, s(2)).button(&en!("server-far")).attr("aria-pressed") == Some("true")
+    };
+    assert!(!is_far(with_leader_s1()));
+    let state =
+        apply(with_leader_s1(), [app_state::Action::play_lines("set latency S2 80ms..100ms")]);
+    let rendered = page(&state);
+    assert_eq!(rendered.all_texts(".card-tags"), ["80–100 ms away"]);
+    assert!(rendered.has("[data-server=S2] .card-tags"));
+    assert!(rendered.plain_text("[data-narration]").contains("only for the fastest majority"));
+    assert!(is_far(state));
+}

@@ -296,3 +296,14 @@ fn notices_show_code_in_quotes_but_keep_a_code_fence() {
     "#]]
     .assert_eq(&notices.concat());
 }
+
+#[test]
+fn without_a_majority_the_members_panel_says_why_nothing_can_be_added() {
+    let state = super::states::held(3, [Command::Crash(s(1)), Command::Crash(s(2))]);
+    let state = state.after(UiAction::Open(app_state::Panel::Members));
+    let rendered = render::fragment(&state, panel(&state));
+    let reason = en!("rejection-no-leader-for-change");
+    let add = Texts::english().with(key!("members-add"), &[("server", s(4).into())]);
+    assert_eq!(rendered.reason(&add), Some(reason.as_str()));
+    assert_eq!(rendered.all_texts(".panel-reason"), [reason, en!("learners-help")]);
+}

@@ -42,6 +42,7 @@ mod state {
     mod stored_stage;
     mod story;
     mod talk;
+    mod toolbar_tasks;
     mod travel;
     mod two_pages;
     mod undo;

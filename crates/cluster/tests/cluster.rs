@@ -7,6 +7,7 @@ mod cluster {
     mod corrections;
     mod faults;
     mod history;
+    mod leaderless;
     mod limits;
     mod linearizability;
     mod network;
@@ -15,6 +16,7 @@ mod cluster {
     mod rejections;
     mod routine;
     mod safety;
+    mod server_latency;
     mod split_vote;
     mod starting_state;
 }

@@ -4,7 +4,7 @@ use cluster::history::RecordedStep;
 use cluster::{Cluster, Event, EventKind, Mode, ServerEvent};
 use raft::{BreakableRule, Micros, Server, ServerSet, Timer};
 
-use crate::quorum::{contenders, reaches_majority};
+use crate::quorum::{contenders, reaches_majority, voters_ahead_of};
 use crate::reach::reached;
 
 /// The timing of a cluster in which most candidates time out before their votes return.
@@ -45,7 +45,7 @@ fn election_latency(cluster: &Cluster) -> (Micros, Micros) {
 /// Returns the latency of the slowest link that a server needs to reach its nearest majority.
 fn majority_latency(cluster: &Cluster, server: &Server) -> Option<(Micros, Micros)> {
     let (id, settings) = (server.id(), cluster.settings());
-    let peers = reached(cluster, id).without(id);
+    let peers = reached(cluster, id).without(id).difference(voters_ahead_of(cluster, server));
     let average = |peer| {
         let (min, max) = settings.link_latency_us(id, peer);
         min.midpoint(max)

@@ -10,6 +10,7 @@ mod script {
     mod faults;
     mod forms;
     mod golden;
+    mod leader;
     mod limits;
     mod progress;
     mod reasons;

@@ -15,6 +15,7 @@ mod share {
     mod pinned;
     mod replay;
     mod script;
+    mod server_latency;
     mod start;
     mod store;
     mod untrusted;

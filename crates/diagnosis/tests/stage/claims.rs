@@ -152,8 +152,14 @@ fn timing_out(cluster: &Cluster, claim: ShortTimeout) -> Checked {
         let servers = now.nodes().iter().filter_map(Node::up);
         let timers = servers.filter_map(|server| server.role().election_timer());
         let mut new_timers = timers.filter(|timer| timer.started_at > cluster.now());
-        new_messages.any(|sent| !is_in(2 * (sent.arrives_at - sent.sent_at), claim.round_trip))
-            || new_timers.any(|timer| !is_in(timer.ends_at - timer.started_at, claim.timeout))
+        // If latencies differ, the claim is about the slowest link that a majority needs.
+        let is_described = |sent: &Envelope| {
+            let (min, max) = cluster.settings().link_latency_us(sent.from, sent.to);
+            cluster.settings().server_latencies.is_empty() || (2 * min, 2 * max) == claim.round_trip
+        };
+        new_messages.any(|sent| {
+            is_described(sent) && !is_in(2 * (sent.arrives_at - sent.sent_at), claim.round_trip)
+        }) || new_timers.any(|timer| !is_in(timer.ends_at - timer.started_at, claim.timeout))
     };
     require!(!within(cluster, IMPOSSIBLE_US, contradicts), claim);
     let randomized = after(cluster, &Command::Restore(BreakableRule::RandomTimeouts));

@@ -1,6 +1,7 @@
 //! A committed write looks safe, whenever the presenter crashes the leader.
 
 use app_state::{AppState, ClockAction, ClusterAction};
+use cluster::history::MarkKind;
 use cluster::{Command, Settings};
 use diagnosis::Outlook;
 use raft::BreakableRule;
@@ -37,12 +38,17 @@ fn the_mark_stays_and_the_narration_says_that_the_write_survived() {
         assert!(mark > Some(0), "seed {seed}");
         (0..seed % 7 * 8).for_each(|_| drop(watch(&mut audience)));
         assert_eq!(audience.press(ClusterAction::CrashLeader), Ok(()));
+        let crashed_at = audience.state.cluster().now();
         let mut line = audience.line();
         while audience.state.cluster().leader().is_none() {
             line = watch(&mut audience);
             assert!(audience.state.committed_index() >= mark, "seed {seed}");
         }
         assert!(line.contains("The write “a” survived"), "seed {seed}: {line}");
+        let branch = audience.state.history().branch();
+        let election = branch.marks().rfind(|mark| matches!(mark.kind, MarkKind::Elected(..)));
+        let vacancy_ms = (election.expect("there is a leader").at - crashed_at + 500) / 1_000;
+        assert!(line.contains(&format!("no leader for {vacancy_ms} ms")), "seed {seed}: {line}");
         let leader = audience.state.cluster().leader().expect("there is a leader");
         for _ in 0..60 {
             let line = watch(&mut audience);

@@ -155,7 +155,7 @@ fn a_split_vote_names_every_vote_that_is_granted() {
         S1 votes for S3: a server’s one vote in term 3 goes to the first candidate whose log is not behind its own.
         S3 receives S5’s vote: it has 2 and needs 3.
         S4 receives S2’s vote: it has 2 and needs 3.
-        S3 is elected leader of term 3: with S1’s vote it has 3 of 5, a majority.
+        S3 is elected leader of term 3: with S1’s vote it has 3 of 5, a majority. There was no leader for 222 ms.
     "#]]);
 }
 
@@ -298,7 +298,7 @@ fn a_retried_command_is_applied_once_and_a_removed_leader_says_why_it_leaves() {
         There is no leader. The first timeout starts an election.
         The client retries “a” at S2: the request timed out. It keeps its ID, C1.1.
         S3 times out and starts an election for term 2: it heard from no leader.
-        S3 is elected leader of term 2: with S5’s vote it has 3 of 5, a majority. The write “a” survived: only a server that stores it can win.
+        S3 is elected leader of term 2: with S5’s vote it has 3 of 5, a majority. There was no leader for 235 ms. The write “a” survived: only a server that stores it can win.
         The log up to “a” cannot be lost. Leader S3 commits “a” only together with an entry of its own term.
         S3 is the leader of term 2. It reaches 4 of 5 voters, and any 3 are enough to commit. It keeps retrying the rest.
         S3 appends “a” at index 2: the client got no successful reply and retried its command.

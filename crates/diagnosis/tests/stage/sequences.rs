@@ -4,12 +4,15 @@ use std::collections::BTreeSet;
 use std::io::{self, Write};
 use std::rc::Rc;
 
-use app_state::{Action, AppState, ClockAction};
-use cluster::Node;
+use app_state::{Action, AppState, ClockAction, ClusterAction};
+use cluster::{Command, Node};
 use diagnosis::{Outlook, Report, Side};
 use layout::ClientRpc;
 use raft::ServerSet;
+use rand_pcg::Pcg32;
+use rand_pcg::rand_core::Rng;
 use test_support::cases::{has_fresh_seeds, seeds};
+use test_support::s;
 use text::{Locale, Texts};
 
 use super::presenter::{FIRST_EXPERT, Presenter};
@@ -196,6 +199,34 @@ fn check_wording(audience: &Audience<'_>) -> Checked {
         return Err(Wrong::Fact("the narration is not a sentence".to_owned()));
     }
     Ok(())
+}
+
+#[test]
+fn the_stage_says_nothing_false_with_distant_servers() {
+    let texts = Texts::english();
+    let mut findings = Vec::new();
+    for seed in seeds(0..150) {
+        let mut sequence = Sequence::new(&texts, seed);
+        let mut settings = *sequence.audience.state.cluster().settings();
+        let mut random = Pcg32::new(seed, 1);
+        let ranges = [(1_000, 2_000), (80_000, 100_000), (80_000, 100_000), (200_000, 250_000)];
+        for _ in 0..=seed % 3 {
+            let server = s(random.next_u32() as usize % settings.servers + 1);
+            let range = ranges[random.next_u32() as usize % ranges.len()];
+            settings.server_latencies = settings.server_latencies.with(server, Some(range));
+        }
+        let change = sequence.audience.press(ClusterAction::Execute(Command::Set(settings)));
+        // The forecasts assume that a vote can return in time, which Raft requires for progress (§5.6).
+        let (_, max_latency) = settings.latency_bounds_us();
+        let may_stall = 2 * max_latency > settings.raft.election_timeout_max_us;
+        let is_finding = |wrong: &Wrong| !may_stall || matches!(wrong, Wrong::Fact(_));
+        if let Some(wrong) = change.and_then(|()| sequence.run()).err().filter(is_finding) {
+            writeln!(io::stderr(), "distant sequence {seed}: {wrong}")
+                .expect("standard error is open");
+            findings.push((has_fresh_seeds(), wrong));
+        }
+    }
+    assert!(verdict::passes(&findings), "{} sequences have a wrong claim", findings.len());
 }
 
 #[test]

@@ -69,3 +69,15 @@ fn with_a_slow_heartbeat_no_leader_lasts() {
         assert!(lines.iter().all(|line| !line.contains("from timing out")), "{lines:#?}");
     }
 }
+
+#[test]
+fn distant_servers_are_blamed_only_if_every_majority_needs_one() {
+    let texts = Texts::english();
+    for (distant, is_blamed) in [("S1", false), ("S1 S2", false), ("S1 S2 S3", true)] {
+        let lines: String =
+            distant.split(' ').map(|id| format!("set latency {id} 200ms\n")).collect();
+        let state = AppState::new(Settings::default()).expect("the settings are valid");
+        let line = Audience::new(&texts, state.after(Action::play_script(&lines))).line();
+        assert_eq!(line.contains("a vote takes 400 ms to return"), is_blamed, "{distant}: {line}");
+    }
+}

@@ -207,7 +207,7 @@ fn with_election_remarks(
     vacancy: Option<Micros>,
     line: Explanation,
 ) -> Explanation {
-    let predecessor = match cluster.leaders().find(|leader| leader.current_term() < term) {
+    let mut predecessor = match cluster.leaders().find(|leader| leader.current_term() < term) {
         Some(old) => {
             let args = [("other", old.id().into()), ("old", old.current_term().into())];
             Some(texts.with(key!("narration-still-leads"), &args))
@@ -232,6 +232,10 @@ fn with_election_remarks(
     if let Some(ms) = vacancy.map(|span| (span + 500) / 1_000).filter(|ms| *ms > 0) {
         let remark = texts.with(key!("narration-vacancy"), &[("ms", ms.into())]);
         text = join_sentences(texts, text, remark);
+        if has_no_op {
+            // Four sentences leave no room for any reason.
+            predecessor = predecessor.map(headline_only);
+        }
     }
     if let Some(remark) = predecessor {
         text = join_sentences(texts, text, remark);

@@ -52,7 +52,7 @@ fn center_of(column: usize, pitch: f64) -> f64 {
 
 fn role_box(canvas: &mut Canvas<'_>, texts: &Texts, cluster: &Cluster, role: RoleKind, at: Point) {
     canvas.rect(Rect::around(at, BOX), Color::Background, Stroke::new(Color::Text, 3.0));
-    let (servers, width) = (servers_in_role(cluster, role), BOX.0 - REM);
+    let (servers, width) = (servers_in_role(cluster, role), BOX.0 - REM * 2.5);
     let name_at = if servers.is_empty() { at } else { at.offset(0.0, -REM) };
     let name = texts.get(explain::role_key(role));
     canvas.text(name_at, &name, Font::new(REM * 1.6, Color::Text).bold(), width);

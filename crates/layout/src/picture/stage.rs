@@ -102,8 +102,8 @@ fn network(canvas: &mut Canvas<'_>, subject: Subject<'_>, layout: &Layout) {
         let side = Side::new(subject.cluster, *servers);
         let label = side_label(subject.texts, &side, &quorums, false);
         let color = if side.count.is_majority() { Color::Success } else { Color::Error };
-        let at = area.center.offset(0.0, layout.em * 0.8 - area.height / 2.0);
-        canvas.text(at, &label, Font::new(layout.em, color).bold(), area.width - layout.em);
+        let at = area.center.offset(0.0, layout.em * 0.6 - area.height / 2.0);
+        canvas.text(at, &label, Font::new(layout.em * 0.9, color).bold(), area.width - layout.em);
     }
     for line in layout.partition_lines() {
         canvas.shape(&Shape::Line(line, Stroke::new(Color::Error, 4.0)));

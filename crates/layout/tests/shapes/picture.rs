@@ -1,23 +1,52 @@
-//! Tests the exported image of the cluster and its logs.
+//! Tests the exported image of the cluster, its logs, its roles and its terms.
 
-use cluster::Cluster;
+use std::rc::Rc;
+
+use cluster::history::History;
+use cluster::{Cluster, Command, Settings};
 use layout::diagram::{DARK, LIGHT};
 use layout::picture::{Parts, Subject, draw};
 use roxmltree::Document;
-use script::Runner;
+use script::{AppliedChange, Runner};
+use test_support::cases::seeds;
 use text::{Texts, key};
 
-fn cluster(script: &str) -> Cluster {
+/// Returns the run of a script.
+fn run(script: &str) -> History {
     let mut runner = Runner::new();
+    runner.record();
     for line in script::parse(script).expect("the script parses").lines {
         runner.run_line(&line, &mut Vec::new()).expect("the line runs");
     }
-    runner.into_cluster()
+    let mut history = History::new(Settings::default()).expect("the settings are valid");
+    let mut cluster = history.branch().tip().clone();
+    for change in runner.take_record() {
+        let commands = match change {
+            AppliedChange::Fresh(settings, commands) => {
+                history = History::new(settings).expect("the settings are valid");
+                cluster = history.branch().tip().clone();
+                commands
+            }
+            AppliedChange::Command(command) => vec![command],
+        };
+        for command in commands {
+            let (mut after, mut events) = (Cluster::clone(&cluster), Vec::new());
+            after.apply(&command, &mut events).expect("the runner has applied the command");
+            let before = std::mem::replace(&mut cluster, Rc::new(after));
+            if !matches!(command, Command::Hold | Command::Flow | Command::Run(_)) {
+                let recorded =
+                    history.record(history.branch().len(), &before, &command, &cluster, &events);
+                recorded.expect("the run is short");
+            }
+        }
+    }
+    history
 }
 
-fn subject<'a>(cluster: &'a Cluster, texts: &'a Texts) -> Subject<'a> {
+fn subject<'a>(run: &'a History, texts: &'a Texts) -> Subject<'a> {
     Subject {
-        cluster,
+        cluster: run.branch().tip(),
+        branch: run.branch(),
         texts,
         status: |_, server| server.role.name().to_owned(),
         value: |payload| payload.value().map(|value| value.to_string()).unwrap_or_default(),
@@ -25,8 +54,8 @@ fn subject<'a>(cluster: &'a Cluster, texts: &'a Texts) -> Subject<'a> {
 }
 
 /// Returns the texts of an image, after checking that it is well-formed and self-contained.
-fn texts_of(cluster: &Cluster, parts: Parts) -> Vec<String> {
-    let svg = draw(subject(cluster, &Texts::english()), parts, &LIGHT);
+fn texts_of(run: &History, parts: Parts) -> Vec<String> {
+    let svg = draw(subject(run, &Texts::english()), parts, &LIGHT);
     assert!(!["var(", "href", "NaN"].iter().any(|it| svg.contains(it)), "{svg}");
     let document = Document::parse(&svg).expect("the image is well-formed");
     let texts = document.descendants().filter(|node| node.has_tag_name("text"));
@@ -39,24 +68,25 @@ fn count(texts: &[String], text: &str) -> usize {
 
 #[test]
 fn each_part_shows_its_share_of_the_cluster() {
-    let cluster = cluster("cluster 3\nhold\ntimeout S1\nsettle\nrequest \"<b>&\"\ndeliver S1->S2");
+    let recorded = run("cluster 3\nhold\ntimeout S1\nsettle\nrequest \"<b>&\"\ndeliver S1->S2");
     let texts = Texts::english();
-    let message = explain::message_label(&texts, &cluster.network().envelopes()[0]).title;
+    let message =
+        explain::message_label(&texts, &recorded.branch().tip().network().envelopes()[0]).title;
     for (parts, names, values, messages) in
         [(Parts::Both, 2, 3, 1), (Parts::Cluster, 1, 1, 1), (Parts::Logs, 1, 2, 0)]
     {
-        let shown = texts_of(&cluster, parts);
+        let shown = texts_of(&recorded, parts);
         let counts = ["S3", "leader", "<b>&", &message].map(|text| count(&shown, text));
         assert_eq!(counts, [names, names, values, messages], "{parts:?}: {shown:?}");
     }
-    let [light, dark] = [&LIGHT, &DARK].map(|it| draw(subject(&cluster, &texts), Parts::Both, it));
+    let [light, dark] = [&LIGHT, &DARK].map(|it| draw(subject(&recorded, &texts), Parts::Both, it));
     assert_ne!(light, dark);
 }
 
 #[test]
 fn a_long_log_says_how_many_entries_are_omitted() {
-    let cluster = cluster(&format!("cluster 1\nuntil leader\n{}", "request \"x\"\n".repeat(40)));
-    let shown = texts_of(&cluster, Parts::Logs);
+    let recorded = run(&format!("cluster 1\nuntil leader\n{}", "request \"x\"\n".repeat(40)));
+    let shown = texts_of(&recorded, Parts::Logs);
     let omitted = 40 - count(&shown, "x");
     let note = Texts::english().with(key!("share-picture-earlier"), &[("count", omitted.into())]);
     assert!(omitted > 0 && shown.contains(&note), "{shown:?}");
@@ -65,17 +95,17 @@ fn a_long_log_says_how_many_entries_are_omitted() {
 #[test]
 fn every_cluster_size_shows_all_servers_during_a_partition() {
     for servers in 2..=9 {
-        let cluster =
-            cluster(&format!("cluster {servers}\nsplit S1 | S2\ncrash S2\nhold\ntimeout S1"));
-        let shown = texts_of(&cluster, Parts::Cluster);
+        let recorded =
+            run(&format!("cluster {servers}\nsplit S1 | S2\ncrash S2\nhold\ntimeout S1"));
+        let shown = texts_of(&recorded, Parts::Cluster);
         assert!((1..=servers).all(|n| count(&shown, &format!("S{n}")) == 1), "{shown:?}");
     }
 }
 
 #[test]
 fn a_candidate_is_dashed_and_a_crashed_server_is_dotted() {
-    let cluster = cluster("cluster 3\nhold\ntimeout S1\ncrash S2");
-    let svg = draw(subject(&cluster, &Texts::english()), Parts::Cluster, &LIGHT);
+    let recorded = run("cluster 3\nhold\ntimeout S1\ncrash S2");
+    let svg = draw(subject(&recorded, &Texts::english()), Parts::Cluster, &LIGHT);
     let document = Document::parse(&svg).expect("the image is well-formed");
     let has_long_dashes = |name| {
         let card = document.descendants().find(|it| it.text() == Some(name))?.prev_sibling()?;
@@ -88,15 +118,65 @@ fn a_candidate_is_dashed_and_a_crashed_server_is_dotted() {
 #[test]
 fn a_dot_shows_its_entry_or_its_request() {
     let script = "cluster 2\nhold\ntimeout S1\nsettle\nsplit S1 | S2\nrequest \"x\"\ntimeout S2";
-    let shown = texts_of(&cluster(script), Parts::Cluster);
+    let shown = texts_of(&run(script), Parts::Cluster);
     assert_eq!(["x", "→S2", "Vote? →S1"].map(|it| count(&shown, it)), [1; 3], "{shown:?}");
 }
 
 #[test]
 fn without_a_leader_the_timers_show_their_time_left() {
-    let shown = texts_of(&cluster("cluster 3\ntimer S1 90ms\ntimer S2 40ms"), Parts::Cluster);
+    let shown = texts_of(&run("cluster 3\ntimer S1 90ms\ntimer S2 40ms"), Parts::Cluster);
     let next = Texts::english().get(key!("timer-next"));
     assert_eq!(["90 ms", "40 ms", &next].map(|text| count(&shown, text)), [1; 3], "{shown:?}");
-    let led = texts_of(&cluster("cluster 3\nuntil leader\nrun 100ms"), Parts::Cluster);
+    let led = texts_of(&run("cluster 3\nuntil leader\nrun 100ms"), Parts::Cluster);
     assert!(led.iter().all(|text| !text.ends_with(" ms") && *text != next), "{led:?}");
+}
+
+#[test]
+fn a_partition_keeps_the_labels_of_its_sides_and_its_servers() {
+    let script =
+        "hold\ntimeout S1\nsettle\npartition S1 S2\ntimeout S3\nsettle\nset latency S5 80ms..100ms";
+    let shown = texts_of(&run(script), Parts::Cluster);
+    for label in ["Majority: 3", "No majority: 2", "out of date", "80–100 ms away"] {
+        assert_eq!(
+            shown.iter().filter(|text| text.starts_with(label)).count(),
+            1,
+            "{label}: {shown:?}"
+        );
+    }
+}
+
+#[test]
+fn the_role_diagram_has_every_transition_and_the_servers_in_each_role() {
+    let texts = Texts::english();
+    for (pre_vote, role) in [("off", "candidate"), ("on", "pre-candidate")] {
+        let recorded = run(&format!("set pre-vote {pre_vote}\nhold\ncrash S5\ntimeout S2"));
+        let shown = texts_of(&recorded, Parts::Roles).join(" ");
+        assert!(shown.contains("follower S1 S3 S4 ") && !shown.contains("S5"), "{shown}");
+        assert!(shown.contains(&format!(" {role} S2 ")), "{shown}");
+        for arrow in layout::Roles::of(recorded.branch().tip()).arrows {
+            assert!(
+                shown.contains(&texts.get(explain::transition_key(arrow.from, arrow.to))),
+                "{shown}"
+            );
+        }
+    }
+}
+
+#[test]
+fn the_terms_diagram_names_each_term_and_its_outcome() {
+    for seed in seeds(1..20) {
+        let script = format!(
+            "seed {seed}\nhold\ntimeout S1\nsettle\nflow\nrun 1s\ncrash leader\nrun 100ms\nsplit-vote\nuntil leader"
+        );
+        let recorded = run(&script);
+        let shown = texts_of(&recorded, Parts::Terms);
+        let leader = recorded.branch().tip().leaders().next().expect("there is a leader");
+        let last = [format!("term {}", leader.current_term()), format!("leader {}", leader.id())];
+        let earlier =
+            ["term 1", "leader S1", "no leader", "term 2", "no winner"].map(str::to_owned);
+        for label in earlier.iter().chain(&last) {
+            assert!(shown.contains(label), "seed {seed}: {label}: {shown:?}");
+        }
+    }
+    assert!(texts_of(&run("cluster 3"), Parts::Terms).contains(&"term 0".to_owned()));
 }

@@ -94,7 +94,8 @@ fn setting() -> impl Strategy<Value = Setting> {
         any::<u64>().prop_map(Setting::Heartbeat),
         any::<u64>().prop_map(Setting::Retry),
         times().prop_map(|(min, max)| Setting::Latency(min, max)),
-        (server(), option::of(times())).prop_map(|(server, range)| Setting::LatencyOf(server, range)),
+        (server(), option::of(times()))
+            .prop_map(|(server, range)| Setting::LatencyOf(server, range)),
         (0..=100_u8).prop_map(Setting::Loss),
         (0..=100_u8).prop_map(Setting::Duplication),
         any::<usize>().prop_map(Setting::MaxEntries),

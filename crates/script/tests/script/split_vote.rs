@@ -69,3 +69,12 @@ fn a_split_vote_works_twice_in_a_row() {
         check(&format!("cluster {servers}\nhold\nsplit-vote\nflow\nsplit-vote"));
     }
 }
+
+#[test]
+fn a_split_vote_is_the_same_in_two_lines_and_as_a_task() {
+    for state in STATES {
+        let whole = play(&format!("{state}\nsplit-vote"));
+        assert_eq!(play(&format!("{state}\nsplit-vote begin\nsplit-vote finish")), whole);
+        assert_eq!(play(&format!("{state}\nyou split-vote\nsplit-vote finish")), whole);
+    }
+}

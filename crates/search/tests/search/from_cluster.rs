@@ -55,6 +55,17 @@ fn a_second_vote_can_elect_a_second_leader() {
 }
 
 #[test]
+fn a_distant_server_does_not_change_a_counterexample() {
+    let script = |setting: &str| {
+        let lines = format!("{setting}\n{TWO_CANDIDATES}deviate S3 granted\ndeliver S2->S3\n");
+        counterexample(&cluster_after(None, &lines)).script
+    };
+    for server in 1..=5 {
+        assert_eq!(script(&format!("set latency S{server} 2s..3s")), script(""));
+    }
+}
+
+#[test]
 fn a_vote_for_a_short_log_can_lose_a_committed_entry() {
     let after = cluster_after(
         None,

@@ -126,6 +126,14 @@ proptest! {
     }
 
     #[test]
+    fn every_line_is_allowed_with_a_distant_server(mut schedule in schedules(100..250)) {
+        let settings = &mut schedule.settings;
+        let far = Some(settings.far_latency_us());
+        settings.server_latencies = settings.server_latencies.with(test_support::s(1), far);
+        replay(schedule);
+    }
+
+    #[test]
     fn every_line_is_allowed_while_leaders_come_and_go(schedule in leader_churn(100..300)) {
         replay(schedule);
     }
