@@ -63,6 +63,7 @@ mod split_vote;
 mod startup;
 mod steps;
 mod tab;
+mod talk;
 mod theme;
 mod timeline;
 mod trace;

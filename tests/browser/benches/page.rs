@@ -5,6 +5,8 @@
 //! result is printed as a `name: value` line, followed by its target if it has one. Timings depend
 //! on the machine, so an empty page is measured in the same browser as a baseline.
 
+#[path = "page/bookmarks.rs"]
+mod bookmarks;
 #[path = "../driver.rs"]
 #[allow(dead_code, reason = "shared with the browser tests, which use the rest")]
 mod driver;
@@ -63,6 +65,7 @@ fn main() {
     phone::measure(&browser, &files);
     playback::measure(&browser);
     interaction::measure(&browser);
+    bookmarks::measure(&browser);
 }
 
 fn print(name: &str, value: f64) {

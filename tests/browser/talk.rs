@@ -1,0 +1,78 @@
+//! Tests a prepared talk from end to end. The rules for bookmarks are tested in `app-state`.
+
+use crate::accessibility;
+use crate::catalog::t;
+use crate::host::RoomHost;
+use crate::page::{PROJECTOR, Page};
+use crate::room::{join, open_room, wait_for_participants, wait_until_in_sync};
+use crate::share::drop_file;
+
+const TALK: &str = include_str!("../../examples/talk.raft");
+
+fn scene_names() -> Vec<&'static str> {
+    let lines = TALK.lines().filter(|line| line.starts_with("bookmark "));
+    lines.filter_map(|line| line.split('"').nth(1)).collect()
+}
+
+fn drop_talk(page: &Page) {
+    drop_file(page, TALK);
+    page.button(t!("bookmark-go", name = scene_names()[0]));
+}
+
+fn wait_for_scene(page: &Page, name: &str) {
+    page.until("the projector names the scene", |page| page.texts("h1") == [name]);
+}
+
+#[test]
+fn the_single_file_follows_the_keys_and_the_presenter_window_through_a_talk() {
+    let page = Page::open_file(PROJECTOR, "?seed=42");
+    let (names, projector) = (scene_names(), page.window());
+    drop_talk(&page);
+    accessibility::check_now(&page, "with the bookmarks");
+    page.click(t!("button-present"));
+    wait_for_scene(&page, names[0]);
+    page.press(&["End"]);
+    wait_for_scene(&page, names[1]);
+    let shows_next_event = "return document.querySelector('.upcoming').checkVisibility();";
+    assert!(!page.script::<bool>(shows_next_event, &[]));
+
+    let rehearsed = page.state();
+    page.press(&["c"]);
+    page.wait_until("the leader has crashed", |state| state.leader().is_none());
+    page.press(&["Home"]);
+    page.wait_until("the scene starts over", |state| *state == rehearsed);
+
+    page.click(t!("presenter-open"));
+    page.until("there are two windows", |page| page.windows().len() == 2);
+    let presenter = page.windows().into_iter().find(|window| *window != projector);
+    page.switch_to_window(&presenter.expect("there is a second window"));
+    page.click(t!("bookmark-next", name = names[2]));
+    page.button(t!("bookmark-next", name = names[3]));
+    page.press(&["End"]);
+    page.button(t!("bookmark-next", name = names[4]));
+    assert_eq!(page.texts("[aria-current]"), [format!("4. {}", names[3])]);
+    accessibility::check_now(&page, "in the presenter window");
+    page.switch_to_window(&projector);
+    wait_for_scene(&page, names[3]);
+}
+
+#[test]
+fn a_phone_follows_the_talk_from_an_improvisation_to_the_next_scene() {
+    let host = RoomHost::start();
+    let (presenter, code) = open_room(&host, "seed=42");
+    let phone = join(&host, &code, "Ann");
+    wait_for_participants(&presenter, 1);
+    presenter.click(t!("room-back-to-stage"));
+    drop_talk(&presenter);
+    for name in &scene_names()[1..3] {
+        presenter.press(&["End"]);
+        presenter.until(name, |page| {
+            let current = "return document.querySelector('.bookmark[aria-current] input').value;";
+            page.script::<String>(current, &[]) == *name
+        });
+        wait_until_in_sync(&[&presenter, &phone]);
+        presenter.press(&["c"]);
+        presenter.wait_until("the leader has crashed", |state| state.leader().is_none());
+        wait_until_in_sync(&[&presenter, &phone]);
+    }
+}
