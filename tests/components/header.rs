@@ -64,7 +64,7 @@ fn the_role_diagram_follows_the_cluster_until_it_is_turned_off() {
     assert!(!page(&fresh(3)).has(".role-strip"));
     let state = apply(held(3, [Command::Timeout(s(2))]), [UiAction::ToggleRoles]);
     let rendered = page(&state);
-    assert_eq!(rendered.button(&en!("view-roles")).attr("aria-pressed"), Some("true"));
+    assert_eq!(rendered.button(en!("view-roles")).attr("aria-pressed"), Some("true"));
     assert_eq!(rendered.all_texts(".role-place:last-child i"), [""; 0]);
     assert_eq!(page(&settled(state.clone())).all_texts(".role-place:last-child i"), ["S2"]);
     let state = apply(state, [RunAction::NewCluster(Settings::default())]);

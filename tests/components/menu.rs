@@ -116,7 +116,7 @@ fn the_legend_explains_every_abbreviation_and_every_kind_of_entry() {
 #[test]
 fn a_distant_server_is_marked_and_its_switch_is_on() {
     let is_far = |state: AppState| {
-        menu(state, s(2)).button(&en!("server-far")).attr("aria-pressed") == Some("true")
+        menu(state, s(2)).button(en!("server-far")).attr("aria-pressed") == Some("true")
     };
     assert!(!is_far(with_leader_s1()));
     let state =

@@ -304,6 +304,6 @@ fn without_a_majority_the_members_panel_says_why_nothing_can_be_added() {
     let rendered = render::fragment(&state, panel(&state));
     let reason = en!("rejection-no-leader-for-change");
     let add = Texts::english().with(key!("members-add"), &[("server", s(4).into())]);
-    assert_eq!(rendered.reason(&add), Some(reason.as_str()));
+    assert_eq!(rendered.reason(&add), Some(reason));
     assert_eq!(rendered.all_texts(".panel-reason"), [reason, en!("learners-help")]);
 }
