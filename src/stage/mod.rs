@@ -17,7 +17,6 @@ pub mod paint;
 pub mod quorum;
 mod request;
 pub mod resting;
-pub(crate) mod roles;
 pub mod specks;
 mod sprite;
 pub(crate) mod timer;

@@ -12,7 +12,9 @@ use crate::app::start;
 use crate::diagram::{Diagram, DiagramProps};
 use crate::experiment::ExperimentView;
 use crate::inspector::history::{History, HistoryProps};
-use crate::lesson::{LessonList, LessonListProps, UnsavedWarning, lesson_page, plan_overview};
+use crate::lesson::{
+    LessonList, LessonListProps, UnsavedWarning, lesson_page, plan_overview, role_strip,
+};
 use crate::panels::panel;
 use crate::print::{PrintView, PrintViewProps};
 use crate::room::{
@@ -22,7 +24,6 @@ use crate::room::{
 use crate::search::rules::{RuleGroup, RuleGroupProps};
 use crate::search::walkthrough::walkthrough;
 use crate::seat::{seat_bar, seat_panel};
-use crate::stage::roles::role_strip;
 
 /// An amount of deferred code. Each scope includes the ones before it.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]

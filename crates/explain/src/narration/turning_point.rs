@@ -41,14 +41,8 @@ pub(super) fn turning_point_line(
         }
         TurningPoint::Elected(id, term, survivor, vacancy) => {
             let line = by(*id, &[Rule::CountVotes])?;
-            return Some(with_election_remarks(
-                texts,
-                cluster,
-                (*id, *term),
-                *survivor,
-                *vacancy,
-                line,
-            ));
+            let winner = (*id, *term);
+            return Some(with_election_remarks(texts, cluster, winner, *survivor, *vacancy, line));
         }
         TurningPoint::Defeated(id, term) => {
             (key!("narration-defeated"), vec![("server", (*id).into()), ("term", (*term).into())])

@@ -81,7 +81,8 @@ fn without_a_running_leader_the_error_says_so() {
         assert!(
             result
                 .as_ref()
-                .is_err_and(|error| error.starts_with("3: ") && error.contains("no leader")),
+                .is_err_and(|error| error.starts_with("3: ")
+                    && error.contains("no running server is a leader")),
             "{result:?}"
         );
     }
