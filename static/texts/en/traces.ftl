@@ -260,6 +260,7 @@ trace-restart-log = server { $server } loses entry { $entry }, and possibly othe
 trace-restart-excused = server { $server } loses entry { $entry }, and possibly others, in a restart. That is a fault unless the server was still writing the entry, which the `etcd` option allows, or a leader had replaced it. To check without `etcd`, clear it under Options on the page, or pass `--options { $options }`
 trace-restart-unproven = server { $server } loses entry { $entry }, and possibly others, in a restart. That is a fault unless a leader had replaced the entry, or the server was killed before it was written. The trace does not show which
 trace-restart-unwritten = server { $server } restarts without its term { $term } or its vote in that term. That is a fault unless it was killed before they were written, and no earlier line shows that they left the server
+trace-lacks-persisted = server { $server } lacks entry { $entry }, which it had acknowledged or persisted, and which no leader can have replaced
 trace-majority-lost = server { $server } lacks entry { $entry }, which { $other } has committed, so no majority is left that can have it (ruled out: { $servers }); a committed entry must be persisted on a majority
 trace-leads-without-index = server { $server } becomes leader of term { $term } without entry { $entry }, which { $other } has committed
 trace-panic = the program stops: { $output }

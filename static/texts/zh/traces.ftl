@@ -237,6 +237,7 @@ trace-restart-log = 服务器 { $server } 重启时丢失了条目 { $entry }，
 trace-restart-excused = 服务器 { $server } 重启时丢失了条目 { $entry }，可能还有其他条目。除非该条目当时尚未写完（`etcd` 选项允许这种情况），或已被领导者覆盖，否则这是错误。要在不启用该选项的情况下检查，请在页面的“选项”中取消勾选，或传入 `--options { $options }`
 trace-restart-unproven = 服务器 { $server } 重启时丢失了条目 { $entry }，可能还有其他条目。除非该条目已被领导者覆盖，或服务器在写入前就被终止，否则这是错误。现有记录无法判断属于哪种情况
 trace-restart-unwritten = 服务器 { $server } 重启后丢失了任期 { $term } 或该任期内的投票。除非它在写入前就被终止，否则这是错误；此前没有任何一行表明其他服务器已得知它们
+trace-lacks-persisted = 服务器 { $server } 缺少条目 { $entry }，但它已确认或持久化该条目，且任何领导者都不可能替换它
 trace-majority-lost = 服务器 { $server } 没有 { $other } 已提交的条目 { $entry }，因此不可能再有多数服务器持有它（已排除：{ $servers }）；已提交的条目必须在多数服务器上持久化
 trace-leads-without-index = 服务器 { $server } 是任期 { $term } 的领导者，却没有 { $other } 已提交的条目 { $entry }
 trace-panic = 程序异常终止：{ $output }

@@ -281,7 +281,8 @@ pub(super) const SHARED_ENTRY: Needs = needs("term, log (2×)", |step| {
 })
 .reading(&[(TERM | LOG, always)]);
 pub(super) const RESTART_LOG: Needs = needs("restart, log (2×)", |step| {
-    Some(step.is_restart() && step.before.last_known.log.is_some() && step.after.log.is_some())
+    let has_earlier = step.before.last_known.log.is_some() || step.losses.has_promises;
+    Some(step.is_restart() && has_earlier && step.after.log.is_some())
 })
 .at(|step| step.is_restart() && step.before.last_known.term > Some(0))
 .reading(&[(MESSAGE | TERM | LOG, always), (RPC_TERM | RPC_LOG, has_ack)]);
@@ -317,7 +318,13 @@ pub(super) const COMMITTED_TWICE: Needs =
         let has_entries = step.after.log.as_ref().is_some_and(|log| log.terms.len() > 1);
         let is_retained =
             step.before.compared_up_to > 0 && step.before.last_known.log.is_some() && has_entries;
-        Some(is_shared || is_retained || matches!(step.event, ObservedEvent::Applied(..)))
+        let is_counted = step.losses.has_majorities && step.after.log.is_some();
+        Some(
+            is_shared
+                || is_retained
+                || is_counted
+                || matches!(step.event, ObservedEvent::Applied(..)),
+        )
     })
     .reading(&[(MESSAGE | TERM | COMMIT | LOG, always), (RPC_TERM | RPC_LOG, has_ack)]);
 pub(super) const MEMBERS: Needs = needs("complete, leader, log, members", |step| {

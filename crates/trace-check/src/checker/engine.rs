@@ -9,7 +9,8 @@ use serde::{Deserialize, Deserializer, Serialize, Serializer};
 use text::{Texts, key};
 
 use super::claims::Claims;
-use super::durability::{self, CommitDates, Durability};
+use super::completeness::{Completeness, leads_without_commit};
+use super::durability::{self, Durability};
 use super::knowledge::{
     ClusterKnowledge, KnownLine, KnownServer, LogChange, Losses, MAX_INITIAL_TERM, ObservedStep,
 };
@@ -19,13 +20,16 @@ use super::operators::OperatorView;
 use super::report::Coverage;
 use super::rules::{
     ANY_ACTION, ANY_OPTION, APPLY_IN_ORDER, CONSISTENCY_CHECK, LEADER_COMPLETENESS,
-    ONLY_LEADER_SENDS, RULES, RaftRule, RuleKind, leads_without_commit,
+    ONLY_LEADER_SENDS, RULES, RaftRule, RuleKind,
 };
+use super::shown_commits::ShownCommits;
 use super::stalls::Stalls;
 use super::states::MAX_STATES;
 use crate::format::{Applied, LineContent, MAX_NAMES, Notice};
 use crate::model::location::Position;
-use crate::model::observation::{FinalState, Observation, ObservedEvent, ObservedState};
+use crate::model::observation::{
+    FinalState, Observation, ObservedEvent, ObservedRole, ObservedState,
+};
 use crate::model::options::TraceOptions;
 use crate::model::reason::{TraceError, TraceReason};
 
@@ -59,7 +63,11 @@ impl TraceViolation {
 
 /// Serializes a rule as its index in [`RULES`].
 fn serialize_rule<S: Serializer>(rule: &RaftRule, serializer: S) -> Result<S::Ok, S::Error> {
-    RULES.iter().take_while(|other| !ptr::eq(*other, rule)).count().serialize(serializer)
+    rule_index(rule).serialize(serializer)
+}
+
+fn rule_index(rule: &RaftRule) -> usize {
+    RULES.iter().take_while(|other| !ptr::eq(*other, rule)).count()
 }
 
 fn deserialize_rule<'de, D: Deserializer<'de>>(
@@ -127,8 +135,7 @@ pub struct TraceChecker {
     pub(super) coverage: Coverage,
     durability: Durability,
     claims: Claims,
-    /// The terms whose leader has been reported for lacking a committed entry.
-    incomplete_leaders: BTreeSet<u64>,
+    completeness: Completeness,
     /// The warning about the latest restart that loses entries without proof of a fault.
     pub(super) unproven_loss: Option<TraceReason>,
     /// The same for a term or a vote.
@@ -213,10 +220,8 @@ impl TraceChecker {
             let resumed = content.observations.iter().filter_map(|it| it.state.term);
             let known = self.servers.values().filter_map(|server| server.last_known.term);
             let term = resumed.chain(known).max().unwrap_or_default();
-            for (name, server) in &mut self.servers {
-                server.forget_recent_steps();
-                self.durability.forget_requests(name, term);
-            }
+            self.servers.values_mut().for_each(|server| server.forget_recent_steps());
+            self.durability.forget_requests(term);
             self.claims = Claims::default();
             self.cluster.is_complete = false;
         }
@@ -283,6 +288,7 @@ impl TraceChecker {
         known: &mut KnownServer,
     ) {
         let (Observation { server, event, .. }, cluster) = (observation, &mut self.cluster);
+        self.durability.place(server, after.term, cluster);
         let is_restart = *event == ObservedEvent::Restarted;
         if cluster.line.may_be_unwritten && (is_restart || cluster.line.precedes_restart) {
             // A server that goes back further, to a term of a new cluster, has lost its directory.
@@ -305,7 +311,8 @@ impl TraceChecker {
             }
             ObservedEvent::Restarted => {
                 known.restart(after.applied);
-                known.forget_commits_after(self.durability.restart(server, after.term, cluster));
+                let on_disk = self.durability.restart(server, after.term, &cluster.committed);
+                known.forget_commits_after(on_disk);
                 known.possible.forget_log();
             }
             _ => {}
@@ -318,7 +325,7 @@ impl TraceChecker {
         observation: &Observation,
         known: &mut KnownServer,
     ) -> Vec<(Position, TraceViolation)> {
-        let Observation { server, event, state } = observation;
+        let Observation { server, event, .. } = observation;
         let after = &*observation.implied_state(known.last_known.term);
         self.begin_step(observation, after, known);
         let unexplained = known.possible.advance(observation, self.cluster.is_complete).err();
@@ -337,7 +344,8 @@ impl TraceChecker {
             losses,
             others,
         };
-        step.losses = self.durability.observe(&step);
+        let commits = ShownCommits::of(&step, event);
+        step.losses = self.durability.observe(&step, commits);
         let mut violations = evaluate_rules(&step, &mut self.coverage);
         if let Some(entry) = step.losses.unproven.filter(|_| violations.is_empty()) {
             self.unproven_loss = Some(durability::unproven_loss(server, entry, cluster.options));
@@ -347,13 +355,15 @@ impl TraceChecker {
         {
             violations.extend(violation(CONSISTENCY_CHECK, at, reason));
         }
+        if let Some(reason) = self.completeness.observe(&step).filter(|_| violations.is_empty()) {
+            violations.extend(violation(LEADER_COMPLETENESS, cluster.line.position, reason));
+        }
         self.stalls.observe(&step);
         if self.cluster.line.system.is_some() {
             self.operator_view.observe(&step);
         }
         // A leader commits only entries of its own term (§5.4.2).
         let own_entry = step.new_leader_commit().zip(step.term());
-        let dates = CommitDates::of(&step, event, state);
         let applied_index = step.applied_index();
         let reached = applied_index.and_then(|index| step.reached_before(index));
         let shows_other_cluster = Rivals::of(&step).is_some_and(|it| it.are_separate(&step));
@@ -361,7 +371,7 @@ impl TraceChecker {
             // The terms and indexes are about to be reused, which needs no further reports.
             *known = KnownServer::default();
             self.cluster.forget_history();
-            self.durability = Durability::default();
+            (self.durability, self.completeness) = Default::default();
         }
         self.cluster.has_several_clusters |= shows_other_cluster;
         known.track_sender_log(after);
@@ -371,12 +381,20 @@ impl TraceChecker {
         if let Some((index, term)) = own_entry {
             self.cluster.record_committed(index, term, server);
         }
-        if violations.iter().any(|(_, violation)| violation.rule.name == LEADER_COMPLETENESS) {
-            self.incomplete_leaders.extend(after.term);
-        }
-        if let Some(term) = self.durability.date_commits(server, dates, &mut self.cluster.committed)
+        let committed = &mut self.cluster.committed;
+        let commit_term = self.durability.date_commits(observation, commits, committed);
+        for (rule, at, reason) in self.durability.review_loaded_logs(event, commit_term, committed)
         {
-            violations.extend(self.check_later_leader(term, server, known));
+            violations.extend(violation(rule, at, reason));
+        }
+        violations
+            .extend(commit_term.and_then(|term| self.check_later_leader(term, server, known)));
+        violations.retain(|(_, found)| {
+            found.rule.name != LEADER_COMPLETENESS
+                || self.completeness.is_first_report(&found.reason)
+        });
+        for (_, found) in &violations {
+            self.coverage.checked |= 1 << rule_index(found.rule);
         }
         self.end_step(event, after, known, (applied_index, reached), &violations);
         violations
@@ -384,16 +402,15 @@ impl TraceChecker {
 
     /// Checks the next leader after `term` against a commit that the trace shows only now.
     fn check_later_leader(
-        &mut self,
+        &self,
         term: u64,
         server: &str,
         known: &KnownServer,
     ) -> Option<(Position, TraceViolation)> {
         let (&term, name) = self.cluster.leaders.range(term.checked_add(1)?..).next()?;
         let leader = if name == server { known } else { self.servers.get(name)? };
-        let reason =
-            leads_without_commit(leader.log_as_leader(term)?, term, &self.cluster.committed)?;
-        self.incomplete_leaders.insert(term).then_some(())?;
+        let log = leader.log_as(ObservedRole::Leader, term)?;
+        let reason = leads_without_commit(log, term, &self.cluster.committed)?;
         let reason = reason.with("server", name.as_str());
         violation(LEADER_COMPLETENESS, self.cluster.line.position, reason)
     }

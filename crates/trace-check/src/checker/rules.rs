@@ -9,7 +9,7 @@ use text::{Key, key};
 
 use self::RuleKind::{CatchAll, Ordinary, SpecialCase};
 use super::applying::{apply_in_order, restores_snapshot};
-use super::committed::CommittedLog;
+use super::completeness::leader_completeness;
 use super::coverage::{self as needs, Needs};
 use super::extensions::option_is_on;
 use super::knowledge::{ObservedStep, newly_committed};
@@ -17,9 +17,7 @@ use super::leaders::election_safety;
 use super::omitted::FieldSet;
 use super::replication::{append_entries, only_leader_appends};
 use super::{requests, snapshots, voting};
-use crate::model::observation::{
-    ObservedEntryId, ObservedEvent, ObservedLog, ObservedRole, ObservedRpc,
-};
+use crate::model::observation::{ObservedEntryId, ObservedEvent, ObservedRole, ObservedRpc};
 use crate::model::options::TraceOption;
 use crate::model::reason::TraceReason;
 
@@ -111,6 +109,8 @@ pub(super) const ONLY_LEADER_SENDS: &str = "only-leader-sends";
 pub(super) const APPLY_IN_ORDER: &str = "apply-in-order";
 pub(super) const LEADER_COMPLETENESS: &str = "leader-completeness";
 pub(super) const CONSISTENCY_CHECK: &str = "consistency-check";
+pub(super) const LOG_PERSISTED: &str = "log-persisted";
+pub(super) const STATE_MACHINE_SAFETY: &str = "state-machine-safety";
 const MESSAGE_WAS_SENT: &str = "message-was-sent";
 const APPEND_ENTRIES: &str = "append-entries";
 
@@ -292,7 +292,7 @@ pub static RULES: &[RaftRule] = &[
         log_matching,
     ),
     rule(
-        ("log-persisted", "§5.3", "restart"),
+        (LOG_PERSISTED, "§5.3", "restart"),
         key!("trace-rule-log-persisted"),
         needs::RESTART_LOG,
         log_persisted,
@@ -322,7 +322,7 @@ pub static RULES: &[RaftRule] = &[
         leader_completeness,
     ),
     rule(
-        ("state-machine-safety", "§5.4.3", "state-machine-safety"),
+        (STATE_MACHINE_SAFETY, "§5.4.3", "state-machine-safety"),
         key!("trace-rule-state-machine-safety"),
         needs::COMMITTED_TWICE,
         state_machine_safety,
@@ -362,10 +362,17 @@ pub static RULES: &[RaftRule] = &[
         (ANY_ACTION, "§5", "your-sheet"),
         key!("trace-rule-figure-2"),
         needs::TWO_STATES,
-        |step| step.unexplained.clone(),
+        follows_figure_2,
     )
     .of_kind(CatchAll),
 ];
+
+/// Checks that some action of Figure 2 explains the step. None deletes an acknowledged entry that
+/// the leader has.
+fn follows_figure_2(step: &ObservedStep) -> Option<TraceReason> {
+    let lacks = |lost: u64| TraceReason::new(key!("trace-lacks-persisted")).with("entry", lost);
+    step.unexplained.clone().or_else(|| step.losses.while_running.map(lacks))
+}
 
 /// Checks that the term never decreases, even across a crash (Figure 2: currentTerm is persistent).
 fn term_never_decreases(step: &ObservedStep) -> Option<TraceReason> {
@@ -685,7 +692,7 @@ fn apply_committed(step: &ObservedStep) -> Option<TraceReason> {
 /// Checks that a restart preserves the entries that were on the server's disk (Figure 2: the log is
 /// persistent).
 fn log_persisted(step: &ObservedStep) -> Option<TraceReason> {
-    let lost = step.losses.on_disk.filter(|_| loses_committed(step).is_none());
+    let lost = step.losses.in_restart.filter(|_| loses_committed(step).is_none());
     lost.map(|lost| lost_in_restart(step, lost)).or_else(|| step.cluster.line.lost_entries.clone())
 }
 
@@ -748,29 +755,6 @@ fn current_term_commit(step: &ObservedStep) -> Option<TraceReason> {
     })
 }
 
-/// Checks that a new leader has every entry committed in an earlier term (Figure 3).
-fn leader_completeness(step: &ObservedStep) -> Option<TraceReason> {
-    leads_without_commit(step.first_log_as_leader()?, step.term()?, &step.cluster.committed)
-}
-
-/// Reports an entry that was committed before `term`, and that the log of its leader lacks.
-pub(super) fn leads_without_commit(
-    log: &ObservedLog,
-    term: u64,
-    committed: &CommittedLog,
-) -> Option<TraceReason> {
-    let earlier = term.checked_sub(1)?;
-    let index = committed.first_missing(log, committed.index_by(earlier))?;
-    let reason = match committed.entries.get(&index) {
-        Some(entry) => TraceReason::new(key!("trace-leads-without"))
-            .with("other", entry.by.as_str())
-            .with("own", entry.term),
-        None => TraceReason::new(key!("trace-leads-without-index"))
-            .with("other", committed.witness_by(earlier)?),
-    };
-    Some(reason.with("term", term).with("entry", index))
-}
-
 /// Returns the first entry that the server had committed and that the line's log no longer has.
 fn loses_committed(step: &ObservedStep) -> Option<u64> {
     // Suppose the commit index advanced on a line that omitted the log, and a later line shows that
@@ -792,7 +776,7 @@ fn state_machine_safety(step: &ObservedStep) -> Option<TraceReason> {
     }
     // The other two rules name the cause.
     if step.losses.majority.is_some()
-        && step.losses.on_disk.is_none()
+        && step.losses.in_restart.is_none()
         && leader_completeness(step).is_none()
     {
         return step.losses.majority.clone();

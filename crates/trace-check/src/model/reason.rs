@@ -62,8 +62,17 @@ impl TraceReason {
 
     /// Returns the argument that is a log index, if there is one.
     pub(crate) fn entry(&self) -> Option<u64> {
+        self.number(&["entry", "applied", "commit"])
+    }
+
+    /// Returns the `term` argument.
+    pub(crate) fn term(&self) -> Option<u64> {
+        self.number(&["term"])
+    }
+
+    fn number(&self, names: &[&str]) -> Option<u64> {
         self.args.iter().find_map(|NamedArg(name, value)| match value {
-            Arg::Number(index) if ["entry", "applied", "commit"].contains(&&**name) => Some(*index),
+            Arg::Number(number) if names.contains(&&**name) => Some(*number),
             _ => None,
         })
     }

@@ -1,4 +1,4 @@
-//! Tests that the reader neither invents a violation nor hides one.
+//! Tests that neither the checker nor the reader invents a violation or hides one.
 
 use std::fs;
 use std::path::PathBuf;
@@ -23,6 +23,19 @@ fn findings(patterns: Option<&str>, files: &[&str]) -> String {
     check(reader(patterns), &files).1
 }
 
+/// Checks that the command and the viewer both find `count` violations, and can check some rule.
+fn assert_verdict(patterns: Option<&str>, files: &[(&str, &[u8])], count: &str, case: &str) {
+    let (outcome, found) = check(reader(patterns), files);
+    assert_eq!(outcome.summary.violations.to_string(), count, "{case}\n{found}");
+    assert!(!outcome.report.is_unchecked() && outcome.error.is_none(), "{case}");
+
+    let files = files.iter().map(|(name, bytes)| TraceFile::new(*name, *bytes)).collect();
+    let (mut reading, mut run) =
+        (TraceReading::new(reader(patterns), files), ObservedRun::default());
+    run.add(reading.next_chunk(&|| false).expect("there is a first chunk"));
+    assert_eq!(run.violations().len(), outcome.summary.violations, "{case}");
+}
+
 #[test]
 fn the_command_and_the_viewer_give_each_sample_its_verdict() {
     let table = include_str!("../verdicts/expected.tsv");
@@ -39,15 +52,17 @@ fn the_command_and_the_viewer_give_each_sample_its_verdict() {
             paths.filter(|path| !path.ends_with("patterns.txt")).map(read).collect();
         let files: Vec<(&str, &[u8])> =
             files.iter().map(|(name, bytes)| (&**name, &**bytes)).collect();
-        let (outcome, found) = check(reader(patterns.as_deref()), &files);
-        assert_eq!(outcome.summary.violations.to_string(), columns[1], "{row}\n{found}");
-        assert!(!outcome.report.is_unchecked() && outcome.error.is_none(), "{row}");
+        assert_verdict(patterns.as_deref(), &files, columns[1], row);
+    }
+}
 
-        let files = files.iter().map(|(name, bytes)| TraceFile::new(*name, *bytes)).collect();
-        let (mut reading, mut run) =
-            (TraceReading::new(reader(patterns.as_deref()), files), ObservedRun::default());
-        run.add(reading.next_chunk(&|| false).expect("there is a first chunk"));
-        assert_eq!(run.violations().len(), outcome.summary.violations, "{row}");
+/// A case is a line with `#`, its exit code and the proof, and then its files, separated by `---`.
+#[test]
+fn the_command_and_the_viewer_give_each_variant_its_verdict() {
+    for case in include_str!("../verdicts/variants.txt").split("\n\n") {
+        let (title, trace) = case.split_once('\n').expect("the case has a trace");
+        let files: Vec<_> = trace.split("---\n").map(|file| ("f", file.as_bytes())).collect();
+        assert_verdict(None, &files, &title[2..3], case);
     }
 }
 

@@ -30,6 +30,8 @@ pub struct Form {
     pub log_odds: usize,
     /// One in this many lines lacks each of the term, the commit index and the log of a restart.
     pub gap_odds: usize,
+    /// Whether the lines of a single file have times. Those of several files always do.
+    pub has_times: bool,
     pub has_members: bool,
     pub has_requests: bool,
     pub has_replies: bool,
@@ -47,6 +49,7 @@ impl Form {
         log: LogForm::Entries,
         log_odds: 1,
         gap_odds: usize::MAX,
+        has_times: true,
         has_members: true,
         has_requests: true,
         has_replies: true,
@@ -60,7 +63,7 @@ impl Form {
     /// Returns a form that is truthful for `world`.
     pub fn random(dice: &mut Dice, world: &World) -> Self {
         let skew = dice.pick(&[3, 40, 5_000]);
-        Self {
+        let form = Self {
             files: dice.pick(&[
                 Files::One,
                 Files::One,
@@ -70,6 +73,7 @@ impl Form {
             log: dice.pick(&[LogForm::Entries, LogForm::LastEntry, LogForm::LastIndex]),
             log_odds: dice.pick(&[1, 1, 4, usize::MAX]),
             gap_odds: dice.pick(&[4, usize::MAX, usize::MAX]),
+            has_times: true,
             has_members: world.changes_members || dice.one_in(2),
             has_requests: !dice.one_in(3),
             has_replies: !dice.one_in(3),
@@ -78,7 +82,10 @@ impl Form {
             has_ids: dice.one_in(2),
             has_applies: dice.one_in(2),
             is_strict: world.storage != Storage::Background && dice.one_in(2),
-        }
+        };
+        // Without times, only the terms show that files were concatenated.
+        let needs_times = form.files == Files::Concatenated && form.gap_odds < usize::MAX;
+        Self { has_times: needs_times || dice.one_in(2), ..form }
     }
 
     /// Returns the text of each file.
@@ -88,7 +95,10 @@ impl Form {
         let mut files = vec![String::new(); SERVERS];
         for (time, step) in world.steps.iter().enumerate() {
             let (id, Some(mut line)) = (step.server.id, self.line(step, dice)) else { continue };
-            (line["server"], line["time"]) = (id.into(), (time + clocks[id]).into());
+            line["server"] = id.into();
+            if self.has_times || matches!(self.files, Files::PerServer(_)) {
+                line["time"] = (time + clocks[id]).into();
+            }
             if world.storage == Storage::CopiedBeforeKill {
                 line["instance"] = format!("{id}.{}", step.instance).into();
             }

@@ -92,11 +92,17 @@ impl Oracle {
                 });
                 let committed_in = lost.first().map(|(term, _)| *term);
                 let mut own = self.acknowledged.range((server.id, 0)..=(server.id, server.term));
+                // In several files, only a later term puts the restart after a peer's line.
+                let is_ordered = form.files == Files::One;
                 let breaks_promise = own.any(|((_, term), index)| {
-                    *index > server.log.len()
-                        && (*term == server.term || committed_in.is_some_and(|by| by <= *term))
+                    let must_keep = match *term == server.term {
+                        true => is_ordered,
+                        false => committed_in.is_some_and(|by| by <= *term),
+                    };
+                    must_keep && *index > server.log.len()
                 });
-                return breaks_promise || has_lost_majority && form.has_members && is_fixed;
+                let knows_majorities = is_ordered && form.has_members && is_fixed;
+                return breaks_promise || has_lost_majority && knows_majorities;
             }
             _ => {}
         }
@@ -134,7 +140,8 @@ fn every_proven_loss_is_a_violation_with_the_default_options() {
                     .iter()
                     .position(|step| oracle.proves_loss(step, form, !world.changes_members))
             };
-            let mut ends = [Form::FULL, sparse].map(|form| (end(&form), form));
+            let skewed = Form { files: Files::PerServer(dice.pick(&[3, 40, 5_000])), ..sparse };
+            let mut ends = [Form::FULL, sparse, skewed].map(|form| (end(&form), form));
             ends.sort_by_key(|(end, _)| std::cmp::Reverse(*end));
             for (end, form) in ends {
                 let Some(end) = end else { continue };

@@ -4,6 +4,7 @@
 //! server that lacks the entry after its commit is not one of them. Once too many are ruled out,
 //! there was no such majority, or one of its servers has lost the entry.
 
+use std::cmp::Ordering;
 use std::collections::{BTreeMap, BTreeSet};
 use std::ops::Bound::{Excluded, Included};
 use std::rc::Rc;
@@ -18,13 +19,23 @@ const MAX_COMMITS: usize = 1_024;
 /// The voting servers: one set, or two during joint consensus.
 type Members = Rc<[BTreeSet<String>]>;
 
+/// How close a reported membership is to the one that committed an entry.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
+pub(super) enum Closeness {
+    /// Any number of changes may lie between them.
+    Unknown,
+    /// At most one change does.
+    Adjacent,
+    /// The leader counted these members.
+    Same,
+}
+
 /// A line's evidence that an index is committed.
 pub(super) struct CommitReport<'a> {
     pub(super) index: u64,
     pub(super) by: &'a str,
     pub(super) members: &'a [BTreeSet<String>],
-    /// Whether `members` is at most one change away from the membership that committed the entry.
-    pub(super) has_current_members: bool,
+    pub(super) closeness: Closeness,
     /// The members that did not acknowledge the entry.
     pub(super) silent: Vec<String>,
 }
@@ -33,20 +44,27 @@ pub(super) struct CommitReport<'a> {
 struct Commit {
     by: String,
     members: Members,
-    has_current_members: bool,
+    closeness: Closeness,
     /// The servers that are not in the entry's majority.
     ruled_out: Vec<String>,
 }
 
 impl Commit {
     fn has_lost_majority(&self, has_membership_changed: bool) -> bool {
-        let is_exact = self.has_current_members && !has_membership_changed;
-        let is_lost = |members: &BTreeSet<String>| {
+        let mut shares = self.members.iter().map(|members| {
             let count = self.ruled_out.iter().filter(|name| members.contains(*name)).count();
+            (2 * count).cmp(&members.len())
+        });
+        match (self.closeness, has_membership_changed) {
+            // Joint consensus needs a majority of each set.
+            (Closeness::Same, _) => shares.any(Ordering::is_ge),
+            (Closeness::Adjacent, false) => shares.all(Ordering::is_ge),
             // A majority of an adjacent membership can avoid half of these members, but no more.
-            2 * count + usize::from(is_exact) > members.len()
-        };
-        (self.has_current_members || !has_membership_changed) && self.members.iter().all(is_lost)
+            (Closeness::Adjacent, true) | (Closeness::Unknown, false) => {
+                shares.all(Ordering::is_gt)
+            }
+            (Closeness::Unknown, true) => false,
+        }
     }
 }
 
@@ -83,14 +101,13 @@ impl Majorities {
     }
 
     /// Returns whether a report without acknowledgments would add anything.
-    pub(super) fn is_news(&self, index: u64, has_current_members: bool) -> bool {
+    pub(super) fn is_news(&self, index: u64, closeness: Closeness) -> bool {
         let known = self.commits.get(&index);
-        known.is_none_or(|commit| has_current_members && !commit.has_current_members)
+        known.is_none_or(|commit| closeness > commit.closeness)
     }
 
     pub(super) fn record(&mut self, report: CommitReport) {
-        let CommitReport { index, by, members, has_current_members, silent: mut ruled_out } =
-            report;
+        let CommitReport { index, by, members, closeness, silent: mut ruled_out } = report;
         let latest = self.commits.values().next_back().map(|commit| &commit.members);
         let shared = latest.filter(|latest| ***latest == *members).cloned();
         let members = shared.unwrap_or_else(|| members.into());
@@ -98,7 +115,7 @@ impl Majorities {
             ruled_out.retain(|name| !earlier.ruled_out.contains(name));
             ruled_out.extend(earlier.ruled_out);
         }
-        let commit = Commit { by: by.to_owned(), members, has_current_members, ruled_out };
+        let commit = Commit { by: by.to_owned(), members, closeness, ruled_out };
         self.commits.insert(index, commit);
         if self.commits.len() > MAX_COMMITS {
             self.commits.pop_first();
@@ -129,7 +146,7 @@ impl Majorities {
                 let names: BTreeSet<&str> =
                     commit.ruled_out.iter().filter(is_member).map(String::as_str).collect();
                 let reason = TraceReason::new(key!("trace-majority-lost")).with("entry", *index);
-                let reason = reason.with("other", commit.by.as_str());
+                let reason = reason.with("server", server).with("other", commit.by.as_str());
                 found = Some(reason.with("servers", Vec::from_iter(names).join(", ")));
             }
         }

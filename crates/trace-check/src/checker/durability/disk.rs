@@ -6,12 +6,11 @@
 //! 1. It holds that log for as long as the server stays in term T, which has no other leader.
 //! 2. It holds for ever the part that was committed by term T, which every later leader has.
 
-use std::cmp::Reverse;
-use std::collections::{BTreeMap, BTreeSet, BinaryHeap};
+use std::collections::BTreeMap;
 use std::rc::Rc;
 
-use super::committed::CommittedLog;
-use crate::model::observation::{ObservedEntryId, ObservedLog, ObservedMessage};
+use crate::checker::committed::CommittedLog;
+use crate::model::observation::{ObservedEntryId, ObservedLog};
 
 /// The number of acknowledgments to remember. A later term's usually covers those before it.
 const MAX_ACKNOWLEDGMENTS: usize = 32;
@@ -42,7 +41,6 @@ pub(super) struct KnownDisk {
     committed: u64,
     /// The highest term that was on the disk, and the vote in that term if it was there too.
     pub(super) vote: (u64, Option<String>),
-    pub(super) requests: UnansweredRequests,
 }
 
 impl KnownDisk {
@@ -53,6 +51,10 @@ impl KnownDisk {
         if self.acknowledged.len() > MAX_ACKNOWLEDGMENTS {
             self.acknowledged.pop_first();
         }
+    }
+
+    pub(super) fn has_acknowledgments(&self) -> bool {
+        !self.acknowledged.is_empty()
     }
 
     /// Records that the disk held this log in `term` or later.
@@ -123,8 +125,22 @@ impl KnownDisk {
         self.committed
     }
 
+    /// Returns an entry that `log` lacks for each term in which it was acknowledged, with that term.
+    pub(super) fn missing_acknowledged(
+        &self,
+        log: &ObservedLog,
+        term: Option<u64>,
+        is_ordered: bool,
+    ) -> impl Iterator<Item = (u64, u64)> {
+        self.acknowledged_before(term, is_ordered).filter_map(|(acknowledged_in, prefix)| {
+            let Prefix { index, term } = prefix;
+            let is_replaced = term.is_some_and(|term| log.lacks(ObservedEntryId { term, index }));
+            let is_missing = index > log.last_index() || is_replaced;
+            is_missing.then(|| (acknowledged_in, index.min(log.last_index() + 1)))
+        })
+    }
+
     /// Applies both rules to a log in `term`, and returns an entry that it must have but lacks.
-    /// That loss is then forgotten, so that it is reported once.
     pub(super) fn take_loss(
         &mut self,
         log: &ObservedLog,
@@ -134,83 +150,31 @@ impl KnownDisk {
     ) -> Option<u64> {
         let committed = all.first_missing(log, self.settle(term, is_ordered, all));
         let current = self
-            .acknowledged_before(term, is_ordered)
+            .missing_acknowledged(log, term, is_ordered)
             .filter(|(acknowledged_in, _)| term.is_some_and(|term| term <= *acknowledged_in));
-        let missing = current.filter_map(|(_, Prefix { index, term })| {
-            let is_replaced = term.is_some_and(|term| log.lacks(ObservedEntryId { term, index }));
-            (index > log.last_index() || is_replaced).then(|| index.min(log.last_index() + 1))
-        });
-        let lost = missing.chain(committed).min()?;
-        self.acknowledged.clear();
-        (self.written, self.committed) = (None, self.committed.min(lost.saturating_sub(1)));
+        let lost = current.map(|(_, index)| index).chain(committed).min()?;
+        self.forget_loss(lost);
         Some(lost)
     }
-}
 
-/// The `AppendEntries` requests that a server has received in its latest term. They bound what a
-/// successful reply without `matchIndex` acknowledges: k replies answer k different requests, so
-/// they prove the k-th smallest end.
-#[derive(Clone, Debug, Default)]
-pub(super) struct UnansweredRequests {
-    term: u64,
-    ends: BinaryHeap<Reverse<Prefix>>,
-    latest: Prefix,
-    /// Whether a reply may answer a request that is not in `ends`.
-    is_incomplete: bool,
-    /// Whether the server logs the replies that it sends. Each then counts when it is sent.
-    has_sent_replies: bool,
-    /// The digests of the replies that the leader has received.
-    received_replies: BTreeSet<u64>,
-}
-
-impl UnansweredRequests {
-    fn enter(&mut self, term: u64) {
-        if term > self.term {
-            *self = Self { term, has_sent_replies: self.has_sent_replies, ..Self::default() };
-        }
-    }
-
-    /// Records a request that the server may have accepted.
-    pub(super) fn push(&mut self, term: u64, end: Prefix) {
-        self.enter(term);
-        if term == self.term {
-            self.latest = end;
-            self.ends.extend((!self.is_incomplete).then_some(Reverse(end)));
-        }
-    }
-
-    /// Stops counting until `term` has ended, because some of its requests are unknown.
-    pub(super) fn give_up(&mut self, term: u64) {
-        self.enter(term);
-        if term == self.term {
-            self.is_incomplete = true;
-            self.ends.clear();
-        }
-    }
-
-    /// Returns the term of the leader's entry at `index`, if the latest request ended with it.
-    pub(super) fn term_at(&self, term: u64, index: u64) -> Option<u64> {
-        self.latest.term.filter(|_| self.term == term && self.latest.index == index)
-    }
-
-    /// Counts a successful reply in `term`, and returns the shortest prefix that it can acknowledge.
-    pub(super) fn answer(
+    /// Applies rule 2 to a log that an earlier line has shown in `term`. Only the acknowledgments
+    /// of lower terms certainly precede that line.
+    pub(super) fn take_earlier_loss(
         &mut self,
+        log: &ObservedLog,
         term: u64,
-        reply: &ObservedMessage,
-        witness: Witness,
-    ) -> Option<Prefix> {
-        self.enter(term);
-        self.has_sent_replies |= witness == Witness::Itself;
-        // The network may duplicate a reply, so only an ID tells two received ones apart.
-        let is_new = term == self.term
-            && (witness == Witness::Itself
-                || !self.has_sent_replies && self.received_replies.insert(reply.digest()));
-        if !is_new {
-            return None;
-        }
-        let end = self.ends.pop();
-        self.is_incomplete |= end.is_none();
-        end.map(|Reverse(end)| end)
+        all: &CommittedLog,
+    ) -> Option<u64> {
+        let earlier = self.acknowledged.range(..(term, Witness::Itself));
+        let end = earlier.map(|((term, _), prefix)| prefix.index.min(all.index_by(*term))).max()?;
+        let lost = all.first_missing(log, end)?;
+        self.forget_loss(lost);
+        Some(lost)
+    }
+
+    /// Forgets that the disk held the entries from `lost` on, so that their loss is reported once.
+    pub(super) fn forget_loss(&mut self, lost: u64) {
+        self.acknowledged.clear();
+        (self.written, self.committed) = (None, self.committed.min(lost.saturating_sub(1)));
     }
 }

@@ -1,0 +1,125 @@
+//! Compares a server's logs with the evidence about its disk and about the commits.
+
+use std::rc::Rc;
+
+use text::key;
+
+use super::majorities::{Lacked, Majorities};
+use super::{Evidence, unproven};
+use crate::checker::committed::CommittedLog;
+use crate::checker::knowledge::{Losses, ObservedStep};
+use crate::checker::rules::{LOG_PERSISTED, STATE_MACHINE_SAFETY};
+use crate::model::location::Position;
+use crate::model::observation::{ObservedEvent, ObservedLog};
+use crate::model::reason::TraceReason;
+
+/// The first log after a restart. The lines that prove it too short may still follow.
+#[derive(Clone, Debug)]
+pub(super) struct LoadedLog {
+    log: Rc<ObservedLog>,
+    pub(super) term: u64,
+    position: Position,
+}
+
+/// A loss that a later line has proved: the rule's name, the line with the log, and the reason.
+pub(crate) type EarlierLoss = (&'static str, Position, TraceReason);
+
+/// Returns whether the line's term is on the disk, so that the server has left the earlier terms
+/// for good.
+fn is_term_written(step: &ObservedStep) -> bool {
+    !step.cluster.line.may_be_unwritten || step.is_restart()
+}
+
+/// Returns the entries that the line's log lacks, although they were committed before the line.
+pub(super) fn lacked_commits(step: &ObservedStep, earlier_commit: u64) -> Option<Lacked> {
+    let (log, committed) = (step.after.log.as_ref()?, &step.cluster.committed);
+    // A server that has left a term cannot join one of that term's majorities any more.
+    let left = step.term().filter(|_| is_term_written(step)).and_then(|term| term.checked_sub(1));
+    let end = earlier_commit.max(left.map_or(0, |term| committed.index_by(term)));
+    Some((committed.first_missing(log, end)? - 1, end))
+}
+
+impl Evidence {
+    /// Checks the first log that a server shows after a restart.
+    pub(super) fn check_loaded_log(
+        &mut self,
+        step: &ObservedStep,
+        log: &Rc<ObservedLog>,
+        is_ordered: bool,
+    ) -> Losses {
+        let (cluster, committed) = (step.cluster, &step.cluster.committed);
+        let term = step.term().or(step.before.last_known.term.filter(|_| cluster.is_complete));
+        if let Some((term, leaders)) = term.and_then(|term| Some((term, step.leader_log(term)?))) {
+            self.disk.compare_with_leader(term, leaders);
+        }
+        // In a complete trace, no step can have replaced the entries unseen.
+        let is_fully_known = cluster.is_complete
+            && cluster.writes_before_logging()
+            && step.is_restart()
+            && step.before.previous_line.log.is_some();
+        let changed = step.change.lost.or(unproven::first_cut_off(step, log));
+        let proven = self.disk.take_loss(log, term, is_ordered, committed);
+        let proven = proven.or(changed.filter(|_| is_fully_known));
+        let presumed = self.presumed_disk.take_loss(log, term, is_ordered, committed);
+        if proven.is_some() {
+            self.loaded = None;
+            return Losses { in_restart: proven, ..Losses::default() };
+        }
+        let acknowledged = self.disk.missing_acknowledged(log, term, is_ordered).last();
+        self.undated_loss = acknowledged.filter(|_| term.is_none());
+        let (log_term, position) = (term.filter(|_| is_term_written(step)), cluster.line.position);
+        self.loaded = log_term.map(|term| LoadedLog { log: log.clone(), term, position });
+        let cut_off =
+            acknowledged.map(|(_, index)| index).filter(|index| *index > log.last_index());
+        let unproven = unproven::missing_entry(step, log).or(presumed).or(cut_off);
+        Losses { unproven, ..Losses::default() }
+    }
+
+    /// Checks the log of a running server, unless it only extends the one before.
+    pub(super) fn check_running_log(
+        &mut self,
+        step: &ObservedStep,
+        log: &ObservedLog,
+        is_ordered: bool,
+    ) -> Option<u64> {
+        let is_extended = step.before.last_known.log.as_ref().is_some_and(|before| {
+            step.change.lost.is_none() && before.last_index() <= log.last_index()
+        });
+        // A line about a message that has left may be late.
+        if is_extended || matches!(step.event, ObservedEvent::Sent(_) | ObservedEvent::Lost(_)) {
+            return None;
+        }
+        self.disk.take_loss(log, step.term(), is_ordered, &step.cluster.committed)
+    }
+
+    /// Returns the entry that a restart without a term has lost, if this line shows that the server
+    /// is still in the term in which it acknowledged the entry.
+    pub(super) fn date_loss(&mut self, step: &ObservedStep) -> Option<u64> {
+        let term = step.term()?;
+        let (_, lost) =
+            self.undated_loss.take().filter(|(acknowledged_in, _)| term <= *acknowledged_in)?;
+        self.disk.forget_loss(lost);
+        Some(lost)
+    }
+
+    /// Checks the loaded log again, now that more is known about `term`.
+    pub(super) fn review_loaded_log(
+        &mut self,
+        server: &str,
+        term: u64,
+        committed: &CommittedLog,
+        majorities: &mut Majorities,
+    ) -> Option<EarlierLoss> {
+        let loaded = self.loaded.as_ref().filter(|loaded| loaded.term > term)?;
+        let end = committed.index_by(loaded.term - 1);
+        let lacked = (committed.first_missing(&loaded.log, end)? - 1, end);
+        let majority = majorities.rule_out(server, lacked, &mut self.lacked);
+        let position = loaded.position;
+        let Some(lost) = self.disk.take_earlier_loss(&loaded.log, loaded.term, committed) else {
+            return Some((STATE_MACHINE_SAFETY, position, majority?));
+        };
+        self.loaded = None;
+        let reason = TraceReason::new(key!("trace-restart-log")).with("entry", lost);
+        Some((LOG_PERSISTED, position, reason.with("server", server)))
+    }
+}

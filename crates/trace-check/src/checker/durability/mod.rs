@@ -1,0 +1,289 @@
+//! The model of what must be on the servers' disks.
+//!
+//! `disk` and `majorities` have its rules and their proofs. `persisted` and `unanswered` find what
+//! a line adds to the model, `losses` compares the logs with it, and `order` says which lines are
+//! known to be earlier. `unproven` covers what the lines leave open.
+
+mod disk;
+mod losses;
+mod majorities;
+mod order;
+mod persisted;
+mod unanswered;
+mod unproven;
+
+use std::collections::BTreeMap;
+use std::mem;
+
+use self::disk::{KnownDisk, Prefix};
+use self::losses::{EarlierLoss, LoadedLog, lacked_commits};
+use self::majorities::{Closeness, CommitReport, Lacked, Majorities};
+use self::order::{LineOrder, Start};
+use self::unanswered::UnansweredRequests;
+pub(super) use self::unproven::unproven_loss;
+use super::committed::CommittedLog;
+use super::knowledge::{ClusterKnowledge, KnownServer, Losses, ObservedStep};
+use super::shown_commits::ShownCommits;
+use crate::model::observation::{Observation, ObservedEvent, ObservedRpc, ObservedState};
+use crate::model::reason::TraceReason;
+
+/// The evidence about one server.
+#[derive(Clone, Debug, Default)]
+struct Evidence {
+    disk: KnownDisk,
+    /// What the disk would hold if the server sent only entries that it has written. It proves
+    /// nothing, but a loss from it gets a warning.
+    presumed_disk: KnownDisk,
+    requests: UnansweredRequests,
+    /// Whether no line has shown the log since the latest restart.
+    awaits_log: bool,
+    loaded: Option<LoadedLog>,
+    /// A term, and an entry acknowledged in it that the server lacked after a restart in an unknown
+    /// term.
+    undated_loss: Option<(u64, u64)>,
+    /// The highest index that the server's own lines have shown to be committed.
+    known_commit: u64,
+    /// The highest such index in a line without a term, until a later line bounds that term.
+    undated_commit: u64,
+    lacked: Lacked,
+    start: Start,
+}
+
+/// The evidence about the disks of one cluster.
+#[derive(Clone, Debug, Default)]
+pub(super) struct Durability {
+    servers: BTreeMap<String, Evidence>,
+    majorities: Majorities,
+    /// The highest index that any line has shown to be committed.
+    known_commit: u64,
+    /// The highest term of a [`LoadedLog`].
+    loaded_term: u64,
+    order: LineOrder,
+}
+
+/// Runs `action` on a server's evidence, without allocating its name again.
+fn update<T>(
+    servers: &mut BTreeMap<String, Evidence>,
+    name: &str,
+    action: impl FnOnce(&mut Evidence) -> T,
+) -> T {
+    match servers.get_mut(name) {
+        Some(evidence) => action(evidence),
+        None => action(servers.entry(name.to_owned()).or_default()),
+    }
+}
+
+impl Durability {
+    /// Forgets a server's disk, because its lines have promised more than it wrote.
+    pub(super) fn forget_disk(&mut self, server: &str) {
+        update(&mut self.servers, server, |evidence| {
+            (evidence.disk, evidence.requests) = Default::default();
+        });
+    }
+
+    /// Records that requests in `term` may be missing from the trace.
+    pub(super) fn forget_requests(&mut self, term: u64) {
+        self.servers.values_mut().for_each(|evidence| evidence.requests.give_up(term));
+    }
+
+    /// Records a line's place among the others. Call this before any other method sees the line.
+    pub(super) fn place(&mut self, server: &str, term: Option<u64>, cluster: &ClusterKnowledge) {
+        update(&mut self.servers, server, |evidence| {
+            let before = evidence.start;
+            evidence.start = self.order.place(server, term, cluster, before);
+            if evidence.start != before && !self.order.holds_for(evidence.start) {
+                // The peers' lines that showed its vote may be from its future.
+                evidence.disk.vote = Default::default();
+            }
+        });
+    }
+
+    /// Records a restart in `term`. Returns the index up to which it must load the committed entries.
+    pub(super) fn restart(
+        &mut self,
+        server: &str,
+        term: Option<u64>,
+        committed: &CommittedLog,
+    ) -> u64 {
+        update(&mut self.servers, server, |evidence| {
+            evidence.awaits_log = true;
+            evidence.disk.settle(term, self.order.holds_for(evidence.start), committed)
+        })
+    }
+
+    /// Takes back the term and the vote of a restarting server unless they were on its disk. Returns
+    /// a warning if one of them is gone.
+    pub(super) fn roll_back_vote(
+        &self,
+        server: &str,
+        known: &mut KnownServer,
+        loaded: &ObservedState,
+    ) -> Option<TraceReason> {
+        let written = self.servers.get(server).map(|evidence| evidence.disk.vote.clone());
+        unproven::roll_back_vote(server, known, written.unwrap_or_default(), loaded)
+    }
+
+    /// Records a step, and returns what it shows to be lost.
+    pub(super) fn observe(&mut self, step: &ObservedStep, commits: ShownCommits) -> Losses {
+        self.majorities.record_members(&step.after.members);
+        let Self { servers, majorities, order, .. } = self;
+        let (losses, is_ordered) = update(servers, step.server, |evidence| {
+            let is_ordered = order.holds_for(evidence.start);
+            let has_promises = self.known_commit > 0 || evidence.disk.has_acknowledgments();
+            let dated = evidence.date_loss(step);
+            let mut losses = match &step.after.log {
+                Some(log) if mem::take(&mut evidence.awaits_log) => {
+                    evidence.check_loaded_log(step, log, is_ordered)
+                }
+                Some(log) => {
+                    // An appended excerpt can start in the current term, so this needs more evidence.
+                    let is_ordered = is_ordered && order.is_interleaved;
+                    let while_running = evidence.check_running_log(step, log, is_ordered);
+                    Losses { while_running, ..Losses::default() }
+                }
+                None => Losses::default(),
+            };
+            losses.in_restart = losses.in_restart.or(dated);
+            let earlier_commit = if is_ordered { self.known_commit } else { evidence.known_commit };
+            (losses.has_promises, losses.has_majorities) = (has_promises, !majorities.is_empty());
+            if losses.has_majorities
+                && let Some(lacked) = lacked_commits(step, earlier_commit)
+            {
+                losses.majority = majorities.rule_out(step.server, lacked, &mut evidence.lacked);
+            }
+            persisted::record_state(&mut evidence.disk, step);
+            persisted::record_request(&mut evidence.requests, step);
+            evidence.known_commit = evidence.known_commit.max(commits.highest());
+            if let Some(loaded) = &evidence.loaded {
+                self.loaded_term = self.loaded_term.max(loaded.term);
+            }
+            (losses, is_ordered)
+        });
+        self.record_commits(step, commits, is_ordered);
+        self.record_message(step);
+        losses
+    }
+
+    /// Records in `committed` the terms by which a line's commits happened. Returns the earliest
+    /// term by which more is now known to be committed.
+    pub(super) fn date_commits(
+        &mut self,
+        Observation { server, event, state }: &Observation,
+        commits: ShownCommits,
+        committed: &mut CommittedLog,
+    ) -> Option<u64> {
+        // The term of a message does not date its sender's state, because a `send` line may be late.
+        let own = update(&mut self.servers, server, |evidence| {
+            // A restart may come back in a lower term.
+            let is_restart = *event == ObservedEvent::Restarted;
+            let own = commits.own.max(if is_restart { 0 } else { evidence.undated_commit });
+            evidence.undated_commit = if state.term.is_some() { 0 } else { own };
+            state.term.map(|term| (own, term, server))
+        });
+        let requested = commits
+            .requested
+            .and_then(|(index, request)| Some((index, request.term?, &request.from)));
+        let dated = requested.into_iter().chain(own);
+        let news = dated.filter(|(index, term, by)| committed.record(*index, *term, by));
+        let earliest = news.map(|(_, term, _)| term).min()?;
+        self.order.advance(earliest, None);
+        Some(earliest)
+    }
+
+    /// Checks the logs that were loaded in later terms than the commit or the acknowledgment that a
+    /// line shows only now. `commit_term` is the result of [`Self::date_commits`].
+    pub(super) fn review_loaded_logs(
+        &mut self,
+        event: &ObservedEvent,
+        commit_term: Option<u64>,
+        committed: &CommittedLog,
+    ) -> Vec<EarlierLoss> {
+        let reply = event.message().filter(|message| {
+            matches!(message.rpc, ObservedRpc::AppendEntriesReply { success: true, .. })
+        });
+        let term = commit_term.into_iter().chain(reply.and_then(|reply| reply.term)).min();
+        let Some(term) = term.filter(|term| *term < self.loaded_term) else { return Vec::new() };
+        let losses = self.servers.iter_mut().filter_map(|(server, evidence)| {
+            evidence.review_loaded_log(server, term, committed, &mut self.majorities)
+        });
+        losses.collect()
+    }
+
+    /// Starts to track the majorities for a line's commits.
+    fn record_commits(&mut self, step: &ObservedStep, commits: ShownCommits, is_ordered: bool) {
+        let line = &step.cluster.line;
+        if commits.highest() > self.known_commit {
+            self.known_commit = commits.highest();
+            self.order.advance(1, line.time);
+        }
+        // An application log shows the members only in part, and a guessed server may be none.
+        if line.system.is_some() || line.is_server_unconfirmed {
+            return;
+        }
+        if let Some(report) = counted_commit(step) {
+            self.majorities.record(report);
+        }
+        // A server that learns of a commit from a request may be far behind with its membership.
+        let requested = commits.requested.map(|(index, request)| (index, request.from.as_str()));
+        let requested = requested.map(|(index, by)| (index, by, Closeness::Unknown));
+        let reported = step.reported_members();
+        let is_current = is_ordered && reported.is_some();
+        let closeness = if is_current { Closeness::Adjacent } else { Closeness::Unknown };
+        for (index, by, closeness) in
+            requested.into_iter().chain([(commits.own, step.server, closeness)])
+        {
+            if let Some(members) = reported.or(self.majorities.fixed_members())
+                && index > 0
+                && self.majorities.is_news(index, closeness)
+            {
+                let (members, silent) = (&members.to_vec(), Vec::new());
+                self.majorities.record(CommitReport { index, by, members, closeness, silent });
+            }
+        }
+    }
+
+    /// Records what a line's message proves about its sender, and what its receiver can answer.
+    fn record_message(&mut self, step: &ObservedStep) {
+        let Self { servers, order, .. } = self;
+        if let Some(term) = step.term().filter(|_| step.cluster.line.has_unusable_message) {
+            // The message may be a shorter request than all the others.
+            for evidence in servers.values_mut() {
+                evidence.requests.record_sent(term, Prefix::default());
+            }
+        }
+        let Some(message) = step.event.message() else { return };
+        let is_between_servers = message.from != message.to && message.rpc != ObservedRpc::Other;
+        let Some(term) = message.term.filter(|_| is_between_servers) else { return };
+        order.advance(term, step.cluster.line.time);
+        let is_ordered = update(servers, &message.from, |sender| {
+            let is_ordered = order.holds_for(sender.start);
+            persisted::record_message(sender, step, (message, term), is_ordered);
+            is_ordered
+        });
+        let is_request = matches!(message.rpc, ObservedRpc::AppendEntries { .. });
+        if is_request && is_ordered && message.from == step.server {
+            let end = persisted::request_end(&message.rpc);
+            update(servers, &message.to, |receiver| receiver.requests.record_sent(term, end));
+        }
+    }
+}
+
+/// Returns the commit that a leader makes in this step, if its members or all its replies are known.
+fn counted_commit<'a>(step: &'a ObservedStep) -> Option<CommitReport<'a>> {
+    let index = step.new_leader_commit()?;
+    if !step.has_all_acks() && step.reported_members().is_none() {
+        return None;
+    }
+    // Without `members`, the cluster may be larger, but its other servers are silent too.
+    let is_silent = |name: &&String| {
+        let acknowledged = step.before.match_indexes.get(*name).copied();
+        step.has_all_acks() && *name != step.server && acknowledged < Some(index)
+    };
+    let mut silent: Vec<_> = step.members().iter().flatten().filter(is_silent).cloned().collect();
+    silent.sort();
+    silent.dedup();
+    let is_unchanged =
+        !step.before.last_known.members.is_empty() && !step.before.gains_members(step.after);
+    let closeness = if is_unchanged { Closeness::Same } else { Closeness::Adjacent };
+    Some(CommitReport { index, by: step.server, members: step.members(), closeness, silent })
+}

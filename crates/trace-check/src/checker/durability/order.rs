@@ -1,0 +1,74 @@
+//! Decides whether the position of a server's lines among the others' shows when they happened.
+//!
+//! That is so in a file that all servers wrote together, but not if their files were concatenated.
+
+use crate::checker::knowledge::ClusterKnowledge;
+
+/// How a server's first line compares with the lines before it.
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
+pub(super) enum Start {
+    /// The server has no line yet.
+    #[default]
+    Unseen,
+    /// Its lines have shown neither a term nor an earlier time.
+    Undecided,
+    InOrder,
+    /// Its file was appended to the others, or it started late.
+    EarlierTerm,
+    EarlierTime,
+}
+
+/// The evidence about the order of a run's lines.
+#[derive(Clone, Debug, Default)]
+pub(super) struct LineOrder {
+    /// The term that the cluster had reached at its latest commit or message.
+    term: u64,
+    /// The time of that line.
+    time: Option<f64>,
+    previous_server: String,
+    /// Whether some server has logged again after another one, which rules out a concatenation.
+    pub(super) is_interleaved: bool,
+    is_merged: bool,
+}
+
+impl LineOrder {
+    /// Records a commit or a message.
+    pub(super) fn advance(&mut self, term: u64, time: Option<f64>) {
+        (self.term, self.time) = (self.term.max(term), time.or(self.time));
+    }
+
+    /// Records a line, and returns the new value of its server's `start`.
+    pub(super) fn place(
+        &mut self,
+        server: &str,
+        term: Option<u64>,
+        cluster: &ClusterKnowledge,
+        start: Start,
+    ) -> Start {
+        self.is_merged = cluster.is_merged;
+        if !self.is_interleaved && self.previous_server != server {
+            self.is_interleaved = start != Start::Unseen;
+            server.clone_into(&mut self.previous_server);
+        }
+        if !matches!(start, Start::Unseen | Start::Undecided) {
+            return start;
+        }
+        let time = cluster.line.time;
+        match term {
+            _ if time.is_some() && time < self.time => Start::EarlierTime,
+            Some(term) if term < self.term => Start::EarlierTerm,
+            Some(_) => Start::InOrder,
+            None => Start::Undecided,
+        }
+    }
+
+    /// Returns whether the lines of a server with this start are in order with the others'.
+    pub(super) fn holds_for(&self, start: Start) -> bool {
+        match start {
+            _ if self.is_merged => false,
+            Start::EarlierTime => false,
+            Start::EarlierTerm => self.is_interleaved,
+            Start::Unseen | Start::Undecided | Start::InOrder => true,
+        }
+    }
+}

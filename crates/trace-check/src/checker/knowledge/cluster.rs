@@ -1,0 +1,282 @@
+//! What a trace has shown about the cluster as a whole, and about the line being checked.
+
+use std::collections::{BTreeMap, BTreeSet, HashMap, HashSet};
+use std::mem::{Discriminant, discriminant};
+
+use super::{KnownServer, LogChange};
+use crate::checker::committed::{CommittedEntry, CommittedLog};
+use crate::format::{Applied, System};
+use crate::model::location::Position;
+use crate::model::observation::{
+    ObservedEvent, ObservedMessage, ObservedRole, ObservedRpc, ObservedState,
+};
+use crate::model::options::{TraceOption, TraceOptions};
+use crate::model::reason::TraceReason;
+
+/// Cluster-wide knowledge, gathered from all servers.
+#[derive(Clone, Debug, Default)]
+pub(crate) struct ClusterKnowledge {
+    /// The names of all servers seen so far.
+    pub(crate) names: BTreeSet<String>,
+    /// The same names, without those that are only guessed from a file's name.
+    pub(crate) voters: BTreeSet<String>,
+    /// The leader of each term.
+    pub(crate) leaders: BTreeMap<u64, String>,
+    /// For each term whose leader was first named by another server, that server.
+    pub(crate) leader_witnesses: BTreeMap<u64, String>,
+    /// Whether two leaders of a term have turned out to belong to different clusters.
+    pub(crate) has_several_clusters: bool,
+    /// The servers that appeared as the leader in a term that already had one.
+    pub(crate) rival_leaders: BTreeSet<(u64, String)>,
+    /// The first server to send an `AppendEntries` in each term.
+    pub(crate) append_senders: BTreeMap<u64, String>,
+    /// Whether the trace reports the `AppendEntries` requests that servers receive. If so, we
+    /// assume that it shows every change to their logs.
+    pub(crate) reports_appends: bool,
+    /// Whether the trace reports `InstallSnapshot` requests or `restore` events.
+    pub(crate) reports_snapshots: bool,
+    /// Whether the trace reports `restore` events.
+    pub(super) reports_restores: bool,
+    /// Whether some `InstallSnapshot` has set `done` or `offset`.
+    pub(crate) reports_chunks: bool,
+    /// Whether a server has received a snapshot that it needs without installing it at once. Such
+    /// an implementation asks the state machine first, so a `restore` may never take effect.
+    pub(crate) may_reject_snapshots: bool,
+    /// Whether the trace was merged from several files by timestamp. Clocks differ, so the order of
+    /// two servers' lines then proves nothing.
+    pub(crate) is_merged: bool,
+    pub(crate) committed: CommittedLog,
+    /// Maps an entry's index and term to the term of the entry before it. By Log Matching, all logs
+    /// must agree on that term (§5.3).
+    pub(crate) previous_terms: HashMap<(u64, u64), u64>,
+    /// Whether the trace reports the `RequestVote` replies that servers receive.
+    pub(crate) reports_votes: bool,
+    /// Whether the trace reports the `AppendEntries` replies that servers receive.
+    pub(crate) reports_acks: bool,
+    /// Whether the trace reports every step.
+    pub(crate) is_complete: bool,
+    /// In a complete trace, the digests of all sent messages, by RPC type.
+    pub(crate) sent: HashMap<Discriminant<ObservedRpc>, HashSet<u64>>,
+    pub(crate) requests: KnownRequests,
+    pub(crate) options: TraceOptions,
+    pub(crate) line: KnownLine,
+}
+
+/// The metadata of the line being checked.
+#[derive(Clone, Debug, Default)]
+pub(crate) struct KnownLine {
+    pub(crate) position: Position,
+    pub(crate) applied: Option<Applied>,
+    pub(crate) compacts_log: bool,
+    pub(crate) unaddressed_snapshot_rpc: Option<ObservedRpc>,
+    pub(crate) lists_entries: bool,
+    pub(crate) starts_pre_vote: bool,
+    pub(crate) appends_command: bool,
+    pub(crate) has_unusable_message: bool,
+    pub(crate) known_leader: Option<(u64, String)>,
+    pub(crate) is_leader_guessed: bool,
+    pub(crate) is_server_unconfirmed: bool,
+    /// The system whose application log the line comes from.
+    pub(crate) system: Option<System>,
+    /// Whether even the term and the vote in the line may never reach the disk.
+    pub(crate) may_be_unwritten: bool,
+    /// Whether the line shows the state that the next line's restart has loaded.
+    pub(crate) precedes_restart: bool,
+    /// The server's own report that it has lost acknowledged entries.
+    pub(crate) lost_entries: Option<TraceReason>,
+    /// The timestamp of a line in an application log.
+    pub(crate) timestamp: Option<String>,
+    /// The line's time, if it is numeric.
+    pub(crate) time: Option<f64>,
+    /// The extensions that the line's role or message type implies, such as pre-vote.
+    pub(crate) used_options: Vec<TraceOption>,
+    /// The reason why `raft.tla` rejects the line.
+    pub(crate) tla_error: Option<TraceReason>,
+}
+
+impl KnownLine {
+    /// Returns the leader that the line shows: its own server, or the one that it names.
+    pub(super) fn leader<'a>(&'a self, server: &'a str, state: &ObservedState) -> Option<&'a str> {
+        let named = self.known_leader.as_ref().filter(|_| !self.is_leader_guessed);
+        let own = (state.role == Some(ObservedRole::Leader)).then_some(server);
+        own.or(named.map(|(_, name)| name.as_str()))
+    }
+}
+
+/// The clients' commands and reads, by request id.
+#[derive(Clone, Debug, Default)]
+pub(crate) struct KnownRequests {
+    /// The index at which each command was applied.
+    pub(crate) indexes: BTreeMap<String, u64>,
+    /// The command applied at each index.
+    pub(crate) commands: BTreeMap<u64, String>,
+    /// The highest log index in any reply to a client.
+    max_answered_index: u64,
+    /// For each read, the highest index that is known to have been answered before it arrived.
+    pub(crate) reads: BTreeMap<String, u64>,
+}
+
+impl KnownRequests {
+    /// Records an event. `own_answers` is set if only the server's own earlier answers count.
+    pub(crate) fn register(&mut self, event: &ObservedEvent, own_answers: Option<u64>) {
+        match event {
+            ObservedEvent::Applied(request, index) => {
+                self.indexes.entry(request.clone()).or_insert(*index);
+                self.commands.entry(*index).or_insert_with(|| request.clone());
+            }
+            ObservedEvent::ReadReceived(request) => {
+                self.reads
+                    .entry(request.clone())
+                    .or_insert(own_answers.unwrap_or(self.max_answered_index));
+            }
+            ObservedEvent::Answered(_, index) => {
+                self.max_answered_index = self.max_answered_index.max(*index)
+            }
+            _ => {}
+        }
+    }
+}
+
+impl ClusterKnowledge {
+    pub(crate) fn register(&mut self, server: &str, event: &ObservedEvent, state: &ObservedState) {
+        if self.voters.len() < self.names.len() {
+            let named = state.voted_for.iter().flatten().chain(state.members.iter().flatten());
+            self.voters.extend(named.filter(|name| self.names.contains(*name)).cloned());
+        }
+        let mut add_name = |name: &str| {
+            if !self.voters.contains(name) {
+                self.names.insert(name.to_owned());
+                if name != server || !self.line.is_server_unconfirmed {
+                    self.voters.insert(name.to_owned());
+                }
+            }
+        };
+        add_name(server);
+        // A message that Figure 2 does not define may come from a client, and a client must not
+        // count as a server.
+        if let Some(message) = event.message()
+            && message.rpc.is_in_figure_2()
+        {
+            add_name(&message.from);
+            add_name(&message.to);
+        }
+        if let (ObservedEvent::Sent(message), true) = (event, self.is_complete) {
+            self.record_sent(message);
+        }
+        if let ObservedEvent::Received(message) = event {
+            self.reports_appends |= matches!(message.rpc, ObservedRpc::AppendEntries { .. });
+            self.reports_votes |= matches!(message.rpc, ObservedRpc::RequestVoteReply { .. });
+            self.reports_acks |= matches!(message.rpc, ObservedRpc::AppendEntriesReply { .. });
+        }
+    }
+
+    /// Records how the implementation handles snapshots, as far as this step shows it.
+    pub(crate) fn register_snapshots(&mut self, event: &ObservedEvent, after: &ObservedState) {
+        self.reports_restores |= matches!(self.line.applied, Some(Applied::Snapshot(_)));
+        self.reports_snapshots |= self.reports_restores;
+        let ObservedEvent::Received(message) = event else { return };
+        let ObservedRpc::InstallSnapshot(request) = message.rpc else { return };
+        self.reports_snapshots = true;
+        self.reports_chunks |= request.done == Some(true) || request.offset > Some(0);
+        let is_ready =
+            message.term >= after.term && (request.done != Some(false) || !self.reports_chunks);
+        let is_needed = request.last_index > after.commit;
+        let start = after.log.as_ref().filter(|_| self.line.lists_entries).map(|log| log.first);
+        self.may_reject_snapshots |= is_ready && is_needed && start <= request.last_index;
+    }
+
+    /// Returns the term of an entry that this server has committed, if any log has shown it.
+    pub(crate) fn committed_term(&self, index: u64, server: &KnownServer) -> Option<u64> {
+        let entry = self.committed.entries.get(&index);
+        entry.filter(|_| index <= server.committed).map(|entry| entry.term)
+    }
+
+    /// Returns whether every change to a follower's log has a line.
+    pub(crate) fn shows_log_changes(&self) -> bool {
+        self.reports_appends || self.is_complete
+    }
+
+    /// Returns whether the state in the current line was on the disk when the line was written.
+    pub(crate) fn writes_before_logging(&self) -> bool {
+        !self.options.has(TraceOption::Etcd) && !self.line.may_be_unwritten
+    }
+
+    /// Records the term of a committed entry, unless another server has reported one.
+    pub(crate) fn record_committed(&mut self, index: u64, term: u64, server: &str) {
+        let entry = || CommittedEntry { term, by: server.to_owned() };
+        self.committed.entries.entry(index).or_insert_with(entry);
+    }
+
+    /// Forgets the leaders and entries of a cluster that has started over.
+    pub(crate) fn forget_history(&mut self) {
+        self.leaders.clear();
+        self.leader_witnesses.clear();
+        self.rival_leaders.clear();
+        self.committed = CommittedLog::default();
+        self.previous_terms.clear();
+    }
+
+    /// Records the sender of a received `AppendEntries`.
+    pub(crate) fn record_append_sender(&mut self, event: &ObservedEvent) {
+        if let ObservedEvent::Received(ObservedMessage {
+            rpc: ObservedRpc::AppendEntries { .. },
+            term: Some(term),
+            from,
+            ..
+        }) = event
+        {
+            self.append_senders.entry(*term).or_insert_with(|| from.clone());
+        }
+    }
+
+    /// Records that a message was sent, so that receiving it later is not a violation.
+    pub(crate) fn record_sent(&mut self, message: &ObservedMessage) {
+        self.sent.entry(discriminant(&message.rpc)).or_default().insert(message.digest());
+    }
+
+    /// Records a server's state for comparison with the other servers. If two servers disagree
+    /// about a term's leader or an entry, the earlier report is kept.
+    pub(crate) fn learn(
+        &mut self,
+        server: &str,
+        before: &KnownServer,
+        state: &ObservedState,
+        change: LogChange,
+    ) {
+        let Some(term) = state.term else {
+            return;
+        };
+        if let Some(leader) = self.line.leader(server, state) {
+            let first = self.leaders.entry(term).or_insert_with(|| {
+                self.leader_witnesses.extend((leader != server).then(|| (term, server.to_owned())));
+                leader.to_owned()
+            });
+            if first != leader {
+                self.rival_leaders.insert((term, leader.to_owned()));
+            }
+        }
+        let Some(log) = &state.log else {
+            return;
+        };
+        for (index, entry) in change.new_entries(log) {
+            if let Some(previous) = log.term_at(index - 1) {
+                self.previous_terms.entry((index, entry)).or_insert(previous);
+            }
+        }
+        for (index, entry) in newly_committed(before, state) {
+            self.record_committed(index, entry, server);
+        }
+    }
+}
+
+/// Returns the index and term of each committed entry that has not yet been compared with the other
+/// servers' entries.
+pub(crate) fn newly_committed<'a>(
+    before: &KnownServer,
+    after: &'a ObservedState,
+) -> impl Iterator<Item = (u64, u64)> + use<'a> {
+    let first = before.compared_up_to + 1;
+    let last = before.committed.max(after.commit.unwrap_or_default());
+    let entries = after.log.iter().flat_map(move |log| log.entries_from(first));
+    entries.take_while(move |(index, _)| *index <= last)
+}
