@@ -157,19 +157,15 @@ impl KnownDisk {
         Some(lost)
     }
 
-    /// Applies rule 2 to a log that an earlier line has shown in `term`. Only the acknowledgments
-    /// of lower terms certainly precede that line.
-    pub(super) fn take_earlier_loss(
-        &mut self,
-        log: &ObservedLog,
+    /// Returns each term below `term` in which `witness` has shown an acknowledgment, with its index.
+    pub(super) fn acknowledged_below(
+        &self,
         term: u64,
-        all: &CommittedLog,
-    ) -> Option<u64> {
-        let earlier = self.acknowledged.range(..(term, Witness::Itself));
-        let end = earlier.map(|((term, _), prefix)| prefix.index.min(all.index_by(*term))).max()?;
-        let lost = all.first_missing(log, end)?;
-        self.forget_loss(lost);
-        Some(lost)
+        witness: Witness,
+    ) -> impl Iterator<Item = (u64, u64)> {
+        let earlier =
+            self.acknowledged.iter().filter(move |(key, _)| key.0 < term && key.1 == witness);
+        earlier.map(|((term, _), prefix)| (*term, prefix.index))
     }
 
     /// Forgets that the disk held the entries from `lost` on, so that their loss is reported once.

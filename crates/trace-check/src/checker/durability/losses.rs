@@ -4,6 +4,7 @@ use std::rc::Rc;
 
 use text::key;
 
+use super::disk::Witness;
 use super::majorities::{Lacked, Majorities};
 use super::{Evidence, unproven};
 use crate::checker::committed::CommittedLog;
@@ -19,6 +20,8 @@ pub(super) struct LoadedLog {
     log: Rc<ObservedLog>,
     pub(super) term: u64,
     position: Position,
+    /// The indexes that the server's own lines had acknowledged by then, with their terms.
+    acknowledged: Vec<(u64, u64)>,
 }
 
 /// A loss that a later line has proved: the rule's name, the line with the log, and the reason.
@@ -68,7 +71,10 @@ impl Evidence {
         let acknowledged = self.disk.missing_acknowledged(log, term, is_ordered).last();
         self.undated_loss = acknowledged.filter(|_| term.is_none());
         let (log_term, position) = (term.filter(|_| is_term_written(step)), cluster.line.position);
-        self.loaded = log_term.map(|term| LoadedLog { log: log.clone(), term, position });
+        self.loaded = log_term.map(|term| {
+            let acknowledged = self.disk.acknowledged_below(term, Witness::Itself).collect();
+            LoadedLog { log: log.clone(), term, position, acknowledged }
+        });
         let cut_off =
             acknowledged.map(|(_, index)| index).filter(|index| *index > log.last_index());
         let unproven = unproven::missing_entry(step, log).or(presumed).or(cut_off);
@@ -115,10 +121,15 @@ impl Evidence {
         let lacked = (committed.first_missing(&loaded.log, end)? - 1, end);
         let majority = majorities.rule_out(server, lacked, &mut self.lacked);
         let position = loaded.position;
-        let Some(lost) = self.disk.take_earlier_loss(&loaded.log, loaded.term, committed) else {
+        // A reply of an earlier term was sent before the restart, whenever it arrives.
+        let replies = self.disk.acknowledged_below(loaded.term, Witness::Peer);
+        let acknowledged = replies.chain(loaded.acknowledged.iter().copied());
+        let kept = acknowledged.map(|(term, index)| index.min(committed.index_by(term))).max();
+        let Some(lost) = committed.first_missing(&loaded.log, kept.unwrap_or_default()) else {
             return Some((STATE_MACHINE_SAFETY, position, majority?));
         };
         self.loaded = None;
+        self.disk.forget_loss(lost);
         let reason = TraceReason::new(key!("trace-restart-log")).with("entry", lost);
         Some((LOG_PERSISTED, position, reason.with("server", server)))
     }
