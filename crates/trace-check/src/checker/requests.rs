@@ -70,7 +70,8 @@ impl<'a> Request<'a> {
 
 fn vote_request<'a>(step: &'a ObservedStep) -> Option<(Request<'a>, ObservedEntryId)> {
     let ObservedRpc::RequestVote { last } = step.event.message()?.rpc else { return None };
-    Some((Request::of(step, ObservedRole::Candidate)?, last?))
+    let request = Request::of(step, ObservedRole::Candidate)?;
+    Some((request, last?)).filter(|_| !step.may_sender_reuse_term())
 }
 
 pub(super) fn can_compare_vote_request(step: &ObservedStep) -> Option<bool> {

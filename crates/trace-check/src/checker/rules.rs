@@ -485,6 +485,7 @@ fn only_leader_sends(step: &ObservedStep) -> Option<TraceReason> {
         _ if state.is_some_and(|it| it.role == Some(ObservedRole::Leader)) => None,
         _ if cluster.rival_leaders.contains(&(term, sender.to_owned())) => None,
         Some(leader) => Some(sender_not_leader(sender, term, rpc, leader)),
+        None if step.may_sender_reuse_term() => None,
         // After a line without a term, the sender's role and vote may belong to a later term.
         None if step.others.get(sender).is_some_and(|it| it.previous_line.term.is_none()) => None,
         // A follower that voted for itself may have been the leader earlier in this term without

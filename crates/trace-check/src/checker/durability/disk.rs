@@ -30,6 +30,20 @@ pub(super) enum Witness {
     Peer,
 }
 
+/// The replies in its peers' lines that a server certainly sent before one of its own lines.
+#[derive(Clone, Copy)]
+pub(super) struct EarlierReplies {
+    below_term: u64,
+}
+
+impl EarlierReplies {
+    /// Takes all replies so far if the lines are in order. Otherwise takes those of the terms that
+    /// the server has left for good, which are below the term on its disk.
+    pub(super) fn new(is_ordered: bool, written_term: Option<u64>) -> Self {
+        Self { below_term: if is_ordered { u64::MAX } else { written_term.unwrap_or_default() } }
+    }
+}
+
 /// The state that a server is known to have persisted.
 #[derive(Clone, Debug, Default)]
 pub(super) struct KnownDisk {
@@ -90,28 +104,18 @@ impl KnownDisk {
         }
     }
 
-    /// Returns the acknowledgments that precede a line of this server in `term`. `is_ordered` says
-    /// whether the lines of its peers are in order with its own.
-    fn acknowledged_before(
-        &self,
-        term: Option<u64>,
-        is_ordered: bool,
-    ) -> impl Iterator<Item = (u64, Prefix)> {
-        let earlier = self.acknowledged.iter().filter(move |((acknowledged_in, witness), _)| {
-            is_ordered || *witness == Witness::Itself || Some(*acknowledged_in) < term
+    /// Returns the acknowledgments that precede a line of this server, with their terms.
+    fn acknowledged_before(&self, peers: EarlierReplies) -> impl Iterator<Item = (u64, Prefix)> {
+        let earlier = self.acknowledged.iter().filter(move |((term, witness), _)| {
+            *witness == Witness::Itself || *term < peers.below_term
         });
         earlier.map(|((term, _), prefix)| (*term, *prefix))
     }
 
-    /// Applies rule 2 at a line in `term`. Returns the index up to which the committed entries
+    /// Applies rule 2 at a line. Returns the index up to which the committed entries
     /// must be on the disk.
-    pub(super) fn settle(
-        &mut self,
-        term: Option<u64>,
-        is_ordered: bool,
-        all: &CommittedLog,
-    ) -> u64 {
-        let acknowledged = self.acknowledged_before(term, is_ordered).map(|(term, prefix)| {
+    pub(super) fn settle(&mut self, peers: EarlierReplies, all: &CommittedLog) -> u64 {
+        let acknowledged = self.acknowledged_before(peers).map(|(term, prefix)| {
             // The next term's leader cannot delete an entry that it has committed, and no leader
             // comes in between. The entry's term shows that it is the acknowledged one.
             let end = prefix.index.min(all.index_by(term.saturating_add(1)));
@@ -129,10 +133,9 @@ impl KnownDisk {
     pub(super) fn missing_acknowledged(
         &self,
         log: &ObservedLog,
-        term: Option<u64>,
-        is_ordered: bool,
+        peers: EarlierReplies,
     ) -> impl Iterator<Item = (u64, u64)> {
-        self.acknowledged_before(term, is_ordered).filter_map(|(acknowledged_in, prefix)| {
+        self.acknowledged_before(peers).filter_map(|(acknowledged_in, prefix)| {
             let Prefix { index, term } = prefix;
             let is_replaced = term.is_some_and(|term| log.lacks(ObservedEntryId { term, index }));
             let is_missing = index > log.last_index() || is_replaced;
@@ -145,12 +148,12 @@ impl KnownDisk {
         &mut self,
         log: &ObservedLog,
         term: Option<u64>,
-        is_ordered: bool,
+        peers: EarlierReplies,
         all: &CommittedLog,
     ) -> Option<u64> {
-        let committed = all.first_missing(log, self.settle(term, is_ordered, all));
+        let committed = all.first_missing(log, self.settle(peers, all));
         let current = self
-            .missing_acknowledged(log, term, is_ordered)
+            .missing_acknowledged(log, peers)
             .filter(|(acknowledged_in, _)| term.is_some_and(|term| term <= *acknowledged_in));
         let lost = current.map(|(_, index)| index).chain(committed).min()?;
         self.forget_loss(lost);

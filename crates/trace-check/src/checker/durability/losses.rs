@@ -4,7 +4,7 @@ use std::rc::Rc;
 
 use text::key;
 
-use super::disk::Witness;
+use super::disk::{EarlierReplies, Witness};
 use super::majorities::{Lacked, Majorities};
 use super::{Evidence, unproven};
 use crate::checker::committed::CommittedLog;
@@ -52,6 +52,8 @@ impl Evidence {
     ) -> Losses {
         let (cluster, committed) = (step.cluster, &step.cluster.committed);
         let term = step.term().or(step.before.last_known.term.filter(|_| cluster.is_complete));
+        let written_term = term.filter(|_| is_term_written(step));
+        let peers = EarlierReplies::new(is_ordered, written_term);
         if let Some((term, leaders)) = term.and_then(|term| Some((term, step.leader_log(term)?))) {
             self.disk.compare_with_leader(term, leaders);
         }
@@ -61,17 +63,17 @@ impl Evidence {
             && step.is_restart()
             && step.before.previous_line.log.is_some();
         let changed = step.change.lost.or(unproven::first_cut_off(step, log));
-        let proven = self.disk.take_loss(log, term, is_ordered, committed);
+        let proven = self.disk.take_loss(log, term, peers, committed);
         let proven = proven.or(changed.filter(|_| is_fully_known));
-        let presumed = self.presumed_disk.take_loss(log, term, is_ordered, committed);
+        let presumed = self.presumed_disk.take_loss(log, term, peers, committed);
         if proven.is_some() {
             self.loaded = None;
             return Losses { in_restart: proven, ..Losses::default() };
         }
-        let acknowledged = self.disk.missing_acknowledged(log, term, is_ordered).last();
+        let acknowledged = self.disk.missing_acknowledged(log, peers).last();
         self.undated_loss = acknowledged.filter(|_| term.is_none());
-        let (log_term, position) = (term.filter(|_| is_term_written(step)), cluster.line.position);
-        self.loaded = log_term.map(|term| {
+        let position = cluster.line.position;
+        self.loaded = written_term.map(|term| {
             let acknowledged = self.disk.acknowledged_below(term, Witness::Itself).collect();
             LoadedLog { log: log.clone(), term, position, acknowledged }
         });
@@ -95,7 +97,8 @@ impl Evidence {
         if is_extended || matches!(step.event, ObservedEvent::Sent(_) | ObservedEvent::Lost(_)) {
             return None;
         }
-        self.disk.take_loss(log, step.term(), is_ordered, &step.cluster.committed)
+        let peers = EarlierReplies::new(is_ordered, step.term().filter(|_| is_term_written(step)));
+        self.disk.take_loss(log, step.term(), peers, &step.cluster.committed)
     }
 
     /// Returns the entry that a restart without a term has lost, if this line shows that the server

@@ -15,7 +15,7 @@ mod unproven;
 use std::collections::BTreeMap;
 use std::mem;
 
-use self::disk::{KnownDisk, Prefix};
+use self::disk::{EarlierReplies, KnownDisk, Prefix};
 use self::losses::{EarlierLoss, LoadedLog, lacked_commits};
 use self::majorities::{Closeness, CommitReport, Lacked, Majorities};
 use self::order::{LineOrder, Start};
@@ -107,7 +107,8 @@ impl Durability {
     ) -> u64 {
         update(&mut self.servers, server, |evidence| {
             evidence.awaits_log = true;
-            evidence.disk.settle(term, self.order.holds_for(evidence.start), committed)
+            let peers = EarlierReplies::new(self.order.holds_for(evidence.start), term);
+            evidence.disk.settle(peers, committed)
         })
     }
 

@@ -73,6 +73,12 @@ impl ObservedStep<'_> {
         self.was_leader() && self.after.role.is_none_or(|role| role == ObservedRole::Leader)
     }
 
+    /// Returns whether another server's last term may be one that it loses in a restart and then
+    /// enters again, before it sends the line's message.
+    pub(crate) fn may_sender_reuse_term(&self) -> bool {
+        self.cluster.is_merged && self.cluster.line.may_be_unwritten && self.received().is_some()
+    }
+
     pub(crate) fn is_restart(&self) -> bool {
         *self.event == ObservedEvent::Restarted
     }

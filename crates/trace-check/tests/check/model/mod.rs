@@ -35,8 +35,17 @@ fn save(name: &str, files: &[String]) -> String {
 }
 
 /// Seeds whose runs need a rule that few others do.
-const RARE_SEEDS: [u64; 6] =
-    [945_337_658, 350_295_368, 350_295_471, 350_295_869, 350_296_594, 350_297_503];
+const RARE_SEEDS: [u64; 9] = [
+    350_295_368,
+    350_295_471,
+    350_295_869,
+    350_296_594,
+    350_297_503,
+    945_337_658,
+    945_339_749,
+    945_339_891,
+    945_341_125,
+];
 
 #[test]
 fn no_correct_run_is_accused_however_it_is_logged() {
