@@ -6,6 +6,7 @@ use std::mem::discriminant;
 use memchr::memchr_iter;
 
 const DAY: f64 = 86_400.0;
+const NOON: f64 = DAY / 2.0;
 const YEAR: f64 = 365.2425 * DAY;
 
 /// The year assumed if no timestamp has one. It is a leap year, so that every date is valid.
@@ -41,20 +42,33 @@ enum Date {
     Number,
 }
 
-/// A date such as `01/03/2025`, which may start with the month or with the day.
+/// The three numbers of a date such as `01/03/2025` or `01/03/25`, whose order is unknown.
 #[derive(Clone, Copy, PartialEq)]
-pub(crate) struct AmbiguousDate {
-    first: i64,
-    second: i64,
-    year: i64,
+pub(crate) struct AmbiguousDate([i64; 3]);
+
+/// The part with which an ambiguous date starts.
+#[derive(Clone, Copy)]
+enum DateOrder {
+    Month,
+    Day,
+    Year,
+}
+
+impl DateOrder {
+    const ALL: [Self; 3] = [Self::Month, Self::Day, Self::Year];
 }
 
 impl AmbiguousDate {
-    /// Returns the Unix time at which the day begins, or `None` if this reading has no such month.
-    fn midnight(self, is_day_first: bool) -> Option<f64> {
-        let Self { first, second, year } = self;
-        let (month, day) = if is_day_first { (second, first) } else { (first, second) };
-        (month <= 12).then(|| midnight(year, month, day))
+    /// Returns the Unix time at which the day begins, or `None` if it does not exist in this order.
+    fn midnight(self, order: DateOrder) -> Option<f64> {
+        let [first, second, third] = self.0;
+        let (year, month, day) = match order {
+            DateOrder::Month => (third, first, second),
+            DateOrder::Day => (third, second, first),
+            DateOrder::Year => (first, second, third),
+        };
+        let year = if year < 100 { 2000 + year } else { year };
+        ((1..=12).contains(&month) && day <= 31).then(|| midnight(year, month, day))
     }
 }
 
@@ -73,19 +87,19 @@ pub(crate) fn ambiguous_dates(text: &str) -> Vec<AmbiguousDate> {
     dates
 }
 
-/// Returns whether these dates start with the day. The reading wins in which they all exist and lie
-/// closer together. Returns `None` if they do not decide it.
-fn is_day_first(dates: &[AmbiguousDate]) -> Option<bool> {
-    let span = |is_day_first| {
+/// Returns the order in which these dates all exist and lie closest together, unless there is a tie.
+fn date_order(dates: &[AmbiguousDate]) -> Option<DateOrder> {
+    let span = |order| {
         let (mut earliest, mut latest) = (f64::MAX, f64::MIN);
         for date in dates {
-            let Some(time) = date.midnight(is_day_first) else { return f64::INFINITY };
+            let Some(time) = date.midnight(order) else { return f64::INFINITY };
             (earliest, latest) = (earliest.min(time), latest.max(time));
         }
         latest - earliest
     };
-    let (by_day, by_month) = (span(true), span(false));
-    (by_day != by_month).then_some(by_day < by_month)
+    let spans = DateOrder::ALL.map(|order| (span(order), order));
+    let is_closest = |own: f64| spans.iter().filter(|(other, _)| *other <= own).count() == 1;
+    spans.iter().find(|(span, _)| is_closest(*span)).map(|(_, order)| *order)
 }
 
 impl Timestamp<'_> {
@@ -143,6 +157,12 @@ fn parse(line: &str, at: usize) -> Timestamp<'_> {
         seconds += number(end + 1, significant) / 10_f64.powi(significant as i32);
         end += 1 + count;
     }
+    if let Some(half @ (" AM" | " PM")) = line.get(end..end + 3)
+        && !bytes.get(end + 3).is_some_and(u8::is_ascii_alphanumeric)
+    {
+        seconds = seconds % NOON + if half == " PM" { NOON } else { 0.0 };
+        end += 3;
+    }
     let zone = end + usize::from(bytes.get(end) == Some(&b' '));
     let minutes = [("00:00", 4), ("0000", 3)].into_iter().find_map(|(shape, minutes)| {
         let is_zone = matches!(bytes.get(zone), Some(b'+' | b'-'));
@@ -157,15 +177,19 @@ fn parse(line: &str, at: usize) -> Timestamp<'_> {
     Timestamp { text: &line[start..end], date, seconds }
 }
 
-/// The supported date layouts, each followed by one separator and the time. `y`, `m` and `d` stand
+/// The supported date layouts, each followed by a separator and the time. `y`, `m` and `d` stand
 /// for a digit of the year, month and day, `bbb` for a month's name, `L` for a log level and `?`
-/// for a separator. Of `p` and `q`, either may be the month and the other the day.
-const DATE_LAYOUTS: [&str; 14] = [
+/// for a separator. A layout with `p` and `q` is an [`AmbiguousDate`].
+const DATE_LAYOUTS: [&str; 18] = [
     "yyyy?mm?dd",
     "pp?qq?yyyy",
     "pp/q/yyyy",
     "p/qq/yyyy",
     "p/q/yyyy",
+    "pp/qq/yy",
+    "pp/q/yy",
+    "p/qq/yy",
+    "p/q/yy",
     "dd?bbb?yyyy",
     "bbb dd, yyyy",
     "bbb dd yyyy",
@@ -179,8 +203,9 @@ const DATE_LAYOUTS: [&str; 14] = [
 
 /// Parses the date that precedes a time, and returns it with its offset.
 fn date_at_end(before: &[u8]) -> Option<(usize, Date)> {
+    let separator = if before.ends_with(b", ") { 2 } else { 1 };
     DATE_LAYOUTS.iter().find_map(|layout| {
-        let start = before.len().checked_sub(layout.len() + 1)?;
+        let start = before.len().checked_sub(layout.len() + separator)?;
         let text = &before[start..];
         let fits = |(byte, want): (&u8, u8)| match want {
             b'y' | b'm' | b'd' | b'p' | b'q' => byte.is_ascii_digit(),
@@ -192,8 +217,9 @@ fn date_at_end(before: &[u8]) -> Option<(usize, Date)> {
         text.iter().zip(layout.bytes()).all(fits).then_some(())?;
         let part = |symbol: char| Some(&text[layout.find(symbol)?..=layout.rfind(symbol)?]);
         if let Some((first, second)) = part('p').map(digits).zip(part('q').map(digits)) {
-            let date = AmbiguousDate { first, second, year: digits(part('y')?) };
-            return (first.min(second) <= 12).then_some((start, Date::Ambiguous(date)));
+            let date = AmbiguousDate([first, second, digits(part('y')?)]);
+            let exists = DateOrder::ALL.iter().any(|order| date.midnight(*order).is_some());
+            return exists.then_some((start, Date::Ambiguous(date)));
         }
         let month = match part('b') {
             Some(name) => MONTHS.iter().position(|it| it.eq_ignore_ascii_case(name))? as i64 + 1,
@@ -235,8 +261,8 @@ fn midnight(year: i64, month: i64, day: i64) -> f64 {
 pub(crate) struct Clock {
     /// The time of the previous timestamp.
     now: Option<f64>,
-    /// Whether ambiguous dates start with the day, once that is decided.
-    is_day_first: Option<bool>,
+    /// The order of the ambiguous dates, once that is decided.
+    order: Option<DateOrder>,
     /// The previous ambiguous date, and the time at which that day was taken to begin.
     day: Option<(AmbiguousDate, f64)>,
 }
@@ -244,20 +270,18 @@ pub(crate) struct Clock {
 impl Clock {
     /// Returns a clock for a trace that has these ambiguous dates.
     pub(crate) fn for_dates(dates: &[AmbiguousDate]) -> Self {
-        Self { is_day_first: is_day_first(dates), ..Self::default() }
+        Self { order: date_order(dates), ..Self::default() }
     }
 
     /// Returns the time at which a day begins. It counts from the previous date, so that time does
-    /// not jump when a later date decides the reading.
+    /// not jump when a later date decides the order.
     fn start_of(&mut self, date: AmbiguousDate) -> f64 {
         let previous = self.day.map_or(date, |(previous, _)| previous);
-        let exists = |reading: &bool| date.midnight(*reading).is_some();
-        self.is_day_first =
-            self.is_day_first.filter(exists).or_else(|| is_day_first(&[previous, date]));
-        let reading = self.is_day_first.unwrap_or_default();
-        let midnight = date.midnight(reading).or(date.midnight(!reading)).unwrap_or_default();
-        let shift =
-            self.day.and_then(|(previous, start)| Some(start - previous.midnight(reading)?));
+        let exists = |order: &DateOrder| date.midnight(*order).is_some();
+        self.order = self.order.filter(exists).or_else(|| date_order(&[previous, date]));
+        let order = self.order.into_iter().chain(DateOrder::ALL).find(exists);
+        let midnight = order.and_then(|order| date.midnight(order)).unwrap_or_default();
+        let shift = self.day.and_then(|(previous, start)| Some(start - previous.midnight(order?)?));
         let start = midnight + shift.unwrap_or_default();
         self.day = Some((date, start));
         start

@@ -117,18 +117,34 @@ proptest! {
     #[test]
     fn a_date_with_slashes_keeps_its_day(
         (start, count, cut) in (0..330_usize, 2..20_usize, 0..20_usize),
-        is_day_first: bool,
+        layout in 0..6_usize,
     ) {
         let line = |nth: usize| {
             let (month, day) = ((start + nth) / 28 % 12 + 1, (start + nth) % 28 + 1);
-            let [first, second] = if is_day_first { [day, month] } else { [month, day] };
-            let year = 2025 + (start + nth) / 336;
-            format!("{first:02}/{second:02}/{year} {:02}:00:00 S1 term {nth}\n", 23 - nth)
+            let (year, hour) = (25 + (start + nth) / 336, 23 - nth);
+            let date = match layout {
+                0 => format!("{month:02}/{day:02}/20{year}"),
+                1 => format!("{day:02}/{month:02}/20{year}"),
+                2 => format!("{month}/{day}/20{year},"),
+                3 => format!("{month}/{day}/{year}"),
+                4 => format!("{day:02}/{month:02}/{year}"),
+                _ => format!("{year}/{month:02}/{day:02}"),
+            };
+            format!("{date} {hour:02}:00:00 S1 term {nth}\n")
         };
         let cut = cut.clamp(1, count - 1);
         let [early, late]: [String; 2] = [0..cut, cut..count].map(|range| range.map(line).collect());
         prop_assert_eq!(findings(Some("state S{server} term {term}"), &[&late, &early]), "");
     }
+}
+
+#[test]
+fn a_time_keeps_its_half_of_the_day() {
+    let times = ["12:30:00 AM", "01:00:00 AM", "11:00:00 AM", "12:30:00 PM", "01:00:00 PM"];
+    let lines = (1..).zip(times).map(|(term, time)| format!("1/2/2025 {time} S1 term {term}"));
+    let lines: Vec<String> = lines.collect();
+    let files: Vec<&str> = lines.iter().rev().map(String::as_str).collect();
+    assert_eq!(findings(Some("state S{server} term {term}"), &files), "");
 }
 
 #[test]
