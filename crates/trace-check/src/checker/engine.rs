@@ -20,7 +20,7 @@ use super::operators::OperatorView;
 use super::report::Coverage;
 use super::rules::{
     ANY_ACTION, ANY_OPTION, APPLY_IN_ORDER, CONSISTENCY_CHECK, LEADER_COMPLETENESS,
-    ONLY_LEADER_SENDS, RULES, RaftRule, RuleKind,
+    ONLY_LEADER_SENDS, RULES, RaftRule, RuleKind, STATE_MACHINE_SAFETY,
 };
 use super::shown_commits::ShownCommits;
 use super::stalls::Stalls;
@@ -347,6 +347,16 @@ impl TraceChecker {
         let commits = ShownCommits::of(&step, event);
         step.losses = self.durability.observe(&step, commits);
         let mut violations = evaluate_rules(&step, &mut self.coverage);
+        // These two are symptoms, so they yield to a rule that names the cause.
+        let symptoms = [
+            (LEADER_COMPLETENESS, self.completeness.observe(&step)),
+            (STATE_MACHINE_SAFETY, step.losses.majority.take()),
+        ];
+        for (rule, reason) in symptoms {
+            if let Some(reason) = reason.filter(|_| violations.is_empty()) {
+                violations.extend(violation(rule, cluster.line.position, reason));
+            }
+        }
         if let Some(entry) = step.losses.unproven.filter(|_| violations.is_empty()) {
             self.unproven_loss = Some(durability::unproven_loss(server, entry, cluster.options));
         }
@@ -354,9 +364,6 @@ impl TraceChecker {
             && let Some((at, reason)) = self.claims.observe(&step)
         {
             violations.extend(violation(CONSISTENCY_CHECK, at, reason));
-        }
-        if let Some(reason) = self.completeness.observe(&step).filter(|_| violations.is_empty()) {
-            violations.extend(violation(LEADER_COMPLETENESS, cluster.line.position, reason));
         }
         self.stalls.observe(&step);
         if self.cluster.line.system.is_some() {
@@ -381,14 +388,7 @@ impl TraceChecker {
         if let Some((index, term)) = own_entry {
             self.cluster.record_committed(index, term, server);
         }
-        let committed = &mut self.cluster.committed;
-        let commit_term = self.durability.date_commits(observation, commits, committed);
-        for (rule, at, reason) in self.durability.review_loaded_logs(event, commit_term, committed)
-        {
-            violations.extend(violation(rule, at, reason));
-        }
-        violations
-            .extend(commit_term.and_then(|term| self.check_later_leader(term, server, known)));
+        violations.extend(self.review_earlier_lines(observation, commits, known));
         violations.retain(|(_, found)| {
             found.rule.name != LEADER_COMPLETENESS
                 || self.completeness.is_first_report(&found.reason)
@@ -398,6 +398,24 @@ impl TraceChecker {
         }
         self.end_step(event, after, known, (applied_index, reached), &violations);
         violations
+    }
+
+    /// Records a line's commits, and checks the restarts and the leader that followed them although
+    /// their lines came first.
+    fn review_earlier_lines(
+        &mut self,
+        observation: &Observation,
+        commits: ShownCommits,
+        known: &KnownServer,
+    ) -> Vec<(Position, TraceViolation)> {
+        let committed = &mut self.cluster.committed;
+        let term = self.durability.date_commits(observation, commits, committed);
+        let losses = self.durability.review_loaded_logs(&observation.event, term, committed);
+        let losses =
+            losses.into_iter().filter_map(|(rule, at, reason)| violation(rule, at, reason));
+        let leader =
+            term.and_then(|term| self.check_later_leader(term, &observation.server, known));
+        losses.chain(leader).collect()
     }
 
     /// Checks the next leader after `term` against a commit that the trace shows only now.

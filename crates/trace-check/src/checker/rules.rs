@@ -766,21 +766,14 @@ fn loses_committed(step: &ObservedStep) -> Option<u64> {
     step.change.lost.map(|lost| lost.min(next)).filter(|lost| *lost <= committed)
 }
 
-/// Checks that no server loses a committed entry, that a majority keeps it, and that no two servers
-/// commit different entries at the same index (Figure 3).
+/// Checks that no server loses a committed entry, and that no two servers commit different entries
+/// at the same index (Figure 3). `durability` checks that a majority keeps each entry.
 fn state_machine_safety(step: &ObservedStep) -> Option<TraceReason> {
     if let Some(lost) = loses_committed(step) {
         return Some(match step.is_restart() {
             true => lost_in_restart(step, lost),
             false => TraceReason::new(key!("trace-loses-committed")).with("entry", lost),
         });
-    }
-    // The other two rules name the cause.
-    if step.losses.majority.is_some()
-        && step.losses.in_restart.is_none()
-        && leader_completeness(step).is_none()
-    {
-        return step.losses.majority.clone();
     }
     if let ObservedEvent::Applied(request, index) = step.event
         && let Some(other) = step.cluster.requests.commands.get(index).filter(|it| *it != request)
