@@ -1,8 +1,7 @@
 //! Tests the timeline: its slider, markers, jump buttons and bookmarks.
 
 use app_state::{
-    Action, AppState, BookmarkAction, BranchAction, ClockAction, ClusterAction, Panel,
-    TravelAction, UiAction,
+    Action, AppState, BookmarkAction, ClockAction, ClusterAction, Panel, TravelAction, UiAction,
 };
 use cluster::Command;
 use expect_test::expect;

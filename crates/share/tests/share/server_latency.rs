@@ -34,7 +34,8 @@ proptest! {
         }
         let run = recorder.run();
         let (shown, attachments) = (shown_at_the_end(&run), Attachments::default());
-        let saved = Saved { run: run.clone(), shown, bookmarks: Vec::new(), name: None, attachments };
+        let (bookmarks, other_branches) = (Vec::new(), Vec::new());
+        let saved = Saved { run: run.clone(), shown, bookmarks, other_branches, name: None, attachments };
         let fragment = link::to_fragment(&saved).expect("a short run has a link");
         prop_assert_eq!(link::from_fragment(&fragment), Ok(saved.clone()));
         let json = file::to_json(&saved).expect("the run can be saved");
