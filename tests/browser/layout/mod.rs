@@ -2,7 +2,7 @@
 //! the drawing of the cluster, and a *card* is one server on it.
 
 pub mod clients;
-mod fit;
+pub mod fit;
 mod matrix;
 mod messages;
 mod states;
