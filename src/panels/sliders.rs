@@ -29,7 +29,7 @@ pub(super) fn Sliders(&SlidersProps { settings }: &SlidersProps) -> Html {
     let shown = drag.map_or(settings, |(parameter, value)| parameter.slide(settings, value));
     let scales = use_mut_ref(Scales::default);
     scales.borrow_mut().include(&settings);
-    let set = |changed| ClusterAction::Execute(Command::Set(changed));
+    let set = |changed| ClusterAction::Execute(Command::set(changed));
     let slider = |parameter: Parameter| {
         let (current, value) = (parameter.value(&settings), parameter.value(&shown));
         let (oninput, onblur) = (drag.setter(), drag.setter());

@@ -167,7 +167,7 @@ fn far_away_button(shared: &Shared, cluster: &Cluster, server: ServerId) -> Html
     let is_far = own.is_some_and(|(_, max)| max >= settings.latency_max_us);
     let latency = (!is_far).then(|| settings.far_latency_us());
     settings.server_latencies = settings.server_latencies.with(server, latency);
-    let action = ClusterAction::Execute(Command::Set(settings));
+    let action = ClusterAction::Execute(Command::set(settings));
     html! {
         <Button key="far" class="switch" name={shared.text(key!("server-far"))} pressed={is_far}
             reason={reason_to_disable(&shared.texts, cluster, &action)}

@@ -148,7 +148,7 @@ fn unsynced_entries_are_marked_until_they_are_written() {
     let state = apply(
         state,
         [
-            ClusterAction::Execute(Command::Set(slow)),
+            ClusterAction::Execute(Command::set(slow)),
             ClusterAction::Execute(Command::Hold),
             ClusterAction::Request(None),
         ],
@@ -165,7 +165,7 @@ fn unsynced_entries_are_marked_until_they_are_written() {
     assert_eq!(page(&state).button(en!("server-disk-lies")).attr("aria-checked"), Some("false"));
     let disk_lies = ServerSet::from_iter([other]);
     let settings = Settings { disk_lies, ..*state.cluster().settings() };
-    let state = apply(state, [ClusterAction::Execute(Command::Set(settings))]);
+    let state = apply(state, [ClusterAction::Execute(Command::set(settings))]);
     assert_eq!(page(&state).button(en!("server-disk-lies")).attr("aria-checked"), Some("true"));
     let faulty = en!("rejection-disk-lies", server = other);
     assert_eq!(page(&state).reason(en!("server-fail-write")), Some(faulty));

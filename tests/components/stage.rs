@@ -46,7 +46,7 @@ fn each_side_of_a_partition_is_a_labelled_group() {
 fn a_request_that_no_server_holds_awaits_a_retry() {
     let state = settled(election());
     let settings = Settings { client_retry_us: Some(100_000), ..*state.cluster().settings() };
-    let commands = [Command::Set(settings), Command::Crash(s(1))];
+    let commands = [Command::set(settings), Command::Crash(s(1))];
     let state = apply(state, commands.map(ClusterAction::Execute));
     let rendered = page(&apply(state, [ClusterAction::Request(Some(s(3)))]));
     assert_eq!(rendered.plain_text(".client-pending"), en!("client-will-retry", value = "a"));

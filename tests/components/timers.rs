@@ -92,7 +92,7 @@ fn the_sliders_show_the_settings_and_can_be_reset_once_they_differ() {
     let state = apply(fresh(3), [UiAction::TogglePanel(Panel::Settings)]);
     assert!(page(&state).button(en!("settings-reset")).attr("disabled").is_some());
     let slow = Parameter::Heartbeat.slide(*state.cluster().settings(), 2_000);
-    let rendered = page(&apply(state, [ClusterAction::Execute(Command::Set(slow))]));
+    let rendered = page(&apply(state, [ClusterAction::Execute(Command::set(slow))]));
     assert_eq!(rendered.all_texts(".slider b"), ["150", "300", "2000", "10", "15", "0"]);
     assert!(rendered.has(".slider input[value='2000'][max='2000']"));
     assert_eq!(rendered.all(".slider input[max='2000']").len(), 3, "the timers share a scale");

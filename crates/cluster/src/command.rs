@@ -28,7 +28,7 @@ pub const MAX_INDEX: Index = 100_000;
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum Command {
     /// Changes the settings, except for the number of servers, the seed and the disabled rules.
-    Set(Settings),
+    Set(Box<Settings>),
     /// Gives a server its initial persistent state. Allowed only before the first step.
     Boot(ServerId, Persistent),
     /// Pauses the clock. Each [`Command::Step`] then delivers the oldest message in flight.
@@ -110,6 +110,12 @@ pub enum Command {
 }
 
 impl Command {
+    /// Returns [`Self::Set`]. Its settings are boxed because they are far larger than any other command.
+    #[must_use]
+    pub fn set(settings: Settings) -> Self {
+        Self::Set(Box::new(settings))
+    }
+
     /// Returns the target of a per-server action, such as a crash or a timeout.
     #[must_use]
     pub fn server(&self) -> Option<ServerId> {

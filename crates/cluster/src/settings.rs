@@ -45,8 +45,8 @@ pub struct Settings {
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug, Default)]
 pub struct ServerLatencies {
     servers: ServerSet,
-    /// The bounds in microseconds, or zeros. They are narrow because every command is as large as
-    /// the settings.
+    /// The bounds in microseconds, or zeros. They are narrow because every snapshot of a cluster
+    /// copies the settings.
     ranges: [(u32, u32); MAX_SERVERS],
 }
 

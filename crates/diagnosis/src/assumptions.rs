@@ -119,7 +119,7 @@ impl<'a> Past<'a> {
         let mut losers = ServerSet::default();
         for action in self.actions {
             match action.command {
-                Command::Set(settings) => {
+                Command::Set(ref settings) => {
                     // A disk that stops lying during a write does not catch up at once.
                     let behind = lying.intersection(self.before(action).writing().collect());
                     lying = settings.disk_lies.union(behind);

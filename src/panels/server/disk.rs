@@ -37,7 +37,7 @@ pub(super) fn DiskButtons(props: &DiskProps) -> Html {
     let this_server = ServerSet::from_iter([id]);
     let disk_lies =
         if lies { settings.disk_lies.without(id) } else { settings.disk_lies.union(this_server) };
-    let switch = Command::Set(Settings { disk_lies, ..settings });
+    let switch = Command::set(Settings { disk_lies, ..settings });
     let reason = check_command(&shared, cluster, &switch);
     html! {
         <>

@@ -110,7 +110,7 @@ fn clock_buttons(shared: &Shared, cluster: &Cluster, id: ServerId) -> Html {
             _ => "slow",
         };
         let args = [("how", speed.into()), ("percent", u64::from(percent.unsigned_abs()).into())];
-        let onclick = shared.callback(ClusterAction::Execute(Command::Set(settings)));
+        let onclick = shared.callback(ClusterAction::Execute(Command::set(settings)));
         html! {
             <Button key={speed} name={shared.texts.with(key!("server-clock"), &args)} {pressed} {onclick} />
         }

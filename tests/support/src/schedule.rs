@@ -546,7 +546,7 @@ impl RandomAction {
         };
         let settings = *cluster.settings();
         if let Some(raft) = self.config(settings.raft) {
-            return Some(Command::Set(Settings { raft, ..settings }));
+            return Some(Command::set(Settings { raft, ..settings }));
         }
         let command = match *self {
             Self::Timeout(number) => Command::Timeout(server(number)),
@@ -569,7 +569,7 @@ impl RandomAction {
             Self::Flow => Command::Flow,
             Self::SplitVote => Command::SplitVote,
             Self::Network(loss_percent, duplication_percent) => {
-                Command::Set(Settings { loss_percent, duplication_percent, ..settings })
+                Command::set(Settings { loss_percent, duplication_percent, ..settings })
             }
             Self::Read => Command::Read(None),
             Self::ReadFrom(number) => Command::Read(Some(server(number))),
@@ -594,9 +594,9 @@ impl RandomAction {
             Self::Snapshot(number) => Command::TakeSnapshot(server(number)),
             Self::Transfer(number) => Command::Transfer(cluster.leader()?, server(number)),
             Self::ClientRetry(client_retry_us) => {
-                Command::Set(Settings { client_retry_us, ..settings })
+                Command::set(Settings { client_retry_us, ..settings })
             }
-            Self::Disk(disk_us) => Command::Set(Settings { disk_us, ..settings }),
+            Self::Disk(disk_us) => Command::set(Settings { disk_us, ..settings }),
             Self::FinishWrite(number) => Command::FinishWrite(server(number)),
             Self::FailWrite(number) => Command::FailWrite(server(number)),
             _ => return None,

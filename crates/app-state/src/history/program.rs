@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use cluster::{Cluster, Command, EnvelopeId, Settings};
+use cluster::{Cluster, Command, EnvelopeId};
 use script::{AppliedChange, Error, Instruction, MessageOp, Runner, Statement};
 
 /// A script and the progress through it.
@@ -150,7 +150,7 @@ impl Program {
             program.play_setup_lines(runner)?;
             program.check_reachable(runner)
         });
-        let fresh = AppliedChange::Fresh(Settings::default(), Vec::new());
+        let fresh = AppliedChange::Fresh(Box::default(), Vec::new());
         result.map(|()| [fresh].into_iter().chain(played).collect())
     }
 

@@ -57,7 +57,7 @@ impl Reading {
                 commands.push(Command::SetTimer(server, min + spacing * server.slot() as Micros));
             }
         }
-        commands.push(Command::Set(after));
+        commands.push(Command::set(after));
         let due = cluster.now() + after.raft.heartbeat_us;
         for server in cluster.nodes().iter().filter_map(Node::up) {
             if server.role().as_leader().is_some_and(|leader| leader.heartbeat_at > due) {

@@ -113,8 +113,9 @@ impl Reading {
             return None;
         }
         // A lesson that does not set up a cluster gets the default one.
-        let default_cluster = is_first
-            .then(|| AppliedChange::Fresh(*current.runner.cluster().settings(), Vec::new()));
+        let default_cluster = is_first.then(|| {
+            AppliedChange::Fresh(Box::new(*current.runner.cluster().settings()), Vec::new())
+        });
         let played = default_cluster.into_iter().chain(runner.take_record()).collect();
         let uses_clock = first_step.is_some_and(takes_time);
         let (runner, is_step) = (Rc::new(runner), steps > 0 && !is_opening);

@@ -76,7 +76,7 @@ pub(super) fn execute_all(state: &mut AppState, played: &[AppliedChange]) -> Out
     for played in since_last_reset(played) {
         match played {
             AppliedChange::Fresh(settings, setup) => {
-                start_run(state, *settings)?;
+                start_run(state, **settings)?;
                 // A script's clock starts at 0.
                 state.timeline.show_initial_state();
                 setup.iter().try_for_each(|command| execute(state, command))?;

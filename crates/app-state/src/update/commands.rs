@@ -62,7 +62,7 @@ fn translate(state: &mut AppState, action: ClusterAction) -> Outcome {
             Ok(())
         }
         ClusterAction::Switch(switch, value) => {
-            submit(state, &Command::Set(switch.set(state.cluster().settings(), value)))
+            submit(state, &Command::set(switch.set(state.cluster().settings(), value)))
         }
         ClusterAction::ToggleRule(rule) => submit(state, &toggle_command(rule, state.cluster())),
         ClusterAction::RestoreAllRules => {

@@ -4,7 +4,7 @@
 use std::rc::Rc;
 use std::slice;
 
-use cluster::{Cluster, Settings};
+use cluster::Cluster;
 use script::{AppliedChange, Instruction, Runner, Script};
 use share::{MAX_BOOKMARKS, View};
 
@@ -70,7 +70,7 @@ pub(super) fn load(state: &mut AppState, program: &Program) -> Outcome {
 }
 
 fn effects_of(program: &Program) -> Result<Vec<Effect>, script::Error> {
-    let mut effects = vec![Effect::Change(AppliedChange::Fresh(Settings::default(), Vec::new()))];
+    let mut effects = vec![Effect::Change(AppliedChange::Fresh(Box::default(), Vec::new()))];
     let mut runner = Runner::new();
     for line in program.lines() {
         runner.record();

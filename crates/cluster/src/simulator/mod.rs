@@ -183,7 +183,7 @@ impl Cluster {
         match command {
             Command::Hold => self.mode = Mode::Hold,
             Command::Flow => self.mode = Mode::Flow,
-            Command::Set(settings) => self.set(*settings, events)?,
+            Command::Set(settings) => self.set(**settings, events)?,
             Command::Run(until) => self.run(*until, events)?,
             Command::Step => self.step(events)?,
             Command::Boot(server, persistent) => self.boot(*server, persistent.clone(), events)?,

@@ -58,7 +58,7 @@ fn an_election_forced_before_leases_were_switched_on_is_not_forced_afterwards() 
     sim.apply(Command::Hold);
     sim.elect_manually(1);
     sim.apply(Command::Timeout(s(2)));
-    sim.apply(Command::Set(Settings { raft: with_leases(), ..*sim.cluster.settings() }));
+    sim.apply(Command::set(Settings { raft: with_leases(), ..*sim.cluster.settings() }));
     sim.deliver(2, 3);
     assert_eq!(sim.term(3), 1, "S3 ignores the request");
     assert!(sim.cluster.met_corrected_rule());
@@ -73,7 +73,7 @@ fn a_read_round_started_before_the_timeouts_changed_grants_no_lease() {
     let (min, max) = (5_000_000, 6_000_000);
     let raft =
         Config { election_timeout_min_us: min, election_timeout_max_us: max, ..with_leases() };
-    sim.apply(Command::Set(Settings { raft, ..*sim.cluster.settings() }));
+    sim.apply(Command::set(Settings { raft, ..*sim.cluster.settings() }));
     sim.settle();
     assert_eq!(sim.server(1).lease_ends_at(sim.cluster.now()), None);
     assert!(sim.cluster.met_corrected_rule());

@@ -196,7 +196,7 @@ fn new_settings_apply_to_all_servers() {
     settings.raft.no_op = true;
     settings.servers = 9;
     settings.seed = 77;
-    sim.apply(Command::Set(settings));
+    sim.apply(Command::set(settings));
     let applied = *sim.cluster.settings();
     assert_eq!(
         (applied.servers, applied.seed, applied.raft.no_op),

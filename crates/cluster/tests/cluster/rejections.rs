@@ -188,7 +188,7 @@ fn invalid_settings() {
     for (settings, error) in cases {
         assert_eq!(Cluster::new(settings).err(), Some(error));
         if (1..=9).contains(&settings.servers) {
-            TestCluster::new(3).assert_rejected(Command::Set(settings), Rejection::Settings(error));
+            TestCluster::new(3).assert_rejected(Command::set(settings), Rejection::Settings(error));
         }
     }
 }
@@ -242,7 +242,7 @@ fn disabling_or_restoring_a_rule_twice() {
         sim.assert_rejected(Command::Restore(rule), Rejection::IsNotBroken(rule));
         sim.apply(Command::Break(rule));
         sim.assert_rejected(Command::Break(rule), Rejection::IsBroken(rule));
-        sim.apply(Command::Set(Settings { loss_percent: 1, ..Settings::default() }));
+        sim.apply(Command::set(Settings { loss_percent: 1, ..Settings::default() }));
         assert!(sim.cluster.settings().raft.broken.contains(rule), "new settings keep it");
         sim.apply(Command::Restore(rule));
     }

@@ -21,7 +21,7 @@ fn commit_time(seed: u64, choose: fn(ServerId) -> ServerId) -> Micros {
     let mut sim = TestCluster::with(Settings { servers, seed, ..Settings::default() });
     let leader = sim.elect();
     sim.run(100_000);
-    sim.apply(Command::Set(with_latency(*sim.cluster.settings(), choose(leader), Some(FAR))));
+    sim.apply(Command::set(with_latency(*sim.cluster.settings(), choose(leader), Some(FAR))));
     let start = sim.cluster.now();
     sim.apply(request("x"));
     sim.until("the write is committed", |sim| sim.commit(leader.number()) == 1);

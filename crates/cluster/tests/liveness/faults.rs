@@ -41,7 +41,7 @@ impl Run {
             11 => Command::Transfer(leader, one),
             12 => Command::TakeSnapshot(one),
             13 => Command::SetDisk(one, Some((100 * MS, 600 * MS))),
-            14 => Command::Set(Settings { loss_percent: 30, ..self.plan.settings }),
+            14 => Command::set(Settings { loss_percent: 30, ..self.plan.settings }),
             15 => Command::ChangeLearner(self.random.pick(&LearnerChange::ALL), other),
             16 => Command::ChangeMembers(members.with(other)),
             17 => Command::ChangeMembers(members.without(one)),
@@ -68,7 +68,7 @@ impl Run {
             }
         }
         self.apply(Command::Heal);
-        self.apply(Command::Set(self.plan.settings));
+        self.apply(Command::set(self.plan.settings));
         for id in servers.iter() {
             self.apply(Command::SetDisk(id, None));
             if self.core.contains(id) || self.random.one_in(2) {

@@ -1,7 +1,7 @@
 //! Fuzzes the cluster with arbitrary commands, including forged messages and impossible persistent
 //! states. Nothing may panic, and a rejected command must change nothing.
 
-use cluster::{ClockDrifts, Command, EnvelopeId, MAX_TERM, Rejection, Settings};
+use cluster::{ClockDrifts, Command, EnvelopeId, MAX_TERM, Rejection, ServerLatencies, Settings};
 use proptest::collection::vec;
 use proptest::prelude::*;
 use raft::{BreakableRule, Config, LearnerChange, Persistent, ServerId, ServerSet, Term};
@@ -71,6 +71,8 @@ fn settings() -> impl Strategy<Value = Settings> {
             },
             latency_min_us,
             latency_max_us,
+            server_latencies: ServerLatencies::default()
+                .with(s(3), bytes.2.is_multiple_of(3).then_some((retry_us, heartbeat_us))),
             loss_percent: bytes.1,
             duplication_percent: bytes.2,
             client_retry_us: bytes.1.is_multiple_of(2).then_some(retry_us),
@@ -89,7 +91,7 @@ fn command() -> impl Strategy<Value = Command> {
             .prop_map(|(from, to, message)| Command::Forge(from, to, message)),
         6 => (server(), persistent())
             .prop_map(|(server, persistent)| Command::Boot(server, persistent)),
-        1 => settings().prop_map(Command::Set),
+        1 => settings().prop_map(Command::set),
         1 => number().prop_map(Command::Run),
         1 => (server(), number()).prop_map(|(server, in_us)| Command::SetTimer(server, in_us)),
         1 => envelope().prop_map(Command::Deliver),

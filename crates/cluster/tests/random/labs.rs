@@ -128,7 +128,7 @@ impl Lab {
         }
         let Settings { servers, seed, raft, .. } = *self.cluster.settings();
         let raft = Config { pre_vote: true, ..raft };
-        self.try_apply(&Command::Set(Settings { servers, seed, raft, ..Settings::default() }));
+        self.try_apply(&Command::set(Settings { servers, seed, raft, ..Settings::default() }));
         self.run(2_000_000);
         self.assert_commits_within(10_000_000);
         self.run(4_000_000);
@@ -360,7 +360,7 @@ fn retried_commands_are_applied_once_on_an_unreliable_network() {
         let raft = Config { snapshot_at: Some(8), ..Config::default() };
         let mut lab = Lab::unreliable(5, seed, raft);
         let settings = *lab.cluster.settings();
-        lab.try_apply(&Command::Set(Settings { client_retry_us: Some(350_000), ..settings }));
+        lab.try_apply(&Command::set(Settings { client_retry_us: Some(350_000), ..settings }));
         for round in 0..40 {
             let server = s(lab.random_below(5) + 1);
             lab.submit(Some(server));

@@ -49,7 +49,7 @@ fn repair(cluster: &mut Cluster) {
     // Crash and restart any server whose next write is set to fail, which cancels the failure.
     let will_fail = ids.iter().filter(|&&id| cluster.will_fail_to_write(id));
     let crashes: Vec<Command> = will_fail.map(|&id| Command::Crash(id)).collect();
-    let commands = [Command::Heal, Command::Flow, Command::Set(fault_free)];
+    let commands = [Command::Heal, Command::Flow, Command::set(fault_free)];
     let commands = commands.into_iter().chain(crashes).chain(restarts);
     for command in commands {
         // Some commands do not apply, such as restarting a server that is running.

@@ -54,7 +54,7 @@ fn an_optional_rule_is_named_when_it_acts() {
     for state in clusters().take(7) {
         let mut settings = *state.cluster().settings();
         (settings.raft.no_op, settings.raft.check_quorum) = (true, true);
-        let state = execute(state, Command::Set(settings));
+        let state = execute(state, Command::set(settings));
         let state = state.after(ClusterAction::SplitPreset(Preset::LeaderAlone));
         let leader = state.cluster().leader().expect("there is a leader");
         for (event, rule) in
@@ -109,7 +109,7 @@ fn a_vote_is_said_to_be_persisted_only_if_that_rule_is_enabled() {
     for (state, is_enabled) in clusters().take(8).zip([true, false].into_iter().cycle()) {
         let mut settings = *state.cluster().settings();
         settings.disk_us = Some((1_000, 8_000));
-        let mut state = execute(state, Command::Set(settings));
+        let mut state = execute(state, Command::set(settings));
         if !is_enabled {
             state = execute(state, Command::Break(BreakableRule::PersistVote));
         }

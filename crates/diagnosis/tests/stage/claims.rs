@@ -166,7 +166,7 @@ fn timing_out(cluster: &Cluster, claim: ShortTimeout) -> Checked {
     let mut settings = *randomized.settings();
     settings.raft.election_timeout_min_us = 2 * claim.round_trip.1;
     settings.raft.election_timeout_max_us = 4 * claim.round_trip.1;
-    let patient = after(&randomized, &Command::Set(settings));
+    let patient = after(&randomized, &Command::set(settings));
     forecast!(!promises_progress(cluster) || has_leader_within(&patient, 5 * POSSIBLE_US), claim);
     Ok(())
 }
@@ -517,7 +517,7 @@ fn total_loss_is_claimed_only_once_no_message_can_arrive() {
         let mut sim = TestCluster::with(settings);
         sim.elect();
         sim.run(seed % 16 * 3_000);
-        sim.apply(Command::Set(Settings { loss_percent: 100, ..settings }));
+        sim.apply(Command::set(Settings { loss_percent: 100, ..settings }));
         sim.until("the loss is total", |sim| Outlook::of(&sim.cluster) == Outlook::TotalLoss);
         assert_eq!(outlook(&sim.cluster, &Outlook::TotalLoss), Ok(()), "seed {seed}");
     }

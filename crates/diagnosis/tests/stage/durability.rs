@@ -23,7 +23,7 @@ fn wins(cluster: &Cluster, candidate: ServerId, voters: ServerSet) -> bool {
     let apply = |copy: &mut Cluster, command| copy.apply(&command, &mut Vec::new()).is_ok();
     let revivals =
         cluster.servers().iter().flat_map(|id| [Command::Resume(id), Command::Restart(id)]);
-    for command in [Command::Set(settings), Command::Heal].into_iter().chain(revivals) {
+    for command in [Command::set(settings), Command::Heal].into_iter().chain(revivals) {
         apply(&mut copy, command);
     }
     let side = voters.with(candidate);

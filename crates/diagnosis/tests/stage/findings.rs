@@ -282,7 +282,7 @@ fn a_retried_command_is_applied_once_and_a_removed_leader_says_why_it_leaves() {
     let mut demo = Demo::with_leader(&texts, 5);
     let settings =
         Settings { client_retry_us: Some(200_000), ..*demo.audience.state.cluster().settings() };
-    demo.press(ClusterAction::Execute(Command::Set(settings)));
+    demo.press(ClusterAction::Execute(Command::set(settings)));
     demo.press(ClusterAction::Request(None));
     demo.press(ClusterAction::DeliverAll);
     demo.press(ClusterAction::CrashLeader);

@@ -104,7 +104,7 @@ impl Presenter {
             {
                 return vec![ClusterAction::ToggleRule(*rule).into()];
             }
-            (1..=4, ..) => Command::Set(self.changed_settings(*cluster.settings())),
+            (1..=4, ..) => Command::set(self.changed_settings(*cluster.settings())),
             (5, ..) => Command::Wipe(server),
             (6, ..) => Command::FailWrite(server),
             (7, ..) => Command::TakeSnapshot(server),

@@ -30,7 +30,7 @@ fn narrations(mut check: impl FnMut(&[Rc<RecordedStep>], &str) -> bool) {
         settings.client_retry_us = (seed % 2 == 0).then_some(20_000);
         settings.raft.check_quorum |= seed % 3 == 0;
         let mut state = state
-            .after(ClusterAction::Execute(Command::Set(settings)))
+            .after(ClusterAction::Execute(Command::set(settings)))
             .after(ClockAction::Tick(400_000));
         for nth in 0..14 {
             state = presenter.presses(&state).into_iter().fold(state, AppState::after);

@@ -215,7 +215,7 @@ fn the_stage_says_nothing_false_with_distant_servers() {
             let range = ranges[random.next_u32() as usize % ranges.len()];
             settings.server_latencies = settings.server_latencies.with(server, Some(range));
         }
-        let change = sequence.audience.press(ClusterAction::Execute(Command::Set(settings)));
+        let change = sequence.audience.press(ClusterAction::Execute(Command::set(settings)));
         // The forecasts assume that a vote can return in time, which Raft requires for progress (§5.6).
         let (_, max_latency) = settings.latency_bounds_us();
         let may_stall = 2 * max_latency > settings.raft.election_timeout_max_us;

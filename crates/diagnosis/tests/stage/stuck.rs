@@ -123,7 +123,7 @@ fn commands(cluster: &Cluster, remedy: Remedy) -> Vec<Command> {
         Remedy::Wipe(server) => vec![Command::Wipe(server)],
         Remedy::Add(server) => vec![Command::ChangeMembers(cluster.members().with(server))],
         Remedy::LowerLoss => {
-            vec![Command::Set(Settings { loss_percent: 0, ..*cluster.settings() })]
+            vec![Command::set(Settings { loss_percent: 0, ..*cluster.settings() })]
         }
     }
 }

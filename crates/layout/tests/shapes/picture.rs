@@ -23,7 +23,7 @@ fn run(script: &str) -> History {
     for change in runner.take_record() {
         let commands = match change {
             AppliedChange::Fresh(settings, commands) => {
-                history = History::new(settings).expect("the settings are valid");
+                history = History::new(*settings).expect("the settings are valid");
                 cluster = history.branch().tip().clone();
                 commands
             }

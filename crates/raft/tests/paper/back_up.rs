@@ -64,7 +64,7 @@ fn backing_up_takes_one_rejection_per_term() {
         let mut sim = TestCluster::booted(&logs.map(|log| persistent_state(6, None, log)));
         let mut settings = *sim.cluster.settings();
         settings.raft.back_up_by_terms = back_up_by_terms;
-        sim.apply(cluster::Command::Set(settings));
+        sim.apply(cluster::Command::set(settings));
         sim.elect_manually(1);
         sim.apply(request("x"));
         sim.settle();

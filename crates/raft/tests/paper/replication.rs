@@ -456,7 +456,7 @@ fn figure_7_logs_are_repaired_on_an_unreliable_network() {
         settings.raft.election_timeout_min_us = 50_000_000;
         settings.raft.election_timeout_max_us = 60_000_000;
         settings.seed = seed;
-        sim.apply(Command::Set(settings));
+        sim.apply(Command::set(settings));
         sim.apply(Command::Heartbeat(s(1)));
         sim.apply(Command::Flow);
         sim.until("equal logs", |sim| sim.log(2) == sim.log(1) && sim.commit(2) == 11);

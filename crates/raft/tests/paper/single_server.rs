@@ -108,7 +108,7 @@ fn a_pending_larger_change_uses_joint_consensus() {
     let leader = sim.elect();
     sim.apply(Command::Pause(if leader == s(3) { s(2) } else { s(3) }));
     sim.apply(Command::ChangeMembers(servers(&[1, 2, 3, 4, 5])));
-    sim.apply(Command::Set(Settings { raft: single_server(), ..Settings::default() }));
+    sim.apply(Command::set(Settings { raft: single_server(), ..Settings::default() }));
     sim.until("the joint configuration", |sim| {
         sim.server(leader.number()).configuration() == joint(&[1, 2, 3], &[1, 2, 3, 4, 5])
     });
@@ -119,7 +119,7 @@ fn a_pending_larger_change_uses_joint_consensus() {
 fn a_cluster_shrinks_one_by_one() {
     let mut sim = TestCluster::in_hold_mode(4);
     let raft = single_server();
-    sim.apply(Command::Set(Settings { servers: 4, raft, ..Settings::default() }));
+    sim.apply(Command::set(Settings { servers: 4, raft, ..Settings::default() }));
     sim.elect_manually(1);
     for members in [&[1, 2, 3][..], &[1, 2], &[1]] {
         sim.settle();

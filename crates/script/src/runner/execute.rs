@@ -58,7 +58,7 @@ pub struct Runner {
 pub enum AppliedChange {
     /// The cluster was recreated with these settings. The commands restore the servers' initial
     /// states and the clock mode.
-    Fresh(Settings, Vec<cluster::Command>),
+    Fresh(Box<Settings>, Vec<cluster::Command>),
     /// A command was applied.
     Command(cluster::Command),
 }
@@ -324,7 +324,7 @@ impl Runner {
         }
         self.cluster = cluster;
         if let Some(record) = &mut self.record {
-            record.push(AppliedChange::Fresh(settings, setup));
+            record.push(AppliedChange::Fresh(Box::new(settings), setup));
         }
         Ok(())
     }
@@ -341,7 +341,7 @@ impl Runner {
     fn set(&mut self, setting: Setting, events: &mut EventSink<'_>) -> Result<(), EarlyExit> {
         let settings = setting.applied_to(*self.cluster.settings());
         if self.has_started() {
-            return self.apply(&cluster::Command::Set(settings), events);
+            return self.apply(&cluster::Command::set(settings), events);
         }
         Ok(self.rebuild(settings)?)
     }

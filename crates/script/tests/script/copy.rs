@@ -61,7 +61,7 @@ fn any_command() -> impl Strategy<Value = Command> {
         Just(Command::Flow),
         Just(Command::SplitVote),
         Just(Command::Heal),
-        settings().prop_map(Command::Set),
+        settings().prop_map(Command::set),
         (0..400_000_u64).prop_map(Command::Run),
         Just(Command::Step),
         Just(Command::Step),

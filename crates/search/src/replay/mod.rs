@@ -112,7 +112,7 @@ impl Simulation {
         // With leases, leave duplication on, because changing the settings would end every lease.
         if settings.duplication_percent > 0 && !simulation.respects_leases {
             let no_duplication = Settings { duplication_percent: 0, ..*settings };
-            simulation.prepare([Command::Set(no_duplication)].into_iter());
+            simulation.prepare([Command::set(no_duplication)].into_iter());
         }
         simulation
     }

@@ -187,7 +187,7 @@ impl ActionCodec {
                 let line = bytes.text(MAX_LINE_BYTES)?;
                 script_line::from_lines([line].into_iter(), &self.settings).ok()?
             }
-            CommandKind::Set => Command::Set(read_changes(bytes, self.settings)?),
+            CommandKind::Set => Command::set(read_changes(bytes, self.settings)?),
             CommandKind::Hold => Command::Hold,
             CommandKind::Flow => Command::Flow,
             CommandKind::Timeout => Command::Timeout(server),

@@ -14,7 +14,7 @@ pub(crate) fn to_lines(command: &Command, before: &Settings) -> Option<Vec<scrip
     let lines = copy::lines(command, before, 0);
     let printed: Vec<String> = lines.iter().map(script::Instruction::to_string).collect();
     let expected = match command {
-        Command::Set(_) => Command::Set(settings_after(*before, command)),
+        Command::Set(_) => Command::set(settings_after(*before, command)),
         command => command.clone(),
     };
     let read_back = from_lines(printed.iter().map(String::as_str), before);
@@ -47,7 +47,7 @@ pub(crate) fn from_lines<'a>(
             _ => return Err(Sentence::of(key!("error-only-set"))),
         }
     }
-    settings.map(Command::Set).ok_or_else(no_command)
+    settings.map(Command::set).ok_or_else(no_command)
 }
 
 /// Returns the cluster command that a line issues. Returns `None` if the line issues several

@@ -72,7 +72,7 @@ pub(crate) fn settings_after(before: Settings, command: &Command) -> Settings {
     };
     match command {
         Command::Set(new) => {
-            Settings { servers: before.servers, seed: before.seed, ..with_broken(*new, broken) }
+            Settings { servers: before.servers, seed: before.seed, ..with_broken(**new, broken) }
         }
         Command::Break(rule) => with_broken(before, broken.with(*rule)),
         Command::Restore(rule) => with_broken(before, broken.without(*rule)),

@@ -5,9 +5,7 @@ use cluster::{ClockDrifts, Command, EnvelopeId, Mode, Rejection, Settings};
 use expect_test::expect;
 use proptest::prelude::*;
 use proptest::sample::Index;
-use raft::{
-    BreakableRule, BrokenRules, Config, Micros, Persistent, ServerSet, Snapshot, StateMachine,
-};
+use raft::{BreakableRule, BrokenRules, Config, Micros, Persistent, Snapshot, StateMachine};
 use script::Sentence;
 use share::lines::write_header;
 use share::link::{LinkError, MAX_LINK_CHARS, MAX_LINK_STEPS, from_fragment, open, to_fragment};
@@ -134,13 +132,9 @@ fn every_command() -> Saved {
         raft,
         latency_min_us: 5_000,
         latency_max_us: 6_000,
-        loss_percent: 0,
         duplication_percent: 1,
         client_retry_us: Some(400_000),
-        disk_us: None,
-        disk_lies: ServerSet::default(),
-        clocks: ClockDrifts::default(),
-        server_latencies: cluster::ServerLatencies::default(),
+        ..Settings::default()
     };
     let restored = Config { broken: BrokenRules::default(), ..raft };
     let changed = Config { no_op: false, snapshot_at: None, ..restored };
@@ -149,7 +143,7 @@ fn every_command() -> Saved {
         Command::Restore(BreakableRule::VoteOnce),
         Command::Break(BreakableRule::SessionDedup),
         Command::Restore(BreakableRule::SessionDedup),
-        Command::Set(Settings { raft: changed, client_retry_us: None, ..settings }),
+        Command::set(Settings { raft: changed, client_retry_us: None, ..settings }),
         Command::Hold,
         Command::Read(Some(s(3))),
         Command::Request(Some(s(3)), value("early")),
@@ -219,7 +213,7 @@ fn leases_and_clock_drift_round_trip() {
     let clocks = ClockDrifts::default().with(s(2), 10).with(s(3), -20);
     let settings = Settings { raft, clocks, ..Settings::default() };
     let changed = Settings { clocks: ClockDrifts::default().with(s(3), 5), ..settings };
-    let saved = bare(in_sequence(settings, &[Command::Set(changed)]));
+    let saved = bare(in_sequence(settings, &[Command::set(changed)]));
     let link = to_fragment(&saved).expect("a short run has a link");
     assert_eq!(from_fragment(&link), Ok(saved));
 }

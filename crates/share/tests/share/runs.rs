@@ -155,7 +155,7 @@ impl RunStep {
                 let raft = Config { no_op: *no_op, ..settings.raft };
                 let (loss_percent, client_retry_us) = (*loss_percent, *client_retry_us);
                 let settings = Settings { loss_percent, client_retry_us, raft, ..settings };
-                recorder.apply(&Command::Set(settings));
+                recorder.apply(&Command::set(settings));
             }
         }
     }
@@ -278,7 +278,7 @@ pub fn presentation_run(actions: usize, seed: u64) -> Run {
             32 => Command::Read(None),
             33 => Command::TakeSnapshot(any),
             34 => Command::Transfer(target, any),
-            _ => Command::Set(Settings {
+            _ => Command::set(Settings {
                 loss_percent: random.roll(20) as u8,
                 ..*cluster.settings()
             }),

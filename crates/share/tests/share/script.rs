@@ -53,9 +53,9 @@ proptest! {
 fn changes_before_the_first_event_stay_out_of_the_preamble() {
     let mut recorder = Recorder::new(Settings::default());
     let raft = Config { check_quorum: true, ..Config::default() };
-    recorder.apply(&Command::Set(Settings { raft, ..Settings::default() }));
+    recorder.apply(&Command::set(Settings { raft, ..Settings::default() }));
     recorder.apply(&Command::Break(BreakableRule::RandomTimeouts));
-    recorder.apply(&Command::Set(*recorder.cluster.settings()));
+    recorder.apply(&Command::set(*recorder.cluster.settings()));
     recorder.run_for(400_000);
     let run = recorder.run();
     let script = to_script(&run).expect("a short run can be exported");

@@ -29,7 +29,7 @@ proptest! {
         let mut recorder = Recorder::new(first);
         recorder.run_for(400_000);
         for settings in later {
-            prop_assert!(recorder.apply(&Command::Set(settings)));
+            prop_assert!(recorder.apply(&Command::set(settings)));
             recorder.run_for(200_000);
         }
         let run = recorder.run();

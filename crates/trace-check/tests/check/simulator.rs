@@ -309,7 +309,7 @@ fn first_violation_in_script(name: &str) -> Option<String> {
         let mut events = Vec::new();
         match played {
             AppliedChange::Fresh(settings, commands) => {
-                (cluster, checker) = (Cluster::new(settings).ok()?, TraceChecker::default());
+                (cluster, checker) = (Cluster::new(*settings).ok()?, TraceChecker::default());
                 commands.iter().try_for_each(|command| cluster.apply(command, &mut events)).ok()?;
             }
             AppliedChange::Command(Command::Run(until)) => {

@@ -243,7 +243,7 @@ fn ending_of(script: &str) -> String {
     for change in runner.take_record() {
         let mut cluster = Cluster::clone(&observer.cluster);
         match change {
-            AppliedChange::Fresh(settings, _) => observer = Observer::new(&new_cluster(settings)),
+            AppliedChange::Fresh(settings, _) => observer = Observer::new(&new_cluster(*settings)),
             AppliedChange::Command(Command::Run(until)) => {
                 observer.apply(&RandomAction::Run(until - cluster.now()));
             }

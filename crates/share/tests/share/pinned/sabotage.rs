@@ -132,7 +132,7 @@ impl Sabotage {
             14 => vec![self.forgery(leader, server)],
             15 => vec![Command::ChangeMembers(members.without(server))],
             16 => vec![Command::ChangeMembers(members.with(server))],
-            17 => vec![Command::Set(self.random.settings(*self.cluster.settings()))],
+            17 => vec![Command::set(self.random.settings(*self.cluster.settings()))],
             18 => vec![Command::Restore(self.rule)],
             _ => vec![Command::Break(self.rule)],
         }

@@ -196,7 +196,7 @@ impl Talk {
             14 => Command::Wipe(server),
             15 => Command::FailWrite(server),
             16 => Command::SetDisk(server, Some((30 * MS, self.random.pick(&[80, 400]) * MS))),
-            _ => Command::Set(self.random.settings(*self.cluster.settings())),
+            _ => Command::set(self.random.settings(*self.cluster.settings())),
         };
         self.issue(command);
     }
