@@ -77,6 +77,8 @@ fn the_window_shows_the_notes_and_the_current_and_next_page() {
     assert_eq!(rendered.reason("What comes next"), None);
     expect![[r#"
         [
+            "1. First page.",
+            "2. Second page.",
             "Title a",
             "Title b",
             "Title c",

@@ -59,11 +59,11 @@ fn an_unanswered_write_is_listed_with_its_fate() {
     assert_lines(
         oldest,
         expect![[r#"
-        Write “x” S1: no reply, outcome unknown; in fact committed at index 1
-        Write “x” S1: no reply, outcome unknown; in fact lost: it can never be committed
-        Write “x” S1: no reply, outcome unknown; in fact not committed: a conflicting entry is
-        Write “x” S1: no reply, outcome unknown; in fact never appended to a log
-    "#]],
+            Write “x” S1: no reply, outcome unknown; in fact committed at index 1
+            Write “x” S1: no reply, outcome unknown; in fact lost: it can never be committed
+            Write “x” S1: no reply, outcome unknown; in fact a conflicting entry was committed instead
+            Write “x” S1: no reply, outcome unknown; in fact never appended to a log
+        "#]],
     );
 }
 
