@@ -3,6 +3,7 @@
 
 mod aftermath;
 mod bookmarks;
+mod cursor;
 mod overwrite;
 mod partition;
 mod played;
@@ -10,20 +11,20 @@ mod program;
 mod scripted;
 mod stop;
 mod stride;
+mod talk;
 mod time;
 mod timeline;
 mod walkthrough;
 mod what_if;
 
-pub(crate) use self::bookmarks::Point;
 pub use self::bookmarks::{Bookmark, Bookmarks};
+pub(crate) use self::cursor::{Cursor, Point};
 pub use self::overwrite::overwriting_commands;
 pub use self::partition::{Preset, elects_unopposed};
 pub(crate) use self::played::PlayedScript;
 pub use self::program::Program;
 pub(crate) use self::time::time_of;
-pub(crate) use self::timeline::MAX_RESTORED_STEPS;
-pub(crate) use self::timeline::{Cursor, clean_name};
 pub use self::timeline::{DeviatingReply, Goal, MAX_NAME_CHARS, RECENT_STEPS, Timeline, goal_from};
+pub(crate) use self::timeline::{MAX_RESTORED_STEPS, clean_name};
 pub(crate) use self::what_if::toggle_command;
 pub use self::what_if::{decides, decisive_rules};

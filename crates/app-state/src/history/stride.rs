@@ -11,7 +11,8 @@ use cluster::history::TimedCommand;
 use cluster::{Command, EnvelopeId};
 use diagnosis::Report;
 
-use super::timeline::{Cursor, Timeline};
+use super::cursor::Cursor;
+use super::timeline::Timeline;
 
 /// The number of batches that are remembered. Older batches are stepped through command by command.
 const MAX_BATCHES: usize = 200;

@@ -19,6 +19,7 @@ use share::Saved;
 use share::store::StoredBranch;
 
 use super::bookmarks::Bookmarks;
+use super::cursor::Cursor;
 use super::played::{PlayedScript, Programs};
 use super::program::Program;
 use super::time::{at_time, in_mode, skip_to_first_event, time_of};
@@ -57,16 +58,6 @@ pub enum Goal {
     Commit,
     /// A safety property is violated.
     Violation,
-}
-
-/// A point in the history. It consists of a branch, a position in that branch, and the cluster's
-/// clock and mode at that point.
-#[derive(Clone, PartialEq, Eq, Debug)]
-pub(crate) struct Cursor {
-    pub(crate) branch: BranchId,
-    pub(crate) position: u64,
-    pub(crate) at: Micros,
-    pub(crate) mode: Mode,
 }
 
 /// A reply that the user made a server send even though it violates the Raft protocol.

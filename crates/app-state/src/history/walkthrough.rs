@@ -6,9 +6,10 @@ use cluster::history::BranchId;
 use cluster::{Command, Rejection};
 use script::Instruction;
 
+use super::cursor::Cursor;
 use super::played::PlayedLine;
 use super::program::Program;
-use super::timeline::{Cursor, Timeline};
+use super::timeline::Timeline;
 
 impl Timeline {
     /// Returns the walkthrough that the current branch belongs to, wherever the position is.

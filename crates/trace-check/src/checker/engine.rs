@@ -169,7 +169,7 @@ impl TraceChecker {
     pub(super) fn final_states(&self) -> Vec<(String, FinalState)> {
         self.servers
             .iter()
-            .map(|(name, it)| (name.clone(), it.final_state(&self.cluster)))
+            .map(|(name, it)| (name.clone(), it.final_state(self.cluster.may_reject_snapshots)))
             .collect()
     }
 
@@ -382,7 +382,7 @@ impl TraceChecker {
         }
         self.cluster.has_several_clusters |= shows_other_cluster;
         known.track_sender_log(after);
-        known.track_snapshots(event, after, &self.cluster);
+        known.track_snapshots(event, after, &self.cluster.line, self.cluster.reports_restores);
         self.cluster.learn(server, known, after, change);
         self.cluster.record_append_sender(event);
         if let Some((index, term)) = own_entry {

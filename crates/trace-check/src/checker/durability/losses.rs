@@ -5,24 +5,15 @@ use std::rc::Rc;
 use text::key;
 
 use super::disk::{EarlierReplies, Witness};
+use super::evidence::{Evidence, LoadedLog};
 use super::majorities::{Lacked, Majorities};
-use super::{Evidence, unproven};
+use super::unproven;
 use crate::checker::committed::CommittedLog;
 use crate::checker::knowledge::{Losses, ObservedStep};
 use crate::checker::rules::{LOG_PERSISTED, STATE_MACHINE_SAFETY};
 use crate::model::location::Position;
 use crate::model::observation::{ObservedEvent, ObservedLog};
 use crate::model::reason::TraceReason;
-
-/// The first log after a restart. The lines that prove it too short may still follow.
-#[derive(Clone, Debug)]
-pub(super) struct LoadedLog {
-    log: Rc<ObservedLog>,
-    pub(super) term: u64,
-    position: Position,
-    /// The indexes that the server's own lines had acknowledged by then, with their terms.
-    acknowledged: Vec<(u64, u64)>,
-}
 
 /// A loss that a later line has proved: the rule's name, the line with the log, and the reason.
 pub(crate) type EarlierLoss = (&'static str, Position, TraceReason);

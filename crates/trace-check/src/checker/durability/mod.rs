@@ -5,6 +5,7 @@
 //! known to be earlier. `unproven` covers what the lines leave open.
 
 mod disk;
+mod evidence;
 mod losses;
 mod majorities;
 mod order;
@@ -15,39 +16,17 @@ mod unproven;
 use std::collections::BTreeMap;
 use std::mem;
 
-use self::disk::{EarlierReplies, KnownDisk, Prefix};
-use self::losses::{EarlierLoss, LoadedLog, lacked_commits};
-use self::majorities::{Closeness, CommitReport, Lacked, Majorities};
-use self::order::{LineOrder, Start};
-use self::unanswered::UnansweredRequests;
+use self::disk::{EarlierReplies, Prefix};
+use self::evidence::Evidence;
+use self::losses::{EarlierLoss, lacked_commits};
+use self::majorities::{Closeness, CommitReport, Majorities};
+use self::order::LineOrder;
 pub(super) use self::unproven::unproven_loss;
 use super::committed::CommittedLog;
 use super::knowledge::{ClusterKnowledge, KnownServer, Losses, ObservedStep};
 use super::shown_commits::ShownCommits;
 use crate::model::observation::{Observation, ObservedEvent, ObservedRpc, ObservedState};
 use crate::model::reason::TraceReason;
-
-/// The evidence about one server.
-#[derive(Clone, Debug, Default)]
-struct Evidence {
-    disk: KnownDisk,
-    /// What the disk would hold if the server sent only entries that it has written. It proves
-    /// nothing, but a loss from it gets a warning.
-    presumed_disk: KnownDisk,
-    requests: UnansweredRequests,
-    /// Whether no line has shown the log since the latest restart.
-    awaits_log: bool,
-    loaded: Option<LoadedLog>,
-    /// A term, and an entry acknowledged in it that the server lacked after a restart in an unknown
-    /// term.
-    undated_loss: Option<(u64, u64)>,
-    /// The highest index that the server's own lines have shown to be committed.
-    known_commit: u64,
-    /// The highest such index in a line without a term, until a later line bounds that term.
-    undated_commit: u64,
-    lacked: Lacked,
-    start: Start,
-}
 
 /// The evidence about the disks of one cluster.
 #[derive(Clone, Debug, Default)]
@@ -56,7 +35,7 @@ pub(super) struct Durability {
     majorities: Majorities,
     /// The highest index that any line has shown to be committed.
     known_commit: u64,
-    /// The highest term of a [`LoadedLog`].
+    /// The highest term of a [`evidence::LoadedLog`].
     loaded_term: u64,
     order: LineOrder,
 }

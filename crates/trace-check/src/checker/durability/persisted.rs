@@ -1,7 +1,7 @@
 //! Finds what a line proves to be on a server's disk.
 
-use super::Evidence;
 use super::disk::{KnownDisk, Prefix, Witness};
+use super::evidence::Evidence;
 use super::unanswered::UnansweredRequests;
 use crate::checker::knowledge::ObservedStep;
 use crate::model::observation::{ObservedEntryId, ObservedMessage, ObservedRpc};

@@ -3,7 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
 
-use super::ClusterKnowledge;
+use super::KnownLine;
 use crate::checker::applied::AppliedEntries;
 use crate::checker::states::PossibleStates;
 use crate::format::Applied;
@@ -193,9 +193,9 @@ impl KnownServer {
         &mut self,
         event: &ObservedEvent,
         after: &ObservedState,
-        cluster: &ClusterKnowledge,
+        line: &KnownLine,
+        reports_restores: bool,
     ) {
-        let line = &cluster.line;
         if let Some(Applied::Snapshot(index)) = line.applied {
             self.applied_entries.restore(index);
         }
@@ -214,9 +214,7 @@ impl KnownServer {
         };
         // A state machine may load the snapshot by itself when it starts. A trace without `restore`
         // lines may show a restore through lastApplied instead.
-        if *event == ObservedEvent::Restarted
-            || !cluster.reports_restores && after.applied >= Some(index)
-        {
+        if *event == ObservedEvent::Restarted || !reports_restores && after.applied >= Some(index) {
             self.applied_entries.allow_restore(index);
         }
         if after.log.is_some() {
@@ -230,11 +228,10 @@ impl KnownServer {
     }
 
     /// Returns the last reported state, with lastApplied as the `apply` and `restore` lines show it.
-    pub(crate) fn final_state(&self, cluster: &ClusterKnowledge) -> FinalState {
+    pub(crate) fn final_state(&self, may_reject_snapshots: bool) -> FinalState {
         let ObservedState { term, role, commit, applied, ref log, .. } = self.last_known;
-        let is_installed = |index| {
-            !cluster.may_reject_snapshots || log.as_ref().is_some_and(|log| log.first > index)
-        };
+        let is_installed =
+            |index| !may_reject_snapshots || log.as_ref().is_some_and(|log| log.first > index);
         let applied = applied.max(self.applied_entries.reached(0, &is_installed));
         let last_index = log.as_ref().map(|log| log.last_index());
         FinalState { term, role, last_index, commit, applied }

@@ -1,0 +1,42 @@
+//! What the lines so far have shown about one server's disk.
+
+use std::rc::Rc;
+
+use super::disk::KnownDisk;
+use super::majorities::Lacked;
+use super::order::Start;
+use super::unanswered::UnansweredRequests;
+use crate::model::location::Position;
+use crate::model::observation::ObservedLog;
+
+/// The evidence about one server.
+#[derive(Clone, Debug, Default)]
+pub(super) struct Evidence {
+    pub(super) disk: KnownDisk,
+    /// What the disk would hold if the server sent only entries that it has written. It proves
+    /// nothing, but a loss from it gets a warning.
+    pub(super) presumed_disk: KnownDisk,
+    pub(super) requests: UnansweredRequests,
+    /// Whether no line has shown the log since the latest restart.
+    pub(super) awaits_log: bool,
+    pub(super) loaded: Option<LoadedLog>,
+    /// A term, and an entry acknowledged in it that the server lacked after a restart in an unknown
+    /// term.
+    pub(super) undated_loss: Option<(u64, u64)>,
+    /// The highest index that the server's own lines have shown to be committed.
+    pub(super) known_commit: u64,
+    /// The highest such index in a line without a term, until a later line bounds that term.
+    pub(super) undated_commit: u64,
+    pub(super) lacked: Lacked,
+    pub(super) start: Start,
+}
+
+/// The first log after a restart. The lines that prove it too short may still follow.
+#[derive(Clone, Debug)]
+pub(super) struct LoadedLog {
+    pub(super) log: Rc<ObservedLog>,
+    pub(super) term: u64,
+    pub(super) position: Position,
+    /// The indexes that the server's own lines had acknowledged by then, with their terms.
+    pub(super) acknowledged: Vec<(u64, u64)>,
+}
