@@ -92,14 +92,14 @@ fn the_next_lesson_follows_the_plan() {
     let rendered = dashboard(following(StageReport { plan: "c,a".into(), ..at("c", 1, 1) }));
     let next = [en!("presenter-next"), en!("lesson-next", title = "Title a")].concat();
     assert_eq!(rendered.plain_text(".presenter-next"), next);
-    assert_eq!(rendered.plain_text("nav h2"), en!("plan-title"));
+    assert_eq!(rendered.plain_text("details h2"), en!("plan-title"));
     expect![[r#"
         [
             "Title c",
             "Title a",
         ]
     "#]]
-    .assert_debug_eq(&rendered.all_texts("nav li span"));
+    .assert_debug_eq(&rendered.all_texts("details li span"));
     assert_eq!(rendered.plain_text("nav p"), en!("lessons-sum", count = 2_u64, minutes = 4_u64));
 }
 

@@ -219,7 +219,7 @@ fn bookmarks_are_listed_with_their_names() {
     let rendered = page(&apply(state, [Action::from(BookmarkAction::Add("1".to_owned())), open]));
     let names: Vec<&str> =
         rendered.all(".bookmark input").iter().filter_map(|it| it.attr("value")).collect();
-    assert_eq!(names, ["1", "leader <b>"]);
+    assert_eq!(names, ["leader <b>", "1"], "they are listed in the order in which they were set");
     rendered.button(en!("bookmark-go", name = "leader <b>"));
     rendered.button(en!("bookmark-remove", name = "1"));
     assert!(
