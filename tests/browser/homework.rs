@@ -105,6 +105,7 @@ fn the_selection_is_the_answer_and_a_score_outlasts_other_tabs_and_a_new_attempt
     page.click(t!("exam-previous"));
     page.click("S2");
     let [first, second] = open_second_tab(&page);
+    page.click(t!("exam-previous"));
     page.until("the other tab has the selection", |page| page.button("S2").is_pressed());
     page.switch_to_window(&first);
     page.click(t!("exam-forward"));

@@ -23,9 +23,14 @@ fn run_until_busy(page: &Page) {
 pub fn share(page: &Page) -> (State, String) {
     page.press(&["u"]);
     let state = page.wait_until("playback is paused", |state| !state.playing);
+    (state, link_fragment(page))
+}
+
+/// Returns the fragment of the link in the open share panel.
+pub fn link_fragment(page: &Page) -> String {
     let link = link(page);
     let fragment = link.find('#').map(|at| link[at..].to_owned());
-    (state, fragment.unwrap_or_else(|| panic!("{link} has no fragment")))
+    fragment.unwrap_or_else(|| panic!("{link} has no fragment"))
 }
 
 /// A role that a server had in a term.

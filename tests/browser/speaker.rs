@@ -4,7 +4,7 @@ use crate::catalog::{pattern, t};
 use crate::diagram::CAPTURE_DOWNLOADS;
 use crate::engines::{Engine, speaker};
 use crate::page::Page;
-use crate::share::{drop_file, share};
+use crate::share::{drop_file, link_fragment, share};
 
 const SCRIPT: &str = "cluster 5\ntimer S1 100ms\nuntil leader S1\nrequest \"a\"\n";
 
@@ -47,7 +47,9 @@ fn a_link_opens_a_course_lesson_and_leaves_the_address_bar_when_it_is_outdated()
     let page = Page::open("lesson=old-term&page=2");
     page.until("the lesson is open", |page| page.lesson_position().is_some());
     let position = page.lesson_position();
-    let (_, fragment) = share(&page);
+    page.press(&["u"]);
+    page.find("switch", t!("share-moment")).click();
+    let fragment = link_fragment(&page);
     page.go_to(&format!("?speed=5{fragment}"));
     page.until("the lesson is at its page", |page| page.lesson_position() == position);
     let hash = |page: &Page| page.script::<String>("return location.hash;", &[]);

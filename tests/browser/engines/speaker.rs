@@ -92,8 +92,12 @@ fn assert_question_shown(window: &Window) {
 fn assert_question_text_shown(window: &Window) {
     window.until(&format!("find('.lesson-text').textContent.includes({QUESTION:?})"));
     window.until("find('.lesson-text a').textContent.includes('(example.org)')");
-    window.until(&format!("find('.lesson-custom', {:?})", t!("lesson-custom")));
     window.until(&format!("find('.lesson-text').textContent.includes({RIGHT_CHOICE:?})"));
+}
+
+/// Waits for the label of a lesson that has arrived from someone else.
+fn assert_labeled_as_custom(window: &Window) {
+    window.until(&format!("find('.lesson-custom', {:?})", t!("lesson-custom")));
 }
 
 /// Opens a default reveal.js deck with a title slide and one slide for each piece of embed code.
@@ -143,6 +147,7 @@ fn send_lesson(engine: Engine, host: &RoomHost) -> (Window, String) {
     let speaker = Window::start(engine);
     speaker.open(&link.replacen('#', "?lang=en#", 1));
     assert_question_shown(&speaker);
+    assert_labeled_as_custom(&speaker);
     assert_eq!((speaker.data("page"), speaker.data("events")), ("2".to_owned(), events));
     speaker.checkpoint("lesson-link");
     (speaker, frame)
@@ -212,6 +217,7 @@ pub fn a_whole_talk(engine: Engine) {
     phone.click(".room-join button", t!("room-join"));
     speaker.click("button", t!("room-back-to-stage"));
     assert_question_text_shown(&phone);
+    assert_labeled_as_custom(&phone);
     let choice = format!(
         "[...document.querySelectorAll('button')].find(it => it.textContent.includes({RIGHT_CHOICE:?}))"
     );
