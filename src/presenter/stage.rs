@@ -5,7 +5,7 @@ use std::cell::RefCell;
 use std::rc::Rc;
 
 use app_state::keys::ScreenEffect;
-use app_state::{AppState, ClockAction, LessonAction, Notice, UiAction};
+use app_state::{AppState, ClockAction, LessonAction, Notice, Panel, UiAction};
 use gloo_events::EventListener;
 use gloo_timers::callback::Timeout;
 use presenter_protocol::follow::{Audience, HEARTBEAT_MS, RoomScreen};
@@ -128,6 +128,15 @@ pub fn use_stage(
     let is_presented = room.is_some() || *is_projected || *audience != Audience::Alone;
     use_presented(shared, is_presented);
     use_wake_lock(presenter.is_projected);
+    use_effect_with(presenter.is_projected, {
+        let shared = shared.clone();
+        // The list would show the audience the scenes to come.
+        move |&is_on| {
+            if is_on {
+                shared.dispatch(UiAction::ClosePanel(Panel::Bookmarks));
+            }
+        }
+    });
     use_pause_while(shared, presenter.is_blank, state.is_playing(), current);
     use_effect_with(presenter.is_blank, |&is_blank| {
         // A key would otherwise be typed unseen.

@@ -14,11 +14,6 @@ fn scene_names() -> Vec<&'static str> {
     lines.filter_map(|line| line.split('"').nth(1)).collect()
 }
 
-fn drop_talk(page: &Page) {
-    drop_file(page, TALK);
-    page.button(t!("bookmark-go", name = scene_names()[0]));
-}
-
 fn wait_for_scene(page: &Page, name: &str) {
     page.until("the projector names the scene", |page| page.texts("h1") == [name]);
 }
@@ -27,10 +22,12 @@ fn wait_for_scene(page: &Page, name: &str) {
 fn the_single_file_follows_the_keys_and_the_presenter_window_through_a_talk() {
     let page = Page::open_file(PROJECTOR, "?seed=42");
     let (names, projector) = (scene_names(), page.window());
-    drop_talk(&page);
+    drop_file(&page, TALK);
+    page.button(t!("bookmark-go", name = names[0]));
     accessibility::check_now(&page, "with the bookmarks");
     page.click(t!("button-present"));
     wait_for_scene(&page, names[0]);
+    page.until("the list is closed", |page| page.count(".bookmark") == 0);
     page.press(&["End"]);
     wait_for_scene(&page, names[1]);
     let shows_next_event = "return document.querySelector('.upcoming').checkVisibility();";
@@ -63,13 +60,12 @@ fn a_phone_follows_the_talk_from_an_improvisation_to_the_next_scene() {
     let phone = join(&host, &code, "Ann");
     wait_for_participants(&presenter, 1);
     presenter.click(t!("room-back-to-stage"));
-    drop_talk(&presenter);
+    presenter.click(t!("button-present"));
+    drop_file(&presenter, TALK);
+    wait_for_scene(&presenter, scene_names()[0]);
     for name in &scene_names()[1..3] {
         presenter.press(&["End"]);
-        presenter.until(name, |page| {
-            let current = "return document.querySelector('.bookmark[aria-current] input').value;";
-            page.script::<String>(current, &[]) == *name
-        });
+        wait_for_scene(&presenter, name);
         wait_until_in_sync(&[&presenter, &phone]);
         presenter.press(&["c"]);
         presenter.wait_until("the leader has crashed", |state| state.leader().is_none());

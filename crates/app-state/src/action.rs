@@ -503,6 +503,8 @@ pub enum UiAction {
     TogglePanel(Panel),
     /// Opens a panel unless it is already open.
     Open(Panel),
+    /// Closes a panel if it is open.
+    ClosePanel(Panel),
     /// Closes the panel and the server menu, deselects the message and cancels the search.
     Close,
     /// Asks the page to search for a failure without these rules, and to open its walkthrough.

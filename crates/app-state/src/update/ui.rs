@@ -13,6 +13,7 @@ pub(super) fn handle(state: &mut AppState, action: UiAction) -> Outcome {
         UiAction::Notify(notice) => return Err(notice),
         UiAction::Open(panel) if state.ui.is_open(panel) => {}
         UiAction::TogglePanel(panel) | UiAction::Open(panel) => toggle_panel(state, panel),
+        UiAction::ClosePanel(panel) => state.ui.close_panel_if(|open| open == panel),
         UiAction::Close => {
             if let Some(reply) = state.shown_deviation() {
                 state.seats.close_deviation(&reply);
