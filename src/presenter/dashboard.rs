@@ -94,6 +94,14 @@ pub fn Dashboard(props: &DashboardProps) -> Html {
     let live = report.filter(|_| props.follower.is_connected());
     let is_replaced = report.is_some_and(|report| report.is_replaced);
     use_marked_row_in_view(live.map_or(&[], |report| &report.rows), ());
+    let messages = html! {{ live.map(|report| messages(&props.texts, report, &props.oncommand)) }};
+    let has_bookmarks = report.is_some_and(|report| !report.bookmarks.is_empty());
+    // Without a lesson's notes, a talk's scenes take the larger place.
+    let (first_list, second_list) = if has_bookmarks && !is_replaced && props.page().is_none() {
+        (outline(props), messages)
+    } else {
+        (messages, outline(props))
+    };
     html! {
         <div class="presenter" onmousedown={prevent_focus_on_click}>
             { header(props) }
@@ -114,7 +122,7 @@ pub fn Dashboard(props: &DashboardProps) -> Html {
                 if !is_replaced {
                     <div class="presenter-column">
                         { props.page().map(|page| notes(props, page)) }
-                        { live.map(|report| messages(&props.texts, report, &props.oncommand)) }
+                        { first_list }
                     </div>
                 }
                 if props.open_lesson().is_some() {
@@ -122,7 +130,7 @@ pub fn Dashboard(props: &DashboardProps) -> Html {
                 }
                 <div class="presenter-overview">
                     <Thumbnail name={props.text(key!("presenter-image"))} />
-                    { outline(props) }
+                    { second_list }
                 </div>
             </main>
             { live.filter(|_| !is_replaced).map(|report| cluster_summary(props, report)) }
@@ -357,9 +365,9 @@ fn cluster_summary(props: &DashboardProps, report: &StageReport) -> Html {
         }
     };
     html! {
-        <ul class="presenter-cluster" aria-label={props.text(key!("presenter-cluster"))}>
-            { for report.servers.iter().map(server_item) }
-        </ul>
+        <section aria-label={props.text(key!("presenter-cluster"))}>
+            <ul class="presenter-cluster">{ for report.servers.iter().map(server_item) }</ul>
+        </section>
     }
 }
 
