@@ -94,13 +94,13 @@ pub fn Dashboard(props: &DashboardProps) -> Html {
     let live = report.filter(|_| props.follower.is_connected());
     let is_replaced = report.is_some_and(|report| report.is_replaced);
     use_marked_row_in_view(live.map_or(&[], |report| &report.rows), ());
-    let messages = html! {{ live.map(|report| messages(&props.texts, report, &props.oncommand)) }};
+    let messages = live.map(|report| messages(&props.texts, report, &props.oncommand));
     let has_bookmarks = report.is_some_and(|report| !report.bookmarks.is_empty());
     // Without a lesson's notes, a talk's scenes take the larger place.
     let (first_list, second_list) = if has_bookmarks && !is_replaced && props.page().is_none() {
-        (outline(props), messages)
+        (Some(outline(props)), messages)
     } else {
-        (messages, outline(props))
+        (messages, Some(outline(props)))
     };
     html! {
         <div class="presenter" onmousedown={prevent_focus_on_click}>
