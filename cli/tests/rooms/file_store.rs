@@ -579,6 +579,20 @@ fn a_rewritten_store_keeps_a_room_with_a_retried_write() {
     assert_eq!(totals(&room, &play), [(1, 1, 1, 1), (2, 2, 0, 1)]);
 }
 
+/// The host was killed with one revealed vote and one open vote.
+#[test]
+fn the_store_of_0_2_0_keeps_its_private_votes() {
+    let host = host_with_store(include_bytes!("fixtures/format-2-private-votes.rooms"));
+    let (room, journal) = room_and_journal(&host, "RXC4F8", "8486120c588b9801add92816d229670c");
+    let names: Vec<_> = room.participants.values().map(|one| &*one.name).collect();
+    assert_eq!(names, ["Player 1", "Игрок 2"]);
+    assert_eq!(&*room.groups[0].shown.checksum, "b789995d46cddf69");
+    assert_eq!((room.poll.is_some(), room.votes.len()), (true, 1));
+    let mut play = RolePlay::default();
+    play.catch_up(&journal);
+    assert_eq!(totals(&room, &play), [(1, 1, 1, 1), (2, 2, 0, 1)]);
+}
+
 #[test]
 fn a_store_in_a_newer_format_is_rejected_and_left_alone() {
     let dir = TempDir::new("format-3");

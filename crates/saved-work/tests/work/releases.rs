@@ -9,10 +9,10 @@ use super::browser::{Area, next_visit, plan};
 const LESSONS_KEY: &str = "raft-workshop-progress";
 const EXAM_KEY: &str = "raft-workshop-exam:topics=logs&questions=3&seed=7";
 
-/// Returns the local storage that the release with these rules wrote, as a new visit finds it.
-fn released_storage(rules: u8) -> Area {
+/// Returns the local storage that the release in this directory wrote, as a new visit finds it.
+fn released_storage(release: &str) -> Area {
     let root = env!("CARGO_MANIFEST_DIR");
-    let path = format!("{root}/../share/tests/fixtures/rules-{rules}/storage.json");
+    let path = format!("{root}/../share/tests/fixtures/{release}/storage.json");
     let text = std::fs::read_to_string(path).expect("the fixture exists");
     let fixture: Value = serde_json::from_str(&text).expect("the fixture is JSON");
     let shared = Area::default();
@@ -25,13 +25,13 @@ fn released_storage(rules: u8) -> Area {
 
 #[test]
 fn a_release_without_records_keeps_its_completed_lessons() {
-    let records = next_visit(&released_storage(5)).lessons();
+    let records = next_visit(&released_storage("rules-5")).lessons();
     assert!(records.get("your-sheet").is_some_and(Record::is_completed), "{records:?}");
 }
 
 #[test]
 fn a_release_with_records_and_a_list_keeps_its_pages_and_answers() {
-    let shared = released_storage(6);
+    let shared = released_storage("rules-6");
     assert_eq!(Some(next_visit(&shared).lessons().to_text()), shared.get(LESSONS_KEY));
 }
 
@@ -59,6 +59,17 @@ fn the_exams_and_the_plan_of_0_1_15_open() {
         assert_eq!(record.finished().unwrap_or(record.open()), expected);
         assert_eq!((work.practice().number, work.practice().correct), (17, 9));
         assert_eq!(work.get(PLAN_KEY).as_deref(), Some("terms"));
+    }
+}
+
+#[test]
+fn the_storage_and_the_progress_file_of_0_2_0_open_with_the_same_work() {
+    let file = include_str!("../../../share/tests/fixtures/rules-7-0.2.0/progress.json");
+    let mut other_device = next_visit(&Area::default());
+    other_device.open_file(file).expect("the file opens");
+    for work in [other_device, next_visit(&released_storage("rules-7-0.2.0"))] {
+        assert_eq!(work.lessons().to_text(), "terms 2 false 1:2:false\n");
+        assert_eq!(work.to_file(), file);
     }
 }
 

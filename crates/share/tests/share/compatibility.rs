@@ -139,6 +139,22 @@ fn rules_7_files_and_links_keep_their_outcomes() {
         "rules-7-0.1.14",
         ["1-retry-after-a-crash", "2-script", "3-lesson-exactly-once"],
     );
+    assert_outcomes_kept("rules-7-0.2.0", ["1-talk", "2-script", "3-lesson-terms"]);
+}
+
+#[test]
+fn the_talk_of_0_2_0_keeps_its_scenes_in_every_format() {
+    let in_file = file::open(fixture("rules-7-0.2.0/1-talk.json").as_bytes()).expect("it opens");
+    let in_link = link::open(&fixture("rules-7-0.2.0/1-talk.link")).expect("the link opens");
+    assert_eq!(in_file.saved.other_branches, in_link.saved.other_branches);
+    let [prepared] = &in_file.saved.other_branches[..] else { panic!("the talk has one branch") };
+    let stored = checked_session("rules-7-0.2.0").branches;
+    let scenes: Vec<_> = stored.into_iter().flat_map(|branch| branch.bookmarks).collect();
+    assert_eq!(scenes, prepared.bookmarks);
+    let scenes = scenes.iter().map(|scene| {
+        format!("{} {} {:?} {}", scene.order, scene.name, scene.view, scene.is_current)
+    });
+    expect![[""]].assert_eq(&scenes.collect::<Vec<_>>().join("\n"));
 }
 
 /// Opens a release's browser storage, and checks the outcome of its current branch.
