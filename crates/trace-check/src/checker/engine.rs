@@ -302,7 +302,9 @@ impl TraceChecker {
         }
         known.enter_term(after.term, event);
         // An unreadable message may be the vote or the acknowledgment that makes a majority.
-        known.saw_term_start &= !cluster.line.has_unusable_message;
+        if cluster.line.has_unusable_message {
+            (known.saw_term_start, known.watched_after) = (false, None);
+        }
         cluster.requests.register(event, cluster.is_merged.then_some(known.max_answered_index));
         match event {
             ObservedEvent::Received(message) => known.receive(message, after),
@@ -410,7 +412,7 @@ impl TraceChecker {
     ) -> Vec<(Position, TraceViolation)> {
         let committed = &mut self.cluster.committed;
         let term = self.durability.date_commits(observation, commits, committed);
-        let losses = self.durability.review_loaded_logs(&observation.event, term, committed);
+        let losses = self.durability.review_loaded_logs(observation, term, committed);
         let losses =
             losses.into_iter().filter_map(|(rule, at, reason)| violation(rule, at, reason));
         let leader =

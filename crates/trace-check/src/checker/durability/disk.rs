@@ -160,6 +160,11 @@ impl KnownDisk {
         Some(lost)
     }
 
+    /// Returns the highest index whose acknowledgment in `term` was shown by `witness`.
+    pub(super) fn acknowledged_in(&self, term: u64, witness: Witness) -> u64 {
+        self.acknowledged.get(&(term, witness)).map_or(0, |prefix| prefix.index)
+    }
+
     /// Returns each term below `term` in which `witness` has shown an acknowledgment, with its index.
     pub(super) fn acknowledged_below(
         &self,

@@ -2,6 +2,7 @@
 
 use std::rc::Rc;
 
+use super::catch_up::CatchUp;
 use super::disk::KnownDisk;
 use super::majorities::Lacked;
 use super::order::Start;
@@ -17,6 +18,8 @@ pub(super) struct Evidence {
     /// nothing, but a loss from it gets a warning.
     pub(super) presumed_disk: KnownDisk,
     pub(super) requests: UnansweredRequests,
+    /// The `InstallSnapshot` requests, whose replies never say what they acknowledge.
+    pub(super) snapshots: UnansweredRequests,
     /// Whether no line has shown the log since the latest restart.
     pub(super) awaits_log: bool,
     pub(super) loaded: Option<LoadedLog>,
@@ -39,4 +42,5 @@ pub(super) struct LoadedLog {
     pub(super) position: Position,
     /// The indexes that the server's own lines had acknowledged by then, with their terms.
     pub(super) acknowledged: Vec<(u64, u64)>,
+    pub(super) catch_up: CatchUp,
 }

@@ -4,6 +4,7 @@ use std::rc::Rc;
 
 use text::key;
 
+use super::catch_up::CatchUp;
 use super::disk::{EarlierReplies, Witness};
 use super::evidence::{Evidence, LoadedLog};
 use super::majorities::{Lacked, Majorities};
@@ -66,7 +67,8 @@ impl Evidence {
         let position = cluster.line.position;
         self.loaded = written_term.map(|term| {
             let acknowledged = self.disk.acknowledged_below(term, Witness::Itself).collect();
-            LoadedLog { log: log.clone(), term, position, acknowledged }
+            let catch_up = CatchUp::start(step, log);
+            LoadedLog { log: log.clone(), term, position, acknowledged, catch_up }
         });
         let cut_off =
             acknowledged.map(|(_, index)| index).filter(|index| *index > log.last_index());
@@ -102,6 +104,30 @@ impl Evidence {
         Some(lost)
     }
 
+    /// Records a line that follows the loaded log.
+    pub(super) fn follow_catch_up(&mut self, step: &ObservedStep) {
+        if let Some(LoadedLog { term, catch_up, .. }) = &mut self.loaded {
+            catch_up.advance(step, step.term() > Some(*term) && is_term_written(step));
+        }
+    }
+
+    /// Checks the loaded log against the replies of its own term, once that term is over.
+    pub(super) fn review_catch_up(&mut self, server: &str) -> Option<EarlierLoss> {
+        let loaded = self.loaded.as_ref()?;
+        let CatchUp::AtMost(reached) = loaded.catch_up else { return None };
+        let lost = loaded.log.last_index() + 1;
+        (self.disk.acknowledged_in(loaded.term, Witness::Peer) > reached)
+            .then(|| self.report_loaded_log(server, lost))?
+    }
+
+    /// Reports, once, that the loaded log lacks the entry `lost`.
+    fn report_loaded_log(&mut self, server: &str, lost: u64) -> Option<EarlierLoss> {
+        let position = self.loaded.take()?.position;
+        self.disk.forget_loss(lost);
+        let reason = TraceReason::new(key!("trace-restart-log")).with("entry", lost);
+        Some((LOG_PERSISTED, position, reason.with("server", server)))
+    }
+
     /// Checks the loaded log again, now that more is known about `term`.
     pub(super) fn review_loaded_log(
         &mut self,
@@ -122,9 +148,6 @@ impl Evidence {
         let Some(lost) = committed.first_missing(&loaded.log, kept.unwrap_or_default()) else {
             return Some((STATE_MACHINE_SAFETY, position, majority?));
         };
-        self.loaded = None;
-        self.disk.forget_loss(lost);
-        let reason = TraceReason::new(key!("trace-restart-log")).with("entry", lost);
-        Some((LOG_PERSISTED, position, reason.with("server", server)))
+        self.report_loaded_log(server, lost)
     }
 }

@@ -1,9 +1,10 @@
 //! The model of what must be on the servers' disks.
 //!
 //! `disk` and `majorities` have its rules and their proofs. `persisted` and `unanswered` find what
-//! a line adds to the model, `losses` compares the logs with it, and `order` says which lines are
+//! a line adds to the model, `losses` compares the logs with it, and `order` and `catch_up` say which lines are
 //! known to be earlier. `unproven` covers what the lines leave open.
 
+mod catch_up;
 mod disk;
 mod evidence;
 mod losses;
@@ -56,13 +57,17 @@ impl Durability {
     /// Forgets a server's disk, because its lines have promised more than it wrote.
     pub(super) fn forget_disk(&mut self, server: &str) {
         update(&mut self.servers, server, |evidence| {
-            (evidence.disk, evidence.requests) = Default::default();
+            (evidence.disk, evidence.requests, evidence.snapshots) = Default::default();
         });
     }
 
     /// Records that requests in `term` may be missing from the trace.
     pub(super) fn forget_requests(&mut self, term: u64) {
-        self.servers.values_mut().for_each(|evidence| evidence.requests.give_up(term));
+        for evidence in self.servers.values_mut() {
+            evidence.requests.give_up(term);
+            evidence.snapshots.give_up(term);
+            evidence.loaded.iter_mut().for_each(|loaded| loaded.catch_up.interrupt());
+        }
     }
 
     /// Records a line's place among the others. Call this before any other method sees the line.
@@ -111,6 +116,7 @@ impl Durability {
             let is_ordered = order.holds_for(evidence.start);
             let has_promises = self.known_commit > 0 || evidence.disk.has_acknowledgments();
             let dated = evidence.date_loss(step);
+            evidence.follow_catch_up(step);
             let mut losses = match &step.after.log {
                 Some(log) if mem::take(&mut evidence.awaits_log) => {
                     evidence.check_loaded_log(step, log, is_ordered)
@@ -133,6 +139,7 @@ impl Durability {
             }
             persisted::record_state(&mut evidence.disk, step);
             persisted::record_request(&mut evidence.requests, step);
+            persisted::record_snapshot(&mut evidence.snapshots, step);
             evidence.known_commit = evidence.known_commit.max(commits.highest());
             if let Some(loaded) = &evidence.loaded {
                 self.loaded_term = self.loaded_term.max(loaded.term);
@@ -170,23 +177,30 @@ impl Durability {
         Some(earliest)
     }
 
-    /// Checks the logs that were loaded in later terms than the commit or the acknowledgment that a
-    /// line shows only now. `commit_term` is the result of [`Self::date_commits`].
+    /// Checks the logs that were loaded after the commit or the acknowledgment that a line shows
+    /// only now. `commit_term` is the result of [`Self::date_commits`].
     pub(super) fn review_loaded_logs(
         &mut self,
-        event: &ObservedEvent,
+        Observation { server, event, .. }: &Observation,
         commit_term: Option<u64>,
         committed: &CommittedLog,
     ) -> Vec<EarlierLoss> {
         let reply = event.message().filter(|message| {
             matches!(message.rpc, ObservedRpc::AppendEntriesReply { success: true, .. })
         });
+        let mut losses = Vec::new();
+        if self.loaded_term > 0 {
+            let subject = reply.map_or(server, |reply| &reply.from);
+            let evidence = self.servers.get_mut(subject);
+            losses.extend(evidence.and_then(|evidence| evidence.review_catch_up(subject)));
+        }
         let term = commit_term.into_iter().chain(reply.and_then(|reply| reply.term)).min();
-        let Some(term) = term.filter(|term| *term < self.loaded_term) else { return Vec::new() };
-        let losses = self.servers.iter_mut().filter_map(|(server, evidence)| {
-            evidence.review_loaded_log(server, term, committed, &mut self.majorities)
-        });
-        losses.collect()
+        if let Some(term) = term.filter(|term| *term < self.loaded_term) {
+            losses.extend(self.servers.iter_mut().filter_map(|(server, evidence)| {
+                evidence.review_loaded_log(server, term, committed, &mut self.majorities)
+            }));
+        }
+        losses
     }
 
     /// Starts to track the majorities for a line's commits.
@@ -250,14 +264,19 @@ impl Durability {
 
 /// Returns the commit that a leader makes in this step, if its members or all its replies are known.
 fn counted_commit<'a>(step: &'a ObservedStep) -> Option<CommitReport<'a>> {
-    let index = step.new_leader_commit()?;
-    if !step.has_all_acks() && step.reported_members().is_none() {
+    // A leader has counted the replicas of any entry that it has appended and now shows as committed.
+    let is_watched = |index: &u64| step.before.watched_after.is_some_and(|end| end < *index);
+    let is_first = step.before.commit_in_term.is_none() && step.is_same_term() && step.is_leader();
+    let first_commit = step.after.commit.filter(|index| is_first && is_watched(index));
+    let index = step.new_leader_commit().or(first_commit)?;
+    let has_all_acks = step.has_all_acks() || step.cluster.reports_acks && is_watched(&index);
+    if !has_all_acks && step.reported_members().is_none() {
         return None;
     }
     // Without `members`, the cluster may be larger, but its other servers are silent too.
     let is_silent = |name: &&String| {
         let acknowledged = step.before.match_indexes.get(*name).copied();
-        step.has_all_acks() && *name != step.server && acknowledged < Some(index)
+        has_all_acks && *name != step.server && acknowledged < Some(index)
     };
     let mut silent: Vec<_> = step.members().iter().flatten().filter(is_silent).cloned().collect();
     silent.sort();

@@ -62,6 +62,27 @@ pub(super) fn record_request(requests: &mut UnansweredRequests, step: &ObservedS
     }
 }
 
+/// Records a received `InstallSnapshot`. A reply acknowledges the snapshot only if the line shows it
+/// installed, because a server also replies to a chunk, and to a snapshot that it does not need.
+pub(super) fn record_snapshot(snapshots: &mut UnansweredRequests, step: &ObservedStep) {
+    let received = step.received();
+    let request_term = received.and_then(|request| request.term);
+    let term = || step.term().or(step.before.last_known.term).max(request_term).unwrap_or_default();
+    match step.snapshot_request() {
+        Some(request) if received.is_some() => {
+            let is_installed = |index: &u64| {
+                let has_snapshot = step.after.log.as_ref().is_some_and(|log| log.first > *index);
+                has_snapshot && step.cluster.line.lists_entries && request_term == step.term()
+            };
+            let index = request.last_index.filter(is_installed);
+            let end = index.map(|index| Prefix { index, term: request.last_term });
+            snapshots.push(term(), end.unwrap_or_default());
+        }
+        _ if step.cluster.line.has_unusable_message => snapshots.give_up(term()),
+        _ => {}
+    }
+}
+
 /// Returns the shortest prefix of the leader's log that an `AppendEntries` can cover.
 pub(super) fn request_end(rpc: &ObservedRpc) -> Prefix {
     let ObservedRpc::AppendEntries { prev: Some(ObservedEntryId { term, index }), entries, .. } =
@@ -81,7 +102,7 @@ pub(super) fn record_message(
     (message, term): (&ObservedMessage, u64),
     is_ordered: bool,
 ) {
-    let Evidence { disk, presumed_disk, requests, .. } = sender;
+    let Evidence { disk, presumed_disk, requests, snapshots, .. } = sender;
     let witness = if message.from == step.server { Witness::Itself } else { Witness::Peer };
     let is_earlier = witness == Witness::Itself || is_ordered;
     if is_earlier {
@@ -95,6 +116,11 @@ pub(super) fn record_message(
         }
         ObservedRpc::AppendEntriesReply { success: true, .. } if is_earlier => {
             if let Some(prefix) = requests.answer(term, message, witness) {
+                disk.acknowledge(term, prefix, witness);
+            }
+        }
+        ObservedRpc::InstallSnapshotReply if is_earlier => {
+            if let Some(prefix) = snapshots.answer(term, message, witness) {
                 disk.acknowledge(term, prefix, witness);
             }
         }

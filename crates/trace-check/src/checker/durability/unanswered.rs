@@ -10,7 +10,7 @@ use std::collections::{BTreeSet, BinaryHeap};
 use super::disk::{Prefix, Witness};
 use crate::model::observation::ObservedMessage;
 
-/// The `AppendEntries` requests to one server in its latest term.
+/// The requests of one kind to one server in its latest term.
 #[derive(Clone, Debug, Default)]
 pub(super) struct UnansweredRequests {
     term: u64,

@@ -39,6 +39,9 @@ pub(crate) struct KnownServer {
     /// Whether the trace shows the server entering its current term. If so, the trace covers all
     /// the votes and acknowledgments that the server received in that term.
     pub(crate) saw_term_start: bool,
+    /// The last index of the earliest log in the current term since which no message is missing. The
+    /// trace covers all the acknowledgments of the entries after it.
+    pub(crate) watched_after: Option<u64>,
     /// The servers that voted for this server in the current term.
     pub(crate) votes: BTreeSet<String>,
     /// The servers that denied their vote in the current term.
@@ -53,7 +56,7 @@ pub(crate) struct KnownServer {
     /// The time when the election timer was last reset, and the timeout that was chosen then.
     pub(crate) timer: Option<(f64, f64)>,
     /// The number of `AppendEntries` received in the current term.
-    pub(super) appends_received: u64,
+    pub(crate) appends_received: u64,
     /// The number of `AppendEntries` replies received from each follower in the current term.
     pub(super) replies_received: BTreeMap<String, u64>,
     pub(crate) applied_entries: AppliedEntries,
@@ -97,7 +100,7 @@ impl KnownServer {
             self.match_indexes.clear();
             self.replies_received.clear();
             (self.commit_in_term, self.appends_received) = (None, 0);
-            self.has_log_in_term = false;
+            (self.has_log_in_term, self.watched_after) = (false, None);
             self.saw_term_start = timed_out || is_first_line_of_term;
         }
     }
@@ -296,6 +299,7 @@ impl KnownServer {
         (self.committed, self.reached) = (self.committed.max(commit), self.reached.max(commit));
         if let Some(log) = &state.log {
             (self.has_log_in_term, self.reached) = (true, 0);
+            self.watched_after.get_or_insert(log.last_index());
             self.compared_up_to = self.compared_up_to.max(self.committed.min(log.last_index()));
         }
         if !is_unchanged || state.log.is_some() {
