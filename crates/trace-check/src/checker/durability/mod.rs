@@ -221,7 +221,13 @@ impl Durability {
         let requested = commits.requested.map(|(index, request)| (index, request.from.as_str()));
         let requested = requested.map(|(index, by)| (index, by, Closeness::Unknown));
         let reported = step.reported_members();
-        let is_current = is_ordered && reported.is_some();
+        // In a concatenation, the leader's lines about a change of members may still follow.
+        let may_lead = step.after.role.is_none() || step.is_leader();
+        let is_informed = is_ordered && (self.order.is_interleaved || may_lead);
+        // The state machine may be several changes behind the commit index.
+        let is_recent =
+            step.after.commit == Some(commits.own) || self.majorities.fixed_members().is_some();
+        let is_current = reported.is_some() && is_informed && is_recent;
         let closeness = if is_current { Closeness::Adjacent } else { Closeness::Unknown };
         for (index, by, closeness) in
             requested.into_iter().chain([(commits.own, step.server, closeness)])

@@ -35,7 +35,9 @@ fn save(name: &str, files: &[String]) -> String {
 }
 
 /// Seeds whose runs need a rule that few others do.
-const RARE_SEEDS: [u64; 9] = [
+const RARE_SEEDS: [u64; 11] = [
+    199_035_945,
+    199_042_556,
     350_295_368,
     350_295_471,
     350_295_869,
