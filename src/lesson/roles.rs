@@ -62,7 +62,7 @@ fn RoleStrip(props: &RoleStripProps) -> Html {
                 <li class="role-place">
                     <b><span aria-hidden="true">{ role_symbol(role) }{ " " }</span>
                         { shared.text(explain::role_key(role)) }</b>
-                    <span class="role-servers">{ servers_in(cluster, role) }</span>
+                    <span class="role-servers">{ servers_in(&shared, cluster, role) }</span>
                     { conditions(&|it| it == (nth, nth), "↻") }
                 </li>
             </>
@@ -77,9 +77,9 @@ fn RoleStrip(props: &RoleStripProps) -> Html {
 }
 
 /// Renders the servers that are currently in this role.
-fn servers_in(cluster: &Cluster, role: RoleKind) -> Html {
-    let servers = layout::servers_in_role(cluster, role).iter();
-    servers.map(|id| html! { <i key={id.number()}>{ id.to_string() }</i> }).collect()
+fn servers_in(shared: &Shared, cluster: &Cluster, role: RoleKind) -> Html {
+    let names = layout::role_members(&shared.texts, cluster, role).into_iter();
+    names.map(|name| html! { <i>{ name }</i> }).collect()
 }
 
 /// Renders the condition for a role transition, highlighted if a server has just made that

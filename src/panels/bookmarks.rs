@@ -24,12 +24,14 @@ pub(super) struct BookmarksProps {
     on_screen: Option<usize>,
     /// The current virtual time.
     now: Micros,
+    name_requests: u32,
 }
 
 impl BookmarksProps {
     pub(super) fn of(state: &AppState) -> Self {
         let (bookmarks, now) = (state.timeline().bookmarks().clone(), state.cluster().now());
-        Self { bookmarks, on_screen: state.bookmark_on_screen(), now }
+        let name_requests = state.ui().name_requests();
+        Self { bookmarks, on_screen: state.bookmark_on_screen(), now, name_requests }
     }
 }
 
@@ -39,6 +41,12 @@ pub(super) fn Bookmarks(props: &BookmarksProps) -> Html {
     let shared = use_shared();
     let field = use_node_ref();
     let oninput = use_kept_input(&field, NEW_NAME);
+    use_effect_with((field.clone(), props.name_requests), |(field, requests)| {
+        if let Some(field) = field.cast::<HtmlInputElement>().filter(|_| *requests > 0) {
+            // It does no harm if the field cannot be focused.
+            let _ = field.focus();
+        }
+    });
     let bookmarks = props.bookmarks.list();
     let existing = props.on_screen.map(|index| &bookmarks[index]);
     let suggested =
@@ -65,7 +73,7 @@ pub(super) fn Bookmarks(props: &BookmarksProps) -> Html {
         <>
             <form class="panel-row" {onsubmit}>
                 <input class="bookmark-name" ref={field} type="text" autocomplete="off"
-                    autofocus=true {oninput} maxlength={MAX_NAME_CHARS.to_string()}
+                    autofocus={props.name_requests > 0} {oninput} maxlength={MAX_NAME_CHARS.to_string()}
                     aria-label={shared.text(key!("bookmark-name"))} placeholder={suggested} />
                 <button type="submit" class="button main" disabled={is_full}
                     aria-description={limit_message.clone()} title={limit_message.clone()}>

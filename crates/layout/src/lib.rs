@@ -19,7 +19,7 @@ pub use cell::{CellText, USUAL_LENGTH, short_value, shortened, text_length, valu
 pub use diagnosis::Votes;
 pub use geometry::{Point, Rect, Size, Space};
 pub use logs::{CellStatus, Column, LogEntry, LogRow, LogWindow, Logs};
-pub use roles::{ROLES_WIDTH, RoleArrow, Roles, Transition, last_transition, servers_in_role};
+pub use roles::{ROLES_WIDTH, RoleArrow, Roles, Transition, last_transition, role_members};
 pub use stage::client::{ClientActivity, ClientRpc, latest_client_activity};
 pub use stage::contest::{Contest, outdated_leaders};
 pub use stage::face::{

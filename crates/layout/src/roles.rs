@@ -3,6 +3,7 @@
 
 use cluster::{Cluster, Event, EventKind, Node, OperatorEvent, ServerEvent};
 use raft::{Effect, Micros, RoleKind, Rule, ServerId, ServerSet};
+use text::{Texts, key};
 
 use super::geometry::{Point, Rect};
 
@@ -69,9 +70,23 @@ impl Transition {
     }
 }
 
-/// Returns the servers that are in a role. A crashed server has none.
+/// Returns the names of the servers in a role. Several leaders are named with their terms, or they
+/// would look like a violation of Election Safety.
 #[must_use]
-pub fn servers_in_role(cluster: &Cluster, role: RoleKind) -> ServerSet {
+pub fn role_members(texts: &Texts, cluster: &Cluster, role: RoleKind) -> Vec<String> {
+    let servers = servers_in_role(cluster, role);
+    let name = |node: &Node| {
+        if role != RoleKind::Leader || servers.len() == 1 {
+            return node.id().to_string();
+        }
+        let args = [("server", node.id().into()), ("term", node.persistent().current_term.into())];
+        texts.with(key!("roles-leader-of-term"), &args)
+    };
+    cluster.nodes().iter().filter(|node| servers.contains(node.id())).map(name).collect()
+}
+
+/// Returns the servers that are in a role. A crashed server has none.
+fn servers_in_role(cluster: &Cluster, role: RoleKind) -> ServerSet {
     let servers = cluster.nodes().iter().filter_map(Node::server);
     servers.filter(|server| server.role().kind() == role).map(raft::Server::id).collect()
 }

@@ -53,4 +53,4 @@ pub use replay::{
     retime_room_run,
 };
 pub use saved::{MAX_BOOKMARKS, Saved, SavedBookmark, Shown};
-pub use script::View;
+pub use script::{SceneView, View};

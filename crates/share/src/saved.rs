@@ -6,7 +6,7 @@ use std::rc::Rc;
 use cluster::Mode;
 use cluster::history::Run;
 use raft::Micros;
-use script::{MAX_NAME_BYTES, View};
+use script::{MAX_NAME_BYTES, SceneView, View};
 
 use crate::attachments::Attachments;
 
@@ -68,7 +68,7 @@ pub struct SavedBookmark {
     /// The clock mode, or `None` for the one in which the run reached the position.
     pub mode: Option<Mode>,
     /// The view in which the cluster is shown.
-    pub view: View,
+    pub view: SceneView,
     /// The key by which the bookmarks of all branches are sorted. Equal keys keep their order.
     pub order: u32,
     /// Whether this is the bookmark that the user has reached last.

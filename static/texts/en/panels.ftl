@@ -130,6 +130,7 @@ inspector-noted = processed
 inspector-rejected = rejected
 inspector-ignored = ignored
 inspector-roles = Role transitions
+roles-leader-of-term = { $server } (term { $term })
 inspector-change = { $from } → { $to }
 inspector-last-change = Last transition, at { $time }: { $change } ({ $section }).
 inspector-no-change = No recent transitions.

@@ -47,6 +47,7 @@ share-picture-terms = Terms
 share-picture-terms-title = Terms of a Raft cluster
 share-picture-terms-scale = The time axis is not to scale.
 share-picture-leader = leader { $leaders }
+share-picture-outdated = leader { $leaders }, out of date
 share-picture-no-winner = no winner
 share-picture-title = Raft cluster at { $time }
 share-picture-earlier = Earlier entries not shown: { $count }

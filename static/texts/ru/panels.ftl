@@ -120,6 +120,7 @@ inspector-noted = обработано
 inspector-rejected = отклонено
 inspector-ignored = проигнорировано
 inspector-roles = Смена ролей
+roles-leader-of-term = { $server } (терм { $term })
 inspector-change = { $from } → { $to }
 inspector-last-change = Последний переход, { $time }: { $change } ({ $section }).
 inspector-no-change = Роль в последнее время не менялась.

@@ -52,6 +52,7 @@ share-picture-terms = Термы
 share-picture-terms-title = Термы кластера Raft
 share-picture-terms-scale = Ось времени не в масштабе.
 share-picture-leader = лидер { $leaders }
+share-picture-outdated = лидер { $leaders }, устарел
 share-picture-no-winner = без лидера
 share-picture-title = Кластер Raft в момент { $time }
 share-picture-earlier = Не показано более ранних записей: { $count }

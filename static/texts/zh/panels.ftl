@@ -109,6 +109,7 @@ inspector-noted = 已处理
 inspector-rejected = 已拒绝
 inspector-ignored = 已忽略
 inspector-roles = 角色转换
+roles-leader-of-term = { $server }（任期 { $term }）
 inspector-change = { $from } → { $to }
 inspector-last-change = 最近一次转换在 { $time }：{ $change }（{ $section }）。
 inspector-no-change = 最近没有角色转换。

@@ -45,6 +45,7 @@ share-picture-terms = 任期
 share-picture-terms-title = Raft 集群的任期
 share-picture-terms-scale = 时间轴未按比例绘制。
 share-picture-leader = 领导者 { $leaders }
+share-picture-outdated = 领导者 { $leaders }，已过时
 share-picture-no-winner = 无人当选
 share-picture-title = { $time } 时的 Raft 集群
 share-picture-earlier = 未显示的较早条目：{ $count }

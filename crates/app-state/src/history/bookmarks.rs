@@ -6,7 +6,7 @@
 use std::rc::Rc;
 
 use cluster::history::{BranchId, History};
-use share::{SavedBookmark, View};
+use share::{SavedBookmark, SceneView};
 
 use super::cursor::{Cursor, Point};
 
@@ -16,7 +16,7 @@ pub struct Bookmark {
     /// The name given by the user.
     pub name: Rc<str>,
     pub(crate) cursor: Cursor,
-    pub(crate) view: View,
+    pub(crate) view: SceneView,
 }
 
 impl Bookmark {

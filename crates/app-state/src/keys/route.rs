@@ -25,7 +25,7 @@ impl AppState {
             {
                 None
             }
-            Effect::Dispatch(Action::Ui(UiAction::TogglePanel(_)))
+            Effect::Dispatch(Action::Ui(UiAction::TogglePanel(_) | UiAction::Open(_)))
                 if screen == Screen::Embedded =>
             {
                 None

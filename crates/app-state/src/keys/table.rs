@@ -134,7 +134,8 @@ fn action(key: &str) -> Option<Action> {
         "l" => UiAction::ToggleView(View::Logs).into(),
         "?" => UiAction::TogglePanel(Panel::Keys).into(),
         "escape" => UiAction::Close.into(),
-        "b" => UiAction::TogglePanel(Panel::Bookmarks).into(),
+        // If this closed the panel, the name that is typed next would act as shortcuts.
+        "b" => UiAction::Open(Panel::Bookmarks).into(),
         _ => return None,
     })
 }

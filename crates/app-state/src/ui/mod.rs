@@ -9,7 +9,7 @@ use std::rc::Rc;
 use cluster::history::TimedCommand;
 use cluster::{Cluster, Command, EnvelopeId};
 use raft::{BrokenRules, EntryId, ServerId, ServerSet, Value};
-use share::View;
+use share::{SceneView, View};
 
 pub use self::panel::Panel;
 pub use self::typed_value::parse_typed_value;
@@ -23,6 +23,7 @@ pub struct Ui {
     is_menu_open: bool,
     cuts_one_way: bool,
     shows_roles: bool,
+    name_requests: u32,
     selected_message: Option<EnvelopeId>,
     /// The log entry whose safety is being explained.
     selected_entry: Option<EntryId>,
@@ -54,6 +55,7 @@ impl Ui {
             is_menu_open: false,
             cuts_one_way: false,
             shows_roles: false,
+            name_requests: 0,
             selected_message: None,
             selected_entry: None,
             inputs: Rc::new(Inputs { sides: vec![0; servers], ..Inputs::default() }),
@@ -72,6 +74,18 @@ impl Ui {
     #[must_use]
     pub fn view(&self) -> View {
         self.inputs.view
+    }
+
+    /// Returns what a bookmark remembers of the screen.
+    pub(crate) fn scene_view(&self) -> SceneView {
+        SceneView { main: self.view(), shows_roles: self.shows_roles }
+    }
+
+    /// Returns how often the user has asked to name a bookmark since the talk was loaded. Each
+    /// request moves the focus to the name's field.
+    #[must_use]
+    pub fn name_requests(&self) -> u32 {
+        self.name_requests
     }
 
     /// Returns whether the user has turned on the role diagram.
@@ -188,8 +202,13 @@ impl Ui {
         self.inputs_mut().view = view;
     }
 
-    pub(crate) fn toggle_roles(&mut self) {
-        self.shows_roles = !self.shows_roles;
+    pub(crate) fn set_shows_roles(&mut self, shows_roles: bool) {
+        self.shows_roles = shows_roles;
+    }
+
+    /// Records that the user has asked for the open panel.
+    pub(crate) fn request_focus(&mut self) {
+        self.name_requests += u32::from(self.is_open(Panel::Bookmarks));
     }
 
     /// Selects `server` and opens its menu. If `server` is `None`, closes the menu.

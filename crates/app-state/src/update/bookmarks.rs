@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use share::{MAX_BOOKMARKS, View};
+use share::{MAX_BOOKMARKS, SceneView};
 
 use super::base::Outcome;
 use super::step::finish_animation;
@@ -23,10 +23,10 @@ impl AppState {
     /// Returns the index of the bookmark that shows exactly what is on the screen.
     #[must_use]
     pub fn bookmark_on_screen(&self) -> Option<usize> {
-        self.find_bookmark(self.ui.view())
+        self.find_bookmark(self.ui.scene_view())
     }
 
-    fn find_bookmark(&self, view: View) -> Option<usize> {
+    fn find_bookmark(&self, view: SceneView) -> Option<usize> {
         self.timeline.bookmarks().list().iter().position(|bookmark| {
             (bookmark.point(), bookmark.view) == (self.timeline.point(), view)
                 && bookmark.branch() == self.timeline.branch_id()
@@ -34,7 +34,7 @@ impl AppState {
     }
 
     /// Returns a bookmark for the cluster on the screen.
-    pub(super) fn new_bookmark(&self, name: Rc<str>, view: View) -> Bookmark {
+    pub(super) fn new_bookmark(&self, name: Rc<str>, view: SceneView) -> Bookmark {
         let cursor = Cursor { branch: self.timeline.branch_id(), ..self.timeline.cursor() };
         Bookmark { name, cursor, view }
     }
@@ -46,7 +46,7 @@ fn handle(state: &mut AppState, action: BookmarkAction) -> Outcome {
             if !state.is_playing() {
                 finish_animation(state);
             }
-            return add(state, clean_name(&name), state.ui.view());
+            return add(state, clean_name(&name), state.ui.scene_view());
         }
         BookmarkAction::Rename(index, name) => rename(state, index, clean_name(&name)),
         BookmarkAction::Remove(index) => rename(state, index, Rc::default()),
@@ -61,7 +61,7 @@ fn handle(state: &mut AppState, action: BookmarkAction) -> Outcome {
 }
 
 /// Bookmarks the cluster on the screen, or renames the bookmark that it already has.
-pub(super) fn add(state: &mut AppState, name: Rc<str>, view: View) -> Outcome {
+pub(super) fn add(state: &mut AppState, name: Rc<str>, view: SceneView) -> Outcome {
     if let Some(index) = state.find_bookmark(view) {
         rename(state, index, name);
         return Ok(());

@@ -15,10 +15,13 @@ pub(super) fn go_to_next(state: &mut AppState) -> Outcome {
     go_to(state, state.timeline.bookmarks().next().ok_or(Notice::NoLaterBookmark)?)
 }
 
-/// Returns to the current bookmark, or goes to the one before if it is on the screen.
+/// Returns to the current bookmark, or goes to the one before if it is on the screen. Before the
+/// talk has begun, goes to the first.
 pub(super) fn go_to_previous(state: &mut AppState) -> Outcome {
     let bookmarks = state.timeline.bookmarks();
-    let current = bookmarks.current().ok_or(Notice::NoEarlierBookmark)?;
+    let Some(current) = bookmarks.current() else {
+        return go_to(state, bookmarks.next().ok_or(Notice::NoEarlierBookmark)?);
+    };
     let is_shown =
         state.timeline.shown_bookmark().map(Bookmark::point) == Some(state.timeline.point());
     go_to(state, current.checked_sub(is_shown.into()).ok_or(Notice::NoEarlierBookmark)?)
@@ -31,9 +34,10 @@ pub(super) fn go_to(state: &mut AppState, index: usize) -> Outcome {
     };
     finish_animation(state);
     let from = state.timeline.cursor();
-    if !show(state, &bookmark, &bookmark.cursor) {
+    if !show_cluster(state, &bookmark.cursor) {
         return Err(Notice::Storage(StorageError::SkippedBranches(1)));
     }
+    show_view(state, &bookmark);
     state.timeline.visit_bookmark(index);
     state.playback.set_fault_percent(None);
     state.lessons.set_closed(true);
@@ -51,18 +55,27 @@ pub(super) fn pause_at_bookmark(state: &mut AppState, from: Point) {
     let passed = state.timeline.bookmark_between(from, state.timeline.point());
     let is_in_control = !state.lessons.is_open() && state.room.presenter_time().is_none();
     if let Some(bookmark) = passed.filter(|_| is_in_control).cloned() {
-        show(state, &bookmark, &Cursor { branch: state.timeline.branch_id(), ..bookmark.cursor });
+        show_cluster(state, &Cursor { branch: state.timeline.branch_id(), ..bookmark.cursor });
+        // A bookmark that is not the talk's next one only ends the current scene.
+        let next = state.timeline.bookmarks().next();
+        if next.is_some_and(|next| state.timeline.bookmarks().list()[next] == bookmark) {
+            show_view(state, &bookmark);
+        }
     }
 }
 
-/// Shows a bookmark at `cursor`. Returns `false` if that branch cannot be replayed.
-fn show(state: &mut AppState, bookmark: &Bookmark, cursor: &Cursor) -> bool {
+/// Shows the cluster at `cursor`. Returns `false` if that branch cannot be replayed.
+fn show_cluster(state: &mut AppState, cursor: &Cursor) -> bool {
     let is_shown = return_to(state, cursor);
     if is_shown {
         let commands = state.timeline.history().branch().commands();
         let earlier = commands.partition_point(|command| command.after < cursor.position);
         state.ui.continue_letters(&commands[..earlier]);
-        state.ui.set_view(bookmark.view);
     }
     is_shown
+}
+
+fn show_view(state: &mut AppState, bookmark: &Bookmark) {
+    state.ui.set_view(bookmark.view.main);
+    state.ui.set_shows_roles(bookmark.view.shows_roles);
 }

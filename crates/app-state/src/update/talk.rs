@@ -6,7 +6,7 @@ use std::slice;
 
 use cluster::Cluster;
 use script::{AppliedChange, Instruction, Runner, Script};
-use share::{MAX_BOOKMARKS, View};
+use share::{MAX_BOOKMARKS, SceneView};
 
 use super::base::{Outcome, execute_all};
 use super::{bookmarks, scenes};
@@ -35,7 +35,7 @@ impl Action {
 /// Something that a talk's script does.
 enum Effect {
     Change(AppliedChange),
-    Bookmark(Rc<str>, View),
+    Bookmark(Rc<str>, SceneView),
 }
 
 /// Records a talk's runs and adds its bookmarks. The script is not kept, so that Step moves by

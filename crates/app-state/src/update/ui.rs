@@ -11,7 +11,7 @@ use crate::ui::Panel;
 pub(super) fn handle(state: &mut AppState, action: UiAction) -> Outcome {
     match action {
         UiAction::Notify(notice) => return Err(notice),
-        UiAction::Open(panel) if state.ui.is_open(panel) => {}
+        UiAction::Open(panel) if state.ui.is_open(panel) => state.ui.request_focus(),
         UiAction::TogglePanel(panel) | UiAction::Open(panel) => toggle_panel(state, panel),
         UiAction::ClosePanel(panel) => state.ui.close_panel_if(|open| open == panel),
         UiAction::Close => {
@@ -24,7 +24,7 @@ pub(super) fn handle(state: &mut AppState, action: UiAction) -> Outcome {
         UiAction::ToggleView(view) => {
             state.ui.set_view(if state.ui.view() == view { View::Cluster } else { view });
         }
-        UiAction::ToggleRoles => state.ui.toggle_roles(),
+        UiAction::ToggleRoles => state.ui.set_shows_roles(!state.ui.shows_roles()),
         UiAction::SelectServer(server) => state.ui.select_server(server),
         UiAction::SelectMessage(message) => state.ui.select_message(message),
         UiAction::SelectEntry(entry) => {
@@ -61,6 +61,7 @@ fn toggle_panel(state: &mut AppState, panel: Panel) {
     state.ui.set_panel((!state.ui.is_open(panel)).then_some(panel));
     end_sharing(state);
     match state.ui.panel() {
+        Some(Panel::Bookmarks) => state.ui.request_focus(),
         Some(Panel::Split) => state.ui.reset_sides(state.timeline.cluster()),
         Some(Panel::Share) if state.is_playing() => {
             // Finish the animated step first, so that the shared link includes it.

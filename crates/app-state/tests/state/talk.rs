@@ -31,12 +31,12 @@ fn add(app: &mut TestApp, name: &str) {
 }
 
 /// Returns what the audience sees.
-fn screen(state: &AppState) -> (Cluster, View) {
-    (Cluster::clone(state.cluster()), state.ui().view())
+fn screen(state: &AppState) -> (Cluster, View, bool) {
+    (Cluster::clone(state.cluster()), state.ui().view(), state.ui().shows_roles())
 }
 
 /// Returns every scene of the talk.
-fn scenes(state: &AppState) -> Vec<(Cluster, View)> {
+fn scenes(state: &AppState) -> Vec<(Cluster, View, bool)> {
     let scene = |index| screen(&state.clone().after(TravelAction::Bookmark(index)));
     (0..names(state).len()).map(scene).collect()
 }
@@ -52,12 +52,15 @@ fn improvise(app: &mut TestApp, choices: &[Choice]) {
 }
 
 /// Prepares a scene after each list of random actions, and then reorders the scenes.
-fn prepare(rehearsal: &[Vec<Choice>], swaps: &[usize]) -> (TestApp, Vec<(Cluster, View)>) {
+fn prepare(rehearsal: &[Vec<Choice>], swaps: &[usize]) -> (TestApp, Vec<(Cluster, View, bool)>) {
     let (mut app, _) = TestApp::with_leader(5);
     let mut rehearsed = Vec::new();
     for (number, choices) in rehearsal.iter().enumerate() {
         improvise(&mut app, choices);
         app.try_apply(UiAction::ToggleView(View::ALL[choices.len() % 3]));
+        if choices.len() % 2 == 1 {
+            app.try_apply(UiAction::ToggleRoles);
+        }
         app.try_apply(ClockAction::SetPlaying(false));
         if app.0.bookmark_on_screen().is_none() && app.0.playback().animation().is_none() {
             app.try_apply(BookmarkAction::Add(format!("scene \"{number}\"")));
@@ -146,8 +149,8 @@ proptest! {
         let expected: Vec<_> = names(&app.0).iter().map(|name| name.replace('"', "'")).collect();
         prop_assert_eq!(names(&pasted), expected, "{}", script);
         // A script has no line for idle time that passed before the clock was stopped.
-        let picture = |(cluster, view): &(Cluster, View)| {
-            (cluster.nodes().to_vec(), cluster.network().envelopes().to_vec(), *view)
+        let picture = |(cluster, view, shows_roles): &(Cluster, View, bool)| {
+            (cluster.nodes().to_vec(), cluster.network().envelopes().to_vec(), *view, *shows_roles)
         };
         let pictures = |scenes: &[_]| scenes.iter().map(picture).collect::<Vec<_>>();
         prop_assert_eq!(pictures(&scenes(&pasted)), pictures(&rehearsed), "{}", script);
@@ -350,4 +353,41 @@ fn the_end_key_reaches_the_next_scene_from_every_screen() {
     let covered = state.after(UiAction::Open(Panel::Lessons));
     assert_eq!(covered.route_key(&end, Screen::Projected), Some(Effect::Uncover(next)));
     assert_eq!(TestApp::new(5).0.route_key(&end, Screen::Projected), None, "it scrolls instead");
+}
+
+#[test]
+fn the_bookmark_key_leads_to_the_name_field_even_if_the_list_is_open() {
+    let mut app = example();
+    assert_eq!((app.0.ui().panel(), app.0.ui().name_requests()), (Some(Panel::Bookmarks), 0));
+    let press = KeyPress { key: "b".to_owned(), ..KeyPress::default() };
+    for requests in 1..3 {
+        let Some(Effect::Dispatch(action)) = app.0.route_key(&press, Screen::Page) else {
+            panic!("the key has no action");
+        };
+        app.apply(action);
+        assert_eq!(app.0.ui().panel(), Some(Panel::Bookmarks));
+        assert_eq!(app.0.ui().name_requests(), requests);
+    }
+}
+
+#[test]
+fn a_bookmark_out_of_turn_only_ends_the_scene() {
+    let mut app = example();
+    let logs = scenes(&app.0).iter().position(|(_, view, _)| *view == View::Logs);
+    let logs = logs.expect("a scene shows the logs");
+    app.apply(BookmarkAction::MoveDown(logs));
+    app.apply(TravelAction::Bookmark(logs - 1));
+    play(&mut app, 16_000);
+    assert_eq!(**app.0.cluster(), scenes(&app.0)[logs + 1].0);
+    assert_eq!((current(&app), app.0.ui().view()), (Some(logs - 1), View::Cluster));
+}
+
+#[test]
+fn either_key_begins_a_talk_that_starts_over() {
+    let mut app = example();
+    app.apply(TravelAction::Bookmark(names(&app.0).len() - 1));
+    let opened = AppState::opened(&saved_file(&app.0)).expect("the file replays");
+    for key in [TravelAction::PreviousBookmark, TravelAction::NextBookmark] {
+        assert_eq!(screen(&opened.clone().after(key)), scenes(&app.0)[0]);
+    }
 }

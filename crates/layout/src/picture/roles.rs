@@ -9,7 +9,7 @@ use super::canvas::{Canvas, Font, REM, WIDTH};
 use super::subject::Subject;
 use crate::diagram::{Color, Stroke};
 use crate::geometry::{Point, Rect};
-use crate::roles::{Roles, servers_in_role};
+use crate::roles::{Roles, role_members};
 
 /// The width and the height of a role's box.
 const BOX: (f64, f64) = (REM * 12.0, REM * 5.5);
@@ -52,13 +52,13 @@ fn center_of(column: usize, pitch: f64) -> f64 {
 
 fn role_box(canvas: &mut Canvas<'_>, texts: &Texts, cluster: &Cluster, role: RoleKind, at: Point) {
     canvas.rect(Rect::around(at, BOX), Color::Background, Stroke::new(Color::Text, 3.0));
-    let (servers, width) = (servers_in_role(cluster, role), BOX.0 - REM * 2.5);
+    let (servers, width) = (role_members(texts, cluster, role), BOX.0 - REM * 1.5);
     let name_at = if servers.is_empty() { at } else { at.offset(0.0, -REM) };
     let name = texts.get(explain::role_key(role));
     canvas.text(name_at, &name, Font::new(REM * 1.6, Color::Text).bold(), width);
     if !servers.is_empty() {
         let font = Font::new(REM * 1.2, Color::Muted).bold();
-        canvas.text(at.offset(0.0, REM * 1.2), &servers.to_string(), font, width);
+        canvas.text(at.offset(0.0, REM * 1.2), &servers.join(" "), font, width);
     }
 }
 

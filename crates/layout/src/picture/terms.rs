@@ -18,6 +18,9 @@ const MARGIN: f64 = REM * 1.5;
 const TOP: f64 = REM * 2.5;
 const HEIGHT: f64 = REM * 4.5;
 
+/// The distance between two rows of outdated leaders.
+const BAR_PITCH: f64 = REM * 1.9;
+
 /// The smallest font size of a label. A label that would be smaller is left out.
 const MIN_FONT: f64 = REM * 0.7;
 
@@ -29,10 +32,9 @@ pub(super) fn draw(canvas: &mut Canvas<'_>, subject: Subject<'_>) {
     let window = TimelineWindow { from: 0, to: end + end / 8 + 1 };
     let strip = Strip { width: WIDTH - 2.0 * MARGIN, marker: 0.0, font: REM * 0.7 };
     let run = TimelineRun { unit, ..TimelineRun::from(branch) };
-    for band in term_bands(&run, window, strip) {
-        term(canvas, texts, &band);
-    }
-    let y = TOP + HEIGHT + REM * 1.2;
+    let bands = term_bands(&run, window, strip);
+    bands.iter().for_each(|band| term(canvas, texts, band));
+    let y = TOP + HEIGHT + outdated_leaders(canvas, texts, &bands) + REM * 1.2;
     let axis = [Point { x: MARGIN, y }, Point { x: WIDTH - MARGIN, y }];
     canvas.arrow(&axis, REM, Color::Muted);
     let font = Font::new(REM * 0.8, Color::Muted);
@@ -84,6 +86,30 @@ fn term(canvas: &mut Canvas<'_>, texts: &Texts, band: &Band) {
             label(canvas, &labels, (from, to), TOP + HEIGHT / 2.0, ink);
         }
     }
+}
+
+/// Draws a bar below the bands for each leader that outlasts its term. Returns the height of the bars.
+fn outdated_leaders(canvas: &mut Canvas<'_>, texts: &Texts, bands: &[Band]) -> f64 {
+    // The right end of each row of bars.
+    let mut rows: Vec<f64> = Vec::new();
+    for band in bands {
+        let (from, to) = (band.reign.start.max(band.to), band.reign.end);
+        if to - from < REM {
+            continue;
+        }
+        let row = rows.iter().position(|end| *end <= from).unwrap_or(rows.len());
+        rows.resize(rows.len().max(row + 1), to);
+        rows[row] = to;
+        let top = TOP + HEIGHT + BAR_PITCH * row as f64 + REM * 0.3;
+        let area = Rect::from_top_left(Point { x: MARGIN + from, y: top }, (to - from, REM * 1.6));
+        let color = Color::Term(*band.terms.end());
+        canvas.rect(area, color, Stroke::new(color, 2.5));
+        let leaders = band.leaders.to_string();
+        let long =
+            texts.with(key!("share-picture-outdated"), &[("leaders", leaders.clone().into())]);
+        label(canvas, &[long, leaders], (from, to), area.center.y, Color::Background);
+    }
+    BAR_PITCH * rows.len() as f64
 }
 
 /// Writes the first of `labels` that is readable between two x coordinates of the bands.

@@ -163,6 +163,13 @@ fn the_role_diagram_has_every_transition_and_the_servers_in_each_role() {
 }
 
 #[test]
+fn both_figures_tell_an_outdated_leader_from_the_current_one() {
+    let recorded = run("hold\ntimeout S1\nsettle\npartition S1 S2\ntimeout S3\nsettle");
+    assert_eq!(count(&texts_of(&recorded, Parts::Roles), "S1 (term 1) S3 (term 2)"), 1);
+    assert_eq!(count(&texts_of(&recorded, Parts::Terms), "leader S1, out of date"), 1);
+}
+
+#[test]
 fn the_terms_diagram_names_each_term_and_its_outcome() {
     for seed in seeds(1..20) {
         let script = format!(

@@ -11,7 +11,7 @@ use raft::{MAX_SERVERS, Micros, Persistent, ServerId, ServerSet};
 use crate::language::action_limits::ActionLimits;
 use crate::language::condition::Conditions;
 use crate::language::notation::MessageFilter;
-use crate::language::view::View;
+use crate::language::view::SceneView;
 
 /// The instruction on one line of a script. If you format an instruction and parse the result, you
 /// get the same instruction back.
@@ -63,7 +63,7 @@ pub enum Instruction {
     /// Fails unless the conditions hold.
     Expect(Conditions),
     /// Sets a bookmark with this name and view on the page. It has no effect on the cluster.
-    Bookmark(String, View),
+    Bookmark(String, SceneView),
     /// Sets a goal that the reader of a lesson may reach in any way. The lines after it are a
     /// sample solution.
     Goal(Conditions),

@@ -25,3 +25,17 @@ impl View {
         }
     }
 }
+
+/// What the page shows of a cluster at a bookmark.
+#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug, Default)]
+pub struct SceneView {
+    /// The view of the cluster.
+    pub main: View,
+    /// Whether the role diagram is shown above it.
+    pub shows_roles: bool,
+}
+
+impl SceneView {
+    /// The word for the role diagram in scripts.
+    pub(crate) const ROLES: &str = "roles";
+}

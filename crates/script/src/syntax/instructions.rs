@@ -18,7 +18,7 @@ use crate::syntax::commands::{self, COMMANDS, Parser};
 
 use crate::language::notation::Span;
 use crate::language::print::PersistentText;
-use crate::language::view::View;
+use crate::language::view::{SceneView, View};
 use crate::limits::MAX_NAME_BYTES;
 use crate::sentence::Sentence;
 use crate::syntax::cursor::Cursor;
@@ -94,13 +94,14 @@ fn bookmark(cursor: &mut Cursor<'_>) -> Result<Instruction, Sentence> {
     if !(1..=MAX_NAME_BYTES).contains(&name.len()) {
         return Err(Sentence::with(key!("error-bookmark-name"), [("most", MAX_NAME_BYTES.into())]));
     }
-    let view = match cursor.is_done() {
+    let main = match cursor.is_done() || cursor.peek() == SceneView::ROLES {
         true => View::default(),
         false => {
             cursor.one_of(key!("error-what-view"), &View::ALL.map(|view| (view.word(), view)))?
         }
     };
-    Ok(Instruction::Bookmark(name.to_owned(), view))
+    let shows_roles = cursor.eat_word(SceneView::ROLES);
+    Ok(Instruction::Bookmark(name.to_owned(), SceneView { main, shows_roles }))
 }
 
 fn ask(cursor: &mut Cursor<'_>) -> Result<Instruction, Sentence> {
@@ -178,8 +179,12 @@ impl fmt::Display for Instruction {
             Self::Add(servers) => write!(f, "add {servers}"),
             Self::Remove(servers) => write!(f, "remove {servers}"),
             Self::Expect(conditions) => write!(f, "expect {conditions}"),
-            Self::Bookmark(name, View::Cluster) => write!(f, "bookmark \"{name}\""),
-            Self::Bookmark(name, view) => write!(f, "bookmark \"{name}\" {}", view.word()),
+            Self::Bookmark(name, SceneView { main, shows_roles }) => {
+                write!(f, "bookmark \"{name}\"")?;
+                let main = (*main != View::default()).then(|| main.word());
+                let mut words = main.into_iter().chain(shows_roles.then_some(SceneView::ROLES));
+                words.try_for_each(|word| write!(f, " {word}"))
+            }
             Self::Goal(conditions) => write!(f, "goal {conditions}"),
             Self::Limit(limits) => write!(f, "limit {limits}"),
             Self::Ask(servers) if servers.is_empty() => write!(f, "ask nobody"),

@@ -98,7 +98,8 @@ pub(crate) fn write_bookmarks(out: &mut ByteWriter, bookmarks: &[SavedBookmark])
         write_position(out, bookmark.position, bookmark.at);
         write_name(out, Some(&bookmark.name));
         out.optional(bookmark.mode.as_ref(), |out, mode| write_mode(out, *mode));
-        out.number(view_index(bookmark.view) as u64);
+        out.number(view_index(bookmark.view.main) as u64);
+        out.byte(bookmark.view.shows_roles.into());
         out.number(bookmark.order.into());
         out.byte(bookmark.is_current.into());
     }
@@ -118,7 +119,8 @@ pub(crate) fn read_bookmarks(
         let mut bookmark = SavedBookmark { name, position, at, ..SavedBookmark::default() };
         if has_details {
             bookmark.mode = bytes.optional(read_mode)?;
-            bookmark.view = View::ALL[bytes.count(View::ALL.len() - 1)?];
+            bookmark.view.main = View::ALL[bytes.count(View::ALL.len() - 1)?];
+            bookmark.view.shows_roles = bytes.flag()?;
             bookmark.order = bytes.number()?.try_into().ok()?;
             bookmark.is_current = bytes.flag()?;
         }

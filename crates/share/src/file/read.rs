@@ -12,7 +12,8 @@ use cluster::{MAX_TIME_US, Mode, Settings, StartingState};
 use lesson::MAX_LESSON_BYTES;
 use raft::{BreakableRule, Config, MAX_SERVERS};
 use script::{
-    Instruction, MAX_LINES, MAX_NAME_BYTES, MAX_SCRIPT_BYTES, Sentence, Setting, View, parse_line,
+    Instruction, MAX_LINES, MAX_NAME_BYTES, MAX_SCRIPT_BYTES, SceneView, Sentence, Setting, View,
+    parse_line,
 };
 use serde_json::{Map, Value};
 use text::{Key, key};
@@ -348,14 +349,16 @@ impl JsonNode<'_> {
         let (position, at) = (self.required("event")?, self.required("at_us")?);
         let name = self.required("name")?;
         let order = self.field("order")?.map_or(Ok(0), |order| order.number(u32::MAX.into()))?;
+        let is_set =
+            |name| self.field(name).map(|flag| flag.is_some_and(|flag| *flag.value == true));
         Ok(SavedBookmark {
             position: position.number(steps)?,
             at: at.number(MAX_TIME_US)?,
             name: name.name()?.into(),
             mode: self.mode()?,
-            view: self.view()?,
+            view: SceneView { main: self.view()?, shows_roles: is_set("roles")? },
             order: order as u32,
-            is_current: self.field("current")?.is_some_and(|current| *current.value == true),
+            is_current: is_set("current")?,
         })
     }
 }

@@ -157,10 +157,11 @@ fn display_state_fields(shown: &Shown) -> String {
 
 fn bookmark_fields(bookmark: &SavedBookmark) -> String {
     let SavedBookmark { name, position, at, mode, view, order, is_current } = bookmark;
-    let (name, view) = (quoted(&truncate_name(name)), name_in(&VIEWS, *view));
+    let roles = if view.shows_roles { ", \"roles\": true" } else { "" };
+    let (name, view) = (quoted(&truncate_name(name)), name_in(&VIEWS, view.main));
     let mode = mode.map(|mode| format!(", \"mode\": \"{}\"", name_in(&MODES, mode)));
     format!(
-        "{{\"event\": {position}, \"at_us\": {at}, \"name\": {name}{}, \"view\": \"{view}\", \
+        "{{\"event\": {position}, \"at_us\": {at}, \"name\": {name}{}, \"view\": \"{view}\"{roles}, \
          \"order\": {order}{}}}",
         mode.unwrap_or_default(),
         if *is_current { ", \"current\": true" } else { "" }

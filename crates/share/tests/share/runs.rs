@@ -10,7 +10,7 @@ use proptest::option;
 use proptest::prelude::*;
 use proptest::sample::select;
 use raft::{BreakableRule, Config, Micros, Persistent};
-use share::{Saved, SavedBookmark, Shown, View};
+use share::{Saved, SavedBookmark, SceneView, Shown, View};
 use test_support::messages::MessageFields;
 use test_support::schedule::{self, RandomAction};
 use test_support::{s, servers, value};
@@ -215,7 +215,7 @@ pub fn saved(lengths: std::ops::Range<usize>) -> impl Strategy<Value = Saved> {
                         at,
                         name: name?.into(),
                         mode: (at % 2 == 0).then_some(mode),
-                        view,
+                        view: SceneView { main: view, shows_roles: at % 5 == 0 },
                         order: at as u32,
                         is_current: at % 3 == 0,
                     })
