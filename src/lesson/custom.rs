@@ -55,10 +55,7 @@ pub fn open(shared: &Shared, source: Rc<str>, page: usize) {
     let shared = shared.clone();
     spawn_local(async move {
         match read(source).await {
-            Ok(lesson) => {
-                remember(&lesson);
-                shared.dispatch(LessonAction::Open(lesson, page));
-            }
+            Ok(lesson) => shared.dispatch(LessonAction::Open(lesson, page)),
             Err(error) => shared.dispatch(UiAction::Notify(Notice::Lesson(error))),
         }
     });
@@ -76,10 +73,7 @@ pub(super) fn use_resume(shared: &Shared, source: Option<Rc<str>>) {
             spawn_local(async move {
                 match read(source).await {
                     _ if is_stale.get() => {}
-                    Ok(lesson) => {
-                        remember(&lesson);
-                        shared.dispatch(LessonAction::Resume(Some(lesson)));
-                    }
+                    Ok(lesson) => shared.dispatch(LessonAction::Resume(Some(lesson))),
                     Err(error) => {
                         // If only the download failed, keep the lesson for the next reload.
                         if error.kind != LessonErrorKind::NoReader {
@@ -118,13 +112,18 @@ pub(super) fn use_is_own(reading: &Reading) -> bool {
     reading.is_draft() || *is_in_own_file
 }
 
-/// Saves `lesson` as the tab's latest custom lesson, for the presenter window and the browser's
-/// Back button. An embedded page saves nothing, because it shares its storage with other frames.
-pub(crate) fn remember(lesson: &Lesson) {
-    if let Some(source) = lesson.source.as_ref().filter(|_| !is_embedded()) {
-        PACKED.set(&lesson::pack([lesson]));
-        SOURCE.set(source);
-    }
+/// Saves the open lesson as the tab's latest custom lesson, wherever it came from, for the presenter
+/// window and the browser's Back button. An embedded page saves nothing, because it shares its
+/// storage with other frames.
+#[hook]
+pub(super) fn use_remembered(reading: Option<&Reading>) {
+    let lesson = reading.map(|reading| reading.lesson().clone());
+    use_effect_with(lesson.as_ref().and_then(|lesson| lesson.source.clone()), move |source| {
+        if let Some((lesson, source)) = lesson.zip(source.as_ref()).filter(|_| !is_embedded()) {
+            PACKED.set(&lesson::pack([&*lesson]));
+            SOURCE.set(source);
+        }
+    });
 }
 
 /// Returns the tab's latest custom lesson. It has no source if an earlier release saved it.

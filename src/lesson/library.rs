@@ -55,6 +55,7 @@ pub fn use_library(shared: &Shared, state: &AppState, room_needs_them: bool) -> 
     let source = state.lessons().source_to_resume().cloned();
     let to_resume = to_resume.filter(|_| source.is_none());
     custom::use_resume(shared, source);
+    custom::use_remembered(state.lessons().reading());
     {
         let (shared, state) = (shared.clone(), state.clone());
         use_effect_with((catalog.clone(), to_resume), move |(catalog, to_resume)| {

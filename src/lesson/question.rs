@@ -45,7 +45,9 @@ fn PageQuestion(props: &PageQuestionProps) -> Html {
         let choice = &choices[nth];
         let is_revealed = answer.is_graded(nth) || (answer.is_shown && choice.is_correct);
         let (verdict, class) = match choice.is_correct {
-            true if answer.is_graded(nth) => (key!("lesson-choice-right"), "right"),
+            true if answer.is_graded(nth) || choice.feedback.is_empty() => {
+                (key!("lesson-choice-right"), "right")
+            }
             true => (key!("lesson-choice-shown"), "right"),
             false => (key!("lesson-choice-wrong"), "wrong"),
         };

@@ -256,7 +256,10 @@ pub(super) fn RoomAnswers(props: &RoomAnswersProps) -> Html {
     let shared = use_shared();
     let state = use_context::<RoomState>().unwrap_or_default();
     let client = state.client().filter(|_| state.role() == Some(RoomRole::Presenter));
-    let Some(client) = client.filter(|client| client.room().poll.is_some()) else {
+    // During an outage, the screen may have moved on to another question.
+    let Some(client) =
+        client.filter(|client| client.is_connected() && client.room().poll.is_some())
+    else {
         return html! {};
     };
     let room = client.room();

@@ -99,7 +99,6 @@ async fn open_lesson(file_name: String, text: &str) -> Action {
     });
     match checked {
         Ok(lesson) => {
-            custom::remember(&lesson);
             custom::remember_as_own(text);
             LessonAction::OpenFile(lesson, file_name.into()).into()
         }
