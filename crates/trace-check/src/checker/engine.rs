@@ -288,7 +288,7 @@ impl TraceChecker {
         known: &mut KnownServer,
     ) {
         let (Observation { server, event, .. }, cluster) = (observation, &mut self.cluster);
-        self.durability.place(server, after.term, cluster);
+        cluster.is_out_of_order = !self.durability.place(server, after.term, cluster);
         let is_restart = *event == ObservedEvent::Restarted;
         if cluster.line.may_be_unwritten && (is_restart || cluster.line.precedes_restart) {
             // A server that goes back further, to a term of a new cluster, has lost its directory.

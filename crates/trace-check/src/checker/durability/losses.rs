@@ -63,7 +63,7 @@ impl Evidence {
             return Losses { in_restart: proven, ..Losses::default() };
         }
         let acknowledged = self.disk.missing_acknowledged(log, peers).last();
-        self.undated_loss = acknowledged.filter(|_| term.is_none());
+        self.undated_loss = acknowledged.filter(|_| term.is_none() && is_term_written(step));
         let position = cluster.line.position;
         self.loaded = written_term.map(|term| {
             let acknowledged = self.disk.acknowledged_below(term, Witness::Itself).collect();

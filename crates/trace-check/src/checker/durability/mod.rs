@@ -71,15 +71,23 @@ impl Durability {
     }
 
     /// Records a line's place among the others. Call this before any other method sees the line.
-    pub(super) fn place(&mut self, server: &str, term: Option<u64>, cluster: &ClusterKnowledge) {
+    /// Returns whether its server's lines are in order with the others'.
+    pub(super) fn place(
+        &mut self,
+        server: &str,
+        term: Option<u64>,
+        cluster: &ClusterKnowledge,
+    ) -> bool {
         update(&mut self.servers, server, |evidence| {
             let before = evidence.start;
             evidence.start = self.order.place(server, term, cluster, before);
-            if evidence.start != before && !self.order.holds_for(evidence.start) {
+            let is_ordered = self.order.holds_for(evidence.start);
+            if evidence.start != before && !is_ordered {
                 // The peers' lines that showed its vote may be from its future.
                 evidence.disk.vote = Default::default();
             }
-        });
+            is_ordered
+        })
     }
 
     /// Records a restart in `term`. Returns the index up to which it must load the committed entries.

@@ -41,6 +41,9 @@ pub(crate) struct ClusterKnowledge {
     /// Whether the trace was merged from several files by timestamp. Clocks differ, so the order of
     /// two servers' lines then proves nothing.
     pub(crate) is_merged: bool,
+    /// Whether the current line's place among the other servers' lines proves nothing. That is also
+    /// so if its server's file was appended to theirs.
+    pub(crate) is_out_of_order: bool,
     pub(crate) committed: CommittedLog,
     /// Maps an entry's index and term to the term of the entry before it. By Log Matching, all logs
     /// must agree on that term (§5.3).

@@ -209,7 +209,9 @@ impl ObservedStep<'_> {
     /// not show the peer's log reliably.
     pub(crate) fn peer_has_entry(&self, peer: &str, index: u64) -> Option<bool> {
         let cluster = self.cluster;
-        let is_reliable = cluster.reports_appends && !cluster.is_merged;
+        // In a concatenation, further servers may still follow.
+        let knows_servers = !cluster.is_out_of_order || self.reported_members().is_some();
+        let is_reliable = cluster.reports_appends && !cluster.is_merged && knows_servers;
         let known =
             self.others.get(peer).filter(|_| is_reliable && self.has_seen_all_requests(peer))?;
         // If the peer has moved on to a later term, it may have lost the entry since it replied.

@@ -35,7 +35,7 @@ fn save(name: &str, files: &[String]) -> String {
 }
 
 /// Seeds whose runs need a rule that few others do.
-const RARE_SEEDS: [u64; 11] = [
+const RARE_SEEDS: [u64; 13] = [
     199_035_945,
     199_042_556,
     350_295_368,
@@ -43,6 +43,8 @@ const RARE_SEEDS: [u64; 11] = [
     350_295_869,
     350_296_594,
     350_297_503,
+    751_824_022,
+    751_833_199,
     945_337_658,
     945_339_749,
     945_339_891,
