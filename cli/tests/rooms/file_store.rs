@@ -583,7 +583,7 @@ fn a_rewritten_store_keeps_a_room_with_a_retried_write() {
 #[test]
 fn the_store_of_0_2_0_keeps_its_private_votes() {
     let host = host_with_store(include_bytes!("fixtures/format-2-private-votes.rooms"));
-    let (room, journal) = room_and_journal(&host, "RXC4F8", "8486120c588b9801add92816d229670c");
+    let (room, journal) = room_and_journal(&host, "H4NFH3", "a41e13e298eb765a90047ea8312df437");
     let names: Vec<_> = room.participants.values().map(|one| &*one.name).collect();
     assert_eq!(names, ["Player 1", "Игрок 2"]);
     assert_eq!(&*room.groups[0].shown.checksum, "b789995d46cddf69");

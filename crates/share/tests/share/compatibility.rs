@@ -152,7 +152,7 @@ fn the_talk_of_0_2_0_keeps_its_scenes_in_every_format() {
     let scenes: Vec<_> = stored.into_iter().flat_map(|branch| branch.bookmarks).collect();
     assert_eq!(scenes, prepared.bookmarks);
     let scenes = scenes.iter().map(|scene| {
-        format!("{} {} {:?} {}", scene.order, scene.name, scene.view.main, scene.is_current)
+        format!("{} {} {:?} {}", scene.order, scene.name, scene.view, scene.is_current)
     });
     expect![[""]].assert_eq(&scenes.collect::<Vec<_>>().join("\n"));
 }
