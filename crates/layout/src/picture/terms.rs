@@ -46,7 +46,7 @@ pub(super) fn draw(canvas: &mut Canvas<'_>, subject: Subject<'_>) {
     }
     let remark = texts.get(key!("share-picture-terms-scale"));
     let at = Point { x: WIDTH - MARGIN, y: y + REM * 2.6 };
-    canvas.text(at, &remark, font.aligned(Align::End), WIDTH / 2.0);
+    canvas.text(at, &remark, font.aligned(Align::End), strip.width);
     canvas.advance(at.y + REM * 1.4);
 }
 
