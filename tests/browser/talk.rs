@@ -18,6 +18,14 @@ fn wait_for_scene(page: &Page, name: &str) {
     page.until("the projector names the scene", |page| page.texts("h1") == [name]);
 }
 
+fn open_presenter_window(page: &Page) {
+    let earlier = page.windows();
+    page.click(t!("presenter-open"));
+    page.until("the window has opened", |page| page.windows().len() > earlier.len());
+    let presenter = page.windows().into_iter().find(|window| !earlier.contains(window));
+    page.switch_to_window(&presenter.expect("there is a new window"));
+}
+
 #[test]
 fn the_single_file_follows_the_keys_and_the_presenter_window_through_a_talk() {
     let page = Page::open_file(PROJECTOR, "?seed=42");
@@ -39,10 +47,7 @@ fn the_single_file_follows_the_keys_and_the_presenter_window_through_a_talk() {
     page.press(&["Home"]);
     page.wait_until("the scene starts over", |state| *state == rehearsed);
 
-    page.click(t!("presenter-open"));
-    page.until("there are two windows", |page| page.windows().len() == 2);
-    let presenter = page.windows().into_iter().find(|window| *window != projector);
-    page.switch_to_window(&presenter.expect("there is a second window"));
+    open_presenter_window(&page);
     page.click(t!("bookmark-next", name = names[2]));
     page.button(t!("bookmark-next", name = names[3]));
     page.press(&["End"]);
@@ -71,4 +76,23 @@ fn a_phone_follows_the_talk_from_an_improvisation_to_the_next_scene() {
         presenter.wait_until("the leader has crashed", |state| state.leader().is_none());
         wait_until_in_sync(&[&presenter, &phone]);
     }
+}
+
+#[test]
+fn a_resumed_room_gives_the_presenter_window_its_custom_lesson() {
+    const LESSON: &str =
+        "---\ntitle: Mine\nsummary: S\nminutes: 1\norder: 1\n---\n\nWelcome.\n\n???\n\nSmile.\n";
+    let host = RoomHost::start();
+    let (page, code) = open_room(&host, "seed=42");
+    let phone = join(&host, &code, "Ann");
+    page.click(t!("room-back-to-stage"));
+    drop_file(&page, LESSON);
+    phone.until("the room has the lesson", |phone| phone.body().contains("Welcome."));
+    page.script::<()>("addEventListener('pagehide', () => sessionStorage.clear());", &[]);
+    page.go_to("?lang=en&seed=3");
+    page.click(t!("room-resume", code = code));
+    page.find("heading", "Mine");
+    page.click(t!("button-present"));
+    open_presenter_window(&page);
+    page.until("the notes are shown", |page| page.body().contains("Smile."));
 }
