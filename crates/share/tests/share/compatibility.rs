@@ -154,7 +154,16 @@ fn the_talk_of_0_2_0_keeps_its_scenes_in_every_format() {
     let scenes = scenes.iter().map(|scene| {
         format!("{} {} {:?} {}", scene.order, scene.name, scene.view, scene.is_current)
     });
-    expect![[""]].assert_eq(&scenes.collect::<Vec<_>>().join("\n"));
+    expect![[r#"
+        0 Elect a leader SceneView { main: Cluster, shows_roles: true } false
+        1 Replicate an entry SceneView { main: Cluster, shows_roles: false } false
+        2 Crash the leader SceneView { main: Cluster, shows_roles: false } true
+        3 The old leader returns SceneView { main: Cluster, shows_roles: false } false
+        4 A leader in the minority SceneView { main: Cluster, shows_roles: false } false
+        5 Two leaders SceneView { main: Cluster, shows_roles: false } false
+        6 The old leader's entry is overwritten SceneView { main: Logs, shows_roles: false } false
+        7 A split vote SceneView { main: Cluster, shows_roles: false } false"#]]
+    .assert_eq(&scenes.collect::<Vec<_>>().join("\n"));
 }
 
 /// Opens a release's browser storage, and checks the outcome of its current branch.

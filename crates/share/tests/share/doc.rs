@@ -53,6 +53,7 @@ fn complete_example() -> Saved {
     let mut saved = Saved { attachments: attached(&["crash S1"], Some("---")), ..example() };
     saved.other_branches = vec![example()];
     (saved.bookmarks[0].mode, saved.bookmarks[0].is_current) = (Some(cluster::Mode::Hold), true);
+    saved.bookmarks[0].view.shows_roles = true;
     saved
 }
 
