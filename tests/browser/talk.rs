@@ -92,7 +92,6 @@ fn a_resumed_room_gives_the_presenter_window_its_custom_lesson() {
     page.go_to("?lang=en&seed=3");
     page.click(t!("room-resume", code = code));
     page.find("heading", "Mine");
-    page.click(t!("button-present"));
     open_presenter_window(&page);
     page.until("the notes are shown", |page| page.body().contains("Smile."));
 }
