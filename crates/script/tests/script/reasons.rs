@@ -42,7 +42,8 @@ fn transcript_of(schedule: &Schedule) -> String {
 /// Checks a line about a server against that server's state before the step.
 fn check_claims(before: &Cluster, event: &Event) {
     let line = transcript::event_text(event);
-    assert!(!line.contains("  ") && !line.contains(" )") && !line.contains(" 1 values"), "{line}");
+    let has_wrong_plural = line.contains(" 1 values") && !line.contains("offset 1 values");
+    assert!(!line.contains("  ") && !line.contains(" )") && !has_wrong_plural, "{line}");
     let is_subject = |node: &&Node| line.starts_with(&format!("{} ", node.id()));
     let Some(server) = before.nodes().iter().find(is_subject).and_then(Node::server) else {
         return;

@@ -12,7 +12,9 @@ fn a_line_has_the_time_a_sentence_and_the_rule() {
         runner.run_line(&line, &mut events).expect("the script runs");
     }
     let printed = transcript::text(&events);
+    // Without an unindented line, the snapshot would lose the padding of the times.
     expect![[r#"
+        Transcript:
              0.000ms  S2 starts from the given persistent state [Start §5.2]
             12.345ms  S1's election timer expires
             12.345ms  S1 advances currentTerm from 0 to 1 [ElectionTimeout §5.2]
@@ -32,7 +34,7 @@ fn a_line_has_the_time_a_sentence_and_the_rule() {
             87.380ms  delivered S2->S1 #4 RequestVoteReply term 1 denied (the candidate's log is less up-to-date, 0@0 < 1@1)
             87.380ms  S1 is denied a vote by S2 [CountVotes §5.2]
           1012.345ms  S1 crashes
-    "#]].assert_eq(&printed);
+    "#]].assert_eq(&format!("Transcript:\n{printed}"));
     let by_line: String = events.iter().map(|event| transcript::line(event) + "\n").collect();
     assert_eq!(by_line, printed);
 }
