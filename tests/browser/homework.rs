@@ -187,8 +187,10 @@ fn continue_stays_in_the_track_on_a_later_visit() {
         page.script::<()>("document.querySelector('.lessons-next').click();", &[]);
         page.until("the track is active", |page| page.count(".lesson-plan") == 1);
     };
-    for query in ["?seed=1", "?track=45&lesson=reads"] {
-        page.go_to(query);
-        resume(&lesson("game-2").title);
-    }
+    page.go_to("?seed=1");
+    resume(&lesson("game-2").title);
+    page.go_to("?track=45&lesson=reads");
+    // A lesson that opens later would close the list.
+    page.find("heading", &lesson("reads").title);
+    resume(&lesson("game-2").title);
 }
