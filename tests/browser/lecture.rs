@@ -145,7 +145,7 @@ fn a_crash_can_be_shown_again() {
     page.click(t!("button-menu"));
     page.click(t!("menu-rewind"));
     assert_eq!(page.state().server(&first.name).alive, "up");
-    assert_eq!(page.texts("[data-upcoming]"), [""; 0], "the audience is not told what comes next");
+    assert_eq!(page.texts("[data-upcoming]"), [""; 0], "the projector must hide the next command");
     page.click("Play");
     page.wait_until("the same server is elected", |state| state.server(&second.name).is_leader());
 }

@@ -51,7 +51,7 @@ pub(super) fn load(state: &mut AppState, program: &Program) -> Outcome {
     let mut runs = effects.chunk_by(|_, next| !starts_run(next)).peekable();
     let mut talk = Vec::new();
     while let Some(run) = runs.next() {
-        // Each setup line creates the cluster anew.
+        // Each setup line recreates the cluster.
         if runs.peek().is_some() && !run.iter().any(is_bookmark) {
             continue;
         }

@@ -62,7 +62,7 @@ fn role_box(canvas: &mut Canvas<'_>, texts: &Texts, cluster: &Cluster, role: Rol
     }
 }
 
-/// Returns the corners of the arrow between two columns, and the point that its label stands on.
+/// Returns the corners of the arrow between two columns, and the position of its label.
 /// Arrows to the right run above the boxes, and arrows to the left below them.
 fn route(from: Option<usize>, to: usize, pitch: f64) -> (Vec<Point>, Point) {
     let point = |x, y| Point { x, y };

@@ -75,7 +75,7 @@ impl UnansweredRequests {
     ) -> Option<Prefix> {
         self.enter(term);
         self.has_sent_replies |= witness == Witness::Itself;
-        // The network may duplicate a reply, so only an ID tells two received ones apart.
+        // The network may duplicate a reply, so received replies differ only by their IDs.
         let is_new = term == self.term
             && (witness == Witness::Itself
                 || !self.has_sent_replies && self.received_replies.insert(reply.digest()));
