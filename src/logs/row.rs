@@ -126,7 +126,6 @@ fn render_cell(shared: &Shared, props: &ServerLogProps, index: Index, status: Ce
                 () if is_doomed => "doomed",
                 () if is_skipped => "skipped",
                 () if is_committed => "committed",
-                () if is_unwritten => "unwritten",
                 () => "uncommitted",
             };
             let is_violated = server.violated.flatten() == Some(index);
@@ -137,6 +136,7 @@ fn render_cell(shared: &Shared, props: &ServerLogProps, index: Index, status: Ce
                 .then(|| shared.callback(UiAction::SelectEntry(id.filter(|_| !is_selected))));
             let class = classes!(
                 state,
+                is_unwritten.then_some("unwritten"),
                 is_selected.then_some("asked"),
                 is_new.then_some("new"),
                 is_violated.then_some("violated")

@@ -261,11 +261,9 @@ fn is_former_leader(cluster: &Cluster, node: &Node, term: Term) -> bool {
 
 /// Returns whether a leader knows that a majority stores its log up to `index`.
 fn knows_majority(server: &Server, index: Index) -> bool {
-    let Some(leader) = server.role().as_leader() else { return false };
-    let stores = |id: &ServerId| leader.progress[id.slot()].match_index >= index;
-    let followers: ServerSet = server.peers().iter().filter(stores).collect();
-    !followers.is_empty()
-        && server.configuration().has_quorum(followers.with(server.id()), server.config().broken)
+    let replicas = server.replicas(index);
+    !replicas.without(server.id()).is_empty()
+        && server.configuration().has_quorum(replicas, server.config().broken)
 }
 
 fn is_denial_for_log(step: &RecordedStep) -> bool {

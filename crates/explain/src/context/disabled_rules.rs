@@ -360,24 +360,22 @@ impl Narrator<'_> {
         rules.into_iter().find(|&rule| self.is_disabled(rule))
     }
 
-    /// Returns the servers that have acknowledged the leader's log up to `index`. The leader itself
-    /// is always included.
+    /// Returns the servers whose copies of the entry at `index` the leader counts in this reaction.
     pub(crate) fn acknowledged(&self, reaction: &Reaction<'_>, index: Index) -> ServerSet {
-        let leader =
-            self.node(reaction.server).and_then(Node::server).and_then(|it| it.role().as_leader());
-        let has_acknowledged = |server: &ServerId| {
-            leader.is_some_and(|leader| leader.progress[server.slot()].match_index >= index)
-        };
-        let servers = self.before.map(|before| before.servers()).unwrap_or_default();
-        let mut acknowledged: ServerSet = servers.iter().filter(has_acknowledged).collect();
-        acknowledged.insert(reaction.server);
-        if let (Cause::Envelope(envelope), Some(progress)) =
-            (reaction.cause, reaction.effects.progress)
-            && progress.match_index >= index
-        {
-            acknowledged.insert(envelope.from);
+        let (id, effects) = (reaction.server, &reaction.effects);
+        let leader = self.node(id).and_then(Node::server);
+        let earlier = leader.map_or(ServerSet::from_iter([id]), |leader| leader.replicas(index));
+        match reaction.cause {
+            Cause::Envelope(reply)
+                if effects.progress.is_some_and(|new| new.match_index >= index) =>
+            {
+                earlier.with(reply.from)
+            }
+            Cause::Disk(_) if self.before.is_some_and(|before| is_writing(before, id, index)) => {
+                earlier.with(id)
+            }
+            _ => earlier,
         }
-        acknowledged
     }
 
     /// Returns a violation if a follower just applied an entry that is not in its leader's log.
@@ -547,4 +545,11 @@ impl Narrator<'_> {
 pub(crate) fn has_entry(node: &Node, id: EntryId) -> bool {
     let log = &node.persistent().log;
     id.index < log.start().index || log.term_at(id.index) == Some(id.term)
+}
+
+/// Returns whether a server's log is on disk up to `index` once its current write completes.
+fn is_writing(cluster: &cluster::Cluster, id: ServerId, index: Index) -> bool {
+    let is_instant =
+        cluster.disk_latency(id).is_none() || cluster.settings().disk_lies.contains(id);
+    is_instant || cluster.write_in_progress(id).is_some_and(|state| state.log.last_index() >= index)
 }

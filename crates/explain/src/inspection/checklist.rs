@@ -160,10 +160,7 @@ impl<'a> Checklist<'a> {
         let committed = self.effects.commit_steps.first().copied();
         let deferred = self.effects.deferred_commit.map(|(id, _)| id.index);
         let Some(index) = committed.or(deferred).or(pending_index) else { return };
-        let mut replicas = self.narrator.acknowledged(self.reaction, index);
-        if committed.or(deferred).is_none() && !self.is_durable(index) {
-            replicas.remove(self.reaction.server);
-        }
+        let replicas = self.narrator.acknowledged(self.reaction, index);
         let args = [("index", index.into()), ("tally", self.tally(replicas).into())];
         let values = self.text(key!("step-value-replicas"), &args);
         if committed.or(deferred).is_none() {
@@ -185,15 +182,6 @@ impl<'a> Checklist<'a> {
             Some(_) => self.add_enforced(Condition::OwnTerm, term != ours, comparison(term, ours)),
             None => self.add(Condition::OwnTerm, Verdict::Unmet, comparison(term, ours)),
         }
-    }
-
-    /// Returns whether the leader has written the entry at `index` to disk. Until it has, its own
-    /// copy does not count toward a majority.
-    fn is_durable(&self, index: Index) -> bool {
-        let server = self.reaction.server;
-        self.narrator.before.is_none_or(|before| {
-            before.disk_latency(server).is_none() || before.written_index(server) >= Some(index)
-        })
     }
 
     /// Adds the checks that a leader makes before it serves a new read (§8).

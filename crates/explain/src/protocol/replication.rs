@@ -353,10 +353,8 @@ fn acknowledgment_reason(
     };
     let leader = narrator.node(reaction.server).and_then(Node::server);
     let commit_index = leader.map_or(0, |leader| leader.volatile().commit_index);
-    let busy_disk = narrator.before.and_then(|before| {
-        before.write_in_progress(reaction.server).and(before.disk(reaction.server))
-    });
-    let is_unwritten = busy_disk.is_some_and(|disk| disk.log.last_index() < progress.match_index);
+    let is_unwritten =
+        !narrator.acknowledged(reaction, progress.match_index).contains(reaction.server);
     let is_learner =
         leader.is_some_and(|leader| !leader.configuration().voters().contains(follower));
     let acknowledged_term =

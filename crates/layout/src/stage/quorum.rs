@@ -7,7 +7,7 @@
 
 use cluster::{Cluster, Node};
 use diagnosis::{Count, Side, VoterSet};
-use raft::{Configuration, Index, Role, Server, ServerId, ServerSet, Tally};
+use raft::{Configuration, Index, Role, Server, ServerSet, Tally};
 use text::{Texts, key};
 
 /// The largest number of voters that the label of a side has room to name.
@@ -206,19 +206,10 @@ fn votes_for(cluster: &Cluster, server: &Server) -> ServerSet {
 /// leader's latest configuration entry.
 fn supporters(cluster: &Cluster) -> ServerSet {
     let newest = leaders_and_candidates(cluster).max_by_key(|server| server.current_term());
-    newest.map_or_else(ServerSet::default, |server| supporters_of(cluster, server))
-}
-
-fn supporters_of(cluster: &Cluster, server: &Server) -> ServerSet {
-    match server.role() {
-        Role::Leader(leader) => {
-            let index = configuration_index(server);
-            let has_entry = |id: ServerId| leader.progress[id.slot()].match_index >= index;
-            let servers = cluster.servers().iter();
-            servers.filter(|&id| id == server.id() || has_entry(id)).collect()
-        }
-        role => role.as_campaigning().map_or_else(ServerSet::default, |it| it.votes),
-    }
+    newest.map_or_else(ServerSet::default, |server| match server.role().as_campaigning() {
+        Some(campaign) => campaign.votes,
+        None => server.replicas(configuration_index(server)),
+    })
 }
 
 fn configuration_index(server: &Server) -> Index {

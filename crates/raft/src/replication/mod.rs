@@ -499,6 +499,21 @@ impl Server {
         };
         self.configuration.reached_by_quorum(match_index_of, self.config.broken)
     }
+
+    /// Returns the servers whose copies of an entry the leader counts toward a majority: the followers
+    /// that have acknowledged it, and itself once it is on its disk (dissertation §10.2.1). A server
+    /// that is not the leader knows only about itself.
+    #[must_use]
+    pub fn replicas(&self, index: Index) -> ServerSet {
+        let leader = self.volatile.role.as_leader();
+        let stores = |server: &ServerId| match *server == self.id {
+            true => self.written.index >= index,
+            false => {
+                leader.is_some_and(|leader| leader.progress[server.slot()].match_index >= index)
+            }
+        };
+        ServerSet::first(MAX_SERVERS).iter().filter(stores).collect()
+    }
 }
 
 impl Progress {
