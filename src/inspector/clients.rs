@@ -52,7 +52,7 @@ fn row(texts: &Texts, request: &Request, fate: Option<WriteFate>) -> Html {
             <small>{ explain::time(texts, request.at) }</small>
             <span>{ format!("#{} {operation} → {}", request.id, request.server) }</span>
             <b>
-                { explain::request_state(texts, &request.state) }
+                { explain::request_state(texts, request) }
                 if let Some(fate) = fate {
                     <span class="step-fate">{ explain::write_fate(texts, fate) }</span>
                 }

@@ -187,8 +187,19 @@ impl Clients {
     }
 
     /// Finishes a request with a server's answer.
-    pub(crate) fn answer(&mut self, id: RequestId, server: ServerId, state: RequestState) {
-        self.finish(id, |request| Request { server, state, ..request.to_request() });
+    pub(crate) fn answer(
+        &mut self,
+        id: RequestId,
+        server: ServerId,
+        state: RequestState,
+        now: Micros,
+    ) {
+        self.finish(id, |request| Request {
+            server,
+            state,
+            duration_us: Some(now - request.at),
+            ..request.to_request()
+        });
     }
 
     /// Finishes a request that has no answer and will not be retried.
@@ -253,7 +264,7 @@ impl Clients {
         else {
             return None;
         };
-        self.answer(id, server, RequestState::Committed);
+        self.answer(id, server, RequestState::Committed, context.now);
         self.record_write(server, session, Some(entry.index), context);
         Some(EventKind::Client(ClientEvent::Answered(id, server, value)))
     }
@@ -298,7 +309,7 @@ impl Clients {
             Ok(()) => (ReadEvent::Answered(contents), RequestState::Returned(state)),
             Err(_) => (ReadEvent::Stale(contents), RequestState::Stale(state)),
         };
-        self.answer(RequestId(read), server, state);
+        self.answer(RequestId(read), server, state, now);
         Some((EventKind::Client(ClientEvent::Read(read, server, outcome)), verdict))
     }
 
@@ -357,7 +368,7 @@ impl PendingRequest {
             Some((server, entry)) => (server, RequestState::Pending(entry.map(|id| id.index))),
             None => (self.last_server, RequestState::AwaitsRetry),
         };
-        Request { id: self.id, at: self.at, server, value: self.value(), state }
+        Request { id: self.id, at: self.at, duration_us: None, server, value: self.value(), state }
     }
 
     /// Iterates over every entry that has been appended for the request, with the leader that did so.

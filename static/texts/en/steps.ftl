@@ -322,6 +322,7 @@ step-client-returned =
        *[something] returned { $values }
     }
 step-client-stale = { step-client-returned } (stale)
+step-client-duration = { $state } in { $ms } ms
 step-client-rejected = rejected
 step-client-unanswered = no reply, outcome unknown
 step-fate-committed = in fact committed at index { $index }

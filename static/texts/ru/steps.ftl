@@ -311,6 +311,7 @@ step-client-returned =
        *[something] результат { $values }
     }
 step-client-stale = { step-client-returned } (устарел)
+step-client-duration = { $state } за { $ms } мс
 step-client-rejected = отказ
 step-client-unanswered = нет ответа, исход неизвестен
 step-fate-committed = на деле зафиксирована по индексу { $index }

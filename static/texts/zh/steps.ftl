@@ -287,6 +287,7 @@ step-client-returned =
        *[something] 返回{ $values }
     }
 step-client-stale = { step-client-returned }（已过期）
+step-client-duration = { $state }，用时 { $ms } ms
 step-client-rejected = 被拒绝
 step-client-unanswered = 没有回复，结果未知
 step-fate-committed = 实际已在索引 { $index } 提交

@@ -135,7 +135,7 @@ impl Cluster {
             match self.respond(id, server, input, events) {
                 Response::Accepted(_) => return,
                 Response::AlreadyApplied(value) => {
-                    self.clients.answer(id, server, RequestState::Committed);
+                    self.clients.answer(id, server, RequestState::Committed, self.now);
                     if let Operation::Write(session, _) = request.operation {
                         let context = CheckContext { now: self.now, safety: self.safety.as_ref() };
                         self.clients.record_write(server, session, None, context);

@@ -3,6 +3,7 @@
 use cluster::{Request, RequestState, WriteFate};
 use text::{Texts, key};
 
+use crate::format::elapsed_ms;
 use crate::values::Values;
 
 /// Returns the label for the requested operation.
@@ -14,15 +15,15 @@ pub fn request_operation(texts: &Texts, request: &Request) -> String {
     }
 }
 
-/// Returns the label for what the client knows about its request.
+/// Returns the label for what the client knows about its request, and how long the answer took.
 #[must_use]
-pub fn request_state(texts: &Texts, state: &RequestState) -> String {
+pub fn request_state(texts: &Texts, request: &Request) -> String {
     let with_result = |key, state| {
         let result = Values::of_state(state).shortened_as_result();
         let holds = if result.is_empty() { "nothing" } else { "something" };
         texts.with(key, &[("holds", holds.into()), result.arg(texts)])
     };
-    match state {
+    let state = match &request.state {
         RequestState::Pending(index) => {
             texts.with(key!("step-client-pending"), &[("index", index.unwrap_or_default().into())])
         }
@@ -32,7 +33,12 @@ pub fn request_state(texts: &Texts, state: &RequestState) -> String {
         RequestState::Stale(state) => with_result(key!("step-client-stale"), state),
         RequestState::Rejected => texts.get(key!("step-client-rejected")),
         RequestState::Unanswered(_) => texts.get(key!("step-client-unanswered")),
-    }
+    };
+    let Some(duration_us) = request.duration_us else { return state };
+    texts.with(
+        key!("step-client-duration"),
+        &[("state", state.into()), ("ms", elapsed_ms(texts, duration_us))],
+    )
 }
 
 /// Returns the label for what has become of a write, which its client does not know.

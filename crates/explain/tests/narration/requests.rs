@@ -20,7 +20,7 @@ fn rows(script: &str) -> Vec<String> {
     let (texts, (cluster, _)) = (Texts::english(), play(script));
     let row = |request: Request| {
         let operation = explain::request_operation(&texts, &request);
-        let state = explain::request_state(&texts, &request.state);
+        let state = explain::request_state(&texts, &request);
         let fate = cluster.write_fate(&request).map(|fate| explain::write_fate(&texts, fate));
         let fate = fate.map(|fate| format!("; {fate}")).unwrap_or_default();
         format!("{operation} {}: {state}{fate}", request.server)

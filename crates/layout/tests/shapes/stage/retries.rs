@@ -259,7 +259,7 @@ fn ending_of(script: &str) -> String {
     let texts = Texts::english();
     let rows = observer.cluster.clients().requests().map(|row| {
         let operation = explain::request_operation(&texts, &row);
-        format!("{operation} → {}: {}; ", row.server, explain::request_state(&texts, &row.state))
+        format!("{operation} → {}: {}; ", row.server, explain::request_state(&texts, &row))
     });
     format!("{}{:?}\n", rows.collect::<String>(), observer.client_box())
 }
