@@ -73,6 +73,8 @@ pub struct Cluster {
     network: Network,
     clients: Clients,
     split_vote: Option<SplitVote>,
+    /// The term of the forced split vote, once it has been reported as leaderless.
+    tied_term: Option<Term>,
     /// The latest time at which a running leader crashed, was paused or stepped down.
     leader_lost_at: Option<Micros>,
     /// The simulated disks, or `None` as long as every disk writes instantly and reliably.
@@ -160,6 +162,7 @@ impl Cluster {
             network: Network::new(random(&settings, 0)),
             clients: Clients::default(),
             split_vote: None,
+            tied_term: None,
             leader_lost_at: None,
             disks: None,
             disk_latencies: Vec::new(),
@@ -471,16 +474,20 @@ impl Cluster {
         self.leader_lost_at.filter(|_| self.leader().is_none())
     }
 
-    /// Returns whether a term has ended without a leader: no server won it, a majority has moved on
-    /// to a later term, and no candidate remains in it.
+    /// Returns whether a term has ended without a leader: no server won it, and either the cluster has
+    /// left it or a forced split vote has reported its end.
     #[must_use]
     pub fn is_leaderless(&self, term: Term) -> bool {
+        !self.was_elected_in(term) && (self.tied_term == Some(term) || self.has_left(term))
+    }
+
+    /// Returns whether a majority has moved on from a term, and no candidate remains in it.
+    fn has_left(&self, term: Term) -> bool {
         let is_in_later_term = |node: &&Node| node.persistent().current_term > term;
         let in_later_term = self.nodes.iter().filter(is_in_later_term).map(Node::id).collect();
         let is_campaigning =
             |node: &Node| node.is_candidate() && node.persistent().current_term == term;
-        !self.was_elected_in(term)
-            && self.configuration().has_quorum(in_later_term, self.settings.raft.broken)
+        self.configuration().has_quorum(in_later_term, self.settings.raft.broken)
             && !self.nodes.iter().any(is_campaigning)
     }
 

@@ -203,6 +203,7 @@ impl Cluster {
             safety,
             steps: _,
             deliveries: _,
+            tied_term: _,
             leader_lost_at: _,
             disks: _,
             disk_latencies: _,
@@ -271,6 +272,7 @@ impl Cluster {
                 ..Clients::default()
             },
             split_vote: state.split_vote.clone(),
+            tied_term: None,
             leader_lost_at: None,
             disks: None,
             disk_latencies: Vec::new(),

@@ -1,10 +1,14 @@
 //! Commands that fire or set timers, including the command that forces a split vote.
 
-use raft::{Input, MAX_TIMER_US, Micros, ServerId, Timer};
+use raft::{
+    Input, MAX_TIMER_US, Micros, RequestVoteReply, Server, ServerId, ServerSet, Term, Timer,
+};
 
 use super::faults::SplitVote;
-use super::{Cluster, overrides_stickiness};
+use super::{Cluster, Next, overrides_stickiness};
 use crate::event::{Event, EventKind, OperatorEvent};
+use crate::network::Fate;
+use crate::node::Node;
 use crate::rejection::Rejection;
 
 impl Cluster {
@@ -89,17 +93,64 @@ impl Cluster {
         Ok(())
     }
 
-    /// Releases the held-back messages once the term of a forced split vote is over.
+    /// Reports that the term of a forced split vote is over, and releases the held-back messages once
+    /// no candidate is left to use them. The report does not wait for a straggler.
     pub(crate) fn end_split_vote(&mut self, events: &mut Vec<Event>) {
-        let Some(term) = self.split_vote.as_ref().map(|split| split.term) else {
-            return;
-        };
-        if self.is_leaderless(term) {
-            self.split_vote = None;
+        let Some(SplitVote { term, candidates, .. }) = self.split_vote else { return };
+        // A candidate can win anyway, thanks to forged votes.
+        let (was_won, has_left) = (self.was_elected_in(term), self.has_left(term));
+        let is_over =
+            || has_left || (!self.may_elect_despite_a_tie() && self.is_overtaken(term, candidates));
+        if !was_won && self.tied_term != Some(term) && is_over() {
+            self.tied_term = Some(term);
             self.log(events, EventKind::Operator(OperatorEvent::VoteSplit(term)));
-        } else if self.was_elected_in(term) {
-            // A candidate won anyway, thanks to forged votes, so we abandon the split vote.
-            self.split_vote = None;
         }
+        if was_won || has_left {
+            (self.split_vote, self.tied_term) = (None, None);
+        }
+    }
+
+    /// Returns whether none of the `candidates` of a forced term is running, or the next event at the
+    /// latest decides a later election: a server wins it, or one of them times out again.
+    fn is_overtaken(&self, term: Term, candidates: ServerSet) -> bool {
+        let next = self.next().map(|(_, next)| next);
+        let arriving = match next {
+            Some(Next::Envelope(id)) => {
+                self.network.envelope(id).filter(|next| next.fate == Fate::Arrives)
+            }
+            _ => None,
+        };
+        let wins = |server: &Server| {
+            let vote: raft::Message =
+                RequestVoteReply { term: server.current_term(), granted: true }.into();
+            let voter = arriving.filter(|reply| reply.to == server.id() && reply.message == vote);
+            server.role().as_candidate().zip(voter).is_some_and(|(campaign, reply)| {
+                server
+                    .configuration()
+                    .has_quorum(campaign.votes.with(reply.from), self.settings.raft.broken)
+            })
+        };
+        let times_out_again = |server: &Server| {
+            let campaigns_in_term =
+                server.current_term() == term && server.role().as_candidate().is_some();
+            next == Some(Next::Timer(server.id(), Timer::Election))
+                && server.current_term() >= term
+                && !campaigns_in_term
+        };
+        let running = || self.nodes.iter().filter_map(Node::up);
+        let forced = || running().filter(|server| candidates.contains(server.id()));
+        forced().next().is_none()
+            || forced().any(times_out_again)
+            || running()
+                .any(|server| server.current_term() > term && (server.is_leader() || wins(server)))
+    }
+
+    /// Returns whether a disabled rule or a wrong answer may give a forced split vote a winner.
+    #[must_use]
+    pub fn may_elect_despite_a_tie(&self) -> bool {
+        use raft::BreakableRule::{Majority, StepDownOnNewerTerm, VoteOnce};
+        let mut disabled = self.settings.raft.broken.iter();
+        disabled.any(|rule| matches!(rule, Majority | VoteOnce | StepDownOnNewerTerm))
+            || !self.about_to_deviate().is_empty()
     }
 }

@@ -369,7 +369,7 @@ fn forced_split_vote(narrator: &Narrator<'_>, term: Term, candidates: ServerSet)
     let is_ordered = plan.is_some_and(|plan| plan.first_candidate.iter().any(Option::is_some));
     let delays = match narrator.before {
         _ if !held.is_empty() => "held",
-        Some(before) if is_ordered && may_elect_despite_a_tie(before) => "winnable",
+        Some(before) if is_ordered && before.may_elect_despite_a_tie() => "winnable",
         _ if is_ordered => "ordered",
         _ => "none",
     };
@@ -386,14 +386,6 @@ fn forced_split_vote(narrator: &Narrator<'_>, term: Term, candidates: ServerSet)
     let brief = delays_requests.then(|| narrator.texts.with(key!("narration-splitting"), &args));
     let line = Explanation::new(narrator.texts.with(key, &args)).section("§5.2").notable();
     Explanation { brief, ..line }
-}
-
-/// Returns whether a disabled rule or a wrong answer may give a forced split vote a winner.
-fn may_elect_despite_a_tie(cluster: &Cluster) -> bool {
-    use raft::BreakableRule::{Majority, StepDownOnNewerTerm, VoteOnce};
-    let mut disabled = cluster.settings().raft.broken.iter();
-    disabled.any(|rule| matches!(rule, Majority | VoteOnce | StepDownOnNewerTerm))
-        || !cluster.about_to_deviate().is_empty()
 }
 
 fn violated(narrator: &Narrator<'_>, violation: &Violation) -> Explanation {

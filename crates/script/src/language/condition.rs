@@ -500,8 +500,9 @@ fn time_left(cluster: &Cluster, server: ServerId) -> Option<Micros> {
 
 /// Returns whether any term that satisfies `number` has ended without a leader.
 ///
-/// We start at the highest term that a majority has moved past, and work backward. The search is
-/// short, because it stops at the first term that never had a leader and has no candidate left.
+/// We start at the highest term that a majority has moved past, or that of a forced split vote, and
+/// work backward. The search is short, because it stops at the first term that never had a leader
+/// and has no candidate left.
 fn some_term_is_leaderless(cluster: &Cluster, number: Number) -> bool {
     let mut terms: Vec<Term> =
         cluster.nodes().iter().map(|node| node.persistent().current_term).collect();
@@ -512,7 +513,8 @@ fn some_term_is_leaderless(cluster: &Cluster, number: Number) -> bool {
         Comparison::AtLeast => (number.value, Term::MAX),
         Comparison::AtMost => (1, number.value),
     };
-    let start = highest.min(reached_by_majority.saturating_sub(1));
+    let forced = cluster.split_vote().map_or(0, |split| split.term);
+    let start = highest.min(reached_by_majority.saturating_sub(1).max(forced));
     (lowest.max(1)..=start).rev().any(|term| cluster.is_leaderless(term))
 }
 

@@ -606,7 +606,10 @@ impl Runner {
 
     fn finish_split_vote(&mut self, events: &mut EventSink<'_>) -> Result<(), EarlyExit> {
         for _ in 0..MAX_STEPS_PER_LINE {
-            if self.cluster.split_vote().is_none() || self.is_stopped() {
+            let forced = self.cluster.split_vote();
+            if forced.is_none_or(|split| self.cluster.is_leaderless(split.term))
+                || self.is_stopped()
+            {
                 return Ok(());
             }
             self.apply(&cluster::Command::Step, events)?;
