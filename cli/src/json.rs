@@ -99,10 +99,12 @@ fn operator(event: &OperatorEvent) -> (&'static str, Value) {
         OperatorEvent::Paused(server) => ("paused", server_fields(*server)),
         OperatorEvent::Resumed(server) => ("resumed", server_fields(*server)),
         OperatorEvent::Booted(server) => ("booted", server_fields(*server)),
-        OperatorEvent::Set(settings) => {
-            let listed = Setting::all_of(settings).into_iter().filter(|it| !it.is_omitted());
+        OperatorEvent::Set(change) => {
+            let listed = Setting::all_of(&change.after).into_iter().filter(|it| !it.is_omitted());
             let settings: Vec<String> = listed.map(|setting| setting.to_string()).collect();
-            ("settings", json!({ "settings": settings }))
+            let changed: Vec<String> =
+                Setting::describing(change).iter().map(Setting::to_string).collect();
+            ("settings", json!({ "settings": settings, "changed": changed }))
         }
         OperatorEvent::TimerSet(server, us) => {
             ("timer-set", json!({ "server": id(*server), "timeout_us": us }))

@@ -160,7 +160,7 @@ pub enum OperatorEvent {
     /// A server was given its initial persistent state.
     Booted(ServerId),
     /// The settings changed.
-    Set(Box<Settings>),
+    Set(Box<SettingsChange>),
     /// An election timer was set manually.
     TimerSet(ServerId, Micros),
     /// The network was partitioned into these groups.
@@ -196,6 +196,15 @@ pub enum OperatorEvent {
     SplittingVote(Term, ServerSet),
     /// A forced split vote succeeded: this term ended without a leader.
     VoteSplit(Term),
+}
+
+/// The settings before and after a command, which may be equal.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub struct SettingsChange {
+    /// The old settings.
+    pub before: Settings,
+    /// The new settings.
+    pub after: Settings,
 }
 
 /// Something that happened to a client's read.

@@ -189,7 +189,7 @@ impl Tracer {
                 self.servers[server.slot()].restart();
                 self.emit_action(TraceAction::Restart, *server, None, emit);
             }
-            EventKind::Operator(OperatorEvent::Set(settings)) => check_settings(settings)?,
+            EventKind::Operator(OperatorEvent::Set(change)) => check_settings(&change.after)?,
             EventKind::Server(ServerEvent::TimedOut(..))
             | EventKind::Network(NetworkEvent::Overflow(..))
             | EventKind::Operator(

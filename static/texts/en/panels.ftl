@@ -244,6 +244,9 @@ timing-set-server-latency = Messages to and from { $server } now take { $value }
 timing-set-leader-latency = Messages to and from { $server } now take { $value }: it is the leader, so every commit waits for that round trip.
 timing-reset-server-latency = { $server } has the cluster’s latency again.
 timing-set-loss = The message loss is now { $value }%: Raft resends any request that gets no reply.
+timing-set-slow-clock = { $server }’s clock now runs { $percent }% slow: its timers expire later.
+timing-set-fast-clock = { $server }’s clock now runs { $percent }% fast: its timers expire sooner.
+timing-reset-clock = { $server }’s clock is accurate again.
 timing-no-leader-lasts = No leader lasts: heartbeats come every { $interval } ms, but followers wait only { $timeout }.
 timing-slow-heartbeat = Heartbeats are too rare: they come every { $interval } ms, and followers wait { $timeout }.
 

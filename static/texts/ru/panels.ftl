@@ -222,6 +222,9 @@ timing-set-server-latency = Сообщения к { $server } и от него �
 timing-set-leader-latency = Сообщения к { $server } и от него теперь идут { $value }: он лидер, поэтому каждая фиксация ждёт пути туда и обратно.
 timing-reset-server-latency = У { $server } снова общая для кластера задержка.
 timing-set-loss = Потери сообщений теперь { $value }%: Raft повторяет запросы, оставшиеся без ответа.
+timing-set-slow-clock = Часы { $server } теперь идут на { $percent } % медленнее: его таймеры срабатывают позже.
+timing-set-fast-clock = Часы { $server } теперь идут на { $percent } % быстрее: его таймеры срабатывают раньше.
+timing-reset-clock = Часы { $server } снова идут точно.
 timing-no-leader-lasts = Лидеры не держатся: heartbeat идёт раз в { $interval } мс, а фолловеры ждут лишь { $timeout }.
 timing-slow-heartbeat = Heartbeat слишком редок: он идёт раз в { $interval } мс, а фолловеры ждут { $timeout }.
 

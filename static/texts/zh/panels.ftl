@@ -211,6 +211,9 @@ timing-set-server-latency = { $server } 收发消息现在需要 { $value }：�
 timing-set-leader-latency = { $server } 收发消息现在需要 { $value }：它是领导者，所以每次提交都要等这样一次往返。
 timing-reset-server-latency = { $server } 恢复使用集群的网络延迟。
 timing-set-loss = 消息丢失率现为 { $value }%：Raft 会重发没有得到回复的请求。
+timing-set-slow-clock = { $server } 的时钟现在慢 { $percent }%：它的计时器会更晚到期。
+timing-set-fast-clock = { $server } 的时钟现在快 { $percent }%：它的计时器会更早到期。
+timing-reset-clock = { $server } 的时钟恢复准确。
 timing-no-leader-lasts = 领导者无法维持：心跳每 { $interval } 毫秒才发一次，而跟随者只等待 { $timeout }。
 timing-slow-heartbeat = 心跳太稀疏：每 { $interval } 毫秒才发一次，而跟随者等待 { $timeout }。
 

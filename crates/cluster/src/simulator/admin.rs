@@ -8,7 +8,7 @@ use raft::{
 
 use super::validate::check_persistent;
 use super::{Cluster, random};
-use crate::event::{Event, EventKind, OperatorEvent};
+use crate::event::{Event, EventKind, OperatorEvent, SettingsChange};
 use crate::node::Node;
 use crate::rejection::Rejection;
 use crate::settings::Settings;
@@ -27,10 +27,11 @@ impl Cluster {
         if settings.raft.protects_leases() && !raft.protects_leases() {
             self.unforce_elections();
         }
+        let change = SettingsChange { before: self.settings, after: settings };
         self.settings = settings;
         self.reconfigure_servers();
         self.set_up_disks();
-        self.log(events, EventKind::Operator(OperatorEvent::Set(Box::new(settings))));
+        self.log(events, EventKind::Operator(OperatorEvent::Set(Box::new(change))));
         Ok(())
     }
 

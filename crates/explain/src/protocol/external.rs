@@ -3,15 +3,14 @@
 
 use cluster::{
     ClientEvent, Cluster, Command, DiskEvent, Envelope, EnvelopeId, Event, EventKind, Loss,
-    NetworkEvent, OperatorEvent, Property, ReadEvent, ServerEvent, Settings, Violation,
+    NetworkEvent, OperatorEvent, Property, ReadEvent, ServerEvent, Violation,
 };
 use diagnosis::Side;
 use diagnosis::held_voters;
 use raft::{BreakableRule, Micros, Persistent, Rule, ServerId, ServerSet, Term};
-use script::switches::{Switch, Unit};
 use text::{Key, key};
 
-use super::{disk, timing};
+use super::{disk, settings};
 use crate::context::narrator::Narrator;
 use crate::errors::commands;
 use crate::explanation::Explanation;
@@ -73,7 +72,9 @@ fn operator(narrator: &Narrator<'_>, event: &OperatorEvent, step: &[Event]) -> O
         OperatorEvent::Restarted(server) => restarted(narrator, *server),
         OperatorEvent::Paused(server) => Some(about_server(key!("event-paused"), *server)),
         OperatorEvent::Resumed(server) => Some(about_server(key!("event-resumed"), *server)),
-        OperatorEvent::Set(settings) => Some(settings_changed(narrator, settings)),
+        OperatorEvent::Set(change) => {
+            Some(Explanation::new(settings::describe(narrator, change)).notable())
+        }
         OperatorEvent::TimerSet(server, in_us) => Some(timer_set(narrator, *server, *in_us)),
         OperatorEvent::Split(sides) => {
             joined_side(narrator, sides).or_else(|| Some(partitioned(narrator, sides)))
@@ -220,59 +221,6 @@ fn keeps_data(cluster: &Cluster, state: &Persistent) -> bool {
     !rules.into_iter().any(|rule| settings.raft.broken.contains(rule))
         && settings.disk_lies.is_empty()
         && (state.current_term > 0 || cluster.is_within_fault_model())
-}
-
-fn settings_changed(narrator: &Narrator<'_>, settings: &Settings) -> Explanation {
-    let before = narrator.before.map(|before| *before.settings());
-    let single_change = |before: Settings| {
-        switch_sentence(narrator, &before, settings)
-            .or_else(|| timing::change(narrator.texts, &before, settings))
-            .or_else(|| timing::server_latency_change(narrator.texts, narrator.before?, settings))
-            .or_else(|| lying_disk_sentence(narrator, &before, settings))
-    };
-    if let Some(sentence) = before.and_then(single_change) {
-        return Explanation::new(sentence).notable();
-    }
-    let args = [
-        ("timeoutmin", ms(narrator.texts, settings.raft.election_timeout_min_us)),
-        ("timeoutmax", ms(narrator.texts, settings.raft.election_timeout_max_us)),
-        ("heartbeat", ms(narrator.texts, settings.raft.heartbeat_us)),
-        ("latencymin", ms(narrator.texts, settings.latency_min_us)),
-        ("latencymax", ms(narrator.texts, settings.latency_max_us)),
-        ("loss", u64::from(settings.loss_percent).into()),
-        ("doubled", u64::from(settings.duplication_percent).into()),
-    ];
-    Explanation::new(narrator.texts.with(key!("event-set"), &args)).notable()
-}
-
-/// Describes a settings change if only one switch in the settings panel changed. Otherwise returns
-/// `None`.
-fn switch_sentence(narrator: &Narrator<'_>, before: &Settings, now: &Settings) -> Option<String> {
-    let changed = |switch: &Switch| switch.with_value_of(before, now) == *now && before != now;
-    let switch = Switch::ALL.into_iter().find(changed)?;
-    let name = narrator.texts.get(switch.keys().0);
-    let args = [("setting", name.into()), ("value", switch.value(now).unwrap_or(0).into())];
-    let key = match (switch.value(now), switch.unit()) {
-        (None, _) => key!("event-switched-off"),
-        (Some(_), Unit::None) => key!("event-switched-on"),
-        (Some(_), Unit::Entries) => key!("event-set-entries"),
-        (Some(_), Unit::Milliseconds) => key!("event-set-ms"),
-        (Some(_), Unit::Messages) => key!("event-set-messages"),
-    };
-    Some(narrator.texts.with(key, &args))
-}
-
-/// Describes a settings change that only makes more disks lie about their writes.
-fn lying_disk_sentence(
-    narrator: &Narrator<'_>,
-    before: &Settings,
-    now: &Settings,
-) -> Option<String> {
-    let added = now.disk_lies.difference(before.disk_lies);
-    let is_only_change = *now == Settings { disk_lies: now.disk_lies, ..*before };
-    let args = [("servers", servers(narrator.texts, added).into())];
-    (is_only_change && !added.is_empty())
-        .then(|| narrator.texts.with(key!("event-disk-lies"), &args))
 }
 
 /// Explains that a rule was disabled or restored.

@@ -8,6 +8,7 @@ pub(crate) mod election;
 pub(crate) mod external;
 pub(crate) mod rejection;
 pub(crate) mod replication;
+mod settings;
 pub(crate) mod side_effects;
 pub(crate) mod step;
 pub(crate) mod timing;

@@ -5,7 +5,7 @@
 
 use std::sync::{Arc, OnceLock};
 
-use cluster::{ClockDrifts, Cluster, Command, EnvelopeId, Settings};
+use cluster::{ClockDrifts, Cluster, Command, EnvelopeId, Settings, SettingsChange};
 use raft::{MAX_SERVERS, Micros, Persistent, ServerId, ServerSet};
 
 use crate::language::action_limits::ActionLimits;
@@ -373,7 +373,7 @@ impl Setting {
         all
     }
 
-    /// Returns whether this setting is left out when a transcript or a run file lists the settings.
+    /// Returns whether this setting is left out when a JSON transcript or a run file lists the settings.
     /// The newer settings are listed only if they are turned on, so that existing transcripts stay
     /// unchanged.
     #[must_use]
@@ -400,6 +400,21 @@ impl Setting {
             setting => setting,
         };
         changed.map(with_changed_clocks).collect()
+    }
+
+    /// Returns the settings that describe a change. Unlike [`Self::changes`], they name only the disks
+    /// that changed.
+    #[must_use]
+    pub fn describing(SettingsChange { before, after }: &SettingsChange) -> Vec<Self> {
+        let mut changes =
+            Self::changes(before, &Settings { disk_lies: before.disk_lies, ..*after });
+        for (honesty, servers) in [
+            (Honesty::Lies, after.disk_lies.difference(before.disk_lies)),
+            (Honesty::Honest, before.disk_lies.difference(after.disk_lies)),
+        ] {
+            changes.extend((!servers.is_empty()).then_some(Self::DiskOf(servers, honesty)));
+        }
+        changes
     }
 
     /// Returns `settings` with this setting changed. The result is not validated.

@@ -8,7 +8,7 @@ mod time;
 
 use cluster::{
     ClientEvent, Deviation, DiskEvent, Envelope, Event, EventKind, Loss, NetworkEvent,
-    OperatorEvent, Origin, PendingWrite, Queue, ReadEvent, ServerEvent, Settings,
+    OperatorEvent, Origin, PendingWrite, Queue, ReadEvent, ServerEvent, SettingsChange,
 };
 use raft::{LearnerChange, Rule, ServerId, Timer};
 
@@ -114,7 +114,7 @@ fn operator(event: &OperatorEvent) -> String {
         OperatorEvent::Booted(server) => {
             format!("{server} starts from the given persistent state {}", cite(Rule::Start))
         }
-        OperatorEvent::Set(settings) => settings_text(settings),
+        OperatorEvent::Set(change) => settings_text(change),
         OperatorEvent::TimerSet(server, time) => {
             format!("{server}'s election timer is set to {}", Span(*time))
         }
@@ -288,8 +288,10 @@ fn cite(rule: Rule) -> String {
     format!("[{} {}]", rule.name(), rule.section())
 }
 
-fn settings_text(settings: &Settings) -> String {
-    let listed = Setting::all_of(settings).into_iter().filter(|it| !it.is_omitted());
-    let listed: Vec<String> = listed.map(|setting| setting.to_string()).collect();
-    format!("settings: {}", listed.join(", "))
+fn settings_text(change: &SettingsChange) -> String {
+    let changed: Vec<String> = Setting::describing(change).iter().map(Setting::to_string).collect();
+    match changed.is_empty() {
+        true => "the settings are unchanged".to_owned(),
+        false => format!("the settings change: {}", changed.join(", ")),
+    }
 }
