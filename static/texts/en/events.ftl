@@ -498,11 +498,7 @@ event-late-election =
        *[other] that election is over
     }.
 event-late-leadership = { event-ignores-late }: it is not the leader.
-event-late-match =
-    { event-ignores-late }: { $match ->
-        [0] nextIndex is already 1
-       *[other] their logs are known to match up to index { $match }
-    }.
+event-late-match = { event-ignores-late }: their logs are known to match up to index { $match }.
 event-late-place =
     { event-ignores-late }: { $index ->
         [0] it answers a request from an earlier term

@@ -470,11 +470,7 @@ event-late-election =
        *[other] те выборы закончились
     }.
 event-late-leadership = { event-ignores-late }: он не лидер.
-event-late-match =
-    { event-ignores-late }: { $match ->
-        [0] nextIndex уже равен 1
-       *[other] уже известно, что журналы совпадают до индекса { $match }
-    }.
+event-late-match = { event-ignores-late }: уже известно, что журналы совпадают до индекса { $match }.
 event-late-place =
     { event-ignores-late }: { $index ->
         [0] это ответ на запрос прошлого терма

@@ -389,11 +389,7 @@ event-late-election =
        *[other] 那次选举已结束
     }。
 event-late-leadership = { event-ignores-late }：它不是领导者。
-event-late-match =
-    { event-ignores-late }：{ $match ->
-        [0] nextIndex 已经是 1
-       *[other] 已知两者的日志到索引 { $match } 都一致
-    }。
+event-late-match = { event-ignores-late }：已知两者的日志到索引 { $match } 都一致。
 event-late-place =
     { event-ignores-late }：{ $index ->
         [0] 它回复的是之前任期的请求

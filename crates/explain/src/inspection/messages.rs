@@ -25,7 +25,9 @@ fn preconditions(message: &Message) -> &'static [Condition] {
         Message::InstallSnapshot(_) => &[TermIsCurrent, ChunkInOrder],
         Message::TimeoutNow(_) => &[TermIsCurrent, IsVoter],
         Message::ReadIndex(request) if !request.follower => &[TermIsCurrent],
-        Message::ReadIndexReply(reply) if reply.commit.is_some() => &[TermIsCurrent],
+        Message::ReadIndexReply(reply) if reply.commit.is_some() || reply.round == 0 => {
+            &[TermIsCurrent]
+        }
         Message::AppendEntriesReply(_)
         | Message::InstallSnapshotReply(_)
         | Message::ReadIndex(_)

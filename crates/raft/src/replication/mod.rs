@@ -430,7 +430,7 @@ impl Server {
         let progress = &mut leader.progress[follower.slot()];
         progress.reset_if_log_lost(rejected_index);
         let Progress { next_index, match_index, .. } = *progress;
-        let obsolete = if next_index <= match_index + 1 {
+        let obsolete = if rejected_index <= match_index {
             Some(Reason::AlreadyMatched(match_index))
         } else {
             (rejected_index != next_index - 1).then_some(Reason::AlreadyBackedUp(rejected_index))

@@ -22,11 +22,14 @@ impl Server {
     #[inline]
     pub(crate) fn reason_to_ignore_reply(&self, from: ServerId, reply: &Message) -> Option<Reason> {
         let (theirs, ours) = (reply.term(), self.persistent.current_term);
+        // A follower sends `ReadIndex` too, so its role is no reason to ignore the rejection.
+        let is_rejected_read =
+            matches!(reply, Message::ReadIndexReply(ReadIndexReply { round: 0, .. }));
         if theirs < ours {
             Some(Reason::StaleTerm { theirs, ours })
-        } else if !self.is_leader() {
+        } else if !self.is_leader() && !is_rejected_read {
             Some(Reason::NotLeader)
-        } else if from == self.id {
+        } else if from == self.id && self.is_leader() {
             // A message that claims to come from the leader itself must be forged.
             Some(Reason::ReceiverIsLeader)
         } else {
