@@ -172,7 +172,10 @@ fn client(event: &ClientEvent) -> (&'static str, Value) {
 fn read(read: u64, server: ServerId, update: &ReadEvent) -> (&'static str, Value) {
     let mut fields = json!({ "read": read, "server": id(server) });
     let name = match update {
-        ReadEvent::Requested => "read-asked",
+        ReadEvent::Requested(retry) => {
+            fields["retry"] = retry.is_some().into();
+            "read-asked"
+        }
         ReadEvent::Redirected(leader) => {
             fields["leader"] = id(*leader);
             "read-sent-on"

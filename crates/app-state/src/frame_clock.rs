@@ -90,7 +90,8 @@ impl AppState {
                 && matches!(
                     event.kind,
                     EventKind::Client(
-                        ClientEvent::Requested(..) | ClientEvent::Read(_, _, ReadEvent::Requested)
+                        ClientEvent::Requested(..)
+                            | ClientEvent::Read(_, _, ReadEvent::Requested(_))
                     )
                 )
         };

@@ -11,7 +11,7 @@ use raft::{
 };
 
 use crate::check::{ClientAnswer, Safety, Violation};
-use crate::event::{ClientEvent, EventKind, ReadEvent, Retry};
+use crate::event::{ClientEvent, EventKind, ReadEvent, Retry, RetryCause};
 use crate::request::{Request, RequestId, RequestState};
 
 /// The maximum number of pending client requests. A request that stays with one server, because its
@@ -416,16 +416,19 @@ impl PendingRequest {
     }
 
     pub(crate) fn request_event(&self, server: ServerId) -> EventKind {
-        self.event(server, ClientEvent::Requested, ReadEvent::Requested)
+        self.event(server, ClientEvent::Requested, ReadEvent::Requested(None))
     }
 
     pub(crate) fn retry_event(&self, server: ServerId) -> EventKind {
+        let cause = if self.was_rejected { RetryCause::Rejection } else { RetryCause::Timeout };
         match self.operation {
-            Operation::Write(Some(session), value) => {
-                let retry = Retry { session, follows_rejection: self.was_rejected };
-                EventKind::Client(ClientEvent::Retried(self.id, server, value, retry))
-            }
-            _ => self.request_event(server),
+            Operation::Write(Some(session), value) => EventKind::Client(ClientEvent::Retried(
+                self.id,
+                server,
+                value,
+                Retry { session, cause },
+            )),
+            _ => self.event(server, ClientEvent::Requested, ReadEvent::Requested(Some(cause))),
         }
     }
 

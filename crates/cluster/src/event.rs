@@ -140,8 +140,17 @@ impl ClientEvent {
 pub struct Retry {
     /// The command's client and serial number, which are the same in every attempt.
     pub session: ClientSession,
-    /// Whether the previous attempt was rejected. If not, it timed out.
-    pub follows_rejection: bool,
+    /// What became of the previous attempt.
+    pub cause: RetryCause,
+}
+
+/// The reason why a client retries a request.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum RetryCause {
+    /// The previous attempt was rejected.
+    Rejection,
+    /// The previous attempt got no reply in time.
+    Timeout,
 }
 
 /// An external change to the cluster.
@@ -210,8 +219,8 @@ pub struct SettingsChange {
 /// Something that happened to a client's read.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum ReadEvent {
-    /// A client sent the read to the server.
-    Requested,
+    /// A client sent the read to the server. The field is set if this is a retry.
+    Requested(Option<RetryCause>),
     /// The server redirected the client to the given leader.
     Redirected(ServerId),
     /// The server could not redirect the client because it does not know who the leader is.

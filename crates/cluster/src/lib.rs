@@ -92,7 +92,7 @@ pub use command::{
 pub use disk::PendingWrite;
 pub use event::{
     ClientEvent, DiskEvent, Event, EventKind, Loss, NetworkEvent, OperatorEvent, Queue, ReadEvent,
-    Retry, ServerEvent, SettingsChange,
+    Retry, RetryCause, ServerEvent, SettingsChange,
 };
 pub use network::{Envelope, EnvelopeId, Fate, MAX_ENVELOPES, Network, Origin};
 pub use node::{Node, NodeState};

@@ -383,7 +383,8 @@ fn consequence(step: &RecordedStep, after: &Cluster) -> Option<Outlook> {
     for event in step.events.iter() {
         match event.kind {
             EventKind::Client(
-                ClientEvent::Requested(_, id, _) | ClientEvent::Read(_, id, ReadEvent::Requested),
+                ClientEvent::Requested(_, id, _)
+                | ClientEvent::Read(_, id, ReadEvent::Requested(_)),
             ) => asked = after.node(id),
             EventKind::Client(ClientEvent::Read(_, _, ReadEvent::Answered(_))) => asked = None,
             EventKind::Operator(

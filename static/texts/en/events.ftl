@@ -400,6 +400,10 @@ event-read-answered-here = { $server } returns { event-result }: it applied its 
        *[quorum] leader, which must first confirm its leadership
     }.
 event-asked-to-read = { $server } receives a read.
+event-reads-again = The client retries its read at { $server }: { $cause ->
+        [rejected] its last attempt was rejected
+       *[timeout] the request timed out
+    }.
 event-read-by-lease = { $server } returns { event-result }: its lease is valid until { $until } ms, so it needs no confirmation.
 event-confirms =
     { $subjects ->

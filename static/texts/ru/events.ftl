@@ -377,6 +377,10 @@ event-read-answered-here = { $server } возвращает { event-result }: о
        *[quorum] лидера, а тот обязан сначала подтвердить лидерство
     }.
 event-asked-to-read = { $server } получает запрос на чтение.
+event-reads-again = Клиент повторяет чтение на { $server }: { $cause ->
+        [rejected] прошлую попытку отклонили
+       *[timeout] истёк таймаут
+    }.
 event-read-by-lease = { $server } возвращает { event-result }: аренда действует до { $until } мс, подтверждение не нужно.
 event-confirms =
     { $subjects ->

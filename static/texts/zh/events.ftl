@@ -296,6 +296,10 @@ event-read-answered-here = { $server } 返回{ event-result }：它向领导者�
        *[quorum] 该位置，而领导者回答前必须先确认领导权
     }。
 event-asked-to-read = { $server } 收到读请求。
+event-reads-again = 客户端向 { $server } 重试读请求：{ $cause ->
+        [rejected] 上一次尝试被拒绝
+       *[timeout] 请求已超时
+    }。
 event-read-by-lease = { $server } 返回{ event-result }：它的租约到 { $until } ms 才到期，无需确认。
 event-confirms =
     { $subjects ->

@@ -147,7 +147,7 @@ impl Monitor {
 
     fn observe_read(&mut self, cluster: &Cluster, id: u64, server: ServerId, news: &ReadEvent) {
         match news {
-            ReadEvent::Requested => {
+            ReadEvent::Requested(_) => {
                 self.reads.entry(id).or_insert_with(|| (server, deadline(cluster))).0 = server;
                 if cluster.leader() == Some(server) {
                     self.answer_due.get_or_insert_with(|| deadline(cluster));

@@ -400,7 +400,7 @@ impl Audit {
                         "{value} is acknowledged but not committed"
                     );
                 }
-                EventKind::Client(ClientEvent::Read(id, _, ReadEvent::Requested)) => {
+                EventKind::Client(ClientEvent::Read(id, _, ReadEvent::Requested(_))) => {
                     self.reads.entry(*id).or_insert(self.machine.values.len());
                 }
                 EventKind::Client(ClientEvent::Read(id, server, ReadEvent::Answered(text))) => {

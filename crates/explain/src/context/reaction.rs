@@ -3,7 +3,7 @@
 
 use cluster::{
     ClientEvent, DiskEvent, Envelope, EnvelopeId, Event, EventKind, NetworkEvent, OperatorEvent,
-    PendingWrite, Queue, ReadEvent, Retry, ServerEvent,
+    PendingWrite, Queue, ReadEvent, Retry, RetryCause, ServerEvent,
 };
 use raft::{
     self, CatchUpEnd, ClientSession, Configuration, Effect, EntryId, Index, InstallSnapshot,
@@ -37,7 +37,8 @@ pub(crate) enum Cause<'a> {
     Client(Value),
     /// A client retries a request.
     ClientRetry(Retry, Value),
-    Read,
+    /// A client sends a read, or retries it.
+    Read(Option<RetryCause>),
     Members(ServerSet),
     Learner(LearnerChange, ServerId),
     Transfer(ServerId),
@@ -206,8 +207,8 @@ fn start_part(event: &Event) -> StepPart<'_> {
         EventKind::Client(ClientEvent::Retried(_, server, value, retry)) => {
             reaction(*server, Cause::ClientRetry(*retry, *value))
         }
-        EventKind::Client(ClientEvent::Read(_, server, ReadEvent::Requested)) => {
-            reaction(*server, Cause::Read)
+        EventKind::Client(ClientEvent::Read(_, server, ReadEvent::Requested(retry))) => {
+            reaction(*server, Cause::Read(*retry))
         }
         EventKind::Operator(OperatorEvent::MembersRequested(server, target)) => {
             reaction(*server, Cause::Members(*target))
@@ -270,7 +271,7 @@ impl<'a> Effects<'a> {
 
     fn record_read(&mut self, server: ServerId, read_event: &'a ReadEvent) -> bool {
         match read_event {
-            ReadEvent::Requested => return false,
+            ReadEvent::Requested(_) => return false,
             ReadEvent::Redirected(leader) => self.redirected_to = Some(*leader),
             ReadEvent::NoLeaderKnown => self.knows_no_leader = true,
             ReadEvent::Answered(text) | ReadEvent::Stale(text) => self.reads_answered.push(text),

@@ -68,7 +68,7 @@ fn reply_summary(reply: &Message) -> String {
 fn client_result(texts: &Texts, reaction: &Reaction<'_>) -> Option<String> {
     let effects = &reaction.effects;
     let is_request =
-        matches!(reaction.cause, Cause::Client(_) | Cause::ClientRetry(..) | Cause::Read);
+        matches!(reaction.cause, Cause::Client(_) | Cause::ClientRetry(..) | Cause::Read(_));
     if let Some(leader) = effects.redirected_to {
         Some(texts.with(key!("step-result-redirects"), &[("leader", leader.into())]))
     } else if !effects.answered.is_empty() || !effects.reads_answered.is_empty() {

@@ -172,7 +172,7 @@ fn reaction_inspection(
                     list.add_message(envelope);
                 }
                 Cause::Timer(timer) => list.add_timer(timer),
-                Cause::Read => list.add_client_read(),
+                Cause::Read(_) => list.add_client_read(),
                 Cause::Disk(data) => list.add_write(data),
                 _ => list.add_command(),
             }
@@ -209,7 +209,7 @@ fn cause_inspection(texts: &Texts, reaction: &Reaction<'_>) -> Option<Inspection
             key!("step-request"),
             vec![Field::new("command", value), Field::new("id", retry.session)],
         ),
-        Cause::Read => (key!("step-read"), Vec::new()),
+        Cause::Read(_) => (key!("step-read"), Vec::new()),
         Cause::Disk(_) => (key!("step-disk"), Vec::new()),
         Cause::Members(_) | Cause::Learner(..) | Cause::Transfer(_) | Cause::Snapshot => {
             return None;

@@ -134,7 +134,7 @@ fn reaction_caption(texts: &Texts, reaction: &Reaction<'_>) -> Caption {
         Cause::Client(value) | Cause::ClientRetry(_, value) => {
             request_caption(texts, reaction, value)
         }
-        Cause::Read => read_caption(texts, reaction),
+        Cause::Read(_) => read_caption(texts, reaction),
         Cause::Members(_) | Cause::Learner(..) => {
             Caption::for_rule(Rule::CatchUp, texts.get(key!("caption-catches-up")))
         }

@@ -63,7 +63,7 @@ pub(super) fn redirect_line(texts: &Texts, step: &RecordedStep) -> Option<Explan
         EventKind::Client(
             ClientEvent::Requested(..)
                 | ClientEvent::Retried(..)
-                | ClientEvent::Read(_, _, ReadEvent::Requested)
+                | ClientEvent::Read(_, _, ReadEvent::Requested(_))
         )
     );
     if !is_request {

@@ -1,9 +1,9 @@
 //! Explanations of how a server handles client requests and reads (§8). The functions here work on
 //! a [`Reaction`], which is everything that one server did in response to one input.
 
-use cluster::{Envelope, Retry};
+use cluster::{Envelope, Retry, RetryCause};
 use raft::{EntryId, Message, Payload, ReadIndex, ReadIndexReply, Rule, Term, Value};
-use text::{Key, key};
+use text::{Arg, Key, key};
 
 use super::{commit, replication};
 use crate::context::disabled_rules::RuleViolation;
@@ -68,7 +68,7 @@ pub(crate) fn retried_request(
         ("server", reaction.server.into()),
         ("values", value.to_string().into()),
         ("session", retry.session.to_string().into()),
-        ("cause", if retry.follows_rejection { "rejected" } else { "timeout" }.into()),
+        cause_arg(retry.cause),
     ];
     let retry_text = narrator.texts.with(key!("event-asks-again"), &args);
     let mut lines = vec![Explanation::for_rule(Rule::Deduplicate, retry_text).notable()];
@@ -90,6 +90,10 @@ pub(crate) fn retried_request(
     let args = [("server", reaction.server.into()), ("leader", leader.into())];
     lines.push(Explanation::for_rule(rule, narrator.texts.with(key, &args)));
     lines
+}
+
+fn cause_arg(cause: RetryCause) -> (&'static str, Arg) {
+    ("cause", if cause == RetryCause::Rejection { "rejected" } else { "timeout" }.into())
 }
 
 fn appended(
@@ -139,7 +143,11 @@ fn unresponsive(narrator: &Narrator<'_>, reaction: &Reaction<'_>) -> Vec<Explana
 }
 
 /// Explains how a server handled a client's read.
-pub(crate) fn read(narrator: &Narrator<'_>, reaction: &Reaction<'_>) -> Vec<Explanation> {
+pub(crate) fn read(
+    narrator: &Narrator<'_>,
+    reaction: &Reaction<'_>,
+    retry: Option<RetryCause>,
+) -> Vec<Explanation> {
     let effects = &reaction.effects;
     let violates_rule =
         narrator.early_read(reaction).is_some() || narrator.unconfirmed_read(reaction).is_some();
@@ -167,7 +175,15 @@ pub(crate) fn read(narrator: &Narrator<'_>, reaction: &Reaction<'_>) -> Vec<Expl
     let leader = effects.redirected_to.or(effects.read_index_source);
     let leader = leader.map_or_else(String::new, |leader| leader.to_string());
     let args = [("server", reaction.server.into()), ("leader", leader.into())];
-    let mut lines = vec![Explanation::for_rule(rule, narrator.texts.with(key, &args)).notable()];
+    let mut lines = Vec::from_iter(retry.map(|cause| {
+        let args = [("server", reaction.server.into()), cause_arg(cause)];
+        Explanation::for_rule(
+            Rule::RedirectClient,
+            narrator.texts.with(key!("event-reads-again"), &args),
+        )
+        .notable()
+    }));
+    lines.push(Explanation::for_rule(rule, narrator.texts.with(key, &args)).notable());
     lines.extend(unresponsive(narrator, reaction));
     lines
 }

@@ -61,7 +61,7 @@ impl Narrator<'_> {
             Cause::ClientRetry(retry, value) => {
                 client::retried_request(self, reaction, retry, value)
             }
-            Cause::Read => client::read(self, reaction),
+            Cause::Read(retry) => client::read(self, reaction, retry),
             Cause::Members(target) => side_effects::membership_request(self, reaction, target),
             Cause::Learner(change, target) => {
                 side_effects::learner_request(self, reaction, change, target)
@@ -75,7 +75,7 @@ impl Narrator<'_> {
         };
         lines.extend(commit::held_back(self, reaction));
         lines.extend(side_effects::explain(self, reaction));
-        lines.extend(client::reads(self, reaction, matches!(reaction.cause, Cause::Read)));
+        lines.extend(client::reads(self, reaction, matches!(reaction.cause, Cause::Read(_))));
         lines.extend(self.explain_network_effects(reaction));
         lines
             .into_iter()

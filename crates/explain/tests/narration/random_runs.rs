@@ -62,7 +62,7 @@ fn check_lines(lines: &[Explanation], events: &[Event]) {
                 | EventKind::Server(ServerEvent::TimedOut(..))
                 | EventKind::Client(ClientEvent::Requested(..))
                 | EventKind::Client(ClientEvent::Retried(..))
-                | EventKind::Client(ClientEvent::Read(_, _, ReadEvent::Requested))
+                | EventKind::Client(ClientEvent::Read(_, _, ReadEvent::Requested(_)))
                 | EventKind::Operator(
                     OperatorEvent::MembersRequested(..) | OperatorEvent::LearnerRequested(..)
                 )

@@ -179,7 +179,7 @@ pub(crate) fn client_message(
 
 fn read(step: &RecordedStep, server: ServerId, event: &ReadEvent) -> ClientRpc {
     match event {
-        ReadEvent::Requested => ClientRpc::Read,
+        ReadEvent::Requested(_) => ClientRpc::Read,
         ReadEvent::Redirected(leader) => ClientRpc::Redirect(*leader),
         ReadEvent::NoLeaderKnown => ClientRpc::NoLeader,
         ReadEvent::Answered(text) => ClientRpc::ReadResult(Values::of_read(step, server, text)),

@@ -63,7 +63,7 @@ fn delivered_input(event: &Event) -> Option<(ServerId, SeatInput)> {
         EventKind::Client(
             ClientEvent::Requested(_, server, value) | ClientEvent::Retried(_, server, value, _),
         ) => (*server, SeatInput::Request(*value)),
-        EventKind::Client(ClientEvent::Read(_, server, ReadEvent::Requested)) => {
+        EventKind::Client(ClientEvent::Read(_, server, ReadEvent::Requested(_))) => {
             (*server, SeatInput::Read)
         }
         _ => return None,

@@ -8,7 +8,7 @@ mod time;
 
 use cluster::{
     ClientEvent, Deviation, DiskEvent, Envelope, Event, EventKind, Loss, NetworkEvent,
-    OperatorEvent, Origin, PendingWrite, Queue, ReadEvent, ServerEvent, SettingsChange,
+    OperatorEvent, Origin, PendingWrite, Queue, ReadEvent, RetryCause, ServerEvent, SettingsChange,
 };
 use raft::{LearnerChange, Rule, ServerId, Timer};
 
@@ -199,7 +199,7 @@ fn client(event: &ClientEvent) -> String {
             format!("the client of {} gets no reply from {server}", write(value))
         }
         ClientEvent::Retried(_, server, value, retry) => {
-            let cause = if retry.follows_rejection { "a rejection" } else { "a timeout" };
+            let cause = retry_cause_text(retry.cause);
             format!(
                 "a client retries {} ({}) at {server} after {cause}",
                 write(value),
@@ -210,9 +210,19 @@ fn client(event: &ClientEvent) -> String {
     }
 }
 
+fn retry_cause_text(cause: RetryCause) -> &'static str {
+    match cause {
+        RetryCause::Rejection => "a rejection",
+        RetryCause::Timeout => "a timeout",
+    }
+}
+
 fn read_event(id: u64, server: ServerId, event: &ReadEvent) -> String {
     match event {
-        ReadEvent::Requested => format!("a client sends read {id} to {server}"),
+        ReadEvent::Requested(None) => format!("a client sends read {id} to {server}"),
+        ReadEvent::Requested(Some(cause)) => {
+            format!("a client retries read {id} at {server} after {}", retry_cause_text(*cause))
+        }
         ReadEvent::Redirected(leader) => {
             format!("the client of read {id} is redirected from {server} to {leader}")
         }

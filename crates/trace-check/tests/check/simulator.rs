@@ -73,7 +73,7 @@ fn observations(cluster: &Cluster, events: &[Event]) -> Vec<Observation> {
             }
             _ => None,
         },
-        EventKind::Client(ClientEvent::Read(read, server, ReadEvent::Requested)) => {
+        EventKind::Client(ClientEvent::Read(read, server, ReadEvent::Requested(_))) => {
             Some((*server, ObservedEvent::ReadReceived(read.to_string())))
         }
         EventKind::Client(ClientEvent::Read(

@@ -68,7 +68,7 @@ impl History {
                 EventKind::Client(ClientEvent::Answered(_, _, value)) => {
                     self.record_response(&value.to_string(), Response::Done)
                 }
-                EventKind::Client(ClientEvent::Read(id, _, ReadEvent::Requested)) => {
+                EventKind::Client(ClientEvent::Read(id, _, ReadEvent::Requested(_))) => {
                     self.record_invocation(format!("read {id}"), Operation::Read)
                 }
                 EventKind::Client(ClientEvent::Read(
