@@ -9,12 +9,12 @@ use raft::Micros;
 /// Panics if the cluster rejects a command.
 #[must_use]
 pub fn run_tick_by_tick(mut cluster: Cluster, percent: u8, end: Micros) -> Cluster {
-    let events = &mut Vec::new();
+    let (since, events) = (cluster.now(), &mut Vec::new());
     while let tick = next_fault_at(cluster.now())
         && tick <= end
     {
         cluster.apply(&Command::Run(tick), events).expect("the clock can advance");
-        if let Some(fault) = cluster.next_fault(percent) {
+        if let Some(fault) = cluster.next_fault(percent, since) {
             cluster.apply(&fault, events).expect("injected commands are valid");
         }
     }

@@ -16,7 +16,7 @@ fn run_with_faults(seed: u64, percent: u8, until: Micros) -> (Vec<Command>, Vec<
     while cluster.now() < until {
         let at = next_fault_at(cluster.now());
         cluster.apply(&Command::Run(at), &mut events).expect("the clock can advance");
-        if let Some(command) = cluster.next_fault(percent) {
+        if let Some(command) = cluster.next_fault(percent, 0) {
             cluster.apply(&command, &mut events).expect("injected commands are valid");
             injected.push(command);
         }

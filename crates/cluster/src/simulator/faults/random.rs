@@ -1,8 +1,9 @@
 //! Random fault injection. Every fault is an ordinary command, so a run with random faults can be
 //! replayed like any other.
 //!
-//! The command for a tick depends only on the seed, the fault rate, the time and the cluster's
-//! state. The injector alternates between a fault phase and a recovery phase.
+//! The command for a tick depends only on the seed, the fault rate, the time at which it was set,
+//! the current time and the cluster's state. The injector starts with a fault phase, which alternates
+//! with a recovery phase.
 //! During recovery, servers come back, partitions heal and the cluster has time to elect a leader.
 
 use raft::{MAX_SERVERS, Micros, ServerId, ServerSet};
@@ -47,6 +48,8 @@ pub enum ClockMove {
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
 pub struct FaultInjector {
     percent: Option<u8>,
+    /// The earliest time from which the clock has run at this rate.
+    since: Option<Micros>,
     /// A tick that an event has taken the clock to, and that has not been offered yet.
     reached_tick: Option<Micros>,
 }
@@ -58,8 +61,9 @@ impl FaultInjector {
         self.percent
     }
 
-    /// Sets the fault rate and returns the previous one.
+    /// Sets the fault rate, which starts a fault phase, and returns the previous one.
     pub fn set_percent(&mut self, percent: Option<u8>) -> Option<u8> {
+        self.since = None;
         self.reached_tick = percent.and(self.reached_tick);
         std::mem::replace(&mut self.percent, percent)
     }
@@ -74,6 +78,7 @@ impl FaultInjector {
     /// Returns the next move of a clock that runs from `now` to `end`, given the time of the next
     /// event. A tick counts as offered once it has been returned.
     pub fn next_move(&mut self, now: Micros, event_at: Option<Micros>, end: Micros) -> ClockMove {
+        self.since = self.percent.map(|_| self.since.map_or(now, |since| since.min(now)));
         let tick = self.next_tick(now).filter(|tick| *tick <= end);
         let event_at = event_at.filter(|at| *at <= tick.unwrap_or(end));
         self.reached_tick = tick.filter(|tick| event_at == Some(*tick));
@@ -87,20 +92,23 @@ impl FaultInjector {
     /// Returns the command to execute on the tick that the cluster's clock has reached, if any.
     #[must_use]
     pub fn fault(&self, cluster: &Cluster) -> Option<Command> {
-        cluster.next_fault(self.percent?)
+        cluster.next_fault(self.percent?, self.since?)
     }
 }
 
 impl Cluster {
     /// Returns the fault injector's command for the current tick, if any. During the fault phase,
-    /// `percent` is the probability that the injector acts on any given tick.
+    /// `percent` is the probability that the injector acts on any given tick. The first such phase
+    /// began at `since`.
     #[must_use]
-    pub fn next_fault(&self, percent: u8) -> Option<Command> {
+    pub fn next_fault(&self, percent: u8, since: Micros) -> Option<Command> {
         let tick = self.now() / TICK_US;
         if self.violation().is_some() || percent == 0 {
             return None;
         }
-        if tick % (FAULT_TICKS + self.recovery_ticks()) >= FAULT_TICKS {
+        if tick.saturating_sub(since / TICK_US) % (FAULT_TICKS + self.recovery_ticks())
+            >= FAULT_TICKS
+        {
             return self.next_repair();
         }
         let seed = self.settings().seed ^ tick.wrapping_mul(0x9e37_79b9_7f4a_7c15);

@@ -145,7 +145,7 @@ impl Talk {
     fn inject_random_faults(&mut self) {
         for _ in 0..8 {
             self.issue(Command::Run(next_fault_at(self.cluster.now())));
-            if let Some(fault) = self.cluster.next_fault(40) {
+            if let Some(fault) = self.cluster.next_fault(40, 0) {
                 self.issue(fault);
             }
         }
