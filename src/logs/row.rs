@@ -125,7 +125,9 @@ fn render_cell(shared: &Shared, props: &ServerLogProps, index: Index, status: Ce
             let state = match () {
                 () if is_doomed => "doomed",
                 () if is_skipped => "skipped",
+                () if is_committed && is_unwritten => "committed-unwritten",
                 () if is_committed => "committed",
+                () if is_unwritten => "unwritten",
                 () => "uncommitted",
             };
             let is_violated = server.violated.flatten() == Some(index);
@@ -135,8 +137,7 @@ fn render_cell(shared: &Shared, props: &ServerLogProps, index: Index, status: Ce
                 .explains_entries
                 .then(|| shared.callback(UiAction::SelectEntry(id.filter(|_| !is_selected))));
             let class = classes!(
-                state,
-                is_unwritten.then_some("unwritten"),
+                state.split('-').collect::<Vec<_>>(),
                 is_selected.then_some("asked"),
                 is_new.then_some("new"),
                 is_violated.then_some("violated")

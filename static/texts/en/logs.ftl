@@ -40,6 +40,7 @@ logs-entry =
         [skipped] { $value }, term { $term }, committed, but skipped as a duplicate
         [doomed] { $value }, term { $term }, conflicts with a committed entry
         [unwritten] { $value }, term { $term }, not on disk yet
+        [committed-unwritten] { $value }, term { $term }, committed, but not on this server’s disk yet
         [removed] { $value }, term { $term }, just truncated
        *[uncommitted] { $value }, term { $term }, not known to be committed
     }

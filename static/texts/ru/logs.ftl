@@ -36,6 +36,7 @@ logs-entry =
         [skipped] { $value }, терм { $term }, зафиксирована, но пропущена как дубликат
         [doomed] { $value }, терм { $term }, конфликтует с зафиксированной записью
         [unwritten] { $value }, терм { $term }, ещё не на диске
+        [committed-unwritten] { $value }, терм { $term }, зафиксирована, но ещё не на диске этого сервера
         [removed] { $value }, терм { $term }, только что удалена
        *[uncommitted] { $value }, терм { $term }, о фиксации неизвестно
     }

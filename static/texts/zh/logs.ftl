@@ -36,6 +36,7 @@ logs-entry =
         [skipped] { $value }，任期 { $term }，已提交，但作为重复命令被跳过
         [doomed] { $value }，任期 { $term }，与已提交的条目冲突
         [unwritten] { $value }，任期 { $term }，尚未写盘
+        [committed-unwritten] { $value }，任期 { $term }，已提交，但本服务器尚未写盘
         [removed] { $value }，任期 { $term }，刚被截断
        *[uncommitted] { $value }，任期 { $term }，尚不知是否已提交
     }
