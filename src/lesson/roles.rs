@@ -43,55 +43,57 @@ fn RoleStrip(props: &RoleStripProps) -> Html {
     let taken: Vec<Transition> =
         cluster.servers().iter().filter_map(|id| layout::last_transition(latest(), id)).collect();
     let Roles { nodes, arrows: transitions, .. } = Roles::of(cluster);
-    let index_of =
-        |role: RoleKind| nodes.iter().position(|(it, _)| *it == role).unwrap_or_default();
-    let span = |arrow: &RoleArrow| arrow.from.map(|from| (index_of(from), index_of(arrow.to)));
-    let conditions = |matches: &dyn Fn((usize, usize)) -> bool, symbol: &str| -> Html {
-        let matching = transitions.iter().filter(|arrow| span(arrow).is_some_and(matches));
-        matching.map(|arrow| condition(&shared, arrow, symbol, &taken)).collect()
+    let index_of = |role: RoleKind| nodes.iter().position(|(other, _)| *other == role);
+    let way = |arrow: &RoleArrow| {
+        let (shape, columns) = placement(index_of(arrow.from?)?, index_of(arrow.to)?);
+        let is_taken = taken.iter().any(|transition| transition.takes(arrow));
+        let name = |role| shared.texts.get(explain::role_key(role)).into();
+        let roles = [("from", name(arrow.from?)), ("to", name(arrow.to))];
+        Some(html! {
+            <li class={classes!("role-way", shape, is_taken.then_some("taken"))} style={columns}>
+                <span class="only-heard">{ shared.texts.with(key!("inspector-change"), &roles) }{ ": " }</span>
+                <span class="role-why">{ shared.text(explain::transition_key(arrow.from, arrow.to)) }</span>
+            </li>
+        })
     };
-    let role_item = |nth: usize, role: RoleKind| {
+    let place = |(nth, role): (usize, RoleKind)| {
         html! {
-            <>
-                if nth > 0 {
-                    <li class="role-ways">
-                        { conditions(&|it| it == (nth - 1, nth), "→") }
-                        { conditions(&|it| it == (nth, nth - 1), "←") }
-                    </li>
-                }
-                <li class="role-place">
-                    <b><span aria-hidden="true">{ role_symbol(role) }{ " " }</span>
-                        { shared.text(explain::role_key(role)) }</b>
-                    <span class="role-servers">{ servers_in(&shared, cluster, role) }</span>
-                    { conditions(&|it| it == (nth, nth), "↻") }
-                </li>
-            </>
+            <li class="role-place" style={grid_columns(3 * nth + 1, 3 * nth + 3)}>
+                <b><span aria-hidden="true">{ role_symbol(role) }{ " " }</span>
+                    { shared.text(explain::role_key(role)) }</b>
+                <span class="role-servers">{ servers_in(&shared, cluster, role) }</span>
+            </li>
         }
     };
     html! {
-        <section class="role-strip" aria-label={shared.text(key!("inspector-roles"))}>
-            <ol>{ for nodes.iter().enumerate().map(|(nth, (role, _))| role_item(nth, *role)) }</ol>
-            <div class="role-long">{ conditions(&|(from, to)| from > to + 1, "↩") }</div>
+        <section class="role-strip" aria-label={shared.text(key!("inspector-roles"))}
+            style={format!("--roles--gaps: {}", nodes.len() - 1)}>
+            <ul>
+                { for transitions.iter().filter_map(way) }
+                { for nodes.iter().map(|(role, _)| *role).enumerate().map(place) }
+            </ul>
         </section>
     }
+}
+
+/// Returns the class that draws the arrow between the roles at two positions, and its grid columns. A
+/// role takes two columns, so that an arrow can end at its middle, and the gap after it takes one.
+fn placement(from: usize, to: usize) -> (&'static str, String) {
+    let (shape, start, end) = match () {
+        () if to == from => ("role-loop", 3 * from + 2, 3 * from + 4),
+        () if to > from => ("role-forward", 3 * to, 3 * to + 1),
+        () if to + 1 == from => ("role-back", 3 * from, 3 * from + 1),
+        () => ("role-return", 3 * to + 2, 3 * from + 2),
+    };
+    (shape, grid_columns(start, end))
+}
+
+fn grid_columns(start: usize, end: usize) -> String {
+    format!("grid-column: {start} / {end}")
 }
 
 /// Renders the servers that are currently in this role.
 fn servers_in(shared: &Shared, cluster: &Cluster, role: RoleKind) -> Html {
     let names = layout::role_members(&shared.texts, cluster, role).into_iter();
     names.map(|name| html! { <i>{ name }</i> }).collect()
-}
-
-/// Renders the condition for a role transition, highlighted if a server has just made that
-/// transition.
-fn condition(shared: &Shared, arrow: &RoleArrow, symbol: &str, taken: &[Transition]) -> Html {
-    let is_taken = taken.iter().any(|it| it.takes(arrow));
-    html! {
-        <span class={classes!("role-way", is_taken.then_some("taken"))}>
-            <span aria-hidden="true">{ symbol }{ " " }</span>
-            <span class="role-why">
-                { shared.text(explain::transition_key(arrow.from, arrow.to)) }
-            </span>
-        </span>
-    }
 }
