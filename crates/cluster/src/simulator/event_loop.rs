@@ -8,7 +8,7 @@ use std::rc::Rc;
 
 use raft::{Effect, Input, Message, Micros, Reason, ServerId, Timer};
 
-use super::{Cluster, Next};
+use super::{Cluster, Mode, Next};
 use crate::check::Safety;
 use crate::client::CheckContext;
 use crate::command::{MAX_EVENTS_PER_RUN, MAX_TIME_US};
@@ -25,6 +25,14 @@ impl Cluster {
         if until > MAX_TIME_US {
             return Err(Rejection::TimeTooLong);
         }
+        // The clock runs even in hold mode, and the mode decides which event counts as the next.
+        let mode = std::mem::replace(&mut self.mode, Mode::Flow);
+        let result = self.process_until(until, events);
+        self.mode = mode;
+        result
+    }
+
+    fn process_until(&mut self, until: Micros, events: &mut Vec<Event>) -> Result<(), Rejection> {
         let mut remaining = MAX_EVENTS_PER_RUN;
         while let Some((at, next)) = self.earliest_event()
             && at <= until

@@ -1,7 +1,7 @@
 //! Commands that fire or set timers, including the command that forces a split vote.
 
 use raft::{
-    Input, MAX_TIMER_US, Micros, RequestVoteReply, Server, ServerId, ServerSet, Term, Timer,
+    Input, MAX_TIMER_US, Micros, RequestVoteReply, Role, Server, ServerId, ServerSet, Term, Timer,
 };
 
 use super::faults::SplitVote;
@@ -131,11 +131,11 @@ impl Cluster {
             })
         };
         let times_out_again = |server: &Server| {
-            let campaigns_in_term =
-                server.current_term() == term && server.role().as_candidate().is_some();
-            next == Some(Next::Timer(server.id(), Timer::Election))
-                && server.current_term() >= term
-                && !campaigns_in_term
+            let has_timed_out = match server.role() {
+                Role::PreCandidate(_) => server.current_term() >= term,
+                role => role.as_candidate().is_some() && server.current_term() > term,
+            };
+            has_timed_out && next == Some(Next::Timer(server.id(), Timer::Election))
         };
         let running = || self.nodes.iter().filter_map(Node::up);
         let forced = || running().filter(|server| candidates.contains(server.id()));

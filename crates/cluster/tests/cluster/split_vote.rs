@@ -131,12 +131,15 @@ fn split_the_vote(sim: &mut TestCluster) -> Term {
             .is_some_and(|event| event.kind == EventKind::Operator(OperatorEvent::VoteSplit(term)))
     });
     assert!(sim.cluster.is_leaderless(term));
+    assert!(sim.cluster.leaders().all(|leader| leader.current_term() < term), "the report is late");
+    // A straggler's requests stay held back until it has left the term.
+    sim.until("the release of the requests", |sim| sim.cluster.split_vote().is_none());
+    assert!(sim.cluster.is_leaderless(term));
     let elected = sim.events[before..].iter().any(|event| {
         matches!(&event.kind, EventKind::Server(ServerEvent::Effect(_, step))
             if matches!(step.effect, Effect::BecameLeader { term: won, .. } if won == term))
     });
     assert!(!elected, "a leader was elected in term {term}");
-    assert_eq!(sim.cluster.split_vote(), None);
     assert_eq!(sim.cluster.violation(), None);
     term
 }

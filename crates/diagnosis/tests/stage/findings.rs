@@ -1,7 +1,7 @@
 //! The sentences for combinations that a presenter is likely to try.
 
 use app_state::{Action, AppState, ClockAction, ClusterAction, Preset};
-use cluster::{Command, Settings};
+use cluster::{Command, EventKind, OperatorEvent, Settings};
 use diagnosis::{Milestone, Side};
 use expect_test::{Expect, expect};
 use layout::ClientRpc;
@@ -381,4 +381,32 @@ fn an_erased_disk_and_a_repeated_value_are_called_what_they_are() {
         S3 crashes: it loses its volatile state. Its term, vote and log are on disk.
         S3’s disk is wiped, which is unsafe because Raft relies on disks: its term, vote and log are lost.
     "#]]);
+}
+
+#[test]
+fn a_forced_split_vote_is_not_announced_after_the_next_election() {
+    let mut forced = 0;
+    for seed in test_support::cases::seeds(0..30_u64) {
+        let far = test_support::s(3);
+        let server_latencies =
+            Settings::default().server_latencies.with(far, Some((80_000, 80_000)));
+        let settings = Settings { servers: 3, seed, server_latencies, ..Settings::default() };
+        let state = AppState::new(settings).expect("the settings are valid");
+        let state = state.after(ClockAction::Animate(false)).after(ClockAction::Tick(1_000_000));
+        let mut state = state.after(Action::from(ClusterAction::Execute(Command::SplitVote)));
+        let Some(term) = state.cluster().split_vote().map(|split| split.term) else { continue };
+        let report = EventKind::Operator(OperatorEvent::VoteSplit(term));
+        for _ in 0..200 {
+            state = state.after(ClockAction::Step);
+            if state.cluster().leaders().any(|leader| leader.current_term() > term) {
+                break;
+            }
+        }
+        let mut steps = state.history().branch().steps(0..state.position()).into_iter();
+        let reporting = steps.find(|step| step.events.iter().any(|event| event.kind == report));
+        let reporting = reporting.expect("the end of the term is reported");
+        assert!(reporting.position + 1 < state.position(), "seed {seed}");
+        forced += 1;
+    }
+    assert!(forced > 0);
 }

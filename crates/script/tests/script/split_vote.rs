@@ -1,7 +1,10 @@
 //! Tests of the `split-vote` instruction, for every cluster size and from many states.
 
-use cluster::Cluster;
+use cluster::{Cluster, Event, EventKind, OperatorEvent, ServerEvent};
+use proptest::prelude::*;
+use raft::{Effect, Term};
 use script::{Runner, parse};
+use test_support::cases::cases;
 
 fn play(script: &str) -> Cluster {
     let mut runner = Runner::new();
@@ -76,5 +79,77 @@ fn a_split_vote_is_the_same_in_two_lines_and_as_a_task() {
         let whole = play(&format!("{state}\nsplit-vote"));
         assert_eq!(play(&format!("{state}\nsplit-vote begin\nsplit-vote finish")), whole);
         assert_eq!(play(&format!("{state}\nyou split-vote\nsplit-vote finish")), whole);
+    }
+}
+
+/// Runs the lines until one fails, and returns their events and whether all succeeded.
+fn try_lines(runner: &mut Runner, script: &str) -> (Vec<Event>, bool) {
+    let mut events = Vec::new();
+    let lines = parse(script).expect("the script is valid").lines;
+    let succeeded = lines.iter().all(|line| runner.run_line(line, &mut events).is_ok());
+    (events, succeeded)
+}
+
+fn elected_terms(events: &[Event]) -> impl Iterator<Item = Term> {
+    events.iter().filter_map(|event| match &event.kind {
+        EventKind::Server(ServerEvent::Effect(_, step)) => match step.effect {
+            Effect::BecameLeader { term, .. } => Some(term),
+            _ => None,
+        },
+        _ => None,
+    })
+}
+
+/// Checks that a split vote is reported once, before the next leader, and that the report stays true.
+fn check_ending(before: &str, during: &str) {
+    let mut runner = Runner::new();
+    let is_forced = try_lines(&mut runner, &format!("{before}\nsplit-vote begin")).1;
+    let Some(term) = runner.cluster().split_vote().filter(|_| is_forced).map(|split| split.term)
+    else {
+        return;
+    };
+    let context = format!("{before}\nsplit-vote begin\n{during}");
+    let (interference, _) = try_lines(&mut runner, during);
+    if runner.cluster().next().is_none() {
+        return;
+    }
+    let (events, has_ended) =
+        try_lines(&mut runner, &format!("split-vote finish\nexpect leaderless {term}"));
+    assert!(has_ended && events.len() < 2_000, "{context}");
+    assert_eq!(elected_terms(&events).find(|elected| *elected >= term), None, "{context}");
+    let (later, _) = try_lines(&mut runner, "heal\nfaults 0%\nfaults off\nrun 3s");
+    assert!(elected_terms(&later).all(|elected| elected != term), "{context}");
+    let report = EventKind::Operator(OperatorEvent::VoteSplit(term));
+    let count = |events: &[Event]| events.iter().filter(|event| event.kind == report).count();
+    assert_eq!((count(&interference) + count(&events), count(&later)), (1, 0), "{context}");
+}
+
+#[test]
+fn a_split_vote_does_not_wait_for_a_distant_or_failed_candidate() {
+    for before in [
+        "cluster 3\nset latency S3 80ms\nuntil agreed",
+        "cluster 2\nfail-write S1",
+        "cluster 2\ntimeout S1\nsettle\nfail-write S2",
+    ] {
+        play(&format!("{before}\nsplit-vote"));
+        check_ending(before, "");
+    }
+}
+
+proptest! {
+    #![proptest_config(cases(600))]
+
+    #[test]
+    fn a_split_vote_ends_before_the_next_leader_is_elected(
+        (seed, servers, far_ms) in (0..1_000_000_u64, 2..=7_usize, 10..140_u64),
+        (far, faulty) in (0..7_usize, 0..7_usize),
+        state in prop::sample::select(&STATES[..6]),
+        mode in prop::sample::select(&["flow", "hold"]),
+        fault in prop::sample::select(&["", "crash", "pause", "partition", "fail-write"]),
+    ) {
+        let (far, faulty) = (1 + far % servers, 1 + faulty % servers);
+        let before = format!("cluster {servers}\nseed {seed}\nset latency S{far} {far_ms}ms\n{state}\n{mode}");
+        let during = if fault.is_empty() { String::new() } else { format!("{fault} S{faulty}") };
+        check_ending(&before, &during);
     }
 }
