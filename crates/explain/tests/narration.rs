@@ -14,8 +14,10 @@ mod narration {
     mod line;
     mod random_runs;
     mod random_steps;
+    mod replicas;
     mod requests;
     mod script_errors;
+    mod settings;
     mod support;
     mod tasks;
     mod variants;

@@ -14,8 +14,8 @@ type Scenario = (&'static str, fn() -> Vec<Event>, u64);
 /// transcript changes.
 const SCENARIOS: [Scenario; 11] = [
     ("five servers under load", five_under_load, 0x04f5_cf77_28cb_7a50),
-    ("nine servers on a bad network", nine_on_a_bad_network, 0xaa60_c289_5097_e757),
-    ("crashes, pauses and partitions", crashes_pauses_and_partitions, 0xedc2_e3d1_c27b_55f5),
+    ("nine servers on a bad network", nine_on_a_bad_network, 0x2989_cf1d_4dc5_e699),
+    ("crashes, pauses and partitions", crashes_pauses_and_partitions, 0x0760_b2bb_5b95_b403),
     ("split votes", split_votes, 0x9595_7fdf_4c8c_5749),
     ("manual delivery in hold mode", manual_delivery, 0x3d5f_7710_4e71_a0eb),
     (
@@ -23,11 +23,11 @@ const SCENARIOS: [Scenario; 11] = [
         initial_states_and_forged_messages,
         0x9029_70e4_ed10_8170,
     ),
-    ("membership changes", membership_changes, 0x6842_6ac6_8082_cd84),
+    ("membership changes", membership_changes, 0xd532_47d4_c20d_b96c),
     ("snapshots on a bad network", snapshots_on_a_bad_network, 0x8318_eea6_72fe_6021),
     ("pre-vote and check quorum", pre_vote_and_check_quorum, 0x3797_083c_43f0_e0a3),
     ("leadership transfers", leadership_transfers, 0x0fe0_1612_591a_8f35),
-    ("client retries", client_retries, 0xe316_eb59_da25_6a73),
+    ("client retries", client_retries, 0x5d50_5d52_5a98_ba38),
 ];
 
 /// Runs every scenario and panics if a digest does not match.

@@ -28,7 +28,7 @@ const RARE_CASES: &[&str] = &[
     "set client-retry 50ms;timeout S2;settle;crash S1;request S1 \"a\";transfer S2 S1;run 60ms",
     "cluster 3;set no-op on;hold;break up-to-date-check;crash S3;timeout S1;settle;request \"a\";settle;crash S1;restart S3;timeout S3;drop all;timeout S3;deliver all;deliver all",
     "request \"a\";drop all;forge S2->S1 AppendEntriesReply term 1 accepted match 1;deliver all",
-    "set disk lies S2",
+    "set disk lies S2;set disk honest S2",
     "remove S3;settle;wipe S3;crash S3;wipe S3",
     "request \"a\";drop all;timeout S2;deliver S2->*;deliver S3->S2;deliver S2->S1",
     "request \"a\";settle;read S3 follower;settle",

@@ -1,8 +1,9 @@
 //! The list of client requests, and the narration of retries.
 
-use cluster::{ClientEvent, Cluster, Event, EventKind, Request};
+use cluster::{ClientEvent, Cluster, Event, EventKind, ReadEvent, Request};
 use expect_test::expect;
 use script::Runner;
+use test_support::cases::seeds;
 use text::Texts;
 
 use super::support::{assert_lines, where_s1_leads};
@@ -37,12 +38,12 @@ fn pending_requests_come_first() {
     assert_lines(
         rows,
         expect![[r#"
-        Write “b” S1: pending at index 2
-        Write “d” S2: no reply, outcome unknown; in fact not committed so far
-        Write “c” S2: rejected
-        Read S1: returned “a”
-        Write “a” S1: committed
-    "#]],
+            Write “b” S1: pending at index 2
+            Write “d” S2: no reply, outcome unknown; in fact not committed so far
+            Write “c” S2: rejected
+            Read S1: returned “a” in 0 ms
+            Write “a” S1: committed in 0 ms
+        "#]],
     );
 }
 
@@ -91,6 +92,67 @@ fn a_retry_is_said_to_follow_a_timeout_only_if_there_was_no_reply() {
         The client retries “a” at S3: its last attempt was rejected. It keeps its ID, C1.1.
         The client retries “a” at S2: its last attempt was rejected. It keeps its ID, C1.1.
         The client retries “a” at S3: the request timed out. It keeps its ID, C1.1.
+    "#]],
+    );
+}
+
+#[test]
+fn a_request_takes_from_its_first_event_to_its_answer() {
+    for seed in seeds(0..40_u64) {
+        let mut runner = Runner::new();
+        let script = format!(
+            "seed {seed}\nset client-retry 70ms\nset latency S1 20ms..60ms\nuntil leader\nfaults 30%\n{}",
+            "request S1 \"x\"\nrun 130ms\nread S2\nrun 90ms\n".repeat(12)
+        );
+        let mut events = Vec::new();
+        for line in script::lines(&script) {
+            runner.run_line(&line.expect("the script parses"), &mut events).expect("it runs");
+        }
+        for request in runner.cluster().clients().requests() {
+            let own = || {
+                events.iter().filter_map(|event| match &event.kind {
+                    EventKind::Client(own) if own.request() == request.id => Some((event.at, own)),
+                    _ => None,
+                })
+            };
+            let answer = own().find(|(_, event)| {
+                matches!(
+                    event,
+                    ClientEvent::Answered(..) | ClientEvent::Read(_, _, ReadEvent::Answered(_))
+                )
+            });
+            let expected =
+                own().next().zip(answer).map(|((sent, _), (answered, _))| answered - sent);
+            assert_eq!(request.duration_us, expected, "seed {seed}: {request:?}");
+        }
+    }
+}
+
+#[test]
+fn a_distant_leader_takes_longer_to_commit() {
+    let rows = rows(
+        r#"flow; set latency 10ms; request "a"; run 50ms; set latency S1 80ms; request "b"; run 200ms"#,
+    );
+    assert_eq!(rows, ["Write “b” S1: committed in 160 ms", "Write “a” S1: committed in 20 ms"]);
+}
+
+#[test]
+fn a_retried_read_is_called_a_retry() {
+    let scripts = ["partition S1 | S2 S3; read S1", "timeout S2; drop all; read S2"];
+    let lines = scripts.into_iter().flat_map(|script| {
+        let (mut cluster, _) = play(&format!("set client-retry 5ms; {script}"));
+        let (before, mut events) = (cluster.clone(), Vec::new());
+        cluster.apply(&cluster::Command::Run(5_000), &mut events).expect("the clock can run");
+        let lines = explain::explain_step_with_state(&Texts::english(), &before, &events);
+        [script::transcript::event_text(&events[0]), lines[0].text.clone()]
+    });
+    assert_lines(
+        lines,
+        expect![[r#"
+        a client retries read 1 at S2 after a timeout
+        The client retries its read at S2: the request timed out.
+        a client retries read 1 at S3 after a rejection
+        The client retries its read at S3: its last attempt was rejected.
     "#]],
     );
 }

@@ -426,11 +426,11 @@ fn append_reply_labels_include_the_origin() {
 }
 
 #[test]
-fn settings_are_shown_in_milliseconds() {
+fn several_changed_settings_are_listed_in_script_syntax() {
     let settings = Settings { latency_min_us: 1_250, loss_percent: 5, ..Settings::default() };
     let change = cluster::SettingsChange { before: Settings::default(), after: settings };
     let text = explained(vec![EventKind::Operator(OperatorEvent::Set(change.into()))]);
-    expect!["Settings changed: election timeout 150–300 ms, heartbeat 50 ms, latency 1.25–15 ms, 5% loss, 0% duplication."].assert_eq(&text);
+    expect!["Settings changed: latency 1250us..15ms, loss 5%."].assert_eq(&text);
 }
 
 #[test]

@@ -14,6 +14,18 @@ fn play(runner: &mut Runner, script: &str) {
 proptest! {
     #![proptest_config(cases(60))]
 
+    /// At 100%, each tick of the first three seconds has a fault or a repair, however late they begin.
+    #[test]
+    fn faults_begin_with_three_seconds_of_faults(seed in 0..1_000_000_u64, start_ms in 0..12_000_u64) {
+        let mut runner = Runner::new();
+        play(&mut runner, &format!("seed {seed}\nrun {start_ms}ms\nfaults 100%"));
+        let mut events = Vec::new();
+        let run = parse("run 2900ms").expect("the script is valid");
+        runner.run_line(&run.lines[0], &mut events).expect("the line succeeds");
+        events.retain(|event| matches!(event.kind, cluster::EventKind::Operator(_)));
+        prop_assert_eq!(events.len(), 29);
+    }
+
     #[test]
     fn no_tick_is_skipped_or_repeated(
         (seed, servers, percent) in (0..1_000_000_u64, 1..=5_usize, 1..=100_u8),
