@@ -33,6 +33,7 @@ pub mod seat;
 pub mod stage;
 pub mod status;
 pub mod storage;
+pub mod talk;
 pub mod timeline;
 pub mod trace_viewer;
 pub mod ui;

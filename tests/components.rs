@@ -32,6 +32,7 @@ mod components {
     mod share;
     mod stage;
     mod step_inspector;
+    mod talk;
     mod timeline;
     mod timers;
     mod untrusted;

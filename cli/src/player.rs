@@ -336,7 +336,7 @@ mod tests {
         assert_eq!(transcript, "     0.000ms  S2 crashes\n");
         expect!["19: expected S2 up, but S2 is crashed"].assert_eq(&error.unwrap_or_default());
         let (_, error) = run_script(&format!("{front}{page}```raft\nfly\n```\n"));
-        expect!["19: unknown command `fly`; expected one of: flow, hold, boot, timeout, timer, heartbeat, request, deliver, drop, duplicate, forge, crash, restart, pause, resume, partition, cut, heal, split-vote, read, add, remove, promote, demote, members, snapshot, transfer, break, restore, deviate, wipe, fail-write, write, cluster, seed, set, run, step, until, boot!, settle, faults, expect, bookmark, goal, limit, ask, you"].assert_eq(&error.unwrap_or_default());
+        expect!["19: unknown command `fly`; expected one of: flow, hold, boot, timeout, timer, heartbeat, request, deliver, drop, duplicate, forge, crash, restart, pause, resume, partition, cut, heal, split-vote, read, add, remove, promote, demote, members, snapshot, transfer, break, restore, deviate, wipe, fail-write, write, cluster, seed, set, run, step, until, boot!, settle, faults, expect, bookmark, note, goal, limit, ask, you"].assert_eq(&error.unwrap_or_default());
     }
 
     fn trace_script(script: &str) -> (String, Option<String>) {

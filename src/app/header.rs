@@ -3,7 +3,7 @@
 use std::rc::Rc;
 
 use app_state::{AppState, Panel, TravelAction, UiAction};
-use share::View;
+use share::SceneView;
 use text::{Key, Locale, key};
 use yew::prelude::*;
 
@@ -24,19 +24,16 @@ pub struct HeaderProps {
     /// The open panel.
     #[prop_or_default]
     pub panel: Option<Panel>,
-    /// The selected main view.
+    /// The selected view.
     #[prop_or_default]
-    pub view: View,
-    /// Whether the role diagram is turned on.
-    #[prop_or_default]
-    pub shows_roles: bool,
+    pub view: SceneView,
     /// Two flags: whether there is a change to undo, and whether there is one to redo.
     #[prop_or_default]
     pub undo_redo: (bool, bool),
     /// Whether there is a command to rewind to.
     #[prop_or_default]
     pub can_rewind: bool,
-    /// The name of the bookmark whose scene is on the stage.
+    /// The name of the scene on the stage.
     #[prop_or_default]
     pub scene: Option<Rc<str>>,
     /// The callback that switches the language.
@@ -48,15 +45,13 @@ impl HeaderProps {
     /// Collects the properties from the app state.
     #[must_use]
     pub fn of(state: &AppState, onlanguage: Callback<Locale>, rules: Option<RuleRenderer>) -> Self {
-        let scene = state.timeline().shown_bookmark().filter(|_| !state.lessons().is_open());
         Self {
             safety: SafetyProps::of(state.cluster()).with_rules(rules),
             panel: state.ui().panel(),
-            view: state.ui().view(),
-            shows_roles: state.ui().shows_roles(),
+            view: state.ui().scene_view(),
             undo_redo: state.can_undo_redo(),
             can_rewind: state.timeline().last_command().is_some(),
-            scene: scene.map(|bookmark| bookmark.name.clone()),
+            scene: state.shown_scene().map(|scene| scene.name.clone()),
             onlanguage,
         }
     }
@@ -78,7 +73,7 @@ pub fn Header(props: &HeaderProps) -> Html {
                 <Button name={shared.text(key!("button-lessons"))} key_name="E" action="lessons"
                     pressed={props.panel == Some(Panel::Lessons)}
                     onclick={shared.callback(UiAction::TogglePanel(Panel::Lessons))} />
-                <Views view={props.view} shows_roles={props.shows_roles} />
+                <Views view={props.view} has_options=true />
                 <Button name={shared.text(key!("button-present"))} action="present"
                     reason={presenter.project.is_none().then(|| shared.text(key!("deferred-needed")))}
                     onclick={presenter.project.clone().unwrap_or_default()} />
@@ -142,14 +137,14 @@ pub(super) fn menu(shared: &Shared, props: &HeaderProps, is_projected: bool) -> 
                 { travel(TravelAction::Redo, key!("button-redo"), "Ctrl+Shift+Z", (!can_redo).then_some(key!("notice-nothing-to-redo"))) }
                 { travel(TravelAction::Rewind, key!("menu-rewind"), ",", (!props.can_rewind).then_some(key!("notice-no-earlier-command"))) }
                 { panel(Panel::Branches, key!("button-branches"), Some("F"), Some("branches")) }
-                // In the projector view, B blanks the screen.
-                { panel(Panel::Bookmarks, key!("bookmarks-title"), (!is_projected).then_some("B"), None) }
             </> }) }
             { group(key!("menu-teaching"), html! { <>
                 if is_projected {
                     { panel(Panel::Lessons, key!("button-lessons"), Some("E"), Some("lessons")) }
                     { panel(Panel::Share, key!("button-share"), Some("U"), Some("share")) }
                 }
+                // In the projector view, B blanks the screen.
+                { panel(Panel::Talk, key!("talk-title"), (!is_projected).then_some("B"), None) }
                 { panel(Panel::Room, key!("button-room"), Some("J"), Some("room")) }
                 { panel(Panel::Experiment, key!("button-experiment"), None, Some("experiment")) }
                 { panel(Panel::Props, key!("props-button"), Some("P"), None) }

@@ -31,7 +31,7 @@ pub fn ProjectorHeader(props: &HeaderProps) -> Html {
                     <Button class="presented-full" name={shared.text(key!("present-full-screen"))} key_name="F5"
                         onclick={|_| browser::set_full_screen(true)} />
                     if !presenter.has_window {
-                        <Views view={props.view} shows_roles={props.shows_roles} />
+                        <Views view={props.view} has_options=true />
                         <Button name={shared.text(key!("presenter-open"))} icon={Icon::Presenter} onclick={presenter.open} />
                     }
                     <Button class="presented-out" name={shared.text(key!("present-exit"))} key_name="Escape"

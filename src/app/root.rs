@@ -188,6 +188,7 @@ fn classes(state: &AppState) -> Classes {
         }),
         state.shown_deviation().map(|_| "has-panel"),
         state.ui().notice().map(|_| "has-notice"),
+        state.ui().scene_view().is_wide.then_some("no-side"),
         state.is_stage_replaced().then_some("has-activity"),
         state.lessons().is_open().then_some("has-lesson"),
         state.lessons().is_guided().then_some("guided"),
@@ -241,13 +242,14 @@ fn top_section(
             <div class="above">
                 <LoadError {fetch} />
                 { part(Part::UnsavedWarning) }
+                { part(Part::Talk(state.clone())) }
                 if !state.is_stage_replaced() {
                     { part(Part::Walkthrough(AppState::clone(state))) }
                     if !state.timeline().follows_walkthrough() {
                         <Banner cluster={state.cluster().clone()} in_lesson={state.lessons().is_open()}
                             assumptions={broken_assumptions(texts, state, &state.cluster().settings().raft)} />
                     }
-                    if state.lessons().is_open() || state.ui().shows_roles() { { part(Part::Roles(state.clone())) } }
+                    if state.lessons().is_open() || state.ui().scene_view().shows_roles { { part(Part::Roles(state.clone())) } }
                 }
             </div>
         </>
@@ -327,7 +329,7 @@ fn main_section(
             { match view {
                 View::Cluster => stage(state, options, painter),
                 View::Diagram => part(Part::Diagram(DiagramProps {
-                    history: state.history().clone(),
+                    history: state.shown_history(),
                     position: state.position(),
                     cluster: cluster.clone(),
                 })),

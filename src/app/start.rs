@@ -68,6 +68,8 @@ pub fn initial_state(
         .or(failed_language.map(Notice::NoTexts))
         .or(errors.map(Notice::UrlParameters));
     let state = state.after(ClockAction::Animate(!prefers_reduced_motion()));
+    // A frame in another page has no room for the list of a talk's scenes.
+    let state = if is_top_level { state } else { state.after(UiAction::ClosePanel(Panel::Talk)) };
     let panel = requested_panel().filter(|_| is_top_level);
     let state =
         panel.into_iter().fold(state, |state, panel| state.after(UiAction::TogglePanel(panel)));

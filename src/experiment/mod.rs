@@ -107,7 +107,7 @@ fn open_trial(shared: &Shared, setup: &Setup, number: u32) {
     // The worker has already run this trial, so replaying it cannot fail.
     let Ok(replay) = setup.replay(number) else { return };
     let (position, at) = (replay.crash_position, replay.trial.crash_us);
-    let shown = Shown { position, at, mode: Mode::Flow, view: View::default() };
+    let shown = Shown { position, at, mode: Mode::Flow, view: View::Cluster.into() };
     let name = Some(labels::trial(&shared.texts, setup, &replay.trial).into());
     shared.dispatch(UiAction::Close);
     shared.dispatch(RunAction::Open(Rc::new(Saved { name, ..Saved::new(replay.run, shown) })));

@@ -8,6 +8,7 @@ use gloo_timers::callback::Timeout;
 pub use lesson::FROM_A_FILE;
 use lesson::{Catalog, CompletedLessons, Lesson};
 use script::Sentence;
+use share::{BuiltIn, Scene, SceneContent};
 use text::{Locale, key};
 use wasm_bindgen_futures::spawn_local;
 use yew::prelude::*;
@@ -37,7 +38,7 @@ type LessonRequest = (String, Result<usize, String>);
 
 /// Returns the [`Library`]. The lessons are not fetched until the user needs them, that is, until
 /// the user opens the lesson list or the plan overview, or opens or resumes a lesson. They are also
-/// fetched when the tab's room needs them.
+/// fetched when the tab's room or talk needs them.
 #[hook]
 pub fn use_library(shared: &Shared, state: &AppState, room_needs_them: bool) -> Library {
     let requested = use_state_eq(|| None::<LessonRequest>);
@@ -49,8 +50,13 @@ pub fn use_library(shared: &Shared, state: &AppState, room_needs_them: bool) -> 
         use_effect_with((), move |()| requested.set(lesson_in_url().filter(|_| is_fresh)));
     }
     let is_reading = to_resume.is_some() || state.lessons().reading().is_some();
-    let is_list_open = matches!(state.ui().panel(), Some(Panel::Lessons | Panel::Plan));
-    let is_wanted = is_list_open || requested.is_some() || is_reading || room_needs_them;
+    let is_list_open =
+        matches!(state.ui().panel(), Some(Panel::Lessons | Panel::Plan | Panel::Talk));
+    let is_lesson =
+        |scene: &Scene| matches!(scene.content, SceneContent::BuiltIn(BuiltIn::Lesson(_)));
+    let is_in_talk = state.talk().scenes.iter().any(is_lesson);
+    let is_wanted =
+        is_list_open || requested.is_some() || is_reading || is_in_talk || room_needs_them;
     let catalog = use_catalog(shared, is_wanted, room_needs_them);
     let source = state.lessons().source_to_resume().cloned();
     let to_resume = to_resume.filter(|_| source.is_none());

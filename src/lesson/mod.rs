@@ -124,6 +124,7 @@ pub fn lesson_page(state: &AppState, poll: PollSlots) -> Html {
     let announced = announced.map(|(reading, task)| (task_key(reading), task.instruction.clone()));
     let timeline = state.timeline();
     let is_busy = timeline.last_command().is_some() || timeline.walkthrough().is_some();
+    let is_busy = is_busy || !state.talk().scenes.is_empty() || state.recording().is_some();
     html! {
         <>
             <StoryOffer has_opened_lesson={lessons.reading().is_some()} {is_busy} />

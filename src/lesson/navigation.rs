@@ -1,7 +1,10 @@
 //! A lesson's navigation buttons. The forward button does different things in different situations,
 //! such as revealing an answer or turning the page, and its label says which.
 
-use app_state::{Action, AppState, Forward, LessonAction, Panel, Reading, RoomStep, UiAction};
+use app_state::{
+    Action, AppState, Forward, LessonAction, Panel, Reading, RoomStep, SceneStep, TravelAction,
+    UiAction,
+};
 use text::{Key, key};
 use yew::prelude::*;
 
@@ -33,6 +36,11 @@ pub(crate) fn forward_label(forward: &Forward) -> Option<Key> {
         Forward::Room(RoomStep::NextLesson) => key!("lesson-open-next"),
         Forward::Room(RoomStep::Summarize) => key!("room-results"),
         Forward::Room(RoomStep::Confirm) => key!("game-move-on"),
+        Forward::Scene(SceneStep::Play) => key!("talk-play"),
+        Forward::Scene(SceneStep::Skip) => key!("lesson-skip"),
+        Forward::Scene(SceneStep::Step) => key!("button-step"),
+        Forward::Scene(SceneStep::Next) => key!("talk-next-scene"),
+        Forward::Scene(SceneStep::End) => key!("talk-end"),
         Forward::Room(RoomStep::Stay) | Forward::End => return None,
         Forward::Room(_) => key!("room-continue"),
     })
@@ -64,12 +72,14 @@ pub(crate) fn ForwardButton(props: &ForwardProps) -> Html {
         forward => forward.as_ref().and_then(forward_label),
     };
     match name {
-        Some(name) => html! {
+        Some(name) if props.forward != Some(Forward::Scene(SceneStep::End)) => html! {
             <Button class="main" name={shared.text(name)} icon={Icon::Step}
                 key_name={shows_key.then_some("PageDown")}
                 onclick={shared.callback(LessonAction::Forward)} />
         },
-        None => html! { <span class="lesson-end">{ shared.text(key!("lesson-end")) }</span> },
+        name => {
+            html! { <span class="lesson-end">{ shared.text(name.unwrap_or(key!("lesson-end"))) }</span> }
+        }
     }
 }
 
@@ -129,6 +139,10 @@ impl NavigationProps {
 fn onward(state: &AppState, reading: &Reading) -> Option<Offer> {
     let lessons = state.lessons();
     let move_on = || match lessons.next() {
+        _ if state.shown_scene().is_some() => state
+            .talk()
+            .next_scene()
+            .map(|_| (key!("talk-next-scene"), TravelAction::NextScene.into())),
         Some(next) => Some((key!("lesson-open-next"), LessonAction::Open(next.clone(), 0).into())),
         None => lessons
             .plan_progress()
@@ -136,7 +150,7 @@ fn onward(state: &AppState, reading: &Reading) -> Option<Offer> {
     };
     match state.forward()? {
         Forward::Undo => Some((key!("story-free"), LessonAction::PlayFreely.into())),
-        Forward::NextLesson(_) | Forward::EndPlan | Forward::End => {
+        Forward::NextLesson(_) | Forward::EndPlan | Forward::End | Forward::Scene(_) => {
             lessons.can_repeat().then(|| (key!("lesson-repeat"), LessonAction::Repeat.into()))
         }
         Forward::Repeat | Forward::Room(RoomStep::Play(_)) => move_on(),

@@ -21,7 +21,9 @@ pub(crate) fn role_strip(state: &AppState) -> Html {
         let page = &reading.lesson().pages[reading.page()];
         !reading.is_closed() && page.targets().contains(&Target::Landmark(Landmark::Roles))
     };
-    if !state.ui().shows_roles() && state.lessons().reading().filter(is_about_roles).is_none() {
+    if !state.ui().scene_view().shows_roles
+        && state.lessons().reading().filter(is_about_roles).is_none()
+    {
         return html! {};
     }
     html! { <RoleStrip cluster={state.cluster().clone()} latest={state.timeline().latest().cloned()} /> }

@@ -66,12 +66,15 @@ fn tree(
     renaming: &UseStateHandle<Option<BranchId>>,
     parent: Option<BranchId>,
 ) -> Html {
-    // A branch whose parent was deleted becomes a root.
+    // The Talk panel lists the takes.
+    let is_listed = |branch: &Branch| !branch.is_copy() || branch.id() == history.branch().id();
+    // A branch whose parent is not listed becomes a root.
     let origin = |branch: &Branch| {
-        branch.fork().map(|fork| fork.branch).filter(|&branch| history.get(branch).is_some())
+        let parent = history.get(branch.fork()?.branch)?;
+        is_listed(parent).then(|| parent.id())
     };
     let mut branches = history.branches();
-    branches.retain(|branch| origin(branch) == parent);
+    branches.retain(|branch| is_listed(branch) && origin(branch) == parent);
     if branches.is_empty() {
         return html! {};
     }
@@ -97,10 +100,7 @@ fn row(
     let is_current = history.branch().id() == id;
     let name = AttrValue::from(explain::branch_name(&shared.texts, branch));
     let with_name = |key: Key| shared.texts.with(key, &[("name", name.to_string().into())]);
-    let delete_disabled_reason = match is_current {
-        true => Some(shared.text(key!("branches-here"))),
-        false => branch.has_bookmarks().then(|| shared.text(key!("branches-bookmarked"))),
-    };
+    let delete_disabled_reason = is_current.then(|| shared.text(key!("branches-here")));
     let onrename = {
         let renaming = renaming.clone();
         Callback::from(move |_| renaming.set(Some(id)))

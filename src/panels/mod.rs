@@ -1,7 +1,6 @@
 //! The side panels. They open next to the drawing of the cluster (the stage), so that they never
 //! cover a server or a message.
 
-mod bookmarks;
 mod branches;
 mod faults;
 mod group;
@@ -30,7 +29,6 @@ use wasm_bindgen::JsCast;
 use web_sys::HtmlElement;
 use yew::prelude::*;
 
-use self::bookmarks::{Bookmarks, BookmarksProps};
 use self::branches::{Branches, BranchesProps};
 use self::help::Help;
 use self::members::{MembersForm, MembersProps};
@@ -41,6 +39,7 @@ use self::settings::{SettingList, SettingsProps};
 use self::share::{ShareForm, ShareProps};
 use self::split::{SplitForm, SplitProps};
 use crate::inspector::clients::{Clients, ClientsProps};
+use crate::talk::{TalkPanel, TalkProps};
 use crate::ui::button::Button;
 use crate::ui::icon::Icon;
 use crate::ui::shared::{Shared, use_shared};
@@ -51,7 +50,7 @@ use crate::ui::shared::{Shared, use_shared};
 enum PanelContent {
     Split(Box<SplitProps>),
     NewCluster(NewClusterProps),
-    Bookmarks(BookmarksProps),
+    Talk(TalkProps),
     Help(OpenPanel),
     Requests(ClientsProps),
     Members(MembersProps),
@@ -79,7 +78,7 @@ impl PanelContent {
                 settings: state.inherited_settings(),
                 stop_reason: state.timeline().stop_reason(),
             }),
-            OpenPanel::Bookmarks => Self::Bookmarks(BookmarksProps::of(state)),
+            OpenPanel::Talk => Self::Talk(TalkProps::of(state)),
             part @ (OpenPanel::Keys | OpenPanel::Legend) => Self::Help(part),
             OpenPanel::Requests => Self::Requests(ClientsProps { cluster: cluster.clone() }),
             OpenPanel::Members => Self::Members(MembersProps {
@@ -114,7 +113,7 @@ impl PanelContent {
         match self {
             Self::Split(_) => text(key!("split-title")),
             Self::NewCluster(_) => text(key!("new-title")),
-            Self::Bookmarks(_) => text(key!("bookmarks-title")),
+            Self::Talk(_) => text(key!("talk-title")),
             Self::Help(_) => text(key!("button-help")),
             Self::Requests(_) => text(key!("requests-title")),
             Self::Members(_) => text(key!("members-title")),
@@ -132,7 +131,7 @@ impl PanelContent {
         match self.clone() {
             Self::Split(props) => html! { <SplitForm ..*props /> },
             Self::NewCluster(props) => html! { <NewCluster ..props /> },
-            Self::Bookmarks(props) => html! { <Bookmarks ..props /> },
+            Self::Talk(props) => html! { <TalkPanel ..props /> },
             Self::Help(part) => html! { <Help {part} /> },
             Self::Requests(props) => html! { <Clients ..props /> },
             Self::Members(props) => html! { <MembersForm ..props /> },
@@ -184,8 +183,8 @@ fn use_focus_within(open: Option<OpenPanel>) -> NodeRef {
     let panel = node.clone();
     use_effect_with(open, move |_| {
         if let Some(panel) = panel.cast::<HtmlElement>() {
-            // All panels share this element. The Rules panel sets its own scroll position.
-            if open != Some(OpenPanel::Rules) {
+            // All panels share this element. These two set their own scroll position.
+            if !matches!(open, Some(OpenPanel::Rules | OpenPanel::Talk)) {
                 panel.set_scroll_top(0);
             }
             let first = panel.query_selector("[autofocus]").ok().flatten();

@@ -11,7 +11,7 @@ use lesson::FROM_A_FILE;
 use script::Sentence;
 use share::file::{FileError, to_json};
 use share::link::{LinkError, to_fragment};
-use share::{Saved, to_script_with_bookmarks};
+use share::{Saved, Talk, talk_to_script, to_script};
 use text::{Locale, key};
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
@@ -51,6 +51,7 @@ struct Contents {
     moment: Saved,
     /// The contents of the open lesson's link for a class.
     for_class: Option<Saved>,
+    talk: Talk,
     /// The lines of the loaded script that have not run yet.
     remaining_script: String,
     /// The whole source of that script.
@@ -77,6 +78,7 @@ impl ShareProps {
                 saved,
                 moment: state.linkable(),
                 for_class: state.lesson_for_class(),
+                talk: state.talk().clone(),
                 remaining_script: state.timeline().remaining_script(),
                 script: state.timeline().program().map(|it| it.source().clone()),
                 slowdown: (!state.playback().is_auto()).then(|| state.playback().slowdown()),
@@ -174,6 +176,9 @@ fn describe_attachments(shared: &Shared, contents: &Contents, is_for_class: bool
     }
     html! {
         <>
+            if !contents.talk.scenes.is_empty() {
+                <p class="panel-reason">{ shared.text(key!("share-with-talk")) }</p>
+            }
             if !contents.saved.attachments.scripts.is_empty() {
                 <p class="panel-reason">{ shared.text(key!("share-with-script")) }</p>
             }
@@ -298,10 +303,18 @@ fn copy_script_callback(
     contents: &Rc<Contents>,
 ) -> Callback<MouseEvent> {
     let (shared, contents) = (shared.clone(), contents.clone());
-    Callback::from(move |_| match to_script_with_bookmarks(&contents.saved) {
-        Ok(script) => copy.emit(script + &contents.remaining_script),
+    Callback::from(move |_| match script_of(&contents) {
+        Ok(script) => copy.emit(script),
         Err(error) => shared.dispatch(UiAction::Notify(Notice::Script(error))),
     })
+}
+
+/// Returns the script of the talk if there is one, and otherwise that of the run.
+fn script_of(contents: &Contents) -> Result<String, script::Error> {
+    if contents.talk.scenes.is_empty() {
+        return Ok(to_script(&contents.saved.run)? + &contents.remaining_script);
+    }
+    talk_to_script(&contents.talk)
 }
 
 fn save_callback(shared: &Shared, contents: &Rc<Contents>) -> Callback<MouseEvent> {
@@ -309,7 +322,10 @@ fn save_callback(shared: &Shared, contents: &Rc<Contents>) -> Callback<MouseEven
     Callback::from(move |_| {
         let saved = &contents.saved;
         let result = to_json(saved).and_then(|json| {
-            let name = format!("raft-run-{}.json", saved.run.steps);
+            let name = match contents.talk.scenes.len() {
+                0 => format!("raft-run-{}.json", saved.run.steps),
+                _ => "raft-talk.json".to_owned(),
+            };
             download::save_text(&json, "application/json", &name).map_err(|_| {
                 let sentence = Sentence::of(key!("share-not-saved"));
                 FileError { path: name, message: sentence }

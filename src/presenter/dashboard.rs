@@ -16,6 +16,7 @@ use yew::prelude::*;
 use super::command_line::CommandLine;
 use super::messages::messages;
 use super::outline::{Outline, OutlineProps};
+use super::talk;
 use super::thumbnail::Thumbnail;
 use crate::in_flight::items::use_marked_row_in_view;
 use crate::lesson::duration::progress_text;
@@ -65,8 +66,9 @@ impl DashboardProps {
         Some((self.lesson.as_ref()?, position))
     }
 
+    /// Returns the lesson page that the audience sees.
     fn page(&self) -> Option<&Page> {
-        let (lesson, position) = self.open_lesson()?;
+        let (lesson, position) = self.open_lesson().filter(|(_, position)| !position.is_closed)?;
         lesson.pages.get(position.page)
     }
 
@@ -95,13 +97,6 @@ pub fn Dashboard(props: &DashboardProps) -> Html {
     let is_replaced = report.is_some_and(|report| report.is_replaced);
     use_marked_row_in_view(live.map_or(&[], |report| &report.rows), ());
     let messages = live.map(|report| messages(&props.texts, report, &props.oncommand));
-    let has_bookmarks = report.is_some_and(|report| !report.bookmarks.is_empty());
-    // Without a lesson's notes, a talk's scenes take the larger place.
-    let (first_list, second_list) = if has_bookmarks && !is_replaced && props.page().is_none() {
-        (Some(outline(props)), messages)
-    } else {
-        (messages, Some(outline(props)))
-    };
     html! {
         <div class="presenter" onmousedown={prevent_focus_on_click}>
             { header(props) }
@@ -121,8 +116,9 @@ pub fn Dashboard(props: &DashboardProps) -> Html {
             <main class={classes!("presenter-main", is_replaced.then_some("replaced"))}>
                 if !is_replaced {
                     <div class="presenter-column">
+                        { report.map(|report| talk::notes(&props.texts, report)) }
                         { props.page().map(|page| notes(props, page)) }
-                        { first_list }
+                        { messages }
                     </div>
                 }
                 if props.open_lesson().is_some() {
@@ -130,7 +126,7 @@ pub fn Dashboard(props: &DashboardProps) -> Html {
                 }
                 <div class="presenter-overview">
                     <Thumbnail name={props.text(key!("presenter-image"))} />
-                    { second_list }
+                    { outline(props) }
                 </div>
             </main>
             { live.filter(|_| !is_replaced).map(|report| cluster_summary(props, report)) }
@@ -164,8 +160,16 @@ fn switch_button(props: &DashboardProps, other: &OtherStage) -> Html {
 /// Renders the lesson's title, its timer and the time of day.
 fn header(props: &DashboardProps) -> Html {
     let open = props.open_lesson();
+    let report = props.follower.report().filter(|_| open.is_none());
+    let scene = report.and_then(|report| Some((report.scene?, &report.scenes)));
+    let title = open.map(|(lesson, _)| &lesson.title);
+    let title = title.or_else(|| scene.and_then(|(index, names)| names.get(index)));
     let title =
-        open.map_or_else(|| props.text(key!("presenter-open")), |(it, _)| it.title.clone().into());
+        title.map_or_else(|| props.text(key!("presenter-open")), |title| title.clone().into());
+    let place = scene.map(|(index, names)| {
+        let args = [("number", (index + 1).into()), ("count", names.len().into())];
+        html! { <span class="presenter-place">{ props.texts.with(key!("talk-place"), &args) }</span> }
+    });
     let position = open.map(|(lesson, position)| {
         let args = [("page", (position.page + 1).into()), ("count", lesson.pages.len().into())];
         let steps = [("done", position.done.into()), ("count", position.count.into())];
@@ -178,7 +182,7 @@ fn header(props: &DashboardProps) -> Html {
     html! {
         <header class="presenter-top">
             <h1>{ title }</h1>
-            { position }
+            { position.or(place) }
             <span class="presenter-plan">{ plan_progress(props) }</span>
             { timer(props) }
             <time class="presenter-clock" aria-label={props.text(key!("presenter-clock"))}>
@@ -200,13 +204,18 @@ fn plan_progress(props: &DashboardProps) -> Option<String> {
 }
 
 fn timer(props: &DashboardProps) -> Html {
-    let (Some((lesson, _)), Some(report)) = (props.open_lesson(), props.follower.report()) else {
-        return html! {};
-    };
-    let timer = report.timer;
+    let Some(report) = props.follower.report() else { return html! {} };
+    let (timer, lesson) = (report.timer, props.open_lesson().filter(|_| !report.times_talk));
     let elapsed = format_duration(timer.elapsed_ms(props.now_ms));
-    let args = [("spent", elapsed.into()), ("minutes", u64::from(lesson.minutes).into())];
-    let overrun_ms = timer.overrun_ms(props.now_ms, lesson.minutes);
+    let (label, spent) = match lesson {
+        Some((lesson, _)) => {
+            let args = [("spent", elapsed.into()), ("minutes", u64::from(lesson.minutes).into())];
+            (key!("presenter-timer"), props.texts.with(key!("presenter-timer-of"), &args))
+        }
+        None if report.times_talk => (key!("talk-timer"), elapsed),
+        None => return html! {},
+    };
+    let overrun_ms = lesson.and_then(|(lesson, _)| timer.overrun_ms(props.now_ms, lesson.minutes));
     let overtime_text = overrun_ms.map(|ms| {
         props.texts.with(key!("presenter-timer-over"), &[("over", format_duration(ms).into())])
     });
@@ -216,8 +225,8 @@ fn timer(props: &DashboardProps) -> Html {
     };
     html! {
         <div class={classes!("presenter-timer", overrun_ms.map(|_| "over"))} role="group"
-            aria-label={props.text(key!("presenter-timer"))}>
-            <span role="timer">{ props.texts.with(key!("presenter-timer-of"), &args) }</span>
+            aria-label={props.text(label)}>
+            <span role="timer">{ spent }</span>
             <b role="status">{ overtime_text }</b>
             <Button name={props.text(key)} {icon} compact=true
                 onclick={props.send(PresenterCommand::PauseTimer)} />
@@ -297,8 +306,8 @@ fn outline(props: &DashboardProps) -> Html {
     let report = props.follower.report();
     let outline = OutlineProps {
         texts: props.texts.clone(),
-        bookmarks: report.map(|report| report.bookmarks.clone()).unwrap_or_default(),
-        bookmark: report.and_then(|report| report.bookmark),
+        scenes: report.map(|report| report.scenes.clone()).unwrap_or_default(),
+        scene: report.and_then(|report| report.scene),
         open: props.open_lesson().map(|(lesson, position)| (lesson.clone(), position.clone())),
         plan: props.curriculum().plan,
         catalog: props.catalog.clone(),
@@ -308,28 +317,6 @@ fn outline(props: &DashboardProps) -> Html {
         oncommand: props.oncommand.clone(),
     };
     html! { <Outline ..outline /> }
-}
-
-/// Renders the buttons that go to the previous bookmark and to the next one, which they name.
-fn bookmark_buttons(
-    props: &DashboardProps,
-    report: &StageReport,
-    offline: &Option<AttrValue>,
-) -> Html {
-    let next = report.bookmarks.get(report.bookmark.map_or(0, |current| current + 1));
-    html! {
-        <div role="group" aria-label={props.text(key!("bookmarks-title"))}>
-            <Button name={props.text(key!("bookmark-previous"))} icon={Icon::Back} key_name="Home" compact=true
-                reason={offline.clone()} onclick={props.send(PresenterCommand::PreviousBookmark)} />
-            if let Some(name) = next.cloned() {
-                <Button class="main" name={props.texts.with(key!("bookmark-next"), &[("name", name.into())])}
-                    icon={Icon::Flag} key_name="End" reason={offline.clone()}
-                    onclick={props.send(PresenterCommand::NextBookmark)} />
-            } else {
-                <span>{ props.text(key!("bookmark-last")) }</span>
-            }
-        </div>
-    }
 }
 
 /// Renders a summary of each server, with buttons that act on it.
@@ -392,6 +379,8 @@ fn screen_buttons(
             { view(key!("view-cluster"), None, View::Cluster) }
             { view(key!("view-diagram"), Some("D"), View::Diagram) }
             { view(key!("view-logs"), Some("L"), View::Logs) }
+            { switch(key!("view-roles"), None, report.shows_roles, PresenterCommand::ToggleRoles) }
+            { switch(key!("view-side"), None, !report.is_wide, PresenterCommand::ToggleSideColumn) }
             { switch(key!("presenter-reveal"), Some("A"), report.is_revealed, PresenterCommand::Reveal) }
             { switch(key!("presenter-blank"), Some("B"), report.is_blank, PresenterCommand::Blank) }
         </div>
@@ -441,14 +430,14 @@ fn controls(props: &DashboardProps, report: &StageReport) -> Html {
         <footer class="presenter-controls">
             <p class="presenter-notice" role="status">{ report.notice.clone() }</p>
             if report.is_guided || report.position.is_some() { { navigation(props, report, offline.clone()) } }
-            if !report.bookmarks.is_empty() { { bookmark_buttons(props, report, &offline) } }
+            if !report.scenes.is_empty() { { talk::buttons(&props.texts, report, offline.as_ref(), &props.oncommand) } }
             { screen_buttons(props, report, &offline) }
             <div role="group" aria-label={props.text(key!("actions-clock"))}>
                 { plain(key!("button-rewind"), ",", PresenterCommand::Rewind) }
-                { plain(key!("button-back"), "←", PresenterCommand::Back) }
+                { plain(key!("button-back"), if report.arrows_lead_scene { "Shift+←" } else { "←" }, PresenterCommand::Back) }
                 <Button name={props.text(play.0)} icon={play.1} key_name="Space"
                     reason={offline.clone()} onclick={props.send(PresenterCommand::PlayPause)} />
-                { plain(key!("button-step"), if report.has_diverged { "Shift+→" } else { "→" }, PresenterCommand::Step) }
+                { plain(key!("button-step"), if report.has_diverged || report.arrows_lead_scene { "Shift+→" } else { "→" }, PresenterCommand::Step) }
                 <Button class="switch" name={props.text(key!("button-hold"))} key_name="H" pressed={report.is_holding}
                     reason={offline.clone()} onclick={props.send(PresenterCommand::Hold)} />
                 { speed_buttons(&props.texts, speed, offline.clone(), &set_speed) }

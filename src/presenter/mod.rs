@@ -12,6 +12,7 @@ mod messages;
 mod outline;
 mod report;
 mod stage;
+mod talk;
 mod thumbnail;
 
 use std::rc::Rc;

@@ -1,4 +1,4 @@
-//! The places that a presenter can jump to: the open lesson's pages, the bookmarks and the lessons.
+//! The places that a presenter can jump to: the open lesson's pages, the talk's scenes and the lessons.
 
 use std::rc::Rc;
 
@@ -17,10 +17,10 @@ const MAX_TITLE_CHARS: usize = 70;
 #[derive(Clone, PartialEq, Properties)]
 pub(super) struct OutlineProps {
     pub(super) texts: Rc<Texts>,
-    /// The names of the bookmarks.
-    pub(super) bookmarks: Vec<String>,
-    /// The index of the current bookmark.
-    pub(super) bookmark: Option<usize>,
+    /// The names of the talk's scenes.
+    pub(super) scenes: Vec<String>,
+    /// The index of the current scene.
+    pub(super) scene: Option<usize>,
     /// The stage's lesson and the position in it.
     pub(super) open: Option<(Rc<Lesson>, LessonPosition)>,
     pub(super) plan: Plan,
@@ -38,21 +38,21 @@ pub(super) struct OutlineProps {
 pub(super) fn Outline(props: &OutlineProps) -> Html {
     let shown = props.open.as_ref().filter(|(_, position)| !position.is_closed);
     let page = shown.map(|(_, position)| position.page);
-    let area = use_current_in_view((page, props.bookmark));
+    let area = use_current_in_view((page, props.scene));
     let pages = shown.map(|(lesson, _)| {
         let titles = lesson.pages.iter().map(|page| truncate(&page.title(), MAX_TITLE_CHARS));
         props.numbered(key!("presenter-pages"), titles.collect(), page, PresenterCommand::Page)
     });
-    let bookmarks = (!props.bookmarks.is_empty()).then(|| {
-        let names = props.bookmarks.clone();
-        props.numbered(key!("bookmarks-title"), names, props.bookmark, PresenterCommand::Bookmark)
+    let scenes = (!props.scenes.is_empty()).then(|| {
+        let names = props.scenes.clone();
+        props.numbered(key!("talk-title"), names, props.scene, PresenterCommand::Scene)
     });
-    let is_expanded = !props.plan.is_empty() || (pages.is_none() && bookmarks.is_none());
+    let is_expanded = !props.plan.is_empty() || (pages.is_none() && scenes.is_none());
     let title = if props.plan.is_empty() { key!("lessons-title") } else { key!("plan-title") };
     html! {
         <div class="presenter-lessons" ref={area}>
             { pages }
-            { bookmarks }
+            { scenes }
             <nav aria-labelledby="presenter-lessons">
                 <details open={is_expanded}>
                     <summary><h2 id="presenter-lessons">{ props.texts.get(title) }</h2></summary>

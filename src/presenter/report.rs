@@ -5,6 +5,7 @@ use app_state::{Action, AppState, Forward, LessonAction, Reading, UiAction};
 use cluster::{Command, Node, NodeState};
 use layout::ServerView;
 use presenter_protocol::message::{LessonPosition, PresenterCommand, ServerReport, StageReport};
+use share::{BuiltIn, Scene, SceneContent};
 use text::{Texts, key};
 
 use crate::in_flight::{message_rows, upcoming_text};
@@ -15,11 +16,13 @@ use crate::ui::shared::Shared;
 
 /// Returns the report for presenters, without the fields that the link to them fills in.
 pub(super) fn report(state: &AppState, shared: &Shared) -> StageReport {
-    let texts = &shared.texts;
+    let (texts, scene) = (&shared.texts, state.shown_scene());
     let common = StageReport {
         lang: texts.lang().to_owned(),
         plan: state.lessons().curriculum().plan.to_text(),
         plays_games: state.plays_games(),
+        times_talk: state.talk().current.is_some()
+            && (scene.is_some() || !state.lessons().is_open()),
         ..StageReport::default()
     };
     if state.is_stage_replaced() {
@@ -45,9 +48,15 @@ pub(super) fn report(state: &AppState, shared: &Shared) -> StageReport {
         Some(Effect::Dispatch(Action::Ui(UiAction::Close)))
     );
     let forward = state.forward();
+    // A scene that is not a lesson has replaced the lesson that it closed.
+    let is_lesson =
+        |scene: &Scene| matches!(scene.content, SceneContent::BuiltIn(BuiltIn::Lesson(_)));
+    let reading = state.lessons().reading().filter(|_| scene.is_none_or(is_lesson));
+    let view = state.ui().scene_view();
     StageReport {
-        position: state.lessons().reading().map(lesson_position),
-        task: state.lessons().reading().and_then(task_text),
+        position: reading.map(lesson_position),
+        task: reading.and_then(task_text),
+        arrows_lead_scene: matches!(forward, Some(Forward::Scene(_))),
         offers_undo: forward == Some(Forward::Undo),
         is_guided: closes_panel || forward.is_some(),
         forward: match forward {
@@ -64,7 +73,9 @@ pub(super) fn report(state: &AppState, shared: &Shared) -> StageReport {
             .notice()
             .map(|notice| notice::notice_text(texts, notice))
             .or_else(upcoming),
-        view: state.ui().view(),
+        view: view.main,
+        shows_roles: view.shows_roles,
+        is_wide: view.is_wide,
         violation: state
             .cluster()
             .violation()
@@ -103,9 +114,11 @@ pub fn add_details(report: &mut StageReport, state: &AppState, texts: &Texts) {
         }
     };
     report.servers = state.cluster().nodes().iter().map(server).collect();
-    let bookmarks = state.timeline().bookmarks();
-    report.bookmarks = bookmarks.list().iter().map(|bookmark| bookmark.name.to_string()).collect();
-    report.bookmark = bookmarks.current();
+    let talk = state.talk();
+    report.scenes = talk.scenes.iter().map(|scene| scene.name.to_string()).collect();
+    report.scene = talk.current;
+    report.scene_note =
+        talk.current_scene().map(|scene| scene.note.to_string()).unwrap_or_default();
     report.time = state.cluster().now();
     report.disabled = disabled(state, texts);
     // While the clock is running, messages arrive too quickly to be read.

@@ -25,7 +25,7 @@ use crate::ui::device::use_wake_lock;
 use crate::ui::field::hand_back_keys;
 use crate::ui::presenter::PresenterState;
 use crate::ui::shared::Shared;
-use crate::ui::{browser, key_effect};
+use crate::ui::{browser, focus, key_effect};
 
 /// How long we wait for a message from the presenter's window before treating it as disconnected,
 /// in milliseconds. This must be longer than a minute, because browsers throttle a hidden window's
@@ -86,7 +86,9 @@ pub fn use_stage(
         RefCell::new(StageLink::new(audience.setter(), is_projected.setter(), screen.setter()))
     });
     let callbacks = use_memo((), |()| callbacks(&link));
-    let mut report = StageReport { room: room.clone(), ..report(state, shared) };
+    let is_presented = room.is_some() || *is_projected || *audience != Audience::Alone;
+    let mut report = StageReport { room, ..report(state, shared) };
+    report.times_talk &= is_presented;
     if *audience != Audience::Alone && !report.is_replaced {
         add_details(&mut report, state, &shared.texts);
     }
@@ -119,13 +121,13 @@ pub fn use_stage(
             let mut link = link.borrow_mut();
             let open_lesson = report.position.as_ref().filter(|position| !position.is_closed);
             let slug = open_lesson.map(|position| position.slug.as_str());
-            link.update_timers(|timers, now_ms| timers.switch_to(slug, now_ms));
+            let timed = if report.times_talk { Some(Timers::TALK) } else { slug };
+            link.update_timers(|timers, now_ms| timers.switch_to(timed, now_ms));
             if *audience != Audience::Alone {
                 link.send_report();
             }
         });
     }
-    let is_presented = room.is_some() || *is_projected || *audience != Audience::Alone;
     use_presented(shared, is_presented);
     use_wake_lock(presenter.is_projected);
     use_effect_with(presenter.is_projected, {
@@ -133,8 +135,13 @@ pub fn use_stage(
         // The list would show the audience the scenes to come.
         move |&is_on| {
             if is_on {
-                shared.dispatch(UiAction::ClosePanel(Panel::Bookmarks));
+                shared.dispatch(UiAction::ClosePanel(Panel::Talk));
             }
+        }
+    });
+    use_effect_with(state.scene_openings(), |&openings| {
+        if openings > 0 {
+            focus::close_popover();
         }
     });
     use_pause_while(shared, presenter.is_blank, state.is_playing(), current);
@@ -157,6 +164,10 @@ fn callbacks(link: &Rc<RefCell<StageLink>>) -> PresenterState {
     PresenterState {
         open: onclick(StageLink::open_window),
         project: Some(onclick(StageLink::project)),
+        start_talk: onclick(|link| {
+            link.update_timers(Timers::start_talk);
+            link.project();
+        }),
         unblank: onclick(StageLink::toggle_blank),
         show_controls: onclick(StageLink::show_controls),
         onscreen: Callback::from(move |effect| link.borrow_mut().change_screen(effect)),
@@ -165,7 +176,7 @@ fn callbacks(link: &Rc<RefCell<StageLink>>) -> PresenterState {
 }
 
 /// Pauses a running clock for as long as the screen is blank. It stays paused if the presenter has
-/// moved on in the meantime, for example to a bookmark.
+/// moved on in the meantime, for example to another scene.
 #[hook]
 fn use_pause_while(
     shared: &Shared,
@@ -255,6 +266,9 @@ fn receive(link: &Rc<RefCell<StageLink>>, stage: Option<&str>, command: &Present
         (_, PresenterCommand::PauseTimer) => stage_link.update_timers(Timers::pause_or_resume),
         (_, PresenterCommand::ResetTimer) => stage_link.update_timers(Timers::reset),
         (_, command) => {
+            if *command == PresenterCommand::StartTalk {
+                stage_link.update_timers(Timers::start_talk);
+            }
             let latest = stage_link.latest.clone();
             // Release the borrow first: dispatching can re-render synchronously, and rendering
             // borrows the link again.

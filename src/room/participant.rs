@@ -63,7 +63,7 @@ pub fn ParticipantView(props: &ParticipantViewProps) -> Html {
             <header class="header">
                 <h1>{ shared.text(key!("app-title")) }</h1>
                 <div class="room-place"><Identity seat={lesson_seat(&room)} /></div>
-                <Views view={state.ui().view()} />
+                <Views view={state.ui().scene_view()} />
                 <div class="header-buttons"><Languages onchoose={onlanguage} /></div>
             </header>
             <aside class="side">

@@ -32,7 +32,7 @@ impl Watch {
         let copied = group.commands().len();
         let is_live = group.outcome().is_none() && !round.is_stopped;
         let position = if is_live { copied } else { group.setup_len() } as u64;
-        let shown = Shown { position, at: 0, mode: Mode::Hold, view: View::Cluster };
+        let shown = Shown { position, at: 0, mode: Mode::Hold, view: View::Cluster.into() };
         let saved = Saved::new(group.run(), shown);
         shared.dispatch(LessonAction::Leave);
         shared.dispatch(SeatAction::TakeOnly(ServerSet::default()));

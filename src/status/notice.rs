@@ -6,7 +6,7 @@ use app_state::{
 };
 use cluster::history::{Branch, MAX_COMMANDS, MAX_STEPS};
 use cluster::{Cluster, Rejection};
-use share::MAX_BOOKMARKS;
+use share::{MAX_NOTE_CHARS, MAX_SCENES};
 use text::{Texts, key};
 use yew::prelude::*;
 
@@ -178,10 +178,12 @@ pub(crate) fn notice_text(texts: &Texts, notice: &Notice) -> String {
             texts.with(key!("notice-kept-left-out"), &[("count", (*count).into())])
         }
         Notice::Storage(StorageError::OnlyInTab) => texts.get(key!("notice-kept-in-tab")),
-        Notice::NoEarlierBookmark => texts.get(key!("notice-no-earlier-bookmark")),
-        Notice::NoLaterBookmark => texts.get(key!("notice-no-later-bookmark")),
-        Notice::TooManyBookmarks => {
-            texts.with(key!("notice-bookmarks"), &[("most", MAX_BOOKMARKS.into())])
+        Notice::NoEarlierScene => texts.get(key!("notice-no-earlier-scene")),
+        Notice::NoLaterScene => texts.get(key!("notice-no-later-scene")),
+        Notice::RecordingLeft => texts.get(key!("notice-recording-left")),
+        Notice::TooManyScenes => texts.with(key!("notice-scenes"), &[("most", MAX_SCENES.into())]),
+        Notice::LongNote => {
+            texts.with(key!("notice-long-note"), &[("most", MAX_NOTE_CHARS.into())])
         }
         Notice::LimitReached(RunLimit::Commands) => {
             texts.with(key!("notice-full-actions"), &[("most", MAX_COMMANDS.into())])

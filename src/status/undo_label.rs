@@ -1,6 +1,6 @@
 //! Labels for changes that are undone or redone.
 
-use app_state::UndoLabel;
+use app_state::{TalkEdit, UndoLabel};
 use text::{Texts, key};
 
 use explain::{branch_name, sentence};
@@ -36,9 +36,17 @@ pub fn undo_label(texts: &Texts, label: &UndoLabel) -> String {
         }
         UndoLabel::RenamedBranch(name) if name.is_empty() => texts.get(key!("undo-unnamed")),
         UndoLabel::RenamedBranch(name) => with_name(key!("undo-named"), name),
-        UndoLabel::Bookmarked(name) => with_name(key!("undo-bookmarked"), name),
-        UndoLabel::ReorderedBookmarks => texts.get(key!("undo-reordered")),
-        UndoLabel::WentToBookmark(name) => with_name(key!("undo-went-to"), name),
-        UndoLabel::RemovedBookmark(name) => with_name(key!("undo-unmarked"), name),
+        UndoLabel::Talk(edit, name) => match edit {
+            TalkEdit::Begin => with_name(key!("undo-scene-begun"), name),
+            TalkEdit::Cancel => with_name(key!("undo-scene-cancelled"), name),
+            TalkEdit::Record => with_name(key!("undo-scene-added"), name),
+            TalkEdit::Rename => with_name(key!("undo-scene-renamed"), name),
+            TalkEdit::Note(_) => with_name(key!("undo-scene-note"), name),
+            TalkEdit::Pace => with_name(key!("undo-scene-pace"), name),
+            TalkEdit::Move => texts.get(key!("undo-scene-moved")),
+            TalkEdit::Delete => with_name(key!("undo-scene-deleted"), name),
+        },
+        UndoLabel::OpenedTalk => texts.get(key!("undo-talk")),
+        UndoLabel::WentToScene(name) => with_name(key!("undo-went-to"), name),
     }
 }

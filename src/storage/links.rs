@@ -3,7 +3,7 @@
 use app_state::{Action, AppState, Notice, UiAction};
 use cluster::history::BranchId;
 use gloo_events::EventListener;
-use share::{Opened, link};
+use share::{Opened, Talk, link};
 use yew::prelude::*;
 
 use crate::ui::browser::set_fragment;
@@ -33,13 +33,14 @@ pub(crate) fn linked_run() -> Option<Result<Opened, Notice>> {
 
 /// The parts of the state that a link no longer describes once they change.
 #[derive(Clone, PartialEq)]
-struct Scene {
+struct Linked {
     branch: BranchId,
     commands: usize,
     lesson_page: Option<(String, usize)>,
+    talk: Talk,
 }
 
-impl Scene {
+impl Linked {
     /// Returns `None` while the lesson of a link is loading.
     fn of(state: &AppState) -> Option<Self> {
         let branch = state.history().branch();
@@ -48,6 +49,7 @@ impl Scene {
             branch: branch.id(),
             commands: branch.commands().len(),
             lesson_page: reading.map(|it| (it.lesson().slug.clone(), it.page())),
+            talk: state.talk().clone(),
         })
     }
 }
@@ -57,12 +59,12 @@ impl Scene {
 /// because it has no other state to reload.
 #[hook]
 pub fn use_links(shared: &Shared, state: &AppState, embedded: bool) {
-    let linked = use_mut_ref(|| None::<Scene>);
+    let linked = use_mut_ref(|| None::<Linked>);
     {
         let linked = linked.clone();
-        use_effect_with(Scene::of(state), move |scene| {
-            if let Some(scene) = scene.as_ref().filter(|_| !embedded && has_run())
-                && linked.borrow_mut().get_or_insert_with(|| scene.clone()) != scene
+        use_effect_with(Linked::of(state), move |shown| {
+            if let Some(shown) = shown.as_ref().filter(|_| !embedded && has_run())
+                && linked.borrow_mut().get_or_insert_with(|| shown.clone()) != shown
             {
                 set_fragment("");
             }

@@ -4,9 +4,9 @@
 use std::fmt::Write;
 use std::rc::Rc;
 
-use app_state::{Action, BranchAction, TravelAction};
+use app_state::{BranchAction, TravelAction};
 use cluster::history::MarkKind;
-use layout::timeline::{Band, Flag, FlagTarget, MarkGroup, Strip, TimelineLayout};
+use layout::timeline::{Band, Flag, MarkGroup, Strip, TimelineLayout};
 use text::key;
 use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlElement};
@@ -225,18 +225,11 @@ pub(super) fn Marks(props: &MarksProps) -> Html {
     let flag = |(nth, flag): (usize, &Flag)| {
         let nth = nth + layout.markers.len();
         let label = flag_label(&shared, flag);
-        let (icon, action) = match flag.target {
-            FlagTarget::Branch(branch) => {
-                (Icon::Fork, Action::Branch(BranchAction::SwitchTo(branch)))
-            }
-            FlagTarget::Bookmark(index) => {
-                (Icon::Flag, Action::Travel(TravelAction::Bookmark(index)))
-            }
-        };
+        let action = BranchAction::SwitchTo(flag.branch);
         html! {
             <button type="button" class={classes!("timeline-flag", later(flag.position))} style={at(flag.x)} tabindex={tab(nth)}
                 aria-label={label.clone()} onfocus={onfocus(nth)} onclick={shared.callback(action)}>
-                { icon.draw() }
+                { Icon::Fork.draw() }
                 <span aria-hidden="true">{ flag.text.as_deref() }</span>
                 <span class="timeline-tip" aria-hidden="true">{ label }</span>
             </button>
@@ -283,13 +276,7 @@ fn marker_label(shared: &Shared, marker: &MarkGroup) -> String {
 fn flag_label(shared: &Shared, flag: &Flag) -> String {
     let name = ("name", flag.name.to_string().into());
     let at = ("time", explain::time(&shared.texts, flag.at).into());
-    match flag.count as u64 - 1 {
-        _ if matches!(flag.target, FlagTarget::Branch(_)) => {
-            shared.texts.with(key!("timeline-parting"), &[name, at])
-        }
-        0 => shared.texts.with(key!("timeline-flag"), &[name, at]),
-        more => shared.texts.with(key!("timeline-flag-many"), &[name, at, ("more", more.into())]),
-    }
+    shared.texts.with(key!("timeline-parting"), &[name, at])
 }
 
 fn icon(kind: MarkKind) -> Icon {

@@ -12,13 +12,13 @@ mod scale;
 use std::cell::RefCell;
 use std::rc::Rc;
 
-use app_state::{Action, AppState, Bookmark, Panel, TravelAction, UiAction};
+use app_state::{Action, AppState, Panel, TravelAction, UiAction};
 use cluster::Cluster;
 use cluster::history::{Branch, History};
 use gloo_events::EventListener;
 use layout::timeline::{
-    BookmarkPoint, ForkPoint, MIN_SPAN_US, Strip, TimelineLayout, TimelineRun, TimelineUnit,
-    TimelineView, TimelineWindow,
+    ForkPoint, MIN_SPAN_US, Strip, TimelineLayout, TimelineRun, TimelineUnit, TimelineView,
+    TimelineWindow,
 };
 use raft::{Micros, ServerId, Term};
 use text::{Texts, key};
@@ -61,8 +61,6 @@ pub struct TimelineProps {
     pub branch: Rc<Branch>,
     /// All branches.
     pub history: Rc<History>,
-    /// The bookmarks of all branches.
-    pub bookmarks: Rc<Vec<Bookmark>>,
     /// The current position in the run, as a number of simulation steps.
     pub position: u64,
     /// The cluster at this position.
@@ -74,8 +72,8 @@ pub struct TimelineProps {
     pub scrubbing: bool,
     /// The server whose events the user can jump to.
     pub server: ServerId,
-    /// Whether the bookmarks panel is open.
-    pub bookmarks_open: bool,
+    /// Whether the Talk panel is open.
+    pub is_talk_open: bool,
     /// The painter that moves the cursor.
     pub painter: Painter,
 }
@@ -85,12 +83,11 @@ impl PartialEq for TimelineProps {
         Rc::ptr_eq(&self.branch, &other.branch)
             && Rc::ptr_eq(&self.history, &other.history)
             && Rc::ptr_eq(&self.cluster, &other.cluster)
-            && Rc::ptr_eq(&self.bookmarks, &other.bookmarks)
             && self.position == other.position
             && self.playing == other.playing
             && self.scrubbing == other.scrubbing
             && self.server == other.server
-            && self.bookmarks_open == other.bookmarks_open
+            && self.is_talk_open == other.is_talk_open
     }
 }
 
@@ -114,12 +111,12 @@ impl TimelineProps {
 
 /// Renders the timeline for this state.
 pub fn timeline(state: &AppState, painter: &Painter) -> Html {
+    let history = state.shown_history();
     html! {
-        <Timeline branch={state.history().branch().clone()} position={state.position()}
-            history={state.history().clone()} bookmarks={state.timeline().bookmarks().list().clone()}
+        <Timeline branch={history.branch().clone()} position={state.position()} {history}
             cluster={state.cluster().clone()} playing={state.is_playing()}
             scrubbing={state.timeline().is_scrubbing()} server={state.ui().selected_server()}
-            bookmarks_open={state.ui().panel() == Some(Panel::Bookmarks)}
+            is_talk_open={state.ui().panel() == Some(Panel::Talk)}
             painter={painter.clone()} />
     }
 }
@@ -165,9 +162,9 @@ pub fn Timeline(props: &TimelineProps) -> Html {
                 if *opened { { zoom.controls(&shared, &scale) } }
                 <Jumps branch={props.branch.clone()} position={props.position}
                     server={props.server} />
-                <Button class="timeline-bookmark" name={shared.text(key!("bookmark-button"))}
-                    icon={Icon::Flag} key_name="B" pressed={props.bookmarks_open}
-                    onclick={shared.callback(UiAction::TogglePanel(Panel::Bookmarks))} />
+                <Button name={shared.text(key!("talk-title"))}
+                    icon={Icon::Flag} key_name="B" pressed={props.is_talk_open}
+                    onclick={shared.callback(UiAction::TogglePanel(Panel::Talk))} />
             </div>
         </> }
     });
@@ -197,7 +194,7 @@ pub fn Timeline(props: &TimelineProps) -> Html {
     }
 }
 
-/// Returns whether the timeline's extra controls (jumps, bookmarks and zoom) are expanded. Escape
+/// Returns whether the timeline's extra controls (jumps, the talk and zoom) are expanded. Escape
 /// closes them, wherever the focus is.
 #[hook]
 fn use_tools_open() -> UseStateHandle<bool> {
@@ -333,31 +330,14 @@ fn use_layout(
     let forks = ForkPoint::all(texts, &props.history);
     // A leader can step down without leaving a mark.
     let leaders = branch.tip().nodes().iter().filter(|node| node.is_leader()).count();
-    let inputs = (branch.id(), branch.fork(), newest, bookmark_points(props), forks, leaders);
+    let inputs = (branch.id(), branch.fork(), newest, forks, leaders);
     // On a fitted axis, each step slightly moves whatever follows the last mark. That can wait until
     // the clock stops.
     let len = (!(props.playing && props.is_live())).then(|| branch.len());
     use_memo((texts.clone(), inputs, len, visible, strip), |(texts, inputs, ..)| {
-        let run = TimelineRun {
-            branch: &branch,
-            bookmarks: &inputs.3,
-            forks: &inputs.4,
-            unit: unit.clone(),
-        };
+        let run = TimelineRun { branch: &branch, forks: &inputs.3, unit: unit.clone() };
         TimelineLayout::new(texts, run, visible.1, strip)
     })
-}
-
-/// Returns the bookmarks that the current branch passes through.
-fn bookmark_points(props: &TimelineProps) -> Vec<BookmarkPoint> {
-    let mut points = Vec::new();
-    for (index, bookmark) in props.bookmarks.iter().enumerate() {
-        let (position, at) = bookmark.point();
-        if bookmark.is_on_the_way(&props.history) {
-            points.push(BookmarkPoint { index, position, at, name: bookmark.name.clone() });
-        }
-    }
-    points
 }
 
 /// Returns the size of the strip, and re-renders when it changes.

@@ -53,7 +53,7 @@ pub enum Icon {
     Previous,
     /// Next.
     Next,
-    /// A bookmark.
+    /// A scene of a talk.
     Flag,
     /// A branch.
     Fork,

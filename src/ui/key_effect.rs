@@ -52,6 +52,7 @@ fn press(control: Control) {
         Control::JumpForward => ".jump-next",
         Control::Seat => ".seat-toggle, .seat-take",
         Control::SeatAnswer => ".seat-main",
+        Control::FinishRecording => ".finish-recording",
         Control::ExamForward => ".exam .main",
         Control::Numbered(number) => return press_numbered(number),
         Control::Theme => return browser::toggle_theme(),

@@ -26,6 +26,8 @@ pub struct PresenterState {
     pub open: Callback<MouseEvent>,
     /// The callback that switches to the projector view, once the code for that view has loaded.
     pub project: Option<Callback<MouseEvent>>,
+    /// The callback that switches to the projector view and starts the talk's timer.
+    pub start_talk: Callback<MouseEvent>,
     /// The callback that restores a blanked screen.
     pub unblank: Callback<MouseEvent>,
     /// The callback that leaves the projector view.

@@ -1,8 +1,8 @@
 //! The menu that selects the main view: the cluster, the space-time diagram or the logs. It also
-//! turns the role diagram on and off.
+//! turns the role diagram and the side column on and off.
 
 use app_state::UiAction;
-use share::View;
+use share::{SceneView, View};
 use text::{Key, key};
 use yew::prelude::*;
 
@@ -14,10 +14,10 @@ use crate::ui::shared::use_shared;
 #[derive(Clone, PartialEq, Properties)]
 pub struct ViewsProps {
     /// The current view.
-    pub view: View,
-    /// Whether the role diagram is turned on, or `None` if the page has no room for it.
+    pub view: SceneView,
+    /// Whether the page has a role diagram and a side column to turn on and off.
     #[prop_or_default]
-    pub shows_roles: Option<bool>,
+    pub has_options: bool,
 }
 
 /// The element ID of the menu that lists the views.
@@ -28,7 +28,7 @@ const VIEWS: &str = "views";
 pub fn Views(props: &ViewsProps) -> Html {
     let shared = use_shared();
     let button = |(view, key, key_name): (View, Key, Option<AttrValue>)| {
-        let chosen = props.view == view;
+        let chosen = props.view.main == view;
         // `ToggleView` on the current view would switch back to the cluster view, so do nothing
         // instead.
         let onclick =
@@ -51,9 +51,11 @@ pub fn Views(props: &ViewsProps) -> Html {
                 onclick={Callback::noop()} />
             <div id={VIEWS} class="menu" popover="auto" role="group" aria-label={shared.text(key!("views-label"))}>
                 { for views.into_iter().map(button) }
-                if let Some(pressed) = props.shows_roles {
-                    <Button class="switch" name={shared.text(key!("view-roles"))} {pressed} popover={VIEWS}
+                if props.has_options {
+                    <Button class="switch" name={shared.text(key!("view-roles"))} pressed={props.view.shows_roles} popover={VIEWS}
                         onclick={shared.callback(UiAction::ToggleRoles)} />
+                    <Button class="switch" name={shared.text(key!("view-side"))} pressed={!props.view.is_wide} popover={VIEWS}
+                        onclick={shared.callback(UiAction::ToggleSideColumn)} />
                 }
             </div>
         </div>

@@ -135,13 +135,17 @@ fn rejected_text_keeps_the_focus_and_accepted_text_hands_the_keys_back() {
     space_plays(false);
 
     page.press(&["b"]);
-    page.wait_for_focus(t!("bookmark-name")).type_text("here");
+    page.wait_for_focus(t!("talk-name")).type_text("here");
     page.press(&["Enter"]);
-    page.button(t!("bookmark-go", name = "here"));
+    page.button(t!("talk-finish"));
+    space_plays(true);
+    page.press(&["b"]);
+    page.find("textbox", t!("talk-rename", number = 1)).type_text("!");
+    page.press(&["Enter"]);
     assert_eq!(page.count(".panel :focus:not(input)"), 1, "the place in the panel is kept");
     space_plays(true);
 
-    page.find("textbox", t!("bookmark-name")).type_text("unsent");
+    page.find("textbox", t!("talk-name")).type_text("unsent");
     page.click("Pause");
     space_plays(true);
 }
@@ -251,7 +255,7 @@ fn shortcuts_are_listed_and_escape_closes_panels() {
         ("g", t!("members-title")),
         ("x", t!("rules-title")),
         ("s", t!("settings-title")),
-        ("b", t!("bookmarks-title")),
+        ("b", t!("talk-title")),
     ] {
         if !page.has("region", title) {
             page.press(&[open]);

@@ -205,7 +205,7 @@ fn a_row_delivers_or_drops_its_message_in_one_click() {
 fn every_key_of_a_clicker_works_in_the_projector_view() {
     let page = Page::open_with(LAPTOP, REDUCED_MOTION, "seed=3&speed=1000");
     page.press(&["h", ".", "b"]);
-    page.find("textbox", t!("bookmark-name"));
+    page.find("textbox", t!("talk-name"));
     page.press(&["PageDown", "Escape"]);
     page.script::<()>(
         "navigator.wakeLock.request = async () => (window.lock = { release() {} });",

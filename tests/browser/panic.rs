@@ -70,17 +70,21 @@ fn a_trap_in_a_rooms_lesson_costs_one_click() {
 fn work_that_is_not_a_command_is_saved_at_once_while_the_clock_runs() {
     let page = Page::open("seed=3&speed=1000");
     page.press(&["b"]);
-    for name in ["first", "second"] {
-        page.find("textbox", t!("bookmark-name")).type_text(name);
+    page.wait_for_focus(t!("talk-name")).type_text("first");
+    page.press(&["Enter"]);
+    page.click(t!("talk-finish"));
+    page.click("Play");
+    for name in [" draft", " second"] {
+        page.find("textbox", t!("talk-rename", number = 1)).type_text(name);
         page.press(&["Enter"]);
-        page.button(t!("bookmark-go", name = name));
     }
+    page.button(t!("talk-go", name = "first draft second"));
     assert!(page.state().playing);
     page.script::<()>("opening.stop('simulated failure');", &[]);
     page.reload();
     page.browser_errors();
     page.press(&["b"]);
-    page.button(t!("bookmark-go", name = "second"));
+    page.button(t!("talk-go", name = "first draft second"));
 }
 
 #[test]

@@ -1,4 +1,4 @@
-//! Tests the timeline: seeking, zooming, jumping and bookmarks.
+//! Tests the timeline: seeking, zooming and jumping.
 
 use crate::catalog::{pattern, t};
 use crate::page::{PHONE, PROJECTOR, Page, State};
@@ -217,61 +217,6 @@ fn jumps_lead_to_elections_commits_and_events_of_a_server() {
     page.click(t!("timeline-live"));
     assert_eq!(page.state().events, end);
     assert!(!page.has("button", t!("timeline-live")));
-}
-
-#[test]
-fn a_bookmark_can_be_named_found_and_removed() {
-    let page = Page::open("seed=42&speed=5");
-    let end = play_eventful_run(&page).events;
-    page.press(&["ArrowLeft", "ArrowLeft"]);
-    let marked = page.state().events;
-    assert!(marked < end);
-    page.press(&["b"]);
-    page.wait_for_focus(t!("bookmark-name")).type_text("before the end");
-    page.press(&["Enter"]);
-    page.button(t!("bookmark-go", name = "before the end"));
-    page.press(&["Escape"]);
-
-    page.click(t!("timeline-live"));
-    assert_eq!(page.state().events, end);
-    page.click(t!("timeline-more"));
-    page.click(t!("bookmark-button"));
-    page.click(t!("bookmark-go", name = "before the end"));
-    assert_eq!(page.state().events, marked);
-    let field = page.whole().find_all("textbox", "").into_iter();
-    let mut field = field.filter(|field| pattern!("bookmark-rename").matches(&field.label()));
-    let field = field.next_back().expect("the bookmark has a field");
-    field.clear();
-    field.type_text("the split");
-    page.press(&["Enter"]);
-    page.click(t!("bookmark-remove", name = "the split"));
-    assert!(!page.has("button", t!("bookmark-go", name = "the split")));
-}
-
-#[test]
-fn bookmark_changes_can_be_undone() {
-    let page = Page::open("seed=42&speed=5");
-    let end = play_eventful_run(&page);
-    page.press(&["b"]);
-    page.wait_for_focus(t!("bookmark-name")).type_text("the end");
-    page.press(&["Enter"]);
-    let is_listed = || page.has("button", t!("bookmark-go", name = "the end"));
-    let after = |keys: &[&str]| {
-        page.press_chord(keys);
-        assert_eq!(page.state(), end, "the cluster must not change");
-        (is_listed(), page.status())
-    };
-    assert!(is_listed());
-    let added = t!("undo-bookmarked", name = "the end");
-    let removed = t!("undo-unmarked", name = "the end");
-    assert_eq!(after(&["Control", "z"]), (false, t!("notice-took-back", what = added).into()));
-    assert_eq!(
-        after(&["Control", "Shift", "z"]),
-        (true, t!("notice-did-again", what = added).into())
-    );
-    page.click(t!("bookmark-remove", name = "the end"));
-    assert!(!is_listed());
-    assert_eq!(after(&["Control", "z"]), (true, t!("notice-took-back", what = removed).into()));
 }
 
 #[test]

@@ -36,7 +36,7 @@ fn the_header_has_the_title_and_all_buttons() {
         en!("button-redo"),
         en!("menu-rewind"),
         en!("button-branches"),
-        en!("bookmarks-title"),
+        en!("talk-title"),
         en!("button-room"),
         en!("button-experiment"),
         en!("props-button"),

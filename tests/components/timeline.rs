@@ -1,8 +1,6 @@
-//! Tests the timeline: its slider, markers, jump buttons and bookmarks.
+//! Tests the timeline: its slider, markers and jump buttons.
 
-use app_state::{
-    Action, AppState, BookmarkAction, ClockAction, ClusterAction, Panel, TravelAction, UiAction,
-};
+use app_state::{AppState, ClockAction, ClusterAction, TravelAction, UiAction};
 use cluster::Command;
 use expect_test::expect;
 use test_support::s;
@@ -199,35 +197,6 @@ fn a_violation_has_a_marker() {
         ]
     "#]]
     .assert_debug_eq(&names);
-}
-
-#[test]
-fn bookmarks_are_listed_with_their_names() {
-    let open = Action::Ui(UiAction::TogglePanel(Panel::Bookmarks));
-    let rendered = page(&apply(fresh(3), [open.clone()]));
-    assert_eq!(rendered.attr("input[placeholder='1']", "aria-label"), Some(en!("bookmark-name")));
-    assert!(rendered.plain_text(".panel").contains(en!("bookmark-none")));
-
-    let (state, _) = with_leader(3);
-    let state = apply(
-        state,
-        [
-            Action::from(BookmarkAction::Add("leader <b>".to_owned())),
-            Action::Travel(TravelAction::Seek(2)),
-        ],
-    );
-    let rendered = page(&apply(state, [Action::from(BookmarkAction::Add("1".to_owned())), open]));
-    let names: Vec<&str> =
-        rendered.all(".bookmark input").iter().filter_map(|it| it.attr("value")).collect();
-    assert_eq!(names, ["leader <b>", "1"], "they are listed in the order in which they were set");
-    rendered.button(en!("bookmark-go", name = "leader <b>"));
-    rendered.button(en!("bookmark-remove", name = "1"));
-    assert!(
-        rendered.has("input[placeholder='1']"),
-        "the current position already has this bookmark"
-    );
-    let flags: Vec<String> = rendered.all(".timeline-flag").into_iter().map(name).collect();
-    assert_eq!(flags[0], en!("timeline-flag", name = "1", time = "0.259 s"));
 }
 
 #[test]

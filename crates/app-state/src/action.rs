@@ -10,7 +10,7 @@ use lesson::{Curriculum, Lesson};
 use raft::{BreakableRule, BrokenRules, EntryId, Micros, ServerId, ServerSet};
 use script::Script;
 use script::switches::Switch;
-use share::{Opened, Saved, View};
+use share::{BuiltIn, Opened, Saved, ScenePace, Talk, View};
 
 use crate::history::{Goal, Preset, Program};
 use crate::lesson::Records;
@@ -28,8 +28,8 @@ pub enum Action {
     Travel(TravelAction),
     /// Manages branches.
     Branch(BranchAction),
-    /// Edits the bookmarks.
-    Bookmark(Deferred<BookmarkAction>),
+    /// Edits or replaces the talk.
+    Talk(Deferred<TalkAction>),
     /// Changes the cluster.
     Cluster(ClusterAction),
     /// Lets the user play the role of a server.
@@ -170,11 +170,9 @@ impl Action {
                 action,
                 Tick(_) | FinishStep(_) | FinishReading | Animate(_) | SkipRoutine(_)
             ),
-            Self::Travel(_)
-            | Self::Branch(_)
-            | Self::Bookmark(_)
-            | Self::Cluster(_)
-            | Self::Run(_) => true,
+            Self::Travel(_) | Self::Branch(_) | Self::Talk(_) | Self::Cluster(_) | Self::Run(_) => {
+                true
+            }
             Self::Lesson(action) => {
                 matches!(action, LessonAction::Open(..) | LessonAction::OpenFile(..))
             }
@@ -189,15 +187,15 @@ impl Action {
         self.is_from_user() && !matches!(self, Self::Ui(_))
     }
 
-    /// Returns whether this action stays in the run on screen, instead of selecting a branch or a bookmark.
+    /// Returns whether this action stays in the run on screen, instead of selecting a branch or a scene.
     pub(crate) fn keeps_run(&self) -> bool {
-        let is_selection = matches!(self, Self::Branch(_) | Self::Bookmark(_) | Self::Run(_));
-        !is_selection && !self.goes_to_bookmark()
+        let is_selection = matches!(self, Self::Branch(_) | Self::Talk(_) | Self::Run(_));
+        !is_selection && !self.opens_scene()
     }
 
-    pub(crate) fn goes_to_bookmark(&self) -> bool {
-        use TravelAction::{Bookmark, NextBookmark, PreviousBookmark};
-        matches!(self, Self::Travel(Bookmark(_) | NextBookmark | PreviousBookmark))
+    pub(crate) fn opens_scene(&self) -> bool {
+        use TravelAction::{NextScene, PreviousScene, Scene};
+        matches!(self, Self::Travel(Scene(_) | NextScene | PreviousScene))
     }
 
     /// Returns whether an undo entry is recorded when this action changes the lesson's progress.
@@ -229,7 +227,7 @@ impl Action {
                 Some(Interference::Command)
             }
             Self::Travel(_) | Self::Branch(_) | Self::Run(_) => Some(Interference::Navigation),
-            Self::Clock(_) | Self::Bookmark(_) | Self::Lesson(_) | Self::Ui(_) => None,
+            Self::Clock(_) | Self::Talk(_) | Self::Lesson(_) | Self::Ui(_) => None,
         }
     }
 }
@@ -298,12 +296,12 @@ pub enum TravelAction {
     /// Goes to a position, disables or restores a Raft rule, and executes the step at that
     /// position again.
     WhatIf(u64, BreakableRule),
-    /// Goes to the bookmark with this index.
-    Bookmark(usize),
-    /// Goes to the bookmark after the current one.
-    NextBookmark,
-    /// Returns to the current bookmark or, from there, goes to the one before it.
-    PreviousBookmark,
+    /// Opens the scene with this index.
+    Scene(usize),
+    /// Opens the scene after the current one.
+    NextScene,
+    /// Returns to the start of the recording or of the current scene. From there, opens the previous scene.
+    PreviousScene,
 }
 
 /// An action on a branch. Giving a branch an empty name clears its name.
@@ -319,17 +317,33 @@ pub enum BranchAction {
     Delete(BranchId),
 }
 
-/// A change to the list of bookmarks. A number is a bookmark's index in that list.
+/// A change to the talk. A number is a scene's index, and a string is a name or a note.
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub enum BookmarkAction {
-    /// Bookmarks what is on the screen, or renames the bookmark that it already has.
-    Add(String),
-    /// Renames a bookmark. An empty name removes it.
+pub enum TalkAction {
+    /// Begins to record a new scene from the moment on screen.
+    Record(String),
+    /// Begins to record a new scene from the end of the current one.
+    RecordNext(String),
+    /// Begins to record a scene again from its start.
+    RecordAgain(usize),
+    /// Ends the recording, and keeps its take.
+    Finish,
+    /// Ends the recording, and leaves the talk as it was.
+    Cancel,
+    /// Adds a lesson or a walkthrough after the current scene.
+    Add(String, BuiltIn),
+    /// Renames a scene. An empty name is ignored.
     Rename(usize, String),
-    /// Removes a bookmark.
-    Remove(usize),
-    /// Swaps a bookmark with the one after it.
+    /// Replaces a scene's note.
+    SetNote(usize, String),
+    /// Changes the pace of a scene's take.
+    SetPace(usize, ScenePace),
+    /// Swaps a scene with the one after it.
     MoveDown(usize),
+    /// Deletes a scene.
+    Delete(usize),
+    /// Replaces the talk, and opens its first scene if it has one.
+    Open(Talk),
 }
 
 /// An action on the cluster.
@@ -410,8 +424,7 @@ pub enum SeatAction {
 pub enum RunAction {
     /// Starts a new cluster.
     NewCluster(Settings),
-    /// Starts a new run from a script. A script with bookmarks is run to its end at once, and opens at the
-    /// first of them.
+    /// Starts a new run from a script. A script with bookmarks replaces the talk instead.
     PlayScript(Program),
     /// Starts a new run from the setup lines of a script, and discards the other lines.
     LoadScenario(Program),
@@ -513,6 +526,8 @@ pub enum UiAction {
     ToggleView(View),
     /// Shows or hides the role diagram above the view.
     ToggleRoles,
+    /// Shows or hides the side column.
+    ToggleSideColumn,
     /// Opens a server's menu. `None` closes the menu.
     SelectServer(Option<ServerId>),
     /// Selects a message, or clears the selection.

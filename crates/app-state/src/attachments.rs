@@ -18,12 +18,13 @@ use crate::history::Cursor;
 use crate::lesson::MISSING_LINE;
 use crate::notice::Notice;
 use crate::state::AppState;
+use crate::update::replace_talk;
 
 impl AppState {
     /// Returns the contents of a link to this moment: those of a file, without the speaker notes.
     #[must_use]
     pub fn linkable(&self) -> Saved {
-        let mut saved = self.shareable();
+        let mut saved = self.run_with_attachments().with_talk(&self.talk().without_notes());
         if let Some(lesson) = &mut saved.attachments.lesson {
             lesson.source = self.source_for_readers(&lesson.source);
         }
@@ -60,10 +61,13 @@ impl AppState {
         }
     }
 
-    /// Returns the contents of a file: the current branch, its scripts, the open lesson, and every
-    /// branch that has bookmarks.
+    /// Returns the contents of a file: the current branch, its scripts, the open lesson and the talk.
     #[must_use]
     pub fn shareable(&self) -> Saved {
+        self.run_with_attachments().with_talk(self.talk())
+    }
+
+    fn run_with_attachments(&self) -> Saved {
         let of_course = || {
             let progress = self.lessons.stored().filter(|it| *it.slug != *FROM_A_FILE)?;
             Some((Rc::from(""), progress))
@@ -78,12 +82,7 @@ impl AppState {
         let scripts = self.timeline.attached_scripts(&[(branch, Attachments::SAVED_RUN)]);
         let lesson =
             open.map(|(source, progress)| self.attached_lesson(source, progress, branch, &cursor));
-        let others = self.history().branches().into_iter();
-        let others = others.filter(|other| other.has_bookmarks() && other.id() != branch);
-        let start = Cursor { position: 0, at: 0, ..cursor };
-        let other_branches = others.map(|other| self.saved_at(other.id(), &start)).collect();
-        let attachments = Attachments { scripts, lesson };
-        Saved { attachments, other_branches, ..self.saved_at(branch, &cursor) }
+        Saved { attachments: Attachments { scripts, lesson }, ..self.saved_at(branch, &cursor) }
     }
 
     /// Returns the attachments for browser storage: the scripts of all
@@ -161,7 +160,7 @@ impl AppState {
     /// Adds the attachments to the run that has just been opened. Returns the notice to show.
     pub(crate) fn attach_to_opened(&mut self, opened: &Opened) -> Result<(), Notice> {
         let attachments = &opened.saved.attachments;
-        self.attach_bookmarks(&opened.saved);
+        self.attach_talk(&opened.saved);
         let other_runs = attachments.lesson.iter().flat_map(|lesson| &lesson.other_runs);
         let ids = self.timeline.add_runs(&other_runs.map(|run| (run, None)).collect::<Vec<_>>());
         let branch_of = |saved: BranchId| ids.get(saved.0 as usize).copied();
@@ -181,12 +180,16 @@ impl AppState {
         warning.map_or(Ok(()), |warning| Err(Notice::Replay { warning, skipped_branches: 0 }))
     }
 
-    /// Adds the bookmarks of the run that has just been opened, and its other branches.
-    fn attach_bookmarks(&mut self, saved: &Saved) {
-        let others = saved.other_branches.iter().map(|branch| (&branch.run, branch.name.clone()));
-        let ids = self.timeline.add_runs(&others.collect::<Vec<_>>());
-        let lists = iter::once(saved).chain(&saved.other_branches).map(|run| &run.bookmarks[..]);
-        self.timeline.add_saved_bookmarks(&ids.into_iter().zip(lists).collect::<Vec<_>>(), true);
+    /// Replaces the talk if the run that has just been opened has one.
+    fn attach_talk(&mut self, saved: &Saved) {
+        // The scenes have the other runs, but not the names that release 0.2 saved with them.
+        let named = saved.other_branches.iter().filter(|branch| branch.name.is_some());
+        self.timeline
+            .add_runs(&named.map(|branch| (&branch.run, branch.name.clone())).collect::<Vec<_>>());
+        let talk = saved.talk();
+        if !talk.scenes.is_empty() {
+            replace_talk(self, talk);
+        }
     }
 
     fn attach_scripts(

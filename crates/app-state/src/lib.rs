@@ -6,7 +6,8 @@
 //!
 //! | module | type | owns |
 //! | --- | --- | --- |
-//! | `history` | [`Timeline`] | the branches, the bookmarks, and the cluster at the position on screen |
+//! | `history` | [`Timeline`] | the branches, and the cluster at the position on screen |
+//! | `talk` | `OpenTalk` | the scenes, the current one and the recording in progress |
 //! | `playback` | [`Playback`] | whether the clock runs, its speed, and what it is waiting for |
 //! | `spotlight` | `Spotlight` | the event that the narration, the inspector and the highlight describe |
 //! | `seat` | [`Seats`] | the servers whose roles the user plays, the last verdict and the score |
@@ -37,6 +38,7 @@ mod promise;
 mod reading_timer;
 mod room;
 mod saved;
+mod scene;
 mod script_line;
 mod seat;
 mod skipping;
@@ -44,6 +46,7 @@ mod spotlight;
 mod state;
 mod stepping;
 pub mod sync;
+mod talk;
 mod ui;
 mod undo;
 mod undo_label;
@@ -51,13 +54,13 @@ mod update;
 mod url_parameters;
 
 pub use self::action::{
-    Action, BookmarkAction, BranchAction, ClockAction, ClusterAction, Deferred, LessonAction,
-    LinkDirections, RunAction, SeatAction, TravelAction, UiAction,
+    Action, BranchAction, ClockAction, ClusterAction, Deferred, LessonAction, LinkDirections,
+    RunAction, SeatAction, TalkAction, TravelAction, UiAction,
 };
 pub use self::frame_clock::{Frame, FrameClock};
 pub use self::history::{
-    Bookmark, Bookmarks, DeviatingReply, Goal, MAX_NAME_CHARS, Preset, Program, RECENT_STEPS,
-    Timeline, decides, decisive_rules, elects_unopposed, goal_from, overwriting_commands,
+    DeviatingReply, Goal, MAX_NAME_CHARS, Preset, Program, RECENT_STEPS, Timeline, decides,
+    decisive_rules, elects_unopposed, goal_from, overwriting_commands,
 };
 pub use self::lesson::{
     Completion, Forward, Lessons, Reading, Record, Records, parse_track_parameter,
@@ -68,7 +71,8 @@ pub use self::reading_timer::{READING_MS, ReadingTimer};
 pub use self::room::{RoomKeys, RoomRole, RoomStep};
 pub use self::seat::{Prompt, Seats, Verdict};
 pub use self::state::AppState;
+pub use self::talk::SceneStep;
 pub use self::ui::{Panel, Ui, parse_typed_value};
 pub use self::undo::MAX_UNDO;
-pub use self::undo_label::UndoLabel;
+pub use self::undo_label::{TalkEdit, UndoLabel};
 pub use self::url_parameters::{UrlOptions, parse_page_parameter, parse_url_options};

@@ -80,12 +80,16 @@ pub enum Notice {
     File(FileError),
     /// The state cannot be fully saved to, or restored from, browser storage.
     Storage(StorageError),
-    /// There would be more than [`MAX_BOOKMARKS`](share::MAX_BOOKMARKS) bookmarks.
-    TooManyBookmarks,
-    /// There is no bookmark before the current one.
-    NoEarlierBookmark,
-    /// There is no bookmark after the current one.
-    NoLaterBookmark,
+    /// There would be more than [`MAX_SCENES`](share::MAX_SCENES) scenes.
+    TooManyScenes,
+    /// A note is longer than [`MAX_NOTE_CHARS`](share::MAX_NOTE_CHARS).
+    LongNote,
+    /// There is no scene before the current one.
+    NoEarlierScene,
+    /// There is no scene after the current one.
+    NoLaterScene,
+    /// Opening a scene has ended a recording without a take.
+    RecordingLeft,
     /// A script line has a syntax error, was rejected, or has an expectation that failed.
     Script(script::Error),
     /// The translations for this language failed to load.

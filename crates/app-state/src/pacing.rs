@@ -15,14 +15,12 @@ impl AppState {
     }
 
     /// Returns the virtual time at which the running clock next has work to do. That includes the
-    /// fault injector's ticks, which go on even if every server is down, and a bookmark to pause at.
+    /// fault injector's ticks, which go on even if every server is down, and a scene's next pause.
     pub(crate) fn due(&self) -> Option<Micros> {
         let tick = self.playback.faults().next_tick(self.cluster().now());
         let tick = tick.filter(|_| self.allows_faults());
-        let bookmark =
-            self.timeline.bookmark_between(self.timeline.point(), (self.position(), Micros::MAX));
-        let bookmark = bookmark.map(|bookmark| bookmark.cursor.at);
-        self.timeline.due().into_iter().chain(tick).chain(bookmark).min()
+        let stop = self.scene_stop().map(|stop| stop.at);
+        self.timeline.due().into_iter().chain(tick).chain(stop).min()
     }
 
     /// Returns the speed at which the clock runs until the next event.

@@ -6,7 +6,7 @@ use std::rc::Rc;
 
 use cluster::history::{BranchId, RunError};
 use lesson::seat::Score;
-use share::store::{Stored, StoredBranch, StoredSeats};
+use share::store::{Stored, StoredBranch, StoredSeats, StoredTalk};
 use share::{Opened, Saved, Shown};
 
 use crate::history::{Cursor, Timeline};
@@ -15,7 +15,7 @@ use crate::update::{prompt_before, set_seats, show_saved_position};
 
 impl AppState {
     /// Returns the current branch and the position on screen. Unlike [`shareable`](Self::shareable),
-    /// it leaves out the scripts, the lesson and the other branches.
+    /// it leaves out the scripts, the lesson and the talk.
     #[must_use]
     pub fn saved(&self) -> Saved {
         self.saved_at(self.timeline.branch_id(), &self.timeline.cursor())
@@ -24,7 +24,6 @@ impl AppState {
     pub(crate) fn saved_at(&self, branch: BranchId, cursor: &Cursor) -> Saved {
         let branch = self.history().get(branch).unwrap_or(self.history().branch());
         Saved {
-            bookmarks: self.timeline.bookmarks().saved(branch.id()),
             name: branch.name().map(Rc::from),
             ..Saved::new(branch.run(), self.shown_at(cursor))
         }
@@ -37,7 +36,7 @@ impl AppState {
     pub fn opened(opened: &Opened) -> Result<Self, RunError> {
         let Saved { run, shown, name, attachments, .. } = opened.saved.clone();
         let id = BranchId(1);
-        let branch = StoredBranch { id, name, fork: None, run, bookmarks: Vec::new() };
+        let branch = StoredBranch { id, name, fork: None, run };
         let seats = StoredSeats::default();
         let stored = Stored {
             branches: vec![branch],
@@ -46,6 +45,7 @@ impl AppState {
             seats,
             lesson: None,
             attachments,
+            talk: StoredTalk::default(),
         };
         let (mut state, _) = Self::replayed(&stored)?;
         let outcome = state.attach_to_opened(opened);
@@ -53,7 +53,7 @@ impl AppState {
     }
 
     /// Returns everything that survives a reload: all branches, the position on screen, the servers
-    /// that the user plays, the scripts and the lesson.
+    /// that the user plays, the scripts, the lesson and the talk.
     #[must_use]
     pub fn stored(&self) -> Stored {
         let (current, shown) = match self.cursor_after_reload() {
@@ -70,7 +70,8 @@ impl AppState {
         };
         let branches = self.timeline.stored_branches();
         let (lesson, attachments) = (self.lessons.stored_with_score(), self.stored_attachments());
-        Stored { branches, current_branch: current, shown, seats, lesson, attachments }
+        let talk = self.talk.stored(self.scene.played_from.is_some());
+        Stored { branches, current_branch: current, shown, seats, lesson, attachments, talk }
     }
 
     /// Restores a stored state. Also returns the number of branches that could not be restored.
@@ -113,6 +114,12 @@ impl AppState {
         let mut state = Self::new(current.run.settings).map_err(RunError::Settings)?;
         let (timeline, skipped) = Timeline::restored(current, &stored.branches)?;
         state.timeline = timeline;
+        let StoredTalk { talk, recording, has_played } = stored.talk.clone();
+        state.scene.played_from = recording
+            .as_ref()
+            .filter(|_| has_played)
+            .map(|recording| recording.origin.start.position);
+        (state.talk.talk, state.talk.recording) = (talk, recording);
         show_saved_position(&mut state, &stored.shown);
         set_seats(&mut state, stored.seats.taken);
         state.seats.restore_score(stored.seats.score.clone());
@@ -124,7 +131,7 @@ impl AppState {
     }
 
     fn shown_at(&self, &Cursor { position, at, mode, .. }: &Cursor) -> Shown {
-        Shown { position, at, mode, view: self.ui.view() }
+        Shown { position, at, mode, view: self.ui.scene_view() }
     }
 
     /// Returns the cursor to resume from after a reload, or `None` to resume from the position on

@@ -14,6 +14,7 @@ use crate::room::{RoomRole, RoomStep};
 use crate::script_line::LineReplay;
 use crate::seat::Seats;
 use crate::spotlight::Spotlight;
+use crate::talk::{OpenTalk, SceneProgress};
 use crate::ui::{Panel, Ui};
 use crate::undo::{Choices, Snapshot, UndoStack};
 
@@ -27,6 +28,8 @@ pub struct AppState {
     pub(crate) spotlight: Spotlight,
     pub(crate) seats: Seats,
     pub(crate) lessons: Lessons,
+    pub(crate) talk: OpenTalk,
+    pub(crate) scene: SceneProgress,
     pub(crate) room: RoomRole<Self>,
     pub(crate) ui: Ui,
     pub(crate) undo: UndoStack<Self>,
@@ -54,6 +57,8 @@ impl AppState {
             spotlight: Spotlight::default(),
             seats: Seats::default(),
             lessons: Lessons::default(),
+            talk: OpenTalk::default(),
+            scene: SceneProgress::default(),
             room: RoomRole::default(),
             ui: Ui::new(settings.servers),
             undo: UndoStack::default(),
@@ -208,8 +213,8 @@ impl AppState {
         self.is_following_lesson() && self.lessons.reading().is_some_and(has_previous)
     }
 
-    /// Returns the effect of the forward key (Page Down). Returns `None` if no lesson or plan is
-    /// open, in which case the key steps the cluster.
+    /// Returns the effect of the forward key (Page Down). Returns `None` if no lesson, plan or scene
+    /// leads the way, in which case the key steps the cluster.
     #[must_use]
     pub fn forward(&self) -> Option<Forward> {
         if let Some(step) = self.room.keys.forward {
@@ -233,8 +238,21 @@ impl AppState {
         if self.ui.is_open(Panel::Plan) {
             return Some(self.lessons.forward_from_plan(self.room.keys.left_page));
         }
-        let reading = self.lessons.open_reading()?;
-        Some(if let Some(prompt) = self.playback.prompt() {
+        let Some(reading) = self.lessons.open_reading() else {
+            return self.scene_step().map(Forward::Scene);
+        };
+        Some(match self.forward_in_lesson(reading) {
+            Forward::NextLesson(_) | Forward::EndPlan | Forward::End
+                if self.is_in_scene_lesson() =>
+            {
+                Forward::Scene(self.step_after_scene())
+            }
+            forward => forward,
+        })
+    }
+
+    fn forward_in_lesson(&self, reading: &Reading) -> Forward {
+        if let Some(prompt) = self.playback.prompt() {
             if prompt.is_answered() { Forward::Answer } else { Forward::ShowAnswer }
         } else if reading.is_free_play() && !self.is_within_lesson_line() {
             self.lessons.forward_from(reading)
@@ -246,7 +264,7 @@ impl AppState {
             Forward::Continue
         } else {
             self.lessons.forward_from(reading)
-        })
+        }
     }
 
     /// Returns whether the back key (Page Up) leads to an earlier step, the previous lesson or the
@@ -258,6 +276,9 @@ impl AppState {
         }
         if self.has_diverged() {
             return self.lessons.open_reading().is_some_and(Reading::is_free_play);
+        }
+        if self.lessons.is_open() && self.is_in_scene_lesson() {
+            return self.lesson_has_previous() || self.talk().current > Some(0);
         }
         self.lessons.is_open()
             && (self.lesson_has_previous()
@@ -302,13 +323,16 @@ impl AppState {
     /// steps the simulation.
     #[must_use]
     pub fn step_advances_lesson(&self) -> bool {
-        use Forward::{End, EndPlan, NextLesson, Repeat};
+        use Forward::{End, EndPlan, NextLesson, Repeat, Scene};
         self.is_following_lesson()
-            && !matches!(self.forward_without_room(), Some(Repeat | NextLesson(_) | EndPlan | End))
+            && !matches!(
+                self.forward_without_room(),
+                Some(Repeat | NextLesson(_) | EndPlan | End | Scene(_))
+            )
     }
 
     /// Returns whether the right arrow is the forward key, rather than the key of Step. Some clickers
-    /// send it, so it has to lead from one lesson to the next, and a presenter back from a detour.
+    /// send it, so it has to lead from one lesson or scene to the next, and a presenter back from a detour.
     #[must_use]
     pub fn arrow_is_forward_key(&self) -> bool {
         self.arrow_is_forward_key_if(self.lessons.is_presented())
@@ -317,7 +341,8 @@ impl AppState {
     /// Returns [`Self::arrow_is_forward_key`] for a user who may or may not be presenting.
     pub(crate) fn arrow_is_forward_key_if(&self, is_presenting: bool) -> bool {
         let leads_lesson = self.lessons.is_open() && (is_presenting || !self.has_diverged());
-        leads_lesson && self.forward() != Some(Forward::End)
+        let leads_talk = is_presenting && self.scene_step().is_some();
+        leads_talk || (leads_lesson && self.forward() != Some(Forward::End))
     }
 
     /// Returns whether a line of the lesson's script is suspended because a prompt or a verdict is
@@ -329,13 +354,13 @@ impl AppState {
     }
 
     /// Collects what undo restores besides the history: form inputs, seats, lesson progress and
-    /// bookmarks.
+    /// the talk.
     pub(crate) fn choices(&self) -> Choices {
         Choices {
             inputs: self.ui.inputs().clone(),
             seats: self.seats.taken(),
             reading: self.lessons.shared_reading().cloned(),
-            bookmarks: self.timeline.bookmarks().clone(),
+            talk: self.talk.clone(),
         }
     }
 

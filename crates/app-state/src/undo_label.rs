@@ -45,14 +45,33 @@ pub enum UndoLabel {
     /// A branch was renamed. The string is the new name, which is empty if the user removed the
     /// name.
     RenamedBranch(Rc<str>),
-    /// A bookmark was added or renamed.
-    Bookmarked(Rc<str>),
-    /// A bookmark was removed.
-    RemovedBookmark(Rc<str>),
-    /// A bookmark was moved in the list.
-    ReorderedBookmarks,
-    /// The user went to the bookmark with this name.
-    WentToBookmark(Rc<str>),
+    /// The talk was edited. The string is the name of the scene.
+    Talk(TalkEdit, Rc<str>),
+    /// Another talk was opened.
+    OpenedTalk,
+    /// The user went to the scene with this name.
+    WentToScene(Rc<str>),
+}
+
+/// A kind of change to a talk.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum TalkEdit {
+    /// A recording was begun.
+    Begin,
+    /// A recording was cancelled.
+    Cancel,
+    /// A scene was added or recorded again.
+    Record,
+    /// A scene was renamed.
+    Rename,
+    /// The note of the scene with this index was edited.
+    Note(usize),
+    /// A scene's pace was changed.
+    Pace,
+    /// Two scenes were swapped.
+    Move,
+    /// A scene was deleted.
+    Delete,
 }
 
 impl UndoLabel {

@@ -267,7 +267,7 @@ impl Page {
 }
 
 /// Returns whether a script line acts on the running cluster, unlike setup lines and `expect`,
-/// `bookmark`, `goal`, `limit` and `ask` lines.
+/// `bookmark`, `note`, `goal`, `limit` and `ask` lines.
 ///
 /// Only such a line can be a separate step in playback, but not every one is: the web app usually
 /// runs `timer` and `drop` together with the preceding step.
@@ -276,7 +276,7 @@ pub fn is_step(command: &Instruction) -> bool {
     let is_declaration = matches!(
         command.with_any_leader(),
         Instruction::Expect(_)
-            | Instruction::Bookmark(..)
+            | Instruction::Talk(_)
             | Instruction::Goal(_)
             | Instruction::Limit(_)
             | Instruction::Ask(_)

@@ -91,6 +91,8 @@ pub enum PresenterCommand {
     Redo,
     /// Switches to a view, or back to the cluster view if that view is already shown.
     ToggleView(#[serde(with = "ViewDef")] View),
+    ToggleRoles,
+    ToggleSideColumn,
     /// Blanks the audience's screen, or restores it if it is already blank.
     Blank,
     /// Reveals the answer to the open question. If no question is open, shows or hides the speaker
@@ -102,11 +104,13 @@ pub enum PresenterCommand {
     Open(String, usize),
     /// Goes to this page of the open lesson. Pages are numbered from 0.
     Page(usize),
-    /// Goes to the bookmark with this index.
-    Bookmark(usize),
-    NextBookmark,
-    PreviousBookmark,
-    /// Pauses or resumes the lesson's timer.
+    /// Opens the scene with this index.
+    Scene(usize),
+    NextScene,
+    PreviousScene,
+    /// Opens the first scene, and resets the talk's timer.
+    StartTalk,
+    /// Pauses or resumes the timer of the talk or the lesson.
     PauseTimer,
     ResetTimer,
 }
@@ -138,7 +142,7 @@ impl PresenterCommand {
             {
                 Effect::Screen(ScreenEffect::ToggleBlank)
             }
-            Self::Bookmark(_) | Self::NextBookmark | Self::PreviousBookmark
+            Self::Scene(_) | Self::NextScene | Self::PreviousScene | Self::StartTalk
                 if screen == Screen::Blank =>
             {
                 Effect::Unblank(self.action()?)
@@ -184,9 +188,12 @@ impl PresenterCommand {
             Self::ToggleView(view) => Action::Ui(UiAction::ToggleView(*view)),
             Self::Play(lines) => Action::play_lines(lines),
             Self::Page(page) => LessonAction::Visit(Some(*page)).into(),
-            Self::Bookmark(index) => TravelAction::Bookmark(*index).into(),
-            Self::NextBookmark => TravelAction::NextBookmark.into(),
-            Self::PreviousBookmark => TravelAction::PreviousBookmark.into(),
+            Self::Scene(index) => TravelAction::Scene(*index).into(),
+            Self::StartTalk => TravelAction::Scene(0).into(),
+            Self::NextScene => TravelAction::NextScene.into(),
+            Self::PreviousScene => TravelAction::PreviousScene.into(),
+            Self::ToggleRoles => UiAction::ToggleRoles.into(),
+            Self::ToggleSideColumn => UiAction::ToggleSideColumn.into(),
             Self::ReturnToLesson => Action::Lesson(LessonAction::Return),
             Self::LeaveLesson => Action::Lesson(LessonAction::Leave),
             Self::Hello
@@ -224,11 +231,20 @@ pub struct StageReport {
     /// Whether a command has caused that, which the forward key would undo.
     #[serde(default)]
     pub offers_undo: bool,
-    /// The names of the bookmarks, in the order of the talk.
+    /// The names of the talk's scenes, in order.
     #[serde(default)]
-    pub bookmarks: Vec<String>,
-    /// The index of the current bookmark.
-    pub bookmark: Option<usize>,
+    pub scenes: Vec<String>,
+    /// The index of the current scene.
+    pub scene: Option<usize>,
+    /// The speaker's note for that scene.
+    #[serde(default)]
+    pub scene_note: String,
+    /// Whether the timer is that of the talk.
+    #[serde(default)]
+    pub times_talk: bool,
+    /// Whether the arrow keys are the forward and back keys, rather than those of Step and Back.
+    #[serde(default)]
+    pub arrows_lead_scene: bool,
     /// Whether the clock is running.
     pub is_playing: bool,
     /// Whether messages are held.
@@ -249,7 +265,7 @@ pub struct StageReport {
     pub notice: Option<String>,
     /// The lessons planned for this workshop, as a serialized `lesson::Plan`.
     pub plan: String,
-    /// The time spent on the lesson.
+    /// The time spent on the talk, or else on the lesson.
     pub timer: LessonTimer,
     /// Whether the controls are hidden.
     pub hides_controls: bool,
@@ -260,6 +276,12 @@ pub struct StageReport {
     /// The view shown in the center of the stage.
     #[serde(with = "ViewDef")]
     pub view: View,
+    /// Whether the role diagram is shown.
+    #[serde(default)]
+    pub shows_roles: bool,
+    /// Whether the side column is hidden.
+    #[serde(default)]
+    pub is_wide: bool,
     /// The description of the safety violation, if there is one.
     pub violation: Option<String>,
     /// The servers.

@@ -1,4 +1,4 @@
-//! Tracks the time spent on each lesson. All times are wall-clock milliseconds.
+//! Tracks the time spent on each lesson and on the talk. All times are wall-clock milliseconds.
 
 use std::collections::BTreeMap;
 
@@ -57,6 +57,16 @@ pub struct Timers {
 }
 
 impl Timers {
+    /// The name of the talk's timer, which no lesson can have as its ID.
+    pub const TALK: &str = "(talk)";
+
+    /// Starts the talk's timer from zero.
+    pub fn start_talk(&mut self, now_ms: u64) {
+        self.is_paused = false;
+        self.switch_to(Some(Self::TALK), now_ms);
+        self.reset(now_ms);
+    }
+
     /// Returns the current lesson's timer.
     #[must_use]
     pub fn current(&self) -> LessonTimer {

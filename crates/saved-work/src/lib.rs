@@ -1,11 +1,12 @@
 //! The rules for everything that the page keeps in the browser, without the browser.
 //!
 //! A browser has two [`StorageArea`]s. One is shared by all tabs, and by other projects on the same
-//! origin. The other belongs to one tab and survives a reload. They hold three kinds of data:
+//! origin. The other belongs to one tab and survives a reload. They hold four kinds of data:
 //!
 //! - [`Homework`] cannot be recreated. It is read before it is written, so that no tab overwrites
 //!   newer work. If there is no room, it displaces the saved runs. If that does not help, the tab
 //!   keeps it and reports it as unsaved.
+//! - [Talks](talks) cannot be recreated either, and displace the saved runs too.
 //! - [Saved runs](runs) let a later visit restore a session. They displace nothing.
 //! - Preferences and typed text are written if there is room. They need no rules.
 
@@ -15,6 +16,7 @@ mod file;
 mod homework;
 mod kind;
 pub mod runs;
+pub mod talks;
 
 pub use area::StorageArea;
 pub use exam_record::ExamRecord;

@@ -8,4 +8,5 @@ mod work {
     mod releases;
     mod runs;
     mod tabs;
+    mod talks;
 }

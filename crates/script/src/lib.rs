@@ -41,7 +41,7 @@ pub use language::instruction::{
     ClockRates, Honesty, Instruction, LeaderLine, MessageOp, Selector, Setting,
 };
 pub use language::notation::{Comparison, Field, MessageFilter, MessageText, Number, Span};
-pub use language::view::{SceneView, View};
+pub use language::talk::{BuiltIn, ScenePace, SceneView, TalkLine, View};
 pub use limits::{
     MAX_EVENTS_PER_SCRIPT, MAX_LINE_BYTES, MAX_LINES, MAX_NAME_BYTES, MAX_RUN_US, MAX_SCRIPT_BYTES,
     MAX_STEPS_PER_LINE,

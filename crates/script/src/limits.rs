@@ -13,7 +13,7 @@ pub const MAX_LINES: usize = 10_000;
 /// The maximum length of a line, in bytes.
 pub const MAX_LINE_BYTES: usize = 4_096;
 
-/// The maximum length of the name of a bookmark or a run, in bytes.
+/// The maximum length of the name of a scene or a run, in bytes.
 pub const MAX_NAME_BYTES: usize = 200;
 
 /// The maximum number of events that one `step`, `settle` or `split-vote` line may execute.

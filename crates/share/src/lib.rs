@@ -17,7 +17,7 @@
 //! - [`to_script`]: the script language.
 //!
 //! Links, files and browser storage can also hold [`Attachments`]: the scripts and the custom lesson
-//! that were loaded. Links and files also hold the other branches that have bookmarks.
+//! that were loaded. They and scripts can hold a [`Talk`] too.
 //!
 //! All input is untrusted. Every decoder uses bounded time and memory, and returns either a value
 //! or an error that can be translated for the user. Every format is versioned, and old versions
@@ -45,12 +45,14 @@ mod progress;
 mod replay;
 mod saved;
 pub mod store;
+mod talk;
 
 pub use attachments::{AttachedLesson, AttachedScript, Attachments, ScriptStep};
-pub use export::{to_script, to_script_with_bookmarks};
+pub use export::{talk_to_script, to_script};
 pub use replay::{
     Cause, Fidelity, Opened, RULES_VERSION, ReplayWarning, SkippedCommand, outcome_checksum,
     retime_room_run,
 };
-pub use saved::{MAX_BOOKMARKS, Saved, SavedBookmark, Shown};
-pub use script::{SceneView, View};
+pub use saved::{Saved, SavedBookmark, Shown};
+pub use script::{BuiltIn, ScenePace, SceneView, View};
+pub use talk::{MAX_NOTE_CHARS, MAX_SCENES, Moment, Recording, Scene, SceneContent, Take, Talk};

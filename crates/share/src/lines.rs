@@ -6,14 +6,14 @@
 //! version of the simulator's rules, because the room sends its own checksum with every update.
 
 use cluster::history::{Run, TimedCommand};
-use cluster::{Command, Mode, Settings};
-use script::{Sentence, View};
+use cluster::{Command, Settings};
+use script::Sentence;
 use text::key;
 
 use crate::codec::script_line;
 use crate::codec::settings::settings_after;
 use crate::link::{LinkError, run_of, to_unstamped_fragment};
-use crate::saved::{Saved, Shown};
+use crate::saved::Saved;
 
 /// The separator between the `set` lines of an action that changes several settings. No `set` line
 /// contains it.
@@ -25,8 +25,7 @@ const SEPARATOR: &str = "; ";
 /// # Errors
 /// Fails if the link would be too long.
 pub fn write_header(run: &Run) -> Result<String, LinkError> {
-    let shown = Shown { position: 0, at: 0, mode: Mode::Flow, view: View::default() };
-    to_unstamped_fragment(&Saved::new(run.emptied(), shown))
+    to_unstamped_fragment(&Saved::at_start(run.emptied()))
 }
 
 /// Parses a header into a run that has no actions or steps yet.

@@ -14,7 +14,9 @@
 //! still written as version 3.
 //!
 //! Version 5 gives each bookmark a mode, a view and an order. It also appends the bodies of the other
-//! branches that have bookmarks, compressed together. It is written only if there are bookmarks.
+//! branches that have bookmarks, compressed together. Version 6 gives each bookmark the rest of a
+//! scene, and lets a view have the role diagram or lack the side column. It is written only if the run
+//! needs it.
 
 #[cfg(feature = "english")]
 use std::fmt;
@@ -27,16 +29,21 @@ use script::Sentence;
 use text::key;
 
 use crate::attachments::Attachments;
+use crate::codec::bookmark::{BookmarkParts, read_bookmarks, write_bookmarks};
 use crate::codec::bytes::{ByteReader, ByteWriter, FrameError, decode_frame, encode_frame};
 use crate::codec::run::{self as codec, StartSupport};
 use crate::replay::{self, Opened, ReplayError, Stamp};
-use crate::saved::{MAX_BOOKMARKS, Saved};
+use crate::saved::Saved;
+use crate::talk::MAX_SCENES;
 
 /// The letter that identifies a link.
 const KIND: char = 'r';
 
 /// The current format version.
-const VERSION: u64 = 5;
+const VERSION: u64 = 6;
+
+/// The last format version whose bookmarks are only points.
+const LAST_VERSION_WITHOUT_SCENES: u64 = 5;
 
 /// The last format version that holds only one branch.
 const LAST_VERSION_WITHOUT_BRANCHES: u64 = 4;
@@ -158,7 +165,8 @@ impl From<FrameError> for LinkError {
 /// Attachments that do not fit are never left out.
 pub fn to_fragment(saved: &Saved) -> Result<String, LinkError> {
     let mut sections = vec![saved.attachments.to_bytes()];
-    let version = if !saved.bookmarks.is_empty() || !saved.other_branches.is_empty() {
+    let has_talk = !saved.bookmarks.is_empty() || !saved.other_branches.is_empty();
+    let version = if has_talk || saved.shown.view != saved.shown.view.main.into() {
         sections.push(write_other_branches(saved)?);
         VERSION
     } else if saved.attachments.is_empty() {
@@ -176,7 +184,7 @@ pub fn to_fragment(saved: &Saved) -> Result<String, LinkError> {
 }
 
 fn write_other_branches(saved: &Saved) -> Result<Vec<u8>, LinkError> {
-    if saved.other_branches.len() > MAX_BOOKMARKS {
+    if !saved.has_valid_scene_count() {
         return Err(LinkError::TooLong);
     }
     let mut out = ByteWriter::default();
@@ -188,10 +196,10 @@ fn write_other_branches(saved: &Saved) -> Result<Vec<u8>, LinkError> {
     Ok(out.into_bytes())
 }
 
-fn read_other_branches(section: &[u8]) -> Option<(Vec<Saved>, Vec<Stamp>)> {
+fn read_other_branches(version: u64, section: &[u8]) -> Option<(Vec<Saved>, Vec<Stamp>)> {
     let mut bytes = ByteReader::new(section);
-    let count = bytes.count(MAX_BOOKMARKS)?;
-    let branch = |_| read(VERSION, &mut ByteReader::new(bytes.bytes(MAX_SECTION_BYTES)?));
+    let count = bytes.count(MAX_SCENES)?;
+    let branch = |_| read(version, &mut ByteReader::new(bytes.bytes(MAX_SECTION_BYTES)?));
     let branches = (0..count).map(branch).collect::<Option<_>>()?;
     bytes.end().map(|()| branches)
 }
@@ -214,7 +222,7 @@ fn body(saved: &Saved, version: u64, end: Option<&Cluster>) -> Result<ByteWriter
     codec::write_run(&mut out, &saved.run, start_support(version))
         .map_err(LinkError::Unencodable)?;
     codec::write_display_state(&mut out, &saved.shown);
-    codec::write_bookmarks(&mut out, &saved.bookmarks);
+    write_bookmarks(&mut out, &saved.bookmarks);
     codec::write_name(&mut out, saved.name.as_deref());
     if version > LAST_VERSION_WITHOUT_STAMP {
         Stamp::write(&mut out, end);
@@ -234,16 +242,19 @@ fn frame(version: u64, body: ByteWriter) -> Result<String, LinkError> {
 /// Fails if the link is damaged, exceeds a limit, or holds a run that no release could have
 /// recorded.
 pub fn open(fragment: &str) -> Result<Opened, LinkError> {
-    let (mut opened, sections) = replay_run(fragment)?;
+    let (mut opened, version, sections) = replay_run(fragment)?;
     if let Some(section) = sections.first() {
         let attachments = Attachments::from_bytes(&decompress(section)?);
         opened.saved.attachments = attachments.ok_or(LinkError::Altered)?;
     }
     if let Some(section) = sections.get(1) {
         let (branches, stamps) =
-            read_other_branches(&decompress(section)?).ok_or(LinkError::Altered)?;
+            read_other_branches(version, &decompress(section)?).ok_or(LinkError::Altered)?;
         branches.iter().try_for_each(|branch| check_length(&branch.run))?;
         opened.saved.other_branches = branches;
+        if !opened.saved.has_valid_scene_count() {
+            return Err(LinkError::Altered);
+        }
         opened.open_other_branches(stamps, MAX_LINK_WORK).map_err(|(_, error)| error)?;
     }
     Ok(opened)
@@ -255,12 +266,12 @@ pub fn open(fragment: &str) -> Result<Opened, LinkError> {
 /// # Errors
 /// Fails like [`from_fragment`].
 pub(crate) fn run_of(fragment: &str) -> Result<Run, LinkError> {
-    let (opened, _) = replay_run(fragment)?;
+    let (opened, ..) = replay_run(fragment)?;
     Ok(opened.into_complete().map_err(LinkError::Run)?.run)
 }
 
-/// Replays a link's run, and returns it with the compressed sections that follow the body.
-fn replay_run(fragment: &str) -> Result<(Opened, Vec<Vec<u8>>), LinkError> {
+/// Replays a link's run, and returns it with the format version and the compressed sections that follow the body.
+fn replay_run(fragment: &str) -> Result<(Opened, u64, Vec<Vec<u8>>), LinkError> {
     let fragment = fragment.trim();
     if fragment.len() > MAX_LINK_CHARS {
         return Err(LinkError::TooLong);
@@ -270,13 +281,13 @@ fn replay_run(fragment: &str) -> Result<(Opened, Vec<Vec<u8>>), LinkError> {
     let mut bytes = ByteReader::new(&body);
     let (saved, stamp) = read(version, &mut bytes).ok_or(LinkError::Altered)?;
     let mut sections = Vec::new();
-    // Each later version has added one section.
-    for _ in LAST_VERSION_WITHOUT_ATTACHMENTS..version {
+    // Versions 4 and 5 have each added one section.
+    for _ in LAST_VERSION_WITHOUT_ATTACHMENTS..version.min(LAST_VERSION_WITHOUT_SCENES) {
         sections.push(bytes.bytes(MAX_LINK_CHARS).ok_or(LinkError::Altered)?.to_vec());
     }
     bytes.end().ok_or(LinkError::Altered)?;
     check_length(&saved.run)?;
-    Ok((replay::open(saved, stamp, MAX_LINK_WORK)?, sections))
+    Ok((replay::open(saved, stamp, MAX_LINK_WORK)?, version, sections))
 }
 
 fn decompress(section: &[u8]) -> Result<Vec<u8>, LinkError> {
@@ -322,8 +333,12 @@ fn start_support(version: u64) -> StartSupport {
 fn read(version: u64, bytes: &mut ByteReader<'_>) -> Option<(Saved, Stamp)> {
     let run = codec::read_run(bytes, start_support(version))?;
     let shown = codec::read_display_state(bytes, run.steps)?;
-    let bookmarks =
-        codec::read_bookmarks(bytes, run.steps, version > LAST_VERSION_WITHOUT_BRANCHES)?;
+    let parts = match version {
+        ..=LAST_VERSION_WITHOUT_BRANCHES => BookmarkParts::Name,
+        LAST_VERSION_WITHOUT_SCENES => BookmarkParts::View,
+        _ => BookmarkParts::Scene,
+    };
+    let bookmarks = read_bookmarks(bytes, run.steps, parts)?;
     let name = codec::read_name(bytes)?.map(Into::into);
     let stamp = match version {
         // A link in format version 1 may have been recorded under rules version 1 or 2.

@@ -6,12 +6,10 @@ use std::rc::Rc;
 use cluster::Mode;
 use cluster::history::Run;
 use raft::Micros;
-use script::{MAX_NAME_BYTES, SceneView, View};
+use script::{BuiltIn, MAX_NAME_BYTES, ScenePace, SceneView};
 
 use crate::attachments::Attachments;
-
-/// The maximum number of bookmarks that a user can set, and that one saved run can have.
-pub const MAX_BOOKMARKS: usize = 100;
+use crate::talk::Moment;
 
 /// The number of steps that a branch's length is increased by when branches share a work limit.
 const MIN_BRANCH_WEIGHT: u64 = 1_000;
@@ -56,7 +54,7 @@ impl Saved {
     }
 }
 
-/// A named position in a saved run.
+/// The saved form of a [scene](crate::Scene), which starts at this position of a run.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub struct SavedBookmark {
     /// The name given by the user.
@@ -71,8 +69,16 @@ pub struct SavedBookmark {
     pub view: SceneView,
     /// The key by which the bookmarks of all branches are sorted. Equal keys keep their order.
     pub order: u32,
-    /// Whether this is the bookmark that the user has reached last.
+    /// Whether this is the current scene.
     pub is_current: bool,
+    /// The speaker's note.
+    pub note: Rc<str>,
+    /// The end of the take, or `None` if it runs to the next bookmark.
+    pub end: Option<Moment>,
+    /// The pace of the take.
+    pub pace: ScenePace,
+    /// What the scene shows instead of a take.
+    pub built_in: Option<BuiltIn>,
 }
 
 /// The display state of a run: which point in the run was on screen, and in which view.
@@ -90,7 +96,7 @@ pub struct Shown {
     /// Whether the clock was running or paused.
     pub mode: Mode,
     /// The view in which the cluster was shown.
-    pub view: View,
+    pub view: SceneView,
 }
 
 /// Truncates a name to [`MAX_NAME_BYTES`], ending it with an ellipsis if it was longer.

@@ -9,7 +9,7 @@ macro_rules! catalog {
         catalog!($language:
             "errors" "events" "exam" "experiment" "files" "flight" "games" "keys" "lessons" "logs"
             "messages" "panels" "presenter" "props" "rooms" "scripts" "seat" "sharing" "stage" "steps"
-            "timeline" "traces"
+            "talk" "timeline" "traces"
         )
     };
     ($language:literal: $($area:literal)*) => {

@@ -69,6 +69,7 @@ const STYLE: &str = include_styles!(
     "presenter.css",
     "room.css",
     "projector.css",
+    "talk.css",
     "player.css",
     "story.css",
     "accessibility.css"

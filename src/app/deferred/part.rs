@@ -24,6 +24,7 @@ use crate::room::{
 use crate::search::rules::{RuleGroup, RuleGroupProps};
 use crate::search::walkthrough::walkthrough;
 use crate::seat::{seat_bar, seat_panel};
+use crate::talk::talk_bar;
 
 /// An amount of deferred code. Each scope includes the ones before it.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
@@ -107,6 +108,8 @@ pub enum Part {
     ScriptBar(Box<ScriptBarProps>),
     /// The bar of a walkthrough, or the progress of the search for one.
     Walkthrough(AppState),
+    /// The bar of a talk.
+    Talk(AppState),
     /// The rules that protect a safety property, or liveness.
     Rules(RuleGroupProps),
     /// The printable materials for the pen-and-paper role-play.
@@ -144,6 +147,7 @@ impl Part {
             Self::Panel(state) => panel(&state),
             Self::ScriptBar(props) => html! { <ScriptBar ..*props /> },
             Self::Walkthrough(state) => walkthrough(&state),
+            Self::Talk(state) => talk_bar(&state),
             Self::Rules(props) => html! { <RuleGroup ..props /> },
             Self::PrintView(props) => html! { <PrintView ..props /> },
         })
@@ -172,6 +176,7 @@ impl Part {
             | Self::Roles(_)
             | Self::SeatBar(_)
             | Self::SeatPanel(_)
+            | Self::Talk(_)
             | Self::Rules(_)
             | Self::ScriptBar(_) => false,
         }

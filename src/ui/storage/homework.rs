@@ -5,6 +5,7 @@ use std::rc::Rc;
 
 use gloo_events::EventListener;
 use js_sys::{Function, Promise, Reflect};
+use saved_work::talks::is_talk;
 use saved_work::{Homework, is_homework};
 use wasm_bindgen::{JsCast, JsValue};
 use wasm_bindgen_futures::{JsFuture, spawn_local};
@@ -33,7 +34,8 @@ pub(crate) fn change<T>(change: impl FnOnce(&mut Homework<Area>) -> T) -> T {
     result
 }
 
-fn announce_change() {
+/// Updates every component that shows the homework or the saved talks.
+pub(crate) fn announce_change() {
     HOMEWORK.with_borrow_mut(Homework::retry);
     if let Some((window, event)) = web_sys::window().zip(Event::new(CHANGED).ok()) {
         // This fails only for an event that is already being dispatched.
@@ -59,7 +61,7 @@ async fn ask_to_persist() -> Result<JsValue, JsValue> {
 }
 
 /// Returns a number that increases once the component is in a browser, and whenever any tab may
-/// have changed the homework. It is 0 during the first render.
+/// have changed the homework or a saved talk. It is 0 during the first render.
 #[hook]
 pub(crate) fn use_revision() -> u64 {
     let revision = use_reducer(Revision::default);
@@ -91,7 +93,7 @@ fn listen(onchange: Callback<()>) -> Option<[EventListener; 3]> {
         let onchange = onchange.clone();
         EventListener::new(&window, name, move |event| {
             let key = Reflect::get(event, &"key".into()).ok().and_then(|key| key.as_string());
-            if key.is_none_or(|key| is_homework(&key)) {
+            if key.is_none_or(|key| is_homework(&key) || is_talk(&key)) {
                 onchange.emit(());
             }
         })

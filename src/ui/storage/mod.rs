@@ -3,6 +3,7 @@
 //! | Data | Access | If there is no room |
 //! | --- | --- | --- |
 //! | A learner's or a teacher's work | [`homework`] | It displaces saved runs, or else the page shows a warning. |
+//! | Talks | [`saved_work::talks`] | The same. |
 //! | Saved runs | [`saved_work::runs`] | The autosave shows a notice. |
 //! | Rooms and log patterns | [`Items`] | It displaces saved runs, or else the caller gets an error. |
 //! | Preferences | [`Preference`] | It lasts for this visit. |

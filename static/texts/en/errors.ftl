@@ -117,12 +117,8 @@ notice-new-branch = Started { $begun }. To return to { $kept }, open Branches (F
 
 ## A partition that cuts a majority off from the leader
 
-
 ## Limits
 
-notice-bookmarks = There can be at most { $most } bookmarks.
-notice-no-earlier-bookmark = There is no earlier bookmark.
-notice-no-later-bookmark = There is no later bookmark.
 notice-full-actions = This run has reached the limit of { $most } commands. You can still play it or branch from an earlier point. To do more, start a new run from here.
 notice-full-events = This run has reached the limit of { $most } events and has stopped. You can still review and share it. To continue, start a new run from here.
 

@@ -18,7 +18,6 @@ keys-switch = Single-key shortcuts
 keys-switch-help = When this is off, letters, digits, symbols and Space trigger no shortcut.
 keys-close = Close the menu or panel
 keys-jump = Jump to the previous or next election or commit
-keys-bookmark = Go to the previous or next bookmark
 keys-diagram = Toggle the space-time diagram
 keys-logs = Toggle the large log table
 keys-rewind = Go back to just before your last command

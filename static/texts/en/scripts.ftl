@@ -50,7 +50,6 @@ error-no-server-name = invalid server { $word }: servers are named S1 to S9
 error-out-of-range = { $found } is out of range: expected { $min } to { $max }
 error-open-text = the string has no closing quote
 error-bookmark-name = the name of a bookmark must have 1 to { $most } bytes
-error-what-view = view
 error-said-twice = `{ $name }` is given more than once
 error-two-answers = the reply has more than one result
 error-state-without-term = `boot` needs a term, such as `term 7`

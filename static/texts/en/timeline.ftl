@@ -117,8 +117,6 @@ timeline-mark-many = { $what }, { $time }; { $more } more { $more ->
     [one] event
    *[other] events
   } up to { $until }
-timeline-flag = Bookmark “{ $name }”, { $time }
-timeline-flag-many = Bookmark “{ $name }”, { $time }; { $more } more nearby
 timeline-fork = This branch starts here, { $time }
 timeline-event = event { $number }
 timeline-parting = Switch to { $name }, which diverges at { $time }
@@ -143,11 +141,6 @@ jump-previous = Previous { $what }
 jump-next = Next { $what }
 jump-nothing-before = There is no earlier { $what }.
 jump-nothing-after = There is no later { $what }.
-
-## Bookmarks
-
-bookmarks-title = Bookmarks
-bookmark-button = Bookmark
 
 ## Undo labels. Each follows "Undone:" or "Redone:", so it starts in lowercase and has no full stop.
 
@@ -197,10 +190,6 @@ undo-looked-at = switching branches
 undo-deleted = deleting “{ $name }”
 undo-named = renaming a branch to “{ $name }”
 undo-unnamed = clearing a branch’s name
-undo-bookmarked = setting the bookmark “{ $name }”
-undo-unmarked = removing the bookmark “{ $name }”
-undo-reordered = reordering the bookmarks
-undo-went-to = going to the bookmark “{ $name }”
 
 ## The labels of the timeline's markers. Each is followed by a time.
 

@@ -55,7 +55,6 @@ error-no-server-name = недопустимый сервер { $word }: серв
 error-out-of-range = { $found } вне допустимого диапазона: от { $min } до { $max }
 error-open-text = у строки нет закрывающей кавычки
 error-bookmark-name = длина названия закладки в байтах должна быть от 1 до { $most }
-error-what-view = вид
 error-said-twice = `{ $name }` указано несколько раз
 error-two-answers = результат ответа указан несколько раз
 error-state-without-term = для `boot` нужен терм, например `term 7`

@@ -110,8 +110,6 @@ timeline-mark-many = { $what }, { $time }; ещё { $more } { $more ->
     [few] события
    *[other] событий
   } до { $until }
-timeline-flag = Закладка «{ $name }», { $time }
-timeline-flag-many = Закладка «{ $name }», { $time }; рядом ещё { $more }
 timeline-fork = Здесь начинается эта ветка, { $time }
 timeline-event = событие { $number }
 timeline-parting = Открыть «{ $name }»: расхождение в { $time }
@@ -136,11 +134,6 @@ jump-previous = Назад: { $what }
 jump-next = Вперёд: { $what }
 jump-nothing-before = Раньше таких событий нет: { $what }.
 jump-nothing-after = Позже таких событий нет: { $what }.
-
-## Bookmarks
-
-bookmarks-title = Закладки
-bookmark-button = Закладка
 
 ## Undo labels. Each follows "Undone:" or "Redone:", so it starts in lowercase and has no full stop.
 
@@ -190,10 +183,6 @@ undo-looked-at = переход на другую ветку
 undo-deleted = удаление «{ $name }»
 undo-named = переименование ветки в «{ $name }»
 undo-unnamed = сброс названия ветки
-undo-bookmarked = закладка «{ $name }»
-undo-unmarked = удаление закладки «{ $name }»
-undo-reordered = изменение порядка закладок
-undo-went-to = переход к закладке «{ $name }»
 
 ## The labels of the timeline's markers. Each is followed by a time.
 

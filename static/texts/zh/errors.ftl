@@ -94,12 +94,8 @@ notice-new-branch = 已创建“{ $begun }”。要回到“{ $kept }”，请�
 
 ## A partition that cuts a majority off from the leader
 
-
 ## Limits
 
-notice-bookmarks = 最多只能有 { $most } 个书签。
-notice-no-earlier-bookmark = 前面没有书签。
-notice-no-later-bookmark = 后面没有书签。
 notice-full-actions = 本次运行已达到 { $most } 条命令的上限。你仍可以继续播放，或从更早的位置创建分支。要执行更多命令，请从这里开始新的运行。
 notice-full-events = 本次运行已达到 { $most } 个事件的上限并停止。你仍可以回看和分享。要继续，请从这里开始新的运行。
 

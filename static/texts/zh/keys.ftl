@@ -15,7 +15,6 @@ keys-switch-help = 关闭后，字母、数字、符号和空格键不再触发�
 keys-selected = 已选中：{ $label }
 keys-close = 关闭菜单或面板
 keys-jump = 跳到上一次或下一次选举或提交
-keys-bookmark = 跳到上一个或下一个书签
 keys-diagram = 切换时空图
 keys-logs = 切换日志视图
 

@@ -45,7 +45,6 @@ error-no-server-name = 服务器是 S1 到 S9：没有 { $word }
 error-out-of-range = { $found } 超出范围：应为 { $min } 到 { $max }
 error-open-text = 文本缺少右引号
 error-bookmark-name = 书签名称必须为 1 到 { $most } 字节
-error-what-view = 视图
 error-said-twice = `{ $name }` 写了两次
 error-two-answers = 回复写了两次
 error-state-without-term = `boot` 需要指定任期，例如 `term 7`

@@ -106,8 +106,6 @@ timeline-no-leader = 无领导者
 timeline-marks = 关键事件
 timeline-mark = { $what }，{ $time }
 timeline-mark-many = { $what }，{ $time }；到 { $until } 为止还有 { $more } 个事件
-timeline-flag = 书签“{ $name }”，{ $time }
-timeline-flag-many = 书签“{ $name }”，{ $time }；附近还有 { $more } 个
 timeline-fork = 此分支从这里开始，{ $time }
 timeline-event = 事件 { $number }
 timeline-parting = 切换到“{ $name }”（在 { $time } 分叉）
@@ -132,11 +130,6 @@ jump-previous = 上一个：{ $what }
 jump-next = 下一个：{ $what }
 jump-nothing-before = 之前没有这类事件：{ $what }。
 jump-nothing-after = 之后没有这类事件：{ $what }。
-
-## Bookmarks
-
-bookmarks-title = 书签
-bookmark-button = 书签
 
 ## Undo labels. Each follows "Undone:" or "Redone:", so it starts in lowercase and has no full stop.
 
@@ -186,10 +179,6 @@ undo-looked-at = 切换分支
 undo-deleted = 删除“{ $name }”
 undo-named = 把分支重命名为“{ $name }”
 undo-unnamed = 清除分支名称
-undo-bookmarked = 设置书签“{ $name }”
-undo-unmarked = 删除书签“{ $name }”
-undo-reordered = 调整书签顺序
-undo-went-to = 跳到书签“{ $name }”
 
 ## The labels of the timeline's markers. Each is followed by a time.
 

@@ -94,7 +94,8 @@ fn main() {
 fn long_run() -> Saved {
     let run = Run { settings: Settings::default(), start: None, commands: Vec::new(), steps: ROWS };
     let end = run.play(|_, _| ()).expect("a run without actions is valid");
-    let shown = Shown { position: ROWS, at: end.now(), mode: Mode::Flow, view: View::Diagram };
+    let shown =
+        Shown { position: ROWS, at: end.now(), mode: Mode::Flow, view: View::Diagram.into() };
     Saved::new(run, shown)
 }
 

@@ -5,8 +5,6 @@
 //! result is printed as a `name: value` line, followed by its target if it has one. Timings depend
 //! on the machine, so an empty page is measured in the same browser as a baseline.
 
-#[path = "page/bookmarks.rs"]
-mod bookmarks;
 #[path = "../driver.rs"]
 #[allow(dead_code, reason = "shared with the browser tests, which use the rest")]
 mod driver;
@@ -16,6 +14,8 @@ mod interaction;
 mod phone;
 #[path = "page/playback.rs"]
 mod playback;
+#[path = "page/talk.rs"]
+mod talk;
 
 use std::thread::sleep;
 use std::time::{Duration, Instant};
@@ -65,7 +65,7 @@ fn main() {
     phone::measure(&browser, &files);
     playback::measure(&browser);
     interaction::measure(&browser);
-    bookmarks::measure(&browser);
+    talk::measure(&browser);
 }
 
 fn print(name: &str, value: f64) {

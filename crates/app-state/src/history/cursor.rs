@@ -1,11 +1,8 @@
-//! The addresses of a moment in the history.
+//! The address of a moment in the history.
 
 use cluster::Mode;
 use cluster::history::BranchId;
 use raft::Micros;
-
-/// A point of a run: the number of steps before it, and its virtual time.
-pub(crate) type Point = (u64, Micros);
 
 /// A point in the history. It consists of a branch, a position in that branch, and the cluster's
 /// clock and mode at that point.

@@ -2,7 +2,6 @@
 //! screen.
 
 mod aftermath;
-mod bookmarks;
 mod cursor;
 mod overwrite;
 mod partition;
@@ -11,14 +10,13 @@ mod program;
 mod scripted;
 mod stop;
 mod stride;
-mod talk;
+mod take;
 mod time;
 mod timeline;
 mod walkthrough;
 mod what_if;
 
-pub use self::bookmarks::{Bookmark, Bookmarks};
-pub(crate) use self::cursor::{Cursor, Point};
+pub(crate) use self::cursor::Cursor;
 pub use self::overwrite::overwriting_commands;
 pub use self::partition::{Preset, elects_unopposed};
 pub(crate) use self::played::PlayedScript;

@@ -3,7 +3,7 @@
 use std::rc::Rc;
 
 use cluster::{Cluster, Command, EnvelopeId};
-use script::{AppliedChange, Error, Instruction, MessageOp, Runner, Statement};
+use script::{AppliedChange, Error, Instruction, MessageOp, Runner, Statement, TalkLine};
 
 /// A script and the progress through it.
 #[derive(Clone, Debug)]
@@ -74,7 +74,9 @@ impl Program {
 
     /// Returns whether the script sets a bookmark.
     pub(crate) fn has_bookmarks(&self) -> bool {
-        self.lines.iter().any(|line| matches!(line.command, Instruction::Bookmark(..)))
+        self.lines
+            .iter()
+            .any(|line| matches!(line.command, Instruction::Talk(TalkLine::Bookmark { .. })))
     }
 
     /// Returns whether the script creates more than one cluster.

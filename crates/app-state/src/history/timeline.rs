@@ -18,7 +18,6 @@ use raft::{Micros, ServerId};
 use share::Saved;
 use share::store::StoredBranch;
 
-use super::bookmarks::Bookmarks;
 use super::cursor::Cursor;
 use super::played::{PlayedScript, Programs};
 use super::program::Program;
@@ -28,7 +27,7 @@ use crate::notice::{Notice, RunLimit};
 /// The number of recent steps that are cached together with their events.
 pub const RECENT_STEPS: usize = 300;
 
-/// The maximum length of the name of a branch or bookmark, in characters.
+/// The maximum length of the name of a branch or scene, in characters.
 pub const MAX_NAME_CHARS: usize = 40;
 
 /// The maximum number of stored steps that are replayed at startup, before the page appears.
@@ -90,7 +89,6 @@ pub struct Timeline {
     pub(super) position: u64,
     pub(super) past: Rc<VecDeque<Rc<RecordedStep>>>,
     pub(super) programs: Programs,
-    pub(super) bookmarks: Bookmarks,
     /// The commands of the latest actions that issued more than one.
     pub(super) batches: Rc<Vec<Rc<[TimedCommand]>>>,
     /// Where Back left a change of mode behind. The history records one only with the next step.
@@ -338,11 +336,6 @@ impl Timeline {
         after: &Rc<Cluster>,
         events: Vec<Event>,
     ) -> Result<(), Notice> {
-        // During a talk, an improvised command must not become part of a prepared scene.
-        let is_prepared = self.bookmarks.is_being_given() && self.history.branch().has_bookmarks();
-        if is_prepared && self.is_at_end() && *command != Command::Step {
-            self.fork();
-        }
         let before = self.cluster.clone();
         let recorded = self.change_history(|history, position| {
             history.record(position, &before, command, after, &events)
@@ -472,8 +465,8 @@ impl Timeline {
     /// The recorded history is kept.
     pub(crate) fn reset(&mut self, settings: Settings) -> Result<(), SettingsError> {
         let fresh = Self::new(settings)?;
-        let Self { history, programs, bookmarks, batches, .. } = self.clone();
-        *self = Self { history, programs, bookmarks, batches, ..fresh };
+        let Self { history, programs, batches, .. } = self.clone();
+        *self = Self { history, programs, batches, ..fresh };
         Ok(())
     }
 
@@ -496,7 +489,6 @@ impl Timeline {
             position: 0,
             past: Rc::default(),
             programs: Programs::default(),
-            bookmarks: Bookmarks::default(),
             batches: Rc::default(),
             unrecorded_mode: None,
             is_scrubbing: false,
@@ -562,30 +554,30 @@ impl Timeline {
             };
             skipped += usize::from(added.is_err());
         }
-        let mut timeline = Self { history: Rc::new(history), ..fresh };
-        let bookmarks = branches.iter().map(|branch| (branch.id, &branch.bookmarks[..]));
-        timeline.add_saved_bookmarks(&bookmarks.collect::<Vec<_>>(), false);
-        Ok((timeline, skipped))
+        Ok((Self { history: Rc::new(history), ..fresh }, skipped))
     }
 
+    /// Returns the branches to store. The copy of a take is left out unless it is on screen, because the
+    /// talk has it.
     pub(crate) fn stored_branches(&self) -> Vec<StoredBranch> {
         let stored = |branch: &Rc<Branch>| StoredBranch {
             id: branch.id(),
             name: branch.name().map(Rc::from),
             fork: branch.fork(),
             run: branch.run(),
-            bookmarks: self.bookmarks.saved(branch.id()),
         };
-        self.history.branches().into_iter().map(stored).collect()
+        let is_shown = |id| id == self.branch_id() || id == self.cursor().branch;
+        let mut branches = self.history.branches();
+        branches.retain(|branch| !branch.is_copy() || is_shown(branch.id()));
+        branches.into_iter().map(stored).collect()
     }
 
     /// Makes the current branch match `run`, which a room's presenter published. Returns the number
     /// of steps that stayed the same. If `keep_old` is set, the replaced run remains as a
-    /// separate branch, so that a lesson can return to it. So does a run with bookmarks.
+    /// separate branch, so that a lesson can return to it.
     pub(crate) fn mirror(&mut self, run: &Run, keep_old: bool) -> Result<u64, RunError> {
         let (branch, len) = (self.branch_id(), self.history.branch().len());
         let history = self.history_mut();
-        let keep_old = keep_old || history.branch().has_bookmarks();
         let kept = if keep_old { history.follow_on_new_branch(run) } else { history.follow(run) }?;
         // Another tab has changed the run, so this tab's script no longer describes it.
         if self.branch_id() == branch && (kept, run.steps) != (len, len) {
@@ -613,9 +605,8 @@ impl Timeline {
         self.history_mut().rename(branch, name)
     }
 
-    /// Deletes a branch, unless it is the current one or has bookmarks.
+    /// Deletes a branch, unless it is the current one.
     pub(crate) fn delete(&mut self, branch: BranchId) -> Option<Rc<Branch>> {
-        self.history.get(branch).filter(|branch| !branch.has_bookmarks())?;
         self.history_mut().delete(branch)
     }
 
@@ -658,7 +649,7 @@ fn replay(branch: &StoredBranch) -> Result<History, RunError> {
 
 /// Trims a name and truncates it to [`MAX_NAME_CHARS`].
 pub(crate) fn clean_name(name: &str) -> Rc<str> {
-    name.trim().chars().take(MAX_NAME_CHARS).collect::<String>().into()
+    name.trim().chars().take(MAX_NAME_CHARS).collect::<String>().trim_end().into()
 }
 
 fn limit_notice(error: RunError) -> Notice {

@@ -18,13 +18,10 @@ impl AppState {
         // No clicker sends Shift, so with it the right arrow still steps through a detour.
         let may_be_clicker =
             !press.has_shift && (press.is_clicker(screen) || self.lessons.is_presented());
+        let has_talk = !self.talk().scenes.is_empty() || self.recording().is_some();
         match press.shortcut(screen)? {
-            // Without bookmarks, these keys scroll.
-            _ if matches!(&*press.key, "Home" | "End")
-                && self.timeline.bookmarks().list().is_empty() =>
-            {
-                None
-            }
+            // Without a talk, these keys scroll.
+            _ if matches!(&*press.key, "Home" | "End") && !has_talk => None,
             Effect::Dispatch(Action::Ui(UiAction::TogglePanel(_) | UiAction::Open(_)))
                 if screen == Screen::Embedded =>
             {
@@ -39,6 +36,20 @@ impl AppState {
                 if press.key == "ArrowRight" && self.arrow_is_forward_key_if(may_be_clicker) =>
             {
                 self.route(Effect::Dispatch(LessonAction::Forward.into()), is_remote)
+            }
+            Effect::Dispatch(_)
+                if press.key == "ArrowLeft" && may_be_clicker && self.scene_step().is_some() =>
+            {
+                self.route(Effect::Dispatch(LessonAction::Backward.into()), is_remote)
+            }
+            // The key that leads to a recording also ends it.
+            Effect::Dispatch(Action::Ui(UiAction::Open(Panel::Talk))) if press.is_repeat => {
+                Some(Effect::Consume)
+            }
+            Effect::Dispatch(Action::Ui(UiAction::Open(Panel::Talk)))
+                if self.recording().is_some() =>
+            {
+                self.route(Effect::Press(Control::FinishRecording), is_remote)
             }
             // In front of an audience, the key that submits an answer also reveals one.
             Effect::Press(Control::SeatAnswer) if has_audience && !self.has_seat_answer() => {
@@ -84,7 +95,9 @@ impl AppState {
             Action::Ui(UiAction::Close | UiAction::TogglePanel(Panel::Props)) => true,
             // The up and down arrows scroll the panel.
             Action::Ui(UiAction::CycleMessage(_)) => return None,
-            Action::Ui(UiAction::ToggleView(_)) if is_remote => false,
+            Action::Ui(
+                UiAction::ToggleView(_) | UiAction::ToggleRoles | UiAction::ToggleSideColumn,
+            ) if is_remote => false,
             Action::Ui(_) => cover != Panel::Props,
             Action::Clock(ClockAction::PlayPause) => cover == Panel::Plan,
             _ => navigates && matches!(cover, Panel::Plan | Panel::Room),

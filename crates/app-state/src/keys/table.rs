@@ -41,6 +41,8 @@ pub enum Control {
     Seat,
     /// The main button of a seat's prompt.
     SeatAnswer,
+    /// The button that finishes a recording.
+    FinishRecording,
     /// The exam's main button.
     ExamForward,
     /// The answer with this number or, if there is none to pick, the server with this number.
@@ -103,8 +105,8 @@ fn action(key: &str) -> Option<Action> {
         "arrowright" | "." => ClockAction::Step.into(),
         "arrowleft" => TravelAction::Back.into(),
         "," => TravelAction::Rewind.into(),
-        "home" => TravelAction::PreviousBookmark.into(),
-        "end" => TravelAction::NextBookmark.into(),
+        "home" => TravelAction::PreviousScene.into(),
+        "end" => TravelAction::NextScene.into(),
         "arrowdown" => UiAction::CycleMessage(true).into(),
         "arrowup" => UiAction::CycleMessage(false).into(),
         "0" => ClockAction::Auto.into(),
@@ -135,7 +137,7 @@ fn action(key: &str) -> Option<Action> {
         "?" => UiAction::TogglePanel(Panel::Keys).into(),
         "escape" => UiAction::Close.into(),
         // If this closed the panel, the name that is typed next would act as shortcuts.
-        "b" => UiAction::Open(Panel::Bookmarks).into(),
+        "b" => UiAction::Open(Panel::Talk).into(),
         _ => return None,
     })
 }

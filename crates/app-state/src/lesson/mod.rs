@@ -24,20 +24,21 @@ mod task;
 use std::rc::Rc;
 
 use cluster::Cluster;
-use lesson::{Curriculum, FROM_A_FILE, Lesson, PlanProgress, Track};
+use lesson::{Answers, Curriculum, FROM_A_FILE, Lesson, PlanProgress, Track};
 use raft::ServerId;
 use script::Instruction;
-use share::store::StoredLesson;
+use share::store::{StoredCheckpoint, StoredLesson};
 
 use self::attempt::Attempt;
 pub use self::reading::Reading;
 use self::reading::is_translation;
 pub(crate) use self::reading::{LessonPosition, Replay, strip_you_prefix};
 pub use self::records::{Completion, Record, Records};
-use crate::history::Timeline;
+use crate::history::{Cursor, Timeline};
 use crate::notice::UrlParameterError;
 use crate::playback::Pace;
 use crate::room::{LeftPage, RoomStep};
+use crate::talk::SceneStep;
 
 /// The extra time, in milliseconds, that a story page stays on screen on top of the time needed to
 /// read it.
@@ -57,7 +58,7 @@ const RESULT_MS: u32 = 3_000;
 /// checkpoint's page restarts.
 pub(crate) const MISSING_LINE: usize = u32::MAX as usize;
 
-/// The effect of the forward key (Page Down) while a lesson or the plan is open.
+/// The effect of the forward key (Page Down) while a lesson, the plan or a scene is open.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum Forward {
     /// Starts the plan with this lesson.
@@ -90,6 +91,8 @@ pub enum Forward {
     EndPlan,
     /// Takes a step in the room that this tab presents.
     Room(RoomStep),
+    /// Takes a step in the talk.
+    Scene(SceneStep),
     /// Does nothing, because the course is over.
     End,
 }
@@ -472,6 +475,16 @@ impl Lessons {
 
     pub(crate) fn set_progress_to_resume(&mut self, progress: Option<StoredLesson>) {
         self.progress_to_resume = progress.map(Rc::new);
+    }
+
+    /// Asks the page to open a lesson of the course at its first page, as it resumes one after a reload.
+    pub(crate) fn open_once_loaded(&mut self, id: &str, cursor: &Cursor) {
+        let Cursor { branch, position, at, mode } = *cursor;
+        let start = StoredCheckpoint { page: 0, line: MISSING_LINE, branch, position, at, mode };
+        let (checkpoints, answers) = (vec![start], Answers::default());
+        let progress = StoredLesson { slug: id.into(), is_closed: false, checkpoints, answers };
+        (self.reading, self.source_to_resume) = (None, None);
+        self.set_progress_to_resume(Some(progress));
     }
 
     pub(crate) fn set_source_to_resume(&mut self, source: Option<Rc<str>>) {

@@ -19,12 +19,13 @@ impl AppState {
         self
     }
 
-    /// Returns this state with the panel, view and curriculum copied from `other`. Each group in a
+    /// Returns this state with the panel, view, talk and curriculum copied from `other`. Each group in a
     /// room has its own `AppState`, but these settings are common to all of them.
     #[must_use]
     pub fn with_ui_of(mut self, other: &Self) -> Self {
         self.ui.set_panel(other.ui.panel());
-        self.ui.set_view(other.ui.view());
+        self.ui.set_view(other.ui.scene_view());
+        self.talk.clone_from(&other.talk);
         self.timeline.set_scrubbing(other.timeline.is_scrubbing());
         self.lessons.copy_curriculum(&other.lessons);
         self

@@ -22,7 +22,6 @@ pub struct Ui {
     selected_server: ServerId,
     is_menu_open: bool,
     cuts_one_way: bool,
-    shows_roles: bool,
     name_requests: u32,
     selected_message: Option<EnvelopeId>,
     /// The log entry whose safety is being explained.
@@ -36,7 +35,7 @@ pub struct Ui {
 /// cheap.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub(crate) struct Inputs {
-    view: View,
+    view: SceneView,
     sides: Vec<usize>,
     /// The proposed membership, or `None` if the user has not edited it.
     members: Option<ServerSet>,
@@ -54,7 +53,6 @@ impl Ui {
             selected_server: first_server(),
             is_menu_open: false,
             cuts_one_way: false,
-            shows_roles: false,
             name_requests: 0,
             selected_message: None,
             selected_entry: None,
@@ -73,25 +71,20 @@ impl Ui {
     /// Returns which view is shown in the middle of the page.
     #[must_use]
     pub fn view(&self) -> View {
+        self.inputs.view.main
+    }
+
+    /// Returns the view together with its options.
+    #[must_use]
+    pub fn scene_view(&self) -> SceneView {
         self.inputs.view
     }
 
-    /// Returns what a bookmark remembers of the screen.
-    pub(crate) fn scene_view(&self) -> SceneView {
-        SceneView { main: self.view(), shows_roles: self.shows_roles }
-    }
-
-    /// Returns how often the user has asked to name a bookmark since the talk was loaded. Each
+    /// Returns how often the user has asked to name a scene since the list was opened. Each
     /// request moves the focus to the name's field.
     #[must_use]
     pub fn name_requests(&self) -> u32 {
         self.name_requests
-    }
-
-    /// Returns whether the user has turned on the role diagram.
-    #[must_use]
-    pub fn shows_roles(&self) -> bool {
-        self.shows_roles
     }
 
     /// Returns the most recently selected server. Either the user or the lesson may have selected
@@ -180,7 +173,7 @@ impl Ui {
     }
 
     pub(crate) fn set_panel(&mut self, panel: Option<Panel>) {
-        self.panel = panel;
+        (self.panel, self.name_requests) = (panel, 0);
     }
 
     pub(crate) fn close_panel_if(&mut self, should_close: impl FnOnce(Panel) -> bool) {
@@ -198,17 +191,13 @@ impl Ui {
         self.searched_rules = Some(rules);
     }
 
-    pub(crate) fn set_view(&mut self, view: View) {
+    pub(crate) fn set_view(&mut self, view: SceneView) {
         self.inputs_mut().view = view;
-    }
-
-    pub(crate) fn set_shows_roles(&mut self, shows_roles: bool) {
-        self.shows_roles = shows_roles;
     }
 
     /// Records that the user has asked for the open panel.
     pub(crate) fn request_focus(&mut self) {
-        self.name_requests += u32::from(self.is_open(Panel::Bookmarks));
+        self.name_requests += u32::from(self.is_open(Panel::Talk));
     }
 
     /// Selects `server` and opens its menu. If `server` is `None`, closes the menu.
@@ -347,10 +336,10 @@ impl Ui {
         self.close_panel_if(|panel| matches!(panel, Panel::Server(id) if id.slot() >= servers));
     }
 
-    /// Prepares for a new run. Only the view and the role diagram are kept.
+    /// Prepares for a new run. Only the view is kept.
     pub(crate) fn reset(&mut self, servers: usize) {
-        let view = self.view();
-        *self = Self { shows_roles: self.shows_roles, ..Self::new(servers) };
+        let view = self.scene_view();
+        *self = Self::new(servers);
         self.set_view(view);
     }
 

@@ -16,8 +16,8 @@ pub enum Panel {
     Legend,
     /// The clients' requests.
     Requests,
-    /// The bookmarks.
-    Bookmarks,
+    /// The scenes of the talk.
+    Talk,
     /// The cluster membership.
     Members,
     /// The options that can be changed during a run.

@@ -10,8 +10,9 @@ use std::rc::Rc;
 use cluster::history::{Branch, BranchId};
 use raft::ServerSet;
 
-use crate::history::{Bookmarks, Cursor, PlayedScript, Timeline};
+use crate::history::{Cursor, PlayedScript, Timeline};
 use crate::lesson::{LessonPosition, Reading};
+use crate::talk::OpenTalk;
 use crate::ui::Inputs;
 use crate::undo_label::UndoLabel;
 
@@ -27,7 +28,7 @@ pub(crate) enum Change<S> {
     /// Deletes the branch, or restores it if it has already been deleted.
     Delete(Rc<Branch>),
     Rename(BranchId, Option<Rc<str>>),
-    Bookmarks(Bookmarks),
+    Talk(OpenTalk),
     Script(BranchId, Option<PlayedScript>),
     /// Swaps in another state.
     Replace(Rc<S>),
@@ -44,13 +45,13 @@ pub(crate) struct UndoPoint {
 }
 
 /// The state outside the history that undo also restores: the form inputs, the servers that the
-/// user plays, the lesson progress and the bookmarks.
+/// user plays, the lesson progress and the talk.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub(crate) struct Choices {
     pub(crate) inputs: Rc<Inputs>,
     pub(crate) seats: ServerSet,
     pub(crate) reading: Option<Rc<Reading>>,
-    pub(crate) bookmarks: Bookmarks,
+    pub(crate) talk: OpenTalk,
 }
 
 impl Choices {
@@ -134,6 +135,14 @@ impl<S: Clone> UndoStack<S> {
         }
     }
 
+    /// Makes the current action part of the last change if the two have the same label.
+    pub(crate) fn merge_repeated(&mut self) {
+        let last_label = self.done.last().map(|entry| &entry.label);
+        if self.pending.take_if(|entry| Some(&entry.label) == last_label).is_some() {
+            self.undone = Rc::default();
+        }
+    }
+
     /// Replaces the pending entry with the one from `earlier`, discarding anything recorded since.
     pub(crate) fn restore_pending(&mut self, earlier: &Self) {
         self.pending.clone_from(&earlier.pending);
@@ -180,9 +189,10 @@ impl<S: Clone> UndoStack<S> {
     }
 
     /// Returns the lesson position that undoing the last change would restore, or `None` if that
-    /// change did not affect the lesson.
+    /// change did not affect the lesson, or led to another scene.
     pub(crate) fn lesson_position_after_undo(&self) -> Option<LessonPosition> {
         match &self.done.last()?.change {
+            Change::Move(point) if point.before.talk != point.after.talk => None,
             Change::Move(point) if point.before.reading != point.after.reading => {
                 point.before.lesson_position()
             }

@@ -183,10 +183,14 @@ pub(super) fn return_to(state: &mut AppState, cursor: &Cursor) -> bool {
     true
 }
 
-/// Starts a new cluster on a new branch.
+/// Starts a new cluster on a new branch. A recording starts over with it.
 pub(super) fn start_run(state: &mut AppState, settings: Settings) -> Outcome {
     state.timeline.start_run(settings)?;
-    reset(state, settings)
+    reset(state, settings)?;
+    if let Some(recording) = &mut state.talk.recording {
+        recording.origin = state.timeline.empty_take();
+    }
+    Ok(())
 }
 
 /// Resets everything that belongs to a run. The history, the lesson and the user's preferences are

@@ -5,6 +5,7 @@ use cluster::{Command, EnvelopeId, Mode};
 use raft::Micros;
 
 use super::base::{Outcome, replay_step, resume_if, start_animation};
+use super::take::approach_stop;
 use crate::history::time_of;
 use crate::playback::{PendingStep, message_of};
 use crate::state::AppState;
@@ -32,7 +33,7 @@ pub(super) fn end(state: &mut AppState) -> Outcome {
     }
     state.playback.pause();
     replay_step(state)?;
-    if !start_if_needed(state) {
+    if !approach_stop(state, state.cluster().now()) && !start_if_needed(state) {
         resume_if(state, true);
     }
     Ok(())

@@ -4,8 +4,10 @@ use cluster::{ClockMove, Command, FaultInjector, Mode};
 use raft::Micros;
 
 use super::base::{MAX_EVENTS_PER_FRAME, Outcome, advance, execute, execute_undoable, resume_if};
+use super::play::toggle_clock;
 use super::step::{self, finish_animation};
-use super::{beat, lesson, line, navigation, script, seat};
+use super::take::approach_stop;
+use super::{beat, lesson, line, navigation, script};
 use crate::action::ClockAction;
 use crate::lesson::Reading;
 use crate::notice::{Notice, RunLimit};
@@ -59,7 +61,7 @@ fn catch_up(state: &mut AppState, now: Micros) -> Outcome {
         if state.has_script_to_play() {
             return script::tick(state, now);
         }
-        if beat::start_if_needed(state) {
+        if approach_stop(state, now) || beat::start_if_needed(state) {
             break;
         }
         match next_move(state, now) {
@@ -101,59 +103,9 @@ fn play_pause(state: &mut AppState) -> Outcome {
     {
         return navigation::forward(state);
     }
+    // Unlike the forward key, Play goes on to the scene's end.
+    state.scene.stop = None;
     toggle_clock(state)
-}
-
-fn toggle_clock(state: &mut AppState) -> Outcome {
-    if lesson::is_replaying_with_clock(state) {
-        resume_if(state, !state.is_playing());
-        return Ok(());
-    }
-    if state.has_script_to_play() {
-        return play_pause_script(state).inspect_err(|_| state.playback.pause());
-    }
-    if state.playback.prompt().is_some() {
-        seat::finish_prompt(state)?;
-    }
-    let should_play = !state.is_playing();
-    finish_animation(state);
-    if state.playback.prompt().is_some() {
-        return Ok(());
-    }
-    if let Some(reason) = state.timeline.stop_reason() {
-        return Err(Notice::Rejected(reason));
-    }
-    if should_play {
-        state.timeline.check_capacity(Mode::Flow)?;
-        // A lesson's recorded steps are played by the lesson's own button.
-        if !state.is_following_lesson() && beat::start_if_needed(state) {
-            return Ok(());
-        }
-        if state.timeline.is_holding() {
-            execute_undoable(state, &Command::Flow)?;
-        }
-    }
-    resume_if(state, should_play);
-    Ok(())
-}
-
-fn play_pause_script(state: &mut AppState) -> Outcome {
-    if state.is_playing() {
-        finish_animation(state);
-        state.playback.pause();
-        return Ok(());
-    }
-    // A prompt or a verdict may have suspended a line, which has to finish first.
-    let had_prompt = state.playback.prompt().is_some();
-    seat::step(state)?;
-    if had_prompt || state.playback.prompt().is_some() {
-        return Ok(());
-    }
-    if let Some(reason) = state.timeline.stop_reason() {
-        return Err(Notice::Rejected(reason));
-    }
-    state.playback.play();
-    script::schedule(state)
 }
 
 fn toggle_hold(state: &mut AppState) -> Outcome {

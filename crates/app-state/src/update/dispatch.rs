@@ -113,16 +113,11 @@ fn apply(state: &mut AppState, action: Action) {
     let keeps_run = action.keeps_run();
     let is_playing_on = state.is_playing()
         && matches!(action, Action::Clock(ClockAction::Tick(_) | ClockAction::FinishStep(_)));
-    let (branch, from) = (state.timeline.branch_id(), state.timeline.point());
+    let from = state.position();
     let records_progress = action.records_lesson_progress();
 
     let was_command = handle(state, action);
-    if keeps_run && state.timeline.branch_id() == branch {
-        if is_playing_on {
-            scenes::pause_at_bookmark(state, from);
-        }
-        state.timeline.pass_bookmarks(from);
-    }
+    scenes::track_progress(state, from, is_playing_on);
     lesson::show_repeated_outcome(state, before.choices.reading.as_deref());
     lesson::adapt_ui(state, before.choices.reading.as_deref(), panel_before);
 
@@ -173,7 +168,7 @@ fn handle(state: &mut AppState, action: Action) -> bool {
         Action::Seat(action) => seat::handle(state, action),
         Action::Lesson(action) => navigation::handle_lesson(state, action),
         Action::Run(Deferred { action, handler }) => handler(state, action),
-        Action::Bookmark(Deferred { action, handler }) => handler(state, action),
+        Action::Talk(Deferred { action, handler }) => handler(state, action),
         Action::Ui(action) => ui::handle(state, action),
     };
     let changed = !state.timeline.is_showing(&cluster);
@@ -198,8 +193,8 @@ fn handle(state: &mut AppState, action: Action) -> bool {
     was_command
 }
 
-/// Shows a notice if the history has forked since `before`. Forks made by a lesson are routine and
-/// are not announced.
+/// Shows a notice if the history has forked since `before`. Forks made by a lesson and those from a
+/// scene's take are routine and are not announced.
 fn announce_fork(state: &mut AppState, before: &Snapshot) {
     let history = state.history();
     let created = history.branch();
@@ -207,8 +202,9 @@ fn announce_fork(state: &mut AppState, before: &Snapshot) {
         return;
     };
     let is_lesson_fork = state.lessons.reading().is_some() && !state.has_diverged();
+    let is_routine = history.is_detached() || is_lesson_fork || before.choices.talk != state.talk;
     if let Some(previous) =
-        history.get(fork.branch).filter(|_| !history.is_detached() && !is_lesson_fork)
+        history.get(fork.branch).filter(|parent| !is_routine && !parent.is_copy())
     {
         let notice = Notice::NewBranch { created: created.clone(), previous: previous.clone() };
         state.ui.notify(notice);

@@ -1,9 +1,10 @@
 //! Handles [`TravelAction`] and [`LessonAction`]. Depending on what is open, the forward and back
-//! keys move through the plan (the workshop's list of lessons), the current lesson or the
-//! simulation.
+//! keys move through the plan (the workshop's list of lessons), the current lesson, the
+//! talk or the simulation.
 
 use super::base::{Outcome, seek_in_branch};
 use super::lesson::{self, open_lesson};
+use super::scenes::Frame;
 use super::step::finish_animation;
 use super::{scenes, seat, travel, undo, walkthrough};
 use crate::action::{LessonAction, TravelAction};
@@ -28,9 +29,9 @@ pub(super) fn handle_travel(state: &mut AppState, action: TravelAction) -> Outco
             let position = state.timeline.goal(goal, forward).ok_or(Notice::NoSuchMoment)?;
             seek_in_branch(state, position);
         }
-        TravelAction::Bookmark(index) => return scenes::go_to(state, index),
-        TravelAction::NextBookmark => return scenes::go_to_next(state),
-        TravelAction::PreviousBookmark => return scenes::go_to_previous(state),
+        TravelAction::Scene(index) => return scenes::open(state, index, Frame::First),
+        TravelAction::NextScene => return scenes::open_next(state),
+        TravelAction::PreviousScene => return scenes::return_to_start(state),
         TravelAction::WhatIf(position, rule) => return travel::what_if(state, position, rule),
     }
     Ok(())
@@ -129,6 +130,7 @@ pub(super) fn forward(state: &mut AppState) -> Outcome {
         Forward::Repeat => lesson::repeat_missed(state),
         Forward::EndPlan => state.ui.set_panel(Some(Panel::Plan)),
         Forward::Room(step) => state.room.keys.pressed = Some(step),
+        Forward::Scene(step) => return scenes::forward(state, step),
         Forward::End => {}
     }
     Ok(())
@@ -144,10 +146,17 @@ fn backward(state: &mut AppState) -> Outcome {
         if state.has_backward() {
             state.ui.set_panel(None);
         }
+    } else if state.scene_step().is_some() {
+        return scenes::backward(state);
     } else if !state.lessons.is_open() {
         return walkthrough::step_back(state);
     } else if state.has_diverged() {
         lesson::return_to_path(state);
+    } else if state.is_in_scene_lesson()
+        && !state.lesson_has_previous()
+        && !state.playback.is_busy()
+    {
+        return scenes::open_previous(state, Frame::Last);
     } else if state.lesson_has_previous() || state.lessons.previous().is_some() {
         return undo::undo_lesson_step(state);
     } else if state.has_backward() {

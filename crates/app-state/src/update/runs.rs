@@ -6,7 +6,7 @@ use share::{Saved, Shown};
 use super::base::{Outcome, cancel_animation, execute_all, reset, seek, start_run};
 use super::step::finish_animation;
 use super::undo::swap_state;
-use super::{talk, walkthrough};
+use super::{scenes, talk_script, walkthrough};
 use crate::action::{Action, Deferred, RunAction};
 use crate::history::Program;
 use crate::notice::Notice;
@@ -28,8 +28,13 @@ fn handle(state: &mut AppState, action: RunAction) -> Outcome {
             start_run(state, settings)?;
             state.undo.record_move(cursor, UndoLabel::NewCluster);
         }
-        RunAction::PlayScript(program) if program.has_bookmarks() => talk::load(state, &program)?,
-        RunAction::PlayScript(program) => load(state, program)?,
+        RunAction::PlayScript(program) if program.has_bookmarks() => {
+            talk_script::load(state, &program)?
+        }
+        RunAction::PlayScript(program) => {
+            load(state, program)?;
+            scenes::show_awaited_frame(state)?;
+        }
         RunAction::LoadScenario(program) => {
             load(state, program)?;
             leave_script(state);
@@ -119,6 +124,7 @@ pub(crate) fn show_saved_position(state: &mut AppState, shown: &Shown) {
 fn restore(state: &mut AppState, other: &AppState) -> Outcome {
     let previous = swap_state(state, other);
     state.generation = previous.generation + 1;
+    state.talk.number = previous.talk.number + 1;
     state.undo.record(UndoLabel::Restored, Change::Replace(previous));
     state.ui.take_notice().map_or(Ok(()), Err)
 }

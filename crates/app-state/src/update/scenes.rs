@@ -1,81 +1,226 @@
-//! Goes to bookmarks, and stops at those that a replay reaches.
+//! Gives a talk: opens its scenes, and moves through them with the forward and back keys.
 
 use raft::ServerSet;
+use script::MAX_LINES;
+use share::{BuiltIn, SceneContent, ScenePace, Take, Talk};
 
-use super::base::{Outcome, return_to};
+use super::base::{Outcome, without_animation};
+use super::lesson::open_lesson;
 use super::line::set_seats;
 use super::step::finish_animation;
-use crate::history::{Bookmark, Cursor, Point};
-use crate::notice::{Notice, StorageError};
+use super::take::{continue_letters, show_moment, show_take};
+use super::{play, travel, walkthrough};
+use crate::lesson::Reading;
+use crate::notice::Notice;
+use crate::scene::stops_of;
 use crate::state::AppState;
+use crate::talk::{SceneProgress, SceneStep};
 use crate::ui::Panel;
 use crate::undo_label::UndoLabel;
 
-pub(super) fn go_to_next(state: &mut AppState) -> Outcome {
-    go_to(state, state.timeline.bookmarks().next().ok_or(Notice::NoLaterBookmark)?)
+/// The frame at which a scene opens.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum Frame {
+    First,
+    Last,
 }
 
-/// Returns to the current bookmark, or goes to the one before if it is on the screen. Before the
-/// talk has begun, goes to the first.
-pub(super) fn go_to_previous(state: &mut AppState) -> Outcome {
-    let bookmarks = state.timeline.bookmarks();
-    let Some(current) = bookmarks.current() else {
-        return go_to(state, bookmarks.next().ok_or(Notice::NoEarlierBookmark)?);
-    };
-    let is_shown =
-        state.timeline.shown_bookmark().map(Bookmark::point) == Some(state.timeline.point());
-    go_to(state, current.checked_sub(is_shown.into()).ok_or(Notice::NoEarlierBookmark)?)
+/// Replaces the open talk, and lists its scenes.
+pub(crate) fn replace_talk(state: &mut AppState, talk: Talk) {
+    state.talk = state.talk.replaced_by(talk);
+    (state.scene.stop, state.scene.furthest) = (None, 0);
+    list_scenes(state);
 }
 
-/// Shows a bookmark as it was set, and ends whatever would make the run continue differently.
-pub(super) fn go_to(state: &mut AppState, index: usize) -> Outcome {
-    let Some(bookmark) = state.timeline.bookmarks().list().get(index).cloned() else {
-        return Ok(());
-    };
-    finish_animation(state);
-    let from = state.timeline.cursor();
-    if !show_cluster(state, &bookmark.cursor) {
-        return Err(Notice::Storage(StorageError::SkippedBranches(1)));
+/// Opens the list of scenes, unless that would show an audience what is to come.
+pub(super) fn list_scenes(state: &mut AppState) {
+    if !state.lessons.is_presented() {
+        state.ui.set_panel(Some(Panel::Talk));
     }
-    show_view(state, &bookmark);
-    state.timeline.visit_bookmark(index);
+}
+
+/// Opens a scene, and ends whatever would make it continue differently.
+pub(super) fn open(state: &mut AppState, index: usize, frame: Frame) -> Outcome {
+    let Some(scene) = state.talk().scenes.get(index).cloned() else { return Ok(()) };
+    finish_animation(state);
+    state.undo.record_move(state.timeline.cursor(), UndoLabel::WentToScene(scene.name.clone()));
+    let (was_listed, recording) = (state.ui.is_open(Panel::Talk), state.talk.recording.take());
+    state.talk.talk.current = Some(index);
+    state.scene = SceneProgress { openings: state.scene.openings + 1, ..SceneProgress::default() };
+    state.playback.pause();
     state.playback.set_fault_percent(None);
     state.lessons.set_closed(true);
+    state.lessons.set_progress_to_resume(None);
     set_seats(state, ServerSet::default());
-    let list = state.ui.panel().filter(|panel| *panel == Panel::Bookmarks);
+    state.seats.take_verdict();
     state.ui.close_all();
-    state.ui.set_panel(list);
-    state.undo.record_move(from, UndoLabel::WentToBookmark(bookmark.name));
+    state.ui.set_view(scene.view);
+    let outcome = match (&scene.content, frame) {
+        (SceneContent::Take(take), Frame::First) => show_take(state, take, take.start),
+        (SceneContent::Take(take), Frame::Last) => show_take(state, take, take.end),
+        (SceneContent::BuiltIn(BuiltIn::Lesson(id)), _) => open_scene_lesson(state, id, frame),
+        (SceneContent::BuiltIn(BuiltIn::Walkthrough(rules)), _) => {
+            state.scene.awaits_last_frame = frame == Frame::Last;
+            state.ui.search_without(*rules);
+            Ok(())
+        }
+    };
+    if was_listed {
+        list_scenes(state);
+    }
+    state.undo.relabel(UndoLabel::WentToScene(scene.name));
+    outcome.and(recording.map_or(Ok(()), |_| Err(Notice::RecordingLeft)))
+}
+
+fn open_scene_lesson(state: &mut AppState, id: &str, frame: Frame) -> Outcome {
+    let Some(lesson) = state.lessons.curriculum().catalog.get(id).cloned() else {
+        state.lessons.open_once_loaded(id, &state.timeline.cursor());
+        return Ok(());
+    };
+    open_lesson(state, &lesson, if frame == Frame::Last { usize::MAX } else { 0 })
+}
+
+/// Steps to the end of the walkthrough that has just been loaded, if the back key has led to its scene.
+pub(super) fn show_awaited_frame(state: &mut AppState) -> Outcome {
+    if !std::mem::take(&mut state.scene.awaits_last_frame) || !state.shows_walkthrough() {
+        return Ok(());
+    }
+    for _ in 0..MAX_LINES {
+        if state.scene_step() != Some(SceneStep::Step) {
+            break;
+        }
+        without_animation(state, walkthrough::step_forward)?;
+    }
     Ok(())
 }
 
-/// Pauses at the first bookmark that the running clock has passed since `from`. A lesson decides for
-/// itself where to pause, and so does a room's presenter.
-pub(super) fn pause_at_bookmark(state: &mut AppState, from: Point) {
-    let passed = state.timeline.bookmark_between(from, state.timeline.point());
-    let is_in_control = !state.lessons.is_open() && state.room.presenter_time().is_none();
-    if let Some(bookmark) = passed.filter(|_| is_in_control).cloned() {
-        show_cluster(state, &Cursor { branch: state.timeline.branch_id(), ..bookmark.cursor });
-        // A bookmark that is not the talk's next one only ends the current scene.
-        let next = state.timeline.bookmarks().next();
-        if next.is_some_and(|next| state.timeline.bookmarks().list()[next] == bookmark) {
-            show_view(state, &bookmark);
+pub(super) fn open_next(state: &mut AppState) -> Outcome {
+    state.talk().next_scene().ok_or(Notice::NoLaterScene)?;
+    open(state, state.talk().next_index(), Frame::First)
+}
+
+pub(super) fn open_previous(state: &mut AppState, frame: Frame) -> Outcome {
+    let previous = state.talk().current.and_then(|current| current.checked_sub(1));
+    open(state, previous.ok_or(Notice::NoEarlierScene)?, frame)
+}
+
+/// Returns to the start of the recording or of the current scene. From there, opens the previous scene.
+pub(super) fn return_to_start(state: &mut AppState) -> Outcome {
+    if let Some(recording) = state.talk.recording.clone() {
+        finish_animation(state);
+        state.undo.record_move(state.timeline.cursor(), UndoLabel::WentToScene(recording.name));
+        return show_take(state, &recording.origin, recording.origin.start);
+    }
+    if is_at_start(state) {
+        return open_previous(state, Frame::First);
+    }
+    open(state, state.talk().current.unwrap_or(0), Frame::First)
+}
+
+fn is_at_start(state: &AppState) -> bool {
+    let timeline = &state.timeline;
+    match state.talk.scene().map(|scene| &scene.content) {
+        _ if state.is_moving() => false,
+        None => false,
+        Some(SceneContent::Take(Take { start, .. })) => {
+            let is_there = timeline.position() == start.position && !timeline.is_after(*start);
+            is_there && state.followed_take().is_some()
+        }
+        Some(SceneContent::BuiltIn(BuiltIn::Lesson(_))) if state.is_in_scene_lesson() => {
+            state.is_following_lesson() && !state.lessons.reading().is_some_and(Reading::has_begun)
+        }
+        Some(SceneContent::BuiltIn(BuiltIn::Lesson(_))) => !state.lessons.is_open(),
+        Some(SceneContent::BuiltIn(BuiltIn::Walkthrough(_))) => {
+            let is_in_first_part = timeline.end_of_previous_part().is_none();
+            state.ui.searched_rules().is_some()
+                || (timeline.is_at_start_of_part() && is_in_first_part)
         }
     }
 }
 
-/// Shows the cluster at `cursor`. Returns `false` if that branch cannot be replayed.
-fn show_cluster(state: &mut AppState, cursor: &Cursor) -> bool {
-    let is_shown = return_to(state, cursor);
-    if is_shown {
-        let commands = state.timeline.history().branch().commands();
-        let earlier = commands.partition_point(|command| command.after < cursor.position);
-        state.ui.continue_letters(&commands[..earlier]);
+/// Performs the effect of the forward key.
+pub(super) fn forward(state: &mut AppState, step: SceneStep) -> Outcome {
+    if matches!(step, SceneStep::Next | SceneStep::End) {
+        return open_next(state);
     }
-    is_shown
+    if step != SceneStep::Skip {
+        finish_animation(state);
+    }
+    // A press during the animation of the last step only completes that step.
+    if state.scene_step() != Some(step) {
+        return Ok(());
+    }
+    let Some(take) = state.followed_take().cloned() else {
+        return walkthrough::step_forward(state);
+    };
+    if step == SceneStep::Step {
+        return step_within(state, &take);
+    }
+    let next_stop = stops_of(&take).into_iter().find(|stop| state.timeline.is_before(*stop));
+    if step == SceneStep::Skip {
+        show_moment(state, next_stop.unwrap_or(take.end));
+        return Ok(());
+    }
+    state.scene.stop = next_stop;
+    play::toggle_clock(state)
 }
 
-fn show_view(state: &mut AppState, bookmark: &Bookmark) {
-    state.ui.set_view(bookmark.view.main);
-    state.ui.set_shows_roles(bookmark.view.shows_roles);
+/// Acts as Step, but does not leave the take if only routine steps remain of it.
+fn step_within(state: &mut AppState, take: &Take) -> Outcome {
+    if state.leap_ahead().is_some_and(|leap| leap.end >= take.end.position) {
+        show_moment(state, take.end);
+        return Ok(());
+    }
+    travel::step_forward(state)
+}
+
+/// Reverses [`forward`].
+pub(super) fn backward(state: &mut AppState) -> Outcome {
+    let outcome = match state.followed_take().cloned() {
+        Some(take) if take.pace == ScenePace::Step => step_back_within(state, &take),
+        Some(take) => return_to_stop(state, &take),
+        None if state.shows_walkthrough() => walkthrough::step_back(state),
+        None => Err(Notice::NothingBefore),
+    };
+    match outcome {
+        Err(Notice::NothingBefore) => open_previous(state, Frame::Last),
+        outcome => outcome,
+    }
+}
+
+fn step_back_within(state: &mut AppState, take: &Take) -> Outcome {
+    if state.position() > take.start.position {
+        travel::step_back(state)?;
+    } else if !state.is_moving() {
+        return Err(Notice::NothingBefore);
+    }
+    if state.position() <= take.start.position {
+        show_moment(state, take.start);
+    }
+    Ok(())
+}
+
+/// Returns to the stop from which the take is playing, or else to the one before the moment on screen.
+fn return_to_stop(state: &mut AppState, take: &Take) -> Outcome {
+    let timeline = &state.timeline;
+    let previous = stops_of(take).into_iter().rfind(|stop| {
+        if state.is_moving() { !timeline.is_before(*stop) } else { timeline.is_after(*stop) }
+    });
+    show_moment(state, previous.ok_or(Notice::NothingBefore)?);
+    Ok(())
+}
+
+/// Updates the progress through the scene after an action that began at the position `from`. `has_played`
+/// means that the action was a move of the running clock.
+pub(super) fn track_progress(state: &mut AppState, from: u64, has_played: bool) {
+    let (position, progress) = (state.timeline.position(), &mut state.scene);
+    if has_played {
+        progress.played_from.get_or_insert(from);
+    }
+    progress.played_from.take_if(|played_from| position <= *played_from);
+    progress.furthest =
+        if state.lessons.is_presented() { progress.furthest.max(position) } else { 0 };
+    if position != from && state.followed_take().is_some() {
+        continue_letters(state);
+    }
 }

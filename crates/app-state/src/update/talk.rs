@@ -1,106 +1,188 @@
-//! Runs script lines all at once: a *talk*, which is a script with bookmarks, or lines that the user
-//! types for the current cluster.
+//! Handles [`TalkAction`]. Every edit of a talk can be undone.
 
 use std::rc::Rc;
-use std::slice;
 
-use cluster::Cluster;
-use script::{AppliedChange, Instruction, Runner, Script};
-use share::{MAX_BOOKMARKS, SceneView};
+use share::{MAX_NOTE_CHARS, MAX_SCENES, Recording, Scene, SceneContent, ScenePace, Talk};
 
-use super::base::{Outcome, execute_all};
-use super::{bookmarks, scenes};
-use crate::action::{Action, ClusterAction, Deferred, UiAction};
-use crate::history::Program;
+use super::base::Outcome;
+use super::scenes::{self, Frame, list_scenes, replace_talk};
+use super::step::finish_animation;
+use super::take::show_take;
+use crate::action::{Action, Deferred, TalkAction};
+use crate::history::clean_name;
 use crate::notice::Notice;
 use crate::state::AppState;
+use crate::talk::OpenTalk;
 use crate::ui::Panel;
-use crate::undo_label::UndoLabel;
+use crate::undo::Change;
+use crate::undo_label::{TalkEdit, UndoLabel};
 
-impl Action {
-    /// Returns the action that runs script lines on the current cluster, or an action that reports
-    /// their syntax error.
-    #[must_use]
-    pub fn play_lines(text: &str) -> Self {
-        match script::parse(text) {
-            Ok(script) => {
-                ClusterAction::PlayLines(Deferred { action: script.into(), handler: run_lines })
-                    .into()
-            }
-            Err(error) => UiAction::Notify(Notice::Script(error)).into(),
-        }
+impl From<TalkAction> for Action {
+    fn from(action: TalkAction) -> Self {
+        Self::Talk(Deferred { action, handler: handle })
     }
 }
 
-/// Something that a talk's script does.
-enum Effect {
-    Change(AppliedChange),
-    Bookmark(Rc<str>, SceneView),
-}
-
-/// Records a talk's runs and adds its bookmarks. The script is not kept, so that Step moves by
-/// messages instead of lines, and an improvised command does not disturb it.
-pub(super) fn load(state: &mut AppState, program: &Program) -> Outcome {
-    let effects = effects_of(program).map_err(Notice::Script)?;
-    let is_bookmark = |effect: &Effect| matches!(effect, Effect::Bookmark(..));
-    if effects.iter().filter(|effect| is_bookmark(effect)).count() > MAX_BOOKMARKS {
-        return Err(Notice::TooManyBookmarks);
-    }
-    state.undo.record_move(state.timeline.cursor(), UndoLabel::Script);
-    let starts_run = |effect: &Effect| matches!(effect, Effect::Change(AppliedChange::Fresh(..)));
-    let mut runs = effects.chunk_by(|_, next| !starts_run(next)).peekable();
-    let mut talk = Vec::new();
-    while let Some(run) = runs.next() {
-        // Each setup line recreates the cluster.
-        if runs.peek().is_some() && !run.iter().any(is_bookmark) {
-            continue;
-        }
-        for effect in run {
-            match effect {
-                Effect::Change(change) => execute_all(state, slice::from_ref(change))?,
-                Effect::Bookmark(name, view) => talk.push(state.new_bookmark(name.clone(), *view)),
+fn handle(state: &mut AppState, action: TalkAction) -> Outcome {
+    let count = state.talk().scenes.len();
+    match action {
+        TalkAction::Record(name) => return record(state, new_name(state, &name)?),
+        TalkAction::RecordNext(name) => return record_next(state, new_name(state, &name)?),
+        TalkAction::RecordAgain(index) => return record_again(state, index),
+        TalkAction::Finish => finish(state),
+        TalkAction::Cancel => {
+            if let Some(Recording { name, .. }) = state.talk.recording.clone() {
+                edit(state, TalkEdit::Cancel, name, |talk| talk.recording = None);
             }
         }
+        TalkAction::Add(name, built_in) => {
+            let (name, content) = (new_name(state, &name)?, SceneContent::BuiltIn(built_in));
+            let scene = Scene { name, note: Rc::default(), view: Default::default(), content };
+            return add(state, scene);
+        }
+        TalkAction::Rename(index, name) => {
+            if let Some(name) = Some(clean_name(&name)).filter(|name| !name.is_empty()) {
+                edit_scene(state, TalkEdit::Rename, index, |scene| scene.name = name);
+            }
+        }
+        TalkAction::SetNote(index, note) => return set_note(state, index, &note),
+        TalkAction::SetPace(index, pace) => edit_scene(state, TalkEdit::Pace, index, |scene| {
+            if let SceneContent::Take(take) = &mut scene.content {
+                take.pace = pace;
+            }
+        }),
+        TalkAction::MoveDown(index) if index.saturating_add(1) < count => {
+            edit(state, TalkEdit::Move, Rc::default(), |talk| talk.move_down(index));
+        }
+        TalkAction::Delete(index) if index < count => {
+            let name = state.talk().scenes[index].name.clone();
+            edit(state, TalkEdit::Delete, name, |talk| talk.remove(index));
+        }
+        TalkAction::MoveDown(_) | TalkAction::Delete(_) => {}
+        TalkAction::Open(talk) => return open(state, talk),
     }
-    state.timeline.add_talk(talk, None);
-    scenes::go_to_next(state)?;
-    state.undo.relabel(UndoLabel::Script);
-    state.ui.set_panel((!state.lessons.is_presented()).then_some(Panel::Bookmarks));
     Ok(())
 }
 
-fn effects_of(program: &Program) -> Result<Vec<Effect>, script::Error> {
-    let mut effects = vec![Effect::Change(AppliedChange::Fresh(Box::default(), Vec::new()))];
-    let mut runner = Runner::new();
-    for line in program.lines() {
-        runner.record();
-        runner.run_line(line, &mut Vec::new())?;
-        effects.extend(runner.take_record().into_iter().map(Effect::Change));
-        if let Instruction::Bookmark(name, view) = &line.command {
-            line.check_reachable(&runner)?;
-            effects.push(Effect::Bookmark(name.as_str().into(), *view));
-        }
-    }
-    Ok(effects)
+/// Replaces the open talk, and shows the first scene.
+pub(super) fn open(state: &mut AppState, talk: Talk) -> Outcome {
+    finish_animation(state);
+    state.undo.record_move(state.timeline.cursor(), UndoLabel::OpenedTalk);
+    replace_talk(state, Talk { current: None, ..talk });
+    let outcome = scenes::open(state, 0, Frame::First);
+    state.undo.relabel(UndoLabel::OpenedTalk);
+    outcome
 }
 
-/// Runs script lines on the current cluster, and stops at the first one that fails.
-fn run_lines(state: &mut AppState, script: Rc<Script>) -> Outcome {
-    let cursor = state.timeline.cursor();
-    let mut runner = Runner::new();
-    runner.adopt(Cluster::clone(state.cluster()));
-    for line in &script.lines {
-        runner.record();
-        let result = runner.run_line(line, &mut Vec::new());
-        let played = runner.take_record();
-        if !played.is_empty() {
-            execute_all(state, &played)?;
-            state.undo.record_move(cursor.clone(), UndoLabel::Line);
-        }
-        result.map_err(Notice::Script)?;
-        if let Instruction::Bookmark(name, view) = &line.command {
-            bookmarks::add(state, name.as_str().into(), *view)?;
-        }
+/// Changes the talk, and records the change for undo unless it had no effect.
+pub(super) fn edit(
+    state: &mut AppState,
+    kind: TalkEdit,
+    name: Rc<str>,
+    change: impl FnOnce(&mut OpenTalk),
+) {
+    // Undo would otherwise cancel the step that is being animated, instead of this change.
+    if !state.is_playing() {
+        finish_animation(state);
     }
+    let old = state.talk.clone();
+    change(&mut state.talk);
+    if state.talk != old {
+        state.undo.record(UndoLabel::Talk(kind, name), Change::Talk(old));
+    }
+}
+
+fn edit_scene(state: &mut AppState, kind: TalkEdit, index: usize, change: impl FnOnce(&mut Scene)) {
+    if let Some(name) = state.talk().scenes.get(index).map(|scene| scene.name.clone()) {
+        edit(state, kind, name, |talk| change(&mut Rc::make_mut(&mut talk.talk.scenes)[index]));
+    }
+}
+
+/// Returns the name for a new scene, if the talk has room for one. A scene without a name gets a number.
+fn new_name(state: &AppState, typed: &str) -> Result<Rc<str>, Notice> {
+    let count = state.talk().scenes.len();
+    if count >= MAX_SCENES {
+        return Err(Notice::TooManyScenes);
+    }
+    let name = clean_name(typed);
+    Ok(if name.is_empty() { (count + 1).to_string().into() } else { name })
+}
+
+/// Begins a recording at the moment on screen, with nothing recorded ahead of it.
+fn record(state: &mut AppState, name: Rc<str>) -> Outcome {
+    if state.talk.recording.is_some() {
+        return Ok(());
+    }
+    finish_animation(state);
+    state.playback.pause();
+    let (cursor, origin) = (state.timeline.cursor(), state.timeline.empty_take());
+    if !state.timeline.is_at_end() || state.history().is_detached() {
+        show_take(state, &origin, origin.start)?;
+    }
+    state.undo.record_move(cursor, UndoLabel::Talk(TalkEdit::Begin, name.clone()));
+    state.talk.recording = Some(Recording { name, origin, is_retake: false });
+    state.scene.played_from = None;
+    state.ui.close_panel_if(|panel| panel == Panel::Talk);
+    Ok(())
+}
+
+fn record_next(state: &mut AppState, name: Rc<str>) -> Outcome {
+    let has_take = state.talk.scene().and_then(Scene::take).is_some();
+    if let Some(current) = state.talk().current.filter(|_| has_take) {
+        scenes::open(state, current, Frame::Last)?;
+    }
+    record(state, name)
+}
+
+fn record_again(state: &mut AppState, index: usize) -> Outcome {
+    let scene = state.talk().scenes.get(index).filter(|scene| scene.take().is_some());
+    let Some(name) = scene.map(|scene| scene.name.clone()) else { return Ok(()) };
+    if state.talk.recording.is_some() {
+        return Ok(());
+    }
+    scenes::open(state, index, Frame::First)?;
+    record(state, name)?;
+    if let Some(recording) = &mut state.talk.recording {
+        recording.is_retake = true;
+    }
+    Ok(())
+}
+
+/// Makes the path to the moment on screen the take of a new scene, or of the one that is recorded again.
+fn finish(state: &mut AppState) {
+    let Some(Recording { name, origin, is_retake }) = state.talk.recording.clone() else { return };
+    finish_animation(state);
+    state.playback.pause();
+    let mut take = state.timeline.take_since(&origin, ScenePace::Play);
+    if state.scene.played_from.is_none() && take.start.position < take.end.position {
+        take.pace = ScenePace::Step;
+    }
+    let (view, content) = (state.ui.scene_view(), SceneContent::Take(take));
+    edit(state, TalkEdit::Record, name.clone(), |talk| {
+        talk.recording = None;
+        match talk.talk.current.filter(|_| is_retake).and_then(|index| talk.scene_mut(index)) {
+            Some(scene) => (scene.view, scene.content) = (view, content),
+            None => talk.insert(Scene { name, note: Rc::default(), view, content }),
+        }
+    });
+    list_scenes(state);
+}
+
+/// Adds a scene after the current one, and opens it.
+fn add(state: &mut AppState, scene: Scene) -> Outcome {
+    let (index, name) = (state.talk().next_index(), scene.name.clone());
+    state.talk.insert(scene);
+    let outcome = scenes::open(state, index, Frame::First);
+    state.undo.relabel(UndoLabel::Talk(TalkEdit::Record, name));
+    outcome
+}
+
+/// Replaces a note. Consecutive changes to one note are undone together, because each key makes one.
+fn set_note(state: &mut AppState, index: usize, note: &str) -> Outcome {
+    if note.chars().count() > MAX_NOTE_CHARS {
+        return Err(Notice::LongNote);
+    }
+    edit_scene(state, TalkEdit::Note(index), index, |scene| scene.note = note.into());
+    state.undo.merge_repeated();
     Ok(())
 }

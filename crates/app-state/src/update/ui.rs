@@ -1,6 +1,6 @@
 //! Handles [`UiAction`].
 
-use share::View;
+use share::{SceneView, View};
 
 use super::base::Outcome;
 use super::step::finish_animation;
@@ -9,6 +9,7 @@ use crate::state::AppState;
 use crate::ui::Panel;
 
 pub(super) fn handle(state: &mut AppState, action: UiAction) -> Outcome {
+    let view = state.ui.scene_view();
     match action {
         UiAction::Notify(notice) => return Err(notice),
         UiAction::Open(panel) if state.ui.is_open(panel) => state.ui.request_focus(),
@@ -21,10 +22,16 @@ pub(super) fn handle(state: &mut AppState, action: UiAction) -> Outcome {
             state.ui.close_all();
         }
         UiAction::ShowWhatBreaks(rules) => state.ui.search_without(rules),
-        UiAction::ToggleView(view) => {
-            state.ui.set_view(if state.ui.view() == view { View::Cluster } else { view });
+        UiAction::ToggleView(main) if main == view.main => {
+            state.ui.set_view(SceneView { main: View::Cluster, ..view });
         }
-        UiAction::ToggleRoles => state.ui.set_shows_roles(!state.ui.shows_roles()),
+        UiAction::ToggleView(main) => state.ui.set_view(SceneView { main, ..view }),
+        UiAction::ToggleRoles => {
+            state.ui.set_view(SceneView { shows_roles: !view.shows_roles, ..view })
+        }
+        UiAction::ToggleSideColumn => {
+            state.ui.set_view(SceneView { is_wide: !view.is_wide, ..view })
+        }
         UiAction::SelectServer(server) => state.ui.select_server(server),
         UiAction::SelectMessage(message) => state.ui.select_message(message),
         UiAction::SelectEntry(entry) => {
@@ -61,7 +68,7 @@ fn toggle_panel(state: &mut AppState, panel: Panel) {
     state.ui.set_panel((!state.ui.is_open(panel)).then_some(panel));
     end_sharing(state);
     match state.ui.panel() {
-        Some(Panel::Bookmarks) => state.ui.request_focus(),
+        Some(Panel::Talk) => state.ui.request_focus(),
         Some(Panel::Split) => state.ui.reset_sides(state.timeline.cluster()),
         Some(Panel::Share) if state.is_playing() => {
             // Finish the animated step first, so that the shared link includes it.

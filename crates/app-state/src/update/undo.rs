@@ -106,7 +106,7 @@ fn apply(state: &mut AppState, change: Change<AppState>) -> Option<Change<AppSta
         Change::Move(point) => Change::Move(move_to(state, &point)?),
         Change::Delete(branch) => Change::Delete(timeline.toggle_deleted(branch)),
         Change::Rename(branch, name) => Change::Rename(branch, timeline.rename(branch, name)?),
-        Change::Bookmarks(bookmarks) => Change::Bookmarks(timeline.replace_bookmarks(bookmarks)),
+        Change::Talk(talk) => Change::Talk(mem::replace(&mut state.talk, talk)),
         Change::Script(branch, script) => {
             Change::Script(branch, timeline.swap_script(branch, script))
         }
@@ -133,8 +133,8 @@ pub(super) fn move_to(state: &mut AppState, point: &UndoPoint) -> Option<Box<Und
     if before.seats != after.seats {
         state.seats.set_taken(before.seats);
     }
-    if before.bookmarks != after.bookmarks {
-        state.timeline.replace_bookmarks(before.bookmarks.clone());
+    if before.talk != after.talk {
+        state.talk.clone_from(&before.talk);
     }
     if before.reading != after.reading {
         state.lessons.set_reading(before.reading.clone());

@@ -8,6 +8,7 @@ use super::step::finish_animation;
 use super::travel;
 use super::undo::move_to;
 use crate::action::{Action, ClockAction, SeatAction, TravelAction};
+use crate::lesson::Forward;
 use crate::notice::Notice;
 use crate::state::{AppState, OwnRun};
 use crate::undo::{Choices, UndoPoint};
@@ -24,7 +25,8 @@ pub(super) fn rejection(state: &AppState, action: &Action) -> Option<Notice> {
             state.timeline.is_read_only().then_some(Notice::ReplayFixed)
         }
         Action::Clock(ClockAction::PlayPause | ClockAction::SetPlaying(true)) => {
-            let starts_clock = !state.is_playing() && state.forward().is_none();
+            let is_unguided = matches!(state.forward(), None | Some(Forward::Scene(_)));
+            let starts_clock = !state.is_playing() && is_unguided;
             (starts_clock && state.timeline.is_replay_over()).then_some(Notice::ReplayOver)
         }
         _ => None,
@@ -61,10 +63,7 @@ fn restore_own_run(state: &mut AppState) -> Option<()> {
     let point = UndoPoint {
         cursor: snapshot.cursor.clone(),
         forks: snapshot.is_detached,
-        before: Choices {
-            bookmarks: state.timeline.bookmarks().clone(),
-            ..snapshot.choices.clone()
-        },
+        before: Choices { talk: state.talk.clone(), ..snapshot.choices.clone() },
         after: state.choices(),
     };
     move_to(state, &point)?;

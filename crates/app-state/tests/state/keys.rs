@@ -29,7 +29,7 @@ fn states() -> Vec<AppState> {
         Keys,
         Legend,
         Requests,
-        Bookmarks,
+        Talk,
         Members,
         Settings,
         Rules,

@@ -24,7 +24,8 @@ fn with_commands(count: usize) -> TestApp {
 /// Returns an app at the end of this run.
 fn opened(run: Run) -> TestApp {
     let steps = run.steps;
-    let shown = Shown { position: steps, at: 0, mode: cluster::Mode::Flow, view: View::Cluster };
+    let shown =
+        Shown { position: steps, at: 0, mode: cluster::Mode::Flow, view: View::Cluster.into() };
     let saved = Saved::new(run, shown);
     let state =
         AppState::opened(&Opened { saved, warning: None }).expect("the run can be replayed");

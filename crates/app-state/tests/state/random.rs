@@ -2,8 +2,8 @@
 //! reversed.
 
 use app_state::{
-    Action, AppState, BookmarkAction, BranchAction, ClockAction, ClusterAction, Goal,
-    LinkDirections, Panel, Preset, RECENT_STEPS, RunAction, SeatAction, TravelAction, UiAction,
+    Action, AppState, BranchAction, ClockAction, ClusterAction, Goal, LinkDirections, Panel,
+    Preset, RECENT_STEPS, RunAction, SeatAction, TalkAction, TravelAction, UiAction,
 };
 use cluster::{Cluster, Command, EnvelopeId, Mode, Settings};
 use lesson::seat::{Answer, SeatResponse};
@@ -119,7 +119,8 @@ pub fn action(state: &AppState, (kind, a, b): Choice) -> Action {
             servers: server.slot() + 1,
             ..*cluster.settings()
         })),
-        50 | 51 => Action::from(BookmarkAction::Add(["", "x", "y"][usize::from(a) % 3].to_owned())),
+        50 | 51 if state.recording().is_some() => TalkAction::Finish.into(),
+        50 | 51 => TalkAction::Record(["", "x", "y"][usize::from(a) % 3].to_owned()).into(),
         52 => {
             let branches = state.history().branches();
             let name = ["", "x"][usize::from(b) % 2].to_owned();

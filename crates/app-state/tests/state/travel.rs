@@ -1,11 +1,11 @@
-//! Tests of moving through the history: undo and redo, seeking, jumps, branches and bookmarks.
+//! Tests of moving through the history: undo and redo, seeking, jumps and branches.
 //! *Scrubbing* is dragging along the timeline.
 
 use std::rc::Rc;
 
 use app_state::{
-    Action, BookmarkAction, BranchAction, ClockAction, ClusterAction, Goal, MAX_NAME_CHARS, Notice,
-    RECENT_STEPS, RunAction, TravelAction, UiAction,
+    Action, BranchAction, ClockAction, ClusterAction, Goal, MAX_NAME_CHARS, Notice, RECENT_STEPS,
+    RunAction, TravelAction, UiAction,
 };
 use cluster::history::{MarkKind, RecordedStep};
 use cluster::{Command, Mode};
@@ -192,23 +192,6 @@ fn jumps_go_to_elections_commits_and_events_of_a_server() {
     app.apply(TravelAction::Seek(0));
     app.apply(TravelAction::Jump(Goal::EventOf(s(3)), true));
     app.assert_rejected(TravelAction::Jump(Goal::EventOf(s(3)), false), Notice::NoSuchMoment);
-}
-
-#[test]
-fn bookmarks_can_be_added_and_removed() {
-    let (mut app, _) = TestApp::with_leader(5);
-    let position = app.0.position();
-    app.apply(BookmarkAction::Add("a leader".to_owned()));
-    app.apply(ClockAction::Step);
-    let names = |app: &TestApp| {
-        let bookmarks = app.0.timeline().bookmarks().list().iter();
-        bookmarks
-            .map(|bookmark| (bookmark.point().0, bookmark.name.to_string()))
-            .collect::<Vec<_>>()
-    };
-    assert_eq!(names(&app), [(position, "a leader".to_owned())]);
-    app.apply(BookmarkAction::Remove(0));
-    assert_eq!(names(&app), []);
 }
 
 /// After a seek, the cache must match a replay. Steps that stay in the cache must be the same

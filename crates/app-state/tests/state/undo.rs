@@ -4,8 +4,8 @@
 use std::rc::Rc;
 
 use app_state::{
-    Action, BookmarkAction, BranchAction, ClockAction, ClusterAction, LessonAction, Notice, Preset,
-    RunAction, TravelAction, UiAction, UndoLabel,
+    Action, BranchAction, ClockAction, ClusterAction, LessonAction, Notice, Preset, RunAction,
+    TalkAction, TravelAction, UiAction, UndoLabel,
 };
 use cluster::{Command, Settings};
 use lesson::Lesson;
@@ -16,28 +16,15 @@ use test_support::{s, servers};
 use super::lesson::{TEXT, has_next_step};
 use super::page::TestApp;
 
-/// Describes the user's work: the branches with their names and bookmarks, the script, the lesson
-/// and the inputs.
+/// Describes the user's work: the branches with their names, the talk, the script, the lesson and the
+/// inputs.
 fn user_work(app: &TestApp) -> String {
     let state = &app.0;
     let branches = state.history().branches().into_iter();
     let branches: Vec<_> = branches
-        .map(|it| {
-            (
-                it.id(),
-                it.name().map(str::to_owned),
-                state
-                    .timeline()
-                    .bookmarks()
-                    .list()
-                    .iter()
-                    .filter(|bookmark| bookmark.branch() == it.id())
-                    .cloned()
-                    .collect::<Vec<_>>(),
-                it.len(),
-            )
-        })
+        .map(|branch| (branch.id(), branch.name().map(str::to_owned), branch.len()))
         .collect();
+    let talk = state.talk();
     let reading = state.lessons().reading().map(|it| {
         (it.lesson().slug.clone(), it.page(), it.steps(), it.is_closed(), has_next_step(state))
     });
@@ -49,7 +36,7 @@ fn user_work(app: &TestApp) -> String {
         state.ui().proposed_members(state.cluster()),
     );
     let typed = (state.ui().typed_value(), state.ui().next_letter());
-    format!("{branches:?} {reading:?} {program:?} {chosen:?} {typed:?}")
+    format!("{talk:?} {branches:?} {reading:?} {program:?} {chosen:?} {typed:?}")
 }
 
 /// Like `user_work`, but adds the cluster and the position. It omits the branches, because undo
@@ -121,28 +108,24 @@ fn cluster_commands_can_be_undone() {
 }
 
 #[test]
-fn bookmarks_can_be_undone() {
+fn an_edit_of_the_talk_can_be_undone() {
     let (mut app, _) = TestApp::with_leader(5);
-    assert_undoable_later(&mut app, Action::from(BookmarkAction::Add("a leader".to_owned())));
-    app.apply(TravelAction::Redo);
-    app.apply(BookmarkAction::Rename(0, "first leader".to_owned()));
-    app.apply(TravelAction::Undo);
-    assert_eq!(&*app.0.timeline().bookmarks().list()[0].name, "a leader");
-    app.apply(TravelAction::Redo);
-    assert_eq!(&*app.0.timeline().bookmarks().list()[0].name, "first leader");
-    assert_undoable_later(&mut app, BookmarkAction::Remove(0));
+    app.apply(Action::play_lines("bookmark \"a\"\nbookmark \"b\""));
+    assert_undoable_later(&mut app, TalkAction::Rename(0, "first".to_owned()));
+    assert_undoable_later(&mut app, TalkAction::MoveDown(0));
+    assert_undoable_later(&mut app, TalkAction::Delete(0));
 }
 
-/// Giving a branch or a bookmark the name that it already has adds no undo entry.
+/// Giving a branch or a scene the name that it already has adds no undo entry.
 #[test]
 fn an_unchanged_name_adds_no_undo_entry() {
     let (mut app, _) = TestApp::with_leader(5);
     let current = app.0.history().branch().id();
-    app.apply(BookmarkAction::Add("a leader".to_owned()));
+    app.apply(Action::play_lines("bookmark \"a leader\""));
     app.apply(BranchAction::Rename(current, "mine".to_owned()));
-    app.apply(BookmarkAction::Add(" a leader ".to_owned()));
+    app.apply(TalkAction::Rename(0, " a leader ".to_owned()));
     app.apply(BranchAction::Rename(current, "mine".to_owned()));
-    app.apply(BookmarkAction::Remove(1));
+    app.apply(TalkAction::Delete(1));
     app.apply(TravelAction::Undo);
     app.apply(TravelAction::Undo);
     assert_eq!((app.0.history().branch().name(), app.0.can_undo_redo()), (None, (false, true)));
@@ -194,7 +177,7 @@ fn a_new_cluster_can_be_undone() {
 fn opening_a_run_or_script_can_be_undone() {
     let (mut other, _) = TestApp::with_leader(3);
     other.apply(UiAction::ToggleView(View::Diagram));
-    other.apply(BookmarkAction::Add("there".to_owned()));
+    other.apply(Action::play_lines("bookmark \"there\""));
     let (mut app, _) = TestApp::with_leader(5);
     app.apply(UiAction::SetRequestValue("typed".to_owned()));
     assert_undoable(&mut app, Action::from(RunAction::Open(Rc::new(other.0.saved()))));
@@ -214,7 +197,7 @@ fn restoring_a_saved_state_can_be_undone() {
     let (mut app, _) = TestApp::with_leader(5);
     app.apply(ClusterAction::CrashLeader);
     let crashed = run_state(&app);
-    app.apply(BookmarkAction::Add("the crash".to_owned()));
+    app.apply(Action::play_lines("bookmark \"the crash\""));
     assert_undoable(&mut app, Action::from(RunAction::Restore(Rc::new(other.0))));
     app.apply(TravelAction::Undo);
     app.apply(TravelAction::Undo);
@@ -342,18 +325,12 @@ fn an_undone_command_is_not_replayed() {
     assert!(app.cluster().node(leader).is_some_and(|node| node.is_up()));
 }
 
-/// Switching away from a branch with no steps of its own discards it, unless it has a name or a
-/// bookmark.
+/// Switching away from a branch with no steps of its own discards it, unless it has a name.
 #[test]
 fn a_named_branch_is_kept_when_it_is_left() {
     let names = |app: &TestApp| {
         let branches = app.0.history().branches().into_iter();
-        let names = branches.map(|it| {
-            let all = app.0.timeline().bookmarks().list().iter();
-            let bookmarks =
-                all.filter(|bookmark| bookmark.branch() == it.id()).map(|it| it.name.to_string());
-            (it.name().map(str::to_owned), bookmarks.collect::<Vec<_>>())
-        });
+        let names = branches.map(|branch| branch.name().map(str::to_owned));
         names.collect::<Vec<_>>()
     };
     let on_a_new_branch = || {
@@ -368,17 +345,10 @@ fn a_named_branch_is_kept_when_it_is_left() {
     assert_eq!(names(&app).len(), 1);
 
     let (mut app, first) = on_a_new_branch();
-    app.apply(BookmarkAction::Add("before".to_owned()));
-    app.apply(BranchAction::SwitchTo(first));
-    assert_eq!(names(&app), [(None, vec![]), (None, vec!["before".to_owned()])]);
-    app.apply(TravelAction::Undo);
-    assert_eq!(app.0.timeline().bookmarks().list().len(), 1);
-
-    let (mut app, first) = on_a_new_branch();
     app.apply(BranchAction::Rename(app.0.history().branch().id(), "calm".to_owned()));
     app.apply(TravelAction::Back);
     app.apply(BranchAction::SwitchTo(first));
-    assert_eq!(names(&app), [(None, vec![]), (Some("calm".to_owned()), vec![])]);
+    assert_eq!(names(&app), [None, Some("calm".to_owned())]);
 }
 
 /// Switching away discards a branch with no steps of its own. Undo must still return to the earlier

@@ -14,7 +14,7 @@ use raft::{Micros, ServerId, ServerSet, Term};
 use super::mark::{Mark, highest_term, is_heartbeat, marks, servers_involved, stepped_down};
 use super::run::{
     InitialConditions, MAX_COMMANDS, MAX_STEPS, Player, Run, RunError, TimedCommand,
-    actions_before, mode_change,
+    actions_before, mode_at, mode_change, steps_in_common,
 };
 use crate::{Cluster, Command, Event, Mode};
 
@@ -74,8 +74,8 @@ pub struct Branch {
     len: u64,
     pub(super) name: Option<Rc<str>>,
     pub(super) fork: Option<Fork>,
-    pub(super) has_bookmarks: bool,
-    /// Whether the user has ever named or bookmarked the branch.
+    pub(super) is_copy: bool,
+    /// Whether the user has ever named the branch.
     pub(super) is_pinned: bool,
     initial_conditions: InitialConditions,
     actions: Rc<Vec<TimedCommand>>,
@@ -114,7 +114,7 @@ impl Branch {
             id,
             name: None,
             fork: None,
-            has_bookmarks: false,
+            is_copy: false,
             is_pinned: false,
             initial_conditions,
             actions: Rc::new(boots),
@@ -155,8 +155,8 @@ impl Branch {
 
     /// Returns this branch with everything that replaying its run yields.
     pub(super) fn replayed(&self) -> Result<Self, RunError> {
-        let Self { name, fork, has_bookmarks, is_pinned, .. } = self.clone();
-        Ok(Self { name, fork, has_bookmarks, is_pinned, ..Self::from_run(self.id, &self.run())? })
+        let Self { name, fork, is_pinned, .. } = self.clone();
+        Ok(Self { name, fork, is_pinned, ..Self::from_run(self.id, &self.run())? })
     }
 
     /// Returns a branch that has the same ID as this one but holds `run`. The two must have their
@@ -180,21 +180,7 @@ impl Branch {
 
     /// Returns the number of leading steps that this branch and `run` have in common.
     pub(super) fn common_prefix_len(&self, run: &Run) -> u64 {
-        if self.initial_conditions != run.initial_conditions() {
-            return 0;
-        }
-        self.steps_in_common(&run.commands, run.steps)
-    }
-
-    /// Compares this branch with a run that has the same start, these commands and this length.
-    fn steps_in_common(&self, commands: &[TimedCommand], len: u64) -> u64 {
-        let pairs = self.actions.iter().zip(commands);
-        let same = pairs.take_while(|(ours, theirs)| ours == theirs).count();
-        let first_difference = [self.actions.get(same), commands.get(same)]
-            .into_iter()
-            .flatten()
-            .map(|action| action.after);
-        first_difference.chain([self.len, len]).min().unwrap_or(0)
+        self.shared_steps(run).unwrap_or(0)
     }
 
     /// Returns whether `run` contains all of this branch.
@@ -237,7 +223,7 @@ impl Branch {
         }
         let fork = Fork { branch: self.id, position, at: at.now() };
         let term = highest_term(&at);
-        (branch.name, branch.has_bookmarks, branch.is_pinned) = (None, false, false);
+        (branch.name, branch.is_copy, branch.is_pinned) = (None, false, false);
         Self { id, fork: Some(fork), len: position, term, tip: at, ..branch }
     }
 
@@ -258,6 +244,7 @@ impl Branch {
         events: &[Event],
     ) {
         debug_assert!(!matches!(command, Command::Run(_)), "moments are recorded one at a time");
+        self.is_copy = false;
         if self.len == 0 && matches!(command, Command::Boot(..)) {
             return self.record_boot(command, after);
         }
@@ -409,18 +396,19 @@ impl Branch {
         self.fork
     }
 
-    /// Returns whether a bookmark lies on this branch.
+    /// Returns whether the branch is an unchanged [copy](super::History::show_copy) of a run that is
+    /// kept elsewhere.
     #[must_use]
-    pub fn has_bookmarks(&self) -> bool {
-        self.has_bookmarks
+    pub fn is_copy(&self) -> bool {
+        self.is_copy && !self.is_pinned
     }
 
-    /// Returns the number of leading steps that two branches have in common, or `None` if they start
-    /// from different clusters.
+    /// Works like [`Run::shared_steps`].
     #[must_use]
-    pub fn shared_steps(&self, other: &Self) -> Option<u64> {
-        let has_same_start = self.initial_conditions == other.initial_conditions;
-        has_same_start.then(|| self.steps_in_common(&other.actions, other.len))
+    pub fn shared_steps(&self, run: &Run) -> Option<u64> {
+        let has_same_start = self.initial_conditions == run.initial_conditions();
+        let len = self.len.min(run.steps);
+        has_same_start.then(|| steps_in_common(&self.actions, &run.commands, len))?
     }
 
     /// Returns the number of steps.
@@ -464,16 +452,7 @@ impl Branch {
     /// `position`.
     #[must_use]
     pub fn mode_at(&self, position: u64) -> Mode {
-        let before = self.actions.partition_point(|action| action.after < position);
-        let recorded =
-            self.actions[..before].iter().rev().find_map(|action| match action.command {
-                Command::Hold => Some(Mode::Hold),
-                Command::Flow => Some(Mode::Flow),
-                _ => None,
-            });
-        let initial =
-            || self.initial_conditions.start.as_ref().map_or(Mode::default(), |it| it.mode);
-        recorded.unwrap_or_else(initial)
+        mode_at(self.initial_conditions.start.as_deref(), &self.actions, position)
     }
 
     /// Returns whether the step at `position` was caused by a command rather than by the passage of

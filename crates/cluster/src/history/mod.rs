@@ -11,7 +11,7 @@
 //!
 //! Memory use is bounded. Once there are [`MAX_BRANCHES`] branches, a new one evicts an old one.
 //! Each branch has at most [`MAX_STEPS`] steps and [`MAX_COMMANDS`] commands. Only the
-//! [`MAX_CACHED_BRANCHES`] most recently used branches and those with bookmarks keep their keyframes,
+//! [`MAX_CACHED_BRANCHES`] most recently used branches and the [copies](History::show_copy) keep their keyframes,
 //! and each of them keeps at most [`MAX_KEYFRAMES`](branch::MAX_KEYFRAMES).
 
 mod branch;
@@ -27,7 +27,7 @@ use run::InitialConditions;
 pub use run::{MAX_COMMANDS, MAX_STEPS, Run, RunError, TimedCommand};
 
 /// The maximum number of branches. Adding another evicts the least recently used branch. Branches
-/// with a name are evicted last, and those with a bookmark never.
+/// that are [copies](History::show_copy) are evicted first, and those with a name last.
 pub const MAX_BRANCHES: usize = 100;
 
 /// The number of recently used branches that keep their keyframes.
@@ -73,7 +73,7 @@ impl History {
     }
 
     /// Returns whether the current branch is *detached*, which means that it was forked from
-    /// another branch but has no steps, name or bookmarks of its own yet. A detached branch is
+    /// another branch but has no steps or name of its own yet. A detached branch is
     /// discarded when another branch becomes current.
     #[must_use]
     pub fn is_detached(&self) -> bool {
@@ -184,6 +184,45 @@ impl History {
         let branch = Branch::from_run(self.next_id(), run)?;
         self.add(branch.with_name(name));
         Ok(())
+    }
+
+    /// Switches to a branch that holds exactly `run`, which the caller keeps. If there is none that
+    /// `is_usable`, adds one, and replays only the steps that no other branch has.
+    ///
+    /// # Errors
+    /// Fails, leaving the history unchanged, if the run cannot be replayed.
+    pub fn show_copy(
+        &mut self,
+        run: &Run,
+        is_usable: &dyn Fn(BranchId) -> bool,
+    ) -> Result<(), RunError> {
+        let is_same = |branch: &&Rc<Branch>| {
+            let is_own = branch.fork().is_none_or(|fork| fork.position < branch.len());
+            let has_run = branch.len() == run.steps && branch.shared_steps(run) == Some(run.steps);
+            has_run && is_own && is_usable(branch.id())
+        };
+        let existing = self.branches.iter().rfind(is_same).map(|branch| branch.id());
+        if existing.is_some_and(|id| self.switch_to(id)) {
+            return Ok(());
+        }
+        let replayed = self.branches.iter().filter(|branch| branch.is_replayed());
+        let closest = replayed.max_by_key(|branch| branch.common_prefix_len(run));
+        let closest = closest.unwrap_or(self.branch());
+        let copy = closest.replaced_by(run, closest.common_prefix_len(run))?;
+        let mut copy = copy.with_identity(self.next_id(), None).with_name(None);
+        copy.is_copy = true;
+        self.add(copy);
+        Ok(())
+    }
+
+    /// Returns a copy of this history whose current branch ends at `position`.
+    #[must_use]
+    pub fn until(&self, position: u64) -> Self {
+        let (branch, mut history) = (self.branch(), self.clone());
+        let truncated = branch.fork_at(branch.id(), position, branch.seek(position));
+        let fork = branch.fork().filter(|fork| fork.position <= position);
+        *history.current_mut() = truncated.with_identity(branch.id(), fork);
+        history
     }
 
     /// Creates a history from a single stored branch.
@@ -322,16 +361,6 @@ impl History {
         }
     }
 
-    /// Records which branches have bookmarks.
-    pub fn set_bookmarked(&mut self, has_bookmarks: &dyn Fn(BranchId) -> bool) {
-        for branch in &mut self.branches {
-            if branch.has_bookmarks != has_bookmarks(branch.id) {
-                let branch = Rc::make_mut(branch);
-                (branch.has_bookmarks, branch.is_pinned) = (!branch.has_bookmarks, true);
-            }
-        }
-    }
-
     /// Returns a copy of this history without keyframes.
     #[must_use]
     pub fn without_keyframes(&self) -> Self {
@@ -357,12 +386,9 @@ impl History {
         if self.branches.len() > MAX_BRANCHES {
             // Never evict the branch that was just added.
             let others = || self.branches[..MAX_BRANCHES].iter();
-            let unnamed = others().position(|other| !other.has_bookmarks && other.name.is_none());
-            if let Some(oldest) =
-                unnamed.or_else(|| others().position(|other| !other.has_bookmarks))
-            {
-                self.branches.remove(oldest);
-            }
+            let copy = others().position(|other| other.is_copy());
+            let unnamed = others().position(|other| other.name.is_none());
+            self.branches.remove(copy.or(unnamed).unwrap_or(0));
         }
         self.drop_unused_keyframes();
     }
@@ -371,7 +397,7 @@ impl History {
         let recent_from = self.branches.len().saturating_sub(MAX_CACHED_BRANCHES);
         let others = self.branches[..recent_from].iter_mut();
         others
-            .filter(|branch| branch.has_keyframes() && !branch.has_bookmarks)
-            .for_each(|it| Rc::make_mut(it).drop_keyframes());
+            .filter(|branch| branch.has_keyframes() && !branch.is_copy())
+            .for_each(|branch| Rc::make_mut(branch).drop_keyframes());
     }
 }

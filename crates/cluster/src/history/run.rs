@@ -150,6 +150,34 @@ impl Run {
         Self { settings: self.settings, start: self.start.clone(), commands: Vec::new(), steps: 0 }
     }
 
+    /// Returns the first `steps` steps of the run.
+    #[must_use]
+    pub fn truncated(&self, steps: u64) -> Self {
+        let commands = self.commands[..actions_before(&self.commands, steps)].to_vec();
+        Self { commands, steps: steps.min(self.steps), ..self.emptied() }
+    }
+
+    /// Returns the number of leading steps that two runs have in common, or `None` if they start from
+    /// different clusters.
+    #[must_use]
+    pub fn shared_steps(&self, other: &Self) -> Option<u64> {
+        let has_same_start = self.initial_conditions() == other.initial_conditions();
+        let len = self.steps.min(other.steps);
+        has_same_start.then(|| steps_in_common(&self.commands, &other.commands, len))?
+    }
+
+    /// Returns whether `other` begins with this whole run.
+    #[must_use]
+    pub fn is_prefix_of(&self, other: &Self) -> bool {
+        self.shared_steps(other) == Some(self.steps)
+    }
+
+    /// Returns the clock mode in which the run reaches `position`.
+    #[must_use]
+    pub fn mode_at(&self, position: u64) -> Mode {
+        mode_at(self.start.as_deref(), &self.commands, position)
+    }
+
     pub(super) fn initial_conditions(&self) -> InitialConditions {
         InitialConditions { settings: self.settings, start: self.start.clone() }
     }
@@ -174,6 +202,34 @@ impl Run {
 /// Returns the number of commands before `position`. Boot commands precede every position.
 pub(super) fn actions_before(actions: &[TimedCommand], position: u64) -> usize {
     actions.partition_point(|action| action.after < position || action.is_initial_boot())
+}
+
+/// Returns how many of their first `len` steps two runs with the same initial conditions have in
+/// common, or `None` if their servers boot differently.
+pub(super) fn steps_in_common(
+    ours: &[TimedCommand],
+    theirs: &[TimedCommand],
+    len: u64,
+) -> Option<u64> {
+    let same = ours.iter().zip(theirs).take_while(|(ours, theirs)| ours == theirs).count();
+    let mut first_differences = [ours.get(same), theirs.get(same)].into_iter().flatten();
+    first_differences.try_fold(len, |shared, command| {
+        (!command.is_initial_boot()).then_some(shared.min(command.after))
+    })
+}
+
+pub(super) fn mode_at(
+    start: Option<&StartingState>,
+    commands: &[TimedCommand],
+    position: u64,
+) -> Mode {
+    let earlier = &commands[..commands.partition_point(|timed| timed.after < position)];
+    let recorded = earlier.iter().rev().find_map(|timed| match timed.command {
+        Command::Hold => Some(Mode::Hold),
+        Command::Flow => Some(Mode::Flow),
+        _ => None,
+    });
+    recorded.or(start.map(|start| start.mode)).unwrap_or_default()
 }
 
 /// The initial conditions of a run.

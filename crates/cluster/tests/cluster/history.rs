@@ -132,18 +132,31 @@ fn dropped_keyframes_are_rebuilt() {
 }
 
 #[test]
-fn eviction_spares_named_and_bookmarked_branches() {
+fn eviction_spares_named_branches() {
     let mut history = with_steps(3);
     let named = history.branch().id();
     history.rename(named, Some("kept".into()));
-    history.start_over(Settings::default(), &[]).expect("the default settings are valid");
-    let bookmarked = history.branch().id();
-    history.set_bookmarked(&|id| id == bookmarked);
     for _ in 0..2 * MAX_BRANCHES {
         history.start_over(Settings::default(), &[]).expect("the default settings are valid");
     }
     assert_eq!(history.branches().len(), MAX_BRANCHES);
-    assert!([named, bookmarked].iter().all(|&id| history.get(id).is_some()));
+    assert!(history.get(named).is_some());
+}
+
+#[test]
+fn copies_are_shown_once_and_evict_no_other_branch() {
+    let mut history = with_steps(2 * MAX_BRANCHES as u64);
+    let original = history.branch().clone();
+    for steps in (0..original.len()).rev() {
+        let run = original.run().truncated(steps);
+        history.show_copy(&run, &|_| true).expect("the run replays");
+        let copy = history.branch().clone();
+        assert_eq!((copy.run(), copy.tip()), (run.clone(), &original.seek(steps)));
+        history.show_copy(&run, &|_| true).expect("the run replays");
+        assert_eq!(history.branch().id(), copy.id());
+    }
+    assert_eq!(history.branches().len(), MAX_BRANCHES);
+    assert!(history.get(original.id()).is_some());
 }
 
 #[test]

@@ -433,7 +433,7 @@ pub fn timeline(texts: &Texts, state: &AppState) -> Checked {
     const EVENT_PX: f64 = 4.0;
     let (branch, cluster) = (state.history().branch(), state.cluster());
     let events = branch.len() + 1;
-    let run = TimelineRun { branch, forks: &[], bookmarks: &[], unit: TimelineUnit::Events };
+    let run = TimelineRun { branch, forks: &[], unit: TimelineUnit::Events };
     let window = TimelineWindow { from: 0, to: events * EVENT_US };
     let strip = Strip { width: events as f64 * EVENT_PX, marker: 1e6, font: 1e6 };
     let cursor = (state.position() as f64 + 0.5) * EVENT_PX;

@@ -344,29 +344,7 @@ impl ForkPoint {
     }
 }
 
-/// A bookmark on the timeline.
-#[derive(Clone, PartialEq, Eq, Debug)]
-pub struct BookmarkPoint {
-    /// The bookmark's index in the list of all bookmarks.
-    pub index: usize,
-    /// The number of steps before it.
-    pub position: u64,
-    /// The virtual time.
-    pub at: Micros,
-    /// The bookmark's name.
-    pub name: Rc<str>,
-}
-
-/// What a click on a flag goes to.
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub enum FlagTarget {
-    /// The bookmark with this index.
-    Bookmark(usize),
-    /// The branch that forks here.
-    Branch(BranchId),
-}
-
-/// A bookmark or a fork, or several that are too close together to draw separately.
+/// A fork, or several that are too close together to draw separately.
 #[derive(Clone, PartialEq, Debug)]
 pub struct Flag {
     /// The x coordinate of the flagpole.
@@ -375,11 +353,11 @@ pub struct Flag {
     pub position: u64,
     /// The virtual time.
     pub at: Micros,
-    /// The name of the bookmark or of the other branch.
+    /// The name of the other branch.
     pub name: Rc<str>,
-    /// The bookmark or the other branch.
-    pub target: FlagTarget,
-    /// The number of bookmarks and forks merged into this flag.
+    /// The other branch.
+    pub branch: BranchId,
+    /// The number of forks merged into this flag.
     pub count: usize,
     /// The label, or `None` if it does not fit.
     pub text: Option<String>,
@@ -394,7 +372,7 @@ pub struct TimelineLayout {
     pub markers: Vec<MarkGroup>,
     /// The x coordinates of the thin lines that show exactly where the marks are.
     pub strokes: Vec<f64>,
-    /// The bookmarks and forks.
+    /// The forks.
     pub flags: Vec<Flag>,
     /// The ticks of the axis.
     pub ticks: Vec<Tick>,
@@ -409,16 +387,14 @@ pub struct TimelineRun<'a> {
     pub branch: &'a Branch,
     /// The branch's forks, in order.
     pub forks: &'a [ForkPoint],
-    /// The bookmarks on the branch.
-    pub bookmarks: &'a [BookmarkPoint],
     /// The unit of the axis.
     pub unit: TimelineUnit,
 }
 
 impl<'a> From<&'a Branch> for TimelineRun<'a> {
-    /// Uses a time axis and shows no forks or bookmarks.
+    /// Uses a time axis and shows no forks.
     fn from(branch: &'a Branch) -> Self {
-        Self { branch, forks: &[], bookmarks: &[], unit: TimelineUnit::Time }
+        Self { branch, forks: &[], unit: TimelineUnit::Time }
     }
 }
 
@@ -660,24 +636,14 @@ fn strokes(run: &TimelineRun<'_>, window: TimelineWindow, strip: Strip) -> Vec<f
 }
 
 fn flags(run: &TimelineRun<'_>, window: TimelineWindow, strip: Strip) -> Vec<Flag> {
-    let flag = |(step_index, at, name): (u64, Micros, &Rc<str>), target| {
-        let position = run.unit.position(step_index, at);
-        let x = strip.clamp_icon_center(window.x(position, strip.width));
-        let flag =
-            Flag { x, position: step_index, at, name: name.clone(), target, count: 1, text: None };
-        window.contains(position).then_some(flag)
+    let flag = |fork: &ForkPoint| {
+        let ForkPoint { branch, position, at, name } = fork.clone();
+        let on_axis = run.unit.position(position, at);
+        let x = strip.clamp_icon_center(window.x(on_axis, strip.width));
+        let flag = Flag { x, position, at, name, branch, count: 1, text: None };
+        window.contains(on_axis).then_some(flag)
     };
-    let bookmarks = run.bookmarks.iter().filter_map(|bookmark| {
-        flag((bookmark.position, bookmark.at, &bookmark.name), FlagTarget::Bookmark(bookmark.index))
-    });
-    let forks = run.forks.iter();
-    let forks = forks.filter_map(|fork_point| {
-        flag(
-            (fork_point.position, fork_point.at, &fork_point.name),
-            FlagTarget::Branch(fork_point.branch),
-        )
-    });
-    let mut all: Vec<Flag> = bookmarks.chain(forks).collect();
+    let mut all: Vec<Flag> = run.forks.iter().filter_map(flag).collect();
     diagnosis::sort_by_key(&mut all, |flag| flag.x);
     let mut flags: Vec<Flag> = Vec::new();
     for flag in all {

@@ -1,4 +1,4 @@
-//! Tests the timeline's term bands, icons, ticks and bookmarks, for short and very long runs.
+//! Tests the timeline's term bands, icons, ticks and forks, for short and very long runs.
 
 use std::rc::Rc;
 use std::time::Instant;
@@ -7,8 +7,8 @@ use cluster::history::{Branch, History, Mark, MarkKind};
 use cluster::{Cluster, Command, Settings};
 use expect_test::expect;
 use layout::timeline::{
-    BookmarkPoint, EVENT_US, FittedAxis, FlagTarget, ForkPoint, MIN_SPAN_US, SeekTarget, Strip,
-    TimelineLayout, TimelineRun, TimelineUnit, TimelineView, TimelineWindow,
+    EVENT_US, FittedAxis, ForkPoint, MIN_SPAN_US, SeekTarget, Strip, TimelineLayout, TimelineRun,
+    TimelineUnit, TimelineView, TimelineWindow,
 };
 use proptest::prelude::*;
 use raft::{Micros, ServerSet};
@@ -203,18 +203,18 @@ fn overlapping_icons_merge_into_the_most_important() {
 }
 
 #[test]
-fn bookmarks_are_labeled_if_the_name_fits() {
+fn forks_are_labeled_if_the_name_fits() {
     let mut recorded = RecordedRun::new(3, 1);
     recorded.steps_until(|cluster| cluster.now() > 1_000_000);
     let places =
         [(2, 400_000, "here"), (9, 700_000, "first of two"), (10, 701_000, "second of two")];
-    let bookmarks = places.map(|(position, at, name)| BookmarkPoint {
-        index: 0,
+    let forks = places.map(|(position, at, name)| ForkPoint {
+        branch: recorded.branch().id(),
         position,
         at,
         name: name.into(),
     });
-    let run = TimelineRun { bookmarks: &bookmarks, ..TimelineRun::from(recorded.branch()) };
+    let run = TimelineRun { forks: &forks, ..TimelineRun::from(recorded.branch()) };
     let layout =
         |strip| TimelineLayout::new(&Texts::english(), run.clone(), recorded.whole(), strip);
     let texts: Vec<_> = layout(PROJECTOR).flags.iter().map(|flag| flag.text.clone()).collect();
@@ -325,7 +325,7 @@ fn other_branches_are_flagged_at_their_forks() {
         let run = TimelineRun { forks: &forks, ..TimelineRun::from(recorded.branch()) };
         let flags = TimelineLayout::new(&texts, run, recorded.whole(), PROJECTOR).flags;
         let [flag] = &flags[..] else { panic!("expected one fork: {flags:?}") };
-        assert_eq!((flag.target, flag.position), (FlagTarget::Branch(other), 3));
+        assert_eq!((flag.branch, flag.position), (other, 3));
         name.assert_eq(&flag.name);
         assert_eq!(flag.text.as_deref(), Some(&*flag.name));
         assert!(recorded.history.switch_to(first));

@@ -10,7 +10,7 @@ const LESSONS_KEY: &str = "raft-workshop-progress";
 const EXAM_KEY: &str = "raft-workshop-exam:topics=logs&questions=3&seed=7";
 
 /// Returns the local storage that the release in this directory wrote, as a new visit finds it.
-fn released_storage(release: &str) -> Area {
+pub fn released_storage(release: &str) -> Area {
     let root = env!("CARGO_MANIFEST_DIR");
     let path = format!("{root}/../share/tests/fixtures/{release}/storage.json");
     let text = std::fs::read_to_string(path).expect("the fixture exists");

@@ -11,7 +11,7 @@ use raft::{MAX_SERVERS, Micros, Persistent, ServerId, ServerSet};
 use crate::language::action_limits::ActionLimits;
 use crate::language::condition::Conditions;
 use crate::language::notation::MessageFilter;
-use crate::language::view::SceneView;
+use crate::language::talk::TalkLine;
 
 /// The instruction on one line of a script. If you format an instruction and parse the result, you
 /// get the same instruction back.
@@ -62,8 +62,8 @@ pub enum Instruction {
     Remove(ServerSet),
     /// Fails unless the conditions hold.
     Expect(Conditions),
-    /// Sets a bookmark with this name and view on the page. It has no effect on the cluster.
-    Bookmark(String, SceneView),
+    /// Describes a scene of a talk.
+    Talk(TalkLine),
     /// Sets a goal that the reader of a lesson may reach in any way. The lines after it are a
     /// sample solution.
     Goal(Conditions),
@@ -201,7 +201,7 @@ impl Instruction {
             Self::Apply { commands } => !commands.iter().all(is_setup),
             // The instruction inside `you` is checked when it is executed.
             Self::Expect(_)
-            | Self::Bookmark(..)
+            | Self::Talk(_)
             | Self::Goal(_)
             | Self::Limit(_)
             | Self::Ask(_)

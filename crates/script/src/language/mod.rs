@@ -6,4 +6,4 @@ pub(crate) mod instruction;
 pub(crate) mod notation;
 pub(crate) mod print;
 pub(crate) mod spelling;
-pub(crate) mod view;
+pub(crate) mod talk;

@@ -219,7 +219,7 @@ impl Runner {
             }
             Instruction::Expect(condition) => Ok(self.expect(condition)?),
             Instruction::Goal(goal) => Ok(self.check_servers(goal.servers())?),
-            Instruction::Bookmark(..) | Instruction::Limit(_) => Ok(()),
+            Instruction::Talk(_) | Instruction::Limit(_) => Ok(()),
             Instruction::Ask(servers) => Ok(self.check_servers(*servers)?),
             Instruction::You(action) => self.execute(action, events),
         }

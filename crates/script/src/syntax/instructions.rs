@@ -18,10 +18,9 @@ use crate::syntax::commands::{self, COMMANDS, Parser};
 
 use crate::language::notation::Span;
 use crate::language::print::PersistentText;
-use crate::language::view::{SceneView, View};
-use crate::limits::MAX_NAME_BYTES;
 use crate::sentence::Sentence;
 use crate::syntax::cursor::Cursor;
+use crate::syntax::talk;
 
 /// The keyword and parser of each instruction that is not a cluster command.
 const INSTRUCTIONS: &[(&str, Parser)] = &[
@@ -40,7 +39,8 @@ const INSTRUCTIONS: &[(&str, Parser)] = &[
         off_or(cursor, percent).map(Instruction::InjectFaults)
     }),
     ("expect", |cursor| conditions(cursor).map(Instruction::Expect)),
-    ("bookmark", bookmark),
+    ("bookmark", |cursor| talk::bookmark(cursor).map(Instruction::Talk)),
+    (talk::NOTE, |cursor| talk::note(cursor).map(Instruction::Talk)),
     ("goal", |cursor| conditions(cursor).map(Instruction::Goal)),
     ("limit", |cursor| action_limits(cursor).map(Instruction::Limit)),
     ("ask", ask),
@@ -89,21 +89,6 @@ fn step(cursor: &mut Cursor<'_>) -> Result<Instruction, Sentence> {
     Ok(Instruction::Step(if cursor.is_done() { 1 } else { cursor.integer()? }))
 }
 
-fn bookmark(cursor: &mut Cursor<'_>) -> Result<Instruction, Sentence> {
-    let name = cursor.string()?.trim();
-    if !(1..=MAX_NAME_BYTES).contains(&name.len()) {
-        return Err(Sentence::with(key!("error-bookmark-name"), [("most", MAX_NAME_BYTES.into())]));
-    }
-    let main = match cursor.is_done() || cursor.peek() == SceneView::ROLES {
-        true => View::default(),
-        false => {
-            cursor.one_of(key!("error-what-view"), &View::ALL.map(|view| (view.word(), view)))?
-        }
-    };
-    let shows_roles = cursor.eat_word(SceneView::ROLES);
-    Ok(Instruction::Bookmark(name.to_owned(), SceneView { main, shows_roles }))
-}
-
 fn ask(cursor: &mut Cursor<'_>) -> Result<Instruction, Sentence> {
     let servers =
         if cursor.eat_word("nobody") { ServerSet::default() } else { server_set(cursor)? };
@@ -147,7 +132,7 @@ impl Instruction {
             | Self::SplitVote
             | Self::FinishSplitVote
             | Self::Expect(_)
-            | Self::Bookmark(..)
+            | Self::Talk(_)
             | Self::Goal(_)
             | Self::Limit(_)
             | Self::Ask(_)
@@ -179,12 +164,7 @@ impl fmt::Display for Instruction {
             Self::Add(servers) => write!(f, "add {servers}"),
             Self::Remove(servers) => write!(f, "remove {servers}"),
             Self::Expect(conditions) => write!(f, "expect {conditions}"),
-            Self::Bookmark(name, SceneView { main, shows_roles }) => {
-                write!(f, "bookmark \"{name}\"")?;
-                let main = (*main != View::default()).then(|| main.word());
-                let mut words = main.into_iter().chain(shows_roles.then_some(SceneView::ROLES));
-                words.try_for_each(|word| write!(f, " {word}"))
-            }
+            Self::Talk(line) => line.fmt(f),
             Self::Goal(conditions) => write!(f, "goal {conditions}"),
             Self::Limit(limits) => write!(f, "limit {limits}"),
             Self::Ask(servers) if servers.is_empty() => write!(f, "ask nobody"),

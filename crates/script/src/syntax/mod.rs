@@ -5,3 +5,4 @@ pub mod commands;
 mod cursor;
 mod instructions;
 pub(crate) mod parse;
+pub(crate) mod talk;

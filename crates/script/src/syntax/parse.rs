@@ -12,6 +12,7 @@ use crate::sentence::Sentence;
 use crate::syntax::arguments::conditions;
 use crate::syntax::cursor::{Cursor, THEN};
 use crate::syntax::instructions::command;
+use crate::syntax::talk::NOTE;
 
 /// Parses a whole script.
 ///
@@ -57,7 +58,8 @@ pub fn lines(text: &str) -> impl Iterator<Item = Result<Statement, Error>> {
 /// # Errors
 /// Returns the syntax error.
 pub fn parse_line(line: &str) -> Result<Option<Instruction>, Sentence> {
-    if line.len() > MAX_LINE_BYTES {
+    // A note has a limit of its own, which the page checks.
+    if line.len() > MAX_LINE_BYTES && Cursor::new(line).peek() != NOTE {
         return Err(Sentence::with(key!("error-line-too-long"), [("most", MAX_LINE_BYTES.into())]));
     }
     let mut cursor = Cursor::new(without_comment(line));

@@ -3,6 +3,7 @@
 //! Saved data must stay readable, so these encodings can be extended but never changed.
 
 pub(crate) mod action;
+pub(crate) mod bookmark;
 pub(crate) mod bytes;
 mod message;
 mod progress;

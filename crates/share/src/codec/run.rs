@@ -1,19 +1,19 @@
 //! The binary encoding of a *run*: the settings and timed commands that define a simulation. This
-//! module also encodes the run's display state, bookmarks and name.
+//! module also encodes the run's display state and name.
 
 use std::rc::Rc;
 
 use cluster::MAX_TIME_US;
 use cluster::history::{MAX_COMMANDS, MAX_STEPS, Run};
 use raft::Micros;
-use script::{MAX_NAME_BYTES, View};
+use script::{MAX_NAME_BYTES, SceneView, View};
 
 use super::action::ActionCodec;
 use super::bytes::{ByteReader, ByteWriter};
 use super::settings::{read_settings, write_settings};
 use super::start::{read_start, write_start};
-use super::values::{MODES, read_mode, write_mode};
-use crate::saved::{MAX_BOOKMARKS, SavedBookmark, Shown, sort_bookmarks, truncate_name};
+use super::values::MODES;
+use crate::saved::{Shown, truncate_name};
 
 /// Whether a format version can hold a starting state.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -67,8 +67,16 @@ pub(crate) fn write_display_state(out: &mut ByteWriter, shown: &Shown) {
     out.byte((view_index(shown.view) * MODES.len() + mode) as u8);
 }
 
-fn view_index(view: View) -> usize {
-    View::ALL.iter().position(|known| *known == view).unwrap_or(0)
+/// Returns a view's code. Those without the role diagram and with the side column come first.
+pub(crate) fn view_index(view: SceneView) -> usize {
+    let main = View::ALL.iter().position(|known| *known == view.main).unwrap_or(0);
+    let options = usize::from(view.shows_roles) + 2 * usize::from(view.is_wide);
+    options * View::ALL.len() + main
+}
+
+pub(crate) fn view_at(index: usize) -> Option<SceneView> {
+    let (options, main) = (index / View::ALL.len(), View::ALL[index % View::ALL.len()]);
+    (options < 4).then_some(SceneView { main, shows_roles: options % 2 == 1, is_wide: options > 1 })
 }
 
 /// Reads a run's display state: the position, time, clock mode and view in which it was shown.
@@ -76,8 +84,7 @@ fn view_index(view: View) -> usize {
 pub(crate) fn read_display_state(bytes: &mut ByteReader<'_>, steps: u64) -> Option<Shown> {
     let (position, at) = read_position(bytes, steps)?;
     let view_and_mode = usize::from(bytes.byte()?);
-    let (view, mode) =
-        (*View::ALL.get(view_and_mode / MODES.len())?, MODES[view_and_mode % MODES.len()]);
+    let (view, mode) = (view_at(view_and_mode / MODES.len())?, MODES[view_and_mode % MODES.len()]);
     Some(Shown { position, at, mode, view })
 }
 
@@ -88,45 +95,6 @@ pub(crate) fn write_position(out: &mut ByteWriter, position: u64, at: Micros) {
 
 pub(crate) fn read_position(bytes: &mut ByteReader<'_>, steps: u64) -> Option<(u64, Micros)> {
     Some((bytes.number_up_to(steps)?, bytes.number_up_to(MAX_TIME_US)?))
-}
-
-/// Writes bookmarks with their details. An empty list is the same in every format version.
-pub(crate) fn write_bookmarks(out: &mut ByteWriter, bookmarks: &[SavedBookmark]) {
-    let bookmarks = &bookmarks[..bookmarks.len().min(MAX_BOOKMARKS)];
-    out.number(bookmarks.len() as u64);
-    for bookmark in bookmarks {
-        write_position(out, bookmark.position, bookmark.at);
-        write_name(out, Some(&bookmark.name));
-        out.optional(bookmark.mode.as_ref(), |out, mode| write_mode(out, *mode));
-        out.number(view_index(bookmark.view.main) as u64);
-        out.byte(bookmark.view.shows_roles.into());
-        out.number(bookmark.order.into());
-        out.byte(bookmark.is_current.into());
-    }
-}
-
-/// Reads the bookmarks of a run with this many steps. Unless the format version `has_details`, each
-/// has only a position and a name.
-pub(crate) fn read_bookmarks(
-    bytes: &mut ByteReader<'_>,
-    steps: u64,
-    has_details: bool,
-) -> Option<Vec<SavedBookmark>> {
-    let count = bytes.count(MAX_BOOKMARKS)?;
-    let bookmark = |_| {
-        let (position, at) = read_position(bytes, steps)?;
-        let name = read_name(bytes)??.into();
-        let mut bookmark = SavedBookmark { name, position, at, ..SavedBookmark::default() };
-        if has_details {
-            bookmark.mode = bytes.optional(read_mode)?;
-            bookmark.view.main = View::ALL[bytes.count(View::ALL.len() - 1)?];
-            bookmark.view.shows_roles = bytes.flag()?;
-            bookmark.order = bytes.number()?.try_into().ok()?;
-            bookmark.is_current = bytes.flag()?;
-        }
-        Some(bookmark)
-    };
-    (0..count).map(bookmark).collect::<Option<_>>().map(sort_bookmarks)
 }
 
 /// Writes a name. A missing name is written as an empty one.

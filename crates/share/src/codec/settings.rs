@@ -84,19 +84,25 @@ pub(crate) fn write_settings(out: &mut ByteWriter, settings: &Settings) {
     out.number(settings.servers as u64);
     out.number(settings.seed);
     write_changes(out, &baseline_settings(), settings);
-    let broken = RULES.iter().enumerate();
-    let broken = broken.filter(|(_, rule)| settings.raft.broken.contains(**rule));
-    out.number(broken.map(|(number, _)| 1 << number).sum());
+    write_rules(out, settings.raft.broken);
 }
 
 pub(crate) fn read_settings(bytes: &mut ByteReader<'_>) -> Option<Settings> {
     let servers = bytes.count(usize::MAX)?;
     let seed = bytes.number()?;
     let settings = read_changes(bytes, Settings { servers, seed, ..baseline_settings() })?;
-    let broken = bytes.number_up_to((1 << RULES.len()) - 1)?;
-    let broken = (0..RULES.len()).filter(|number| broken >> number & 1 == 1);
-    let broken = broken.map(|number| RULES[number]).collect();
-    Some(Settings { raft: Config { broken, ..settings.raft }, ..settings })
+    Some(Settings { raft: Config { broken: read_rules(bytes)?, ..settings.raft }, ..settings })
+}
+
+pub(crate) fn write_rules(out: &mut ByteWriter, rules: BrokenRules) {
+    let included = RULES.iter().enumerate().filter(|(_, rule)| rules.contains(**rule));
+    out.number(included.map(|(number, _)| 1 << number).sum());
+}
+
+pub(crate) fn read_rules(bytes: &mut ByteReader<'_>) -> Option<BrokenRules> {
+    let bits = bytes.number_up_to((1 << RULES.len()) - 1)?;
+    let numbers = (0..RULES.len()).filter(|number| bits >> number & 1 == 1);
+    Some(numbers.map(|number| RULES[number]).collect())
 }
 
 /// Writes the settings that differ between `before` and `after`.

@@ -10,17 +10,17 @@ use std::rc::Rc;
 use cluster::history::{MAX_COMMANDS, MAX_STEPS, Run, TimedCommand};
 use cluster::{MAX_TIME_US, Mode, Settings, StartingState};
 use lesson::MAX_LESSON_BYTES;
-use raft::{BreakableRule, Config, MAX_SERVERS};
+use raft::{BreakableRule, BrokenRules, Config, MAX_SERVERS};
 use script::{
-    Instruction, MAX_LINES, MAX_NAME_BYTES, MAX_SCRIPT_BYTES, SceneView, Sentence, Setting, View,
-    parse_line,
+    BuiltIn, Instruction, MAX_LINES, MAX_NAME_BYTES, MAX_SCRIPT_BYTES, SceneView, Sentence,
+    Setting, View, parse_line,
 };
 use serde_json::{Map, Value};
 use text::{Key, key};
 
 use super::error::FileError;
 use super::schema::{
-    FORMAT, LAST_VERSION_WITHOUT_START, MAX_FILE_BYTES, MAX_FILE_WORK, MODES, PROGRESS_KIND,
+    FORMAT, LAST_VERSION_WITHOUT_START, MAX_FILE_BYTES, MAX_FILE_WORK, MODES, PACES, PROGRESS_KIND,
     PROGRESS_VERSION, START_KIND, START_VERSION, VERSION, VIEWS,
 };
 use crate::attachments::{AttachedLesson, AttachedScript, Attachments, ScriptStep};
@@ -29,7 +29,8 @@ use crate::codec::script_line;
 use crate::codec::settings::{baseline_settings, settings_after};
 use crate::codec::start::read_start;
 use crate::replay::{self, Opened, Stamp};
-use crate::saved::{MAX_BOOKMARKS, Saved, SavedBookmark, Shown, sort_bookmarks};
+use crate::saved::{Saved, SavedBookmark, Shown, sort_bookmarks};
+use crate::talk::{MAX_NOTE_CHARS, MAX_SAVED_SCENES, MAX_SCENES, Moment};
 
 /// Settings that appear in every file saved under rules version 1, but rarely in a hand-written
 /// file.
@@ -175,6 +176,13 @@ impl<'a> JsonNode<'a> {
         }
         Ok(text)
     }
+
+    fn note(&self) -> Result<&'a str, FileError> {
+        let too_long =
+            || Sentence::with(key!("error-long-note"), [("most", MAX_NOTE_CHARS.into())]);
+        let text = Some(self.text()?).filter(|text| text.chars().count() <= MAX_NOTE_CHARS);
+        text.ok_or_else(|| self.error(too_long()))
+    }
 }
 
 /// Readers for the parts of a run.
@@ -190,7 +198,7 @@ impl JsonNode<'_> {
         let commands = self.required("acts")?.actions(settings)?;
         let shown = match self.field("shown")? {
             Some(shown) => shown.shown(steps)?,
-            None => Shown { position: 0, at: 0, mode: Mode::Flow, view: View::default() },
+            None => Shown { position: 0, at: 0, mode: Mode::Flow, view: SceneView::default() },
         };
         let bookmarks = match self.field("bookmarks")? {
             Some(bookmarks) => bookmarks.bookmarks(steps)?,
@@ -282,10 +290,7 @@ impl JsonNode<'_> {
                 Ok(Settings { seed, ..settings })
             }
             "broken" => {
-                let known = BreakableRule::ALL.map(|rule| (rule.name(), rule));
-                let rules = self.items(known.len())?;
-                let broken =
-                    rules.iter().map(|rule| rule.one_of(&known)).collect::<Result<_, _>>()?;
+                let broken = self.rules()?;
                 Ok(Settings { raft: Config { broken, ..settings.raft }, ..settings })
             }
             _ => match parse_line(&format!("set {name} {}", self.text()?)) {
@@ -323,43 +328,74 @@ impl JsonNode<'_> {
         })
     }
 
+    fn rules(&self) -> Result<BrokenRules, FileError> {
+        let known = BreakableRule::ALL.map(|rule| (rule.name(), rule));
+        self.items(known.len())?.iter().map(|rule| rule.one_of(&known)).collect()
+    }
+
     fn shown(&self, steps: u64) -> Result<Shown, FileError> {
-        Ok(Shown {
+        let Moment { position, at, mode } = self.moment(steps)?;
+        Ok(Shown { position, at, mode, view: self.view()? })
+    }
+
+    fn moment(&self, steps: u64) -> Result<Moment, FileError> {
+        Ok(Moment {
             position: self.required("event")?.number(steps)?,
             at: self.required("at_us")?.number(MAX_TIME_US)?,
             mode: self.mode()?.unwrap_or(Mode::Flow),
-            view: self.view()?,
         })
+    }
+
+    fn is_set(&self, name: &str) -> Result<bool, FileError> {
+        Ok(self.field(name)?.is_some_and(|flag| *flag.value == true))
     }
 
     fn mode(&self) -> Result<Option<Mode>, FileError> {
         self.field("mode")?.map(|mode| mode.one_of(&MODES)).transpose()
     }
 
-    fn view(&self) -> Result<View, FileError> {
-        self.field("view")?.map_or(Ok(View::Cluster), |view| view.one_of(&VIEWS))
+    fn view(&self) -> Result<SceneView, FileError> {
+        let main = self.field("view")?.map_or(Ok(View::Cluster), |view| view.one_of(&VIEWS))?;
+        Ok(SceneView { main, shows_roles: self.is_set("roles")?, is_wide: self.is_set("wide")? })
     }
 
     fn bookmarks(&self, steps: u64) -> Result<Vec<SavedBookmark>, FileError> {
-        let items = self.items(MAX_BOOKMARKS)?.into_iter();
+        let items = self.items(MAX_SCENES)?.into_iter();
         items.map(|item| item.bookmark(steps)).collect::<Result<_, _>>().map(sort_bookmarks)
     }
 
     fn bookmark(&self, steps: u64) -> Result<SavedBookmark, FileError> {
-        let (position, at) = (self.required("event")?, self.required("at_us")?);
-        let name = self.required("name")?;
+        let Moment { position, at, .. } = self.moment(steps)?;
+        let name = self.required("name")?.name()?.into();
         let order = self.field("order")?.map_or(Ok(0), |order| order.number(u32::MAX.into()))?;
-        let is_set =
-            |name| self.field(name).map(|flag| flag.is_some_and(|flag| *flag.value == true));
-        Ok(SavedBookmark {
-            position: position.number(steps)?,
-            at: at.number(MAX_TIME_US)?,
-            name: name.name()?.into(),
+        let mut bookmark = SavedBookmark {
+            position,
+            at,
+            name,
             mode: self.mode()?,
-            view: SceneView { main: self.view()?, shows_roles: is_set("roles")? },
+            view: self.view()?,
             order: order as u32,
-            is_current: is_set("current")?,
-        })
+            is_current: self.is_set("current")?,
+            ..SavedBookmark::default()
+        };
+        // Earlier releases ignored this field, so a file may use it for something else.
+        if let Some(scene) = self.field("scene")?.filter(|node| node.value.is_object()) {
+            bookmark.note = scene.field("note")?.map_or(Ok(""), |note| note.note())?.into();
+            bookmark.end = scene.field("end")?.map(|end| end.moment(steps)).transpose()?;
+            let pace = scene.field("pace")?.map(|pace| pace.one_of(&PACES)).transpose()?;
+            bookmark.pace = pace.unwrap_or_default();
+            bookmark.built_in = scene.built_in()?;
+        }
+        Ok(bookmark)
+    }
+
+    fn built_in(&self) -> Result<Option<BuiltIn>, FileError> {
+        if let Some(id) = self.field("lesson")? {
+            let lesson = BuiltIn::lesson(id.text()?);
+            return lesson.map(Some).ok_or_else(|| id.invalid(key!("error-lesson-id")));
+        }
+        let rules = self.field("without")?.map(|rules| rules.rules()).transpose()?;
+        Ok(rules.filter(|rules| !rules.is_empty()).map(BuiltIn::Walkthrough))
     }
 }
 
@@ -376,8 +412,12 @@ impl JsonNode<'_> {
     /// Reads and replays the other branches that have bookmarks.
     fn open_branches(&self, opened: &mut Opened) -> Result<(), FileError> {
         let Some(branches) = self.field("branches")? else { return Ok(()) };
-        let items = branches.items(MAX_BOOKMARKS)?;
+        let items = branches.items(MAX_SCENES)?;
         opened.saved.other_branches = items.iter().map(Self::saved).collect::<Result<_, _>>()?;
+        if !opened.saved.has_valid_scene_count() {
+            let limit = [("most", MAX_SAVED_SCENES.into())];
+            return Err(branches.error(Sentence::with(key!("error-many-scenes"), limit)));
+        }
         let stamps = items.iter().map(Self::stamp).collect::<Result<_, _>>()?;
         opened.open_other_branches(stamps, MAX_FILE_WORK).map_err(|(nth, error)| {
             let FileError { path, message } = error.into();

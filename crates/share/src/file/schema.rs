@@ -2,7 +2,7 @@
 //! a recorded simulation (a *run*) saved as JSON.
 
 use cluster::Mode;
-use script::View;
+use script::{ScenePace, View};
 
 /// The value of the `format` field.
 pub(super) const FORMAT: &str = "raft-workshop-run";
@@ -38,3 +38,7 @@ pub(super) const MODES: [(&str, Mode); 2] = [("flow", Mode::Flow), ("hold", Mode
 /// The views and their names in a file.
 pub(super) const VIEWS: [(&str, View); 3] =
     [("table", View::Cluster), ("diagram", View::Diagram), ("logs", View::Logs)];
+
+/// The paces of a scene and their names in a file.
+pub(super) const PACES: [(&str, ScenePace); 2] =
+    [("play", ScenePace::Play), ("step", ScenePace::Step)];

@@ -3,13 +3,14 @@
 
 use cluster::history::Run;
 use cluster::{Cluster, Settings};
-use script::{Sentence, Setting};
+use raft::BrokenRules;
+use script::{BuiltIn, SceneView, Sentence, Setting};
 use serde_json::Value;
 use text::key;
 
 use super::error::FileError;
 use super::schema::{
-    FORMAT, LAST_VERSION_WITHOUT_START, MAX_FILE_BYTES, MAX_FILE_WORK, MODES, PROGRESS_KIND,
+    FORMAT, LAST_VERSION_WITHOUT_START, MAX_FILE_BYTES, MAX_FILE_WORK, MODES, PACES, PROGRESS_KIND,
     PROGRESS_VERSION, START_KIND, START_VERSION, VERSION, VIEWS,
 };
 use crate::attachments::{AttachedScript, Attachments, ScriptStep};
@@ -18,7 +19,8 @@ use crate::codec::script_line;
 use crate::codec::settings::settings_after;
 use crate::codec::start::write_start;
 use crate::replay::{self, RULES_VERSION, outcome_checksum};
-use crate::saved::{MAX_BOOKMARKS, Saved, SavedBookmark, Shown, truncate_name};
+use crate::saved::{Saved, SavedBookmark, Shown, truncate_name};
+use crate::talk::Moment;
 
 /// Encodes a run as JSON. The JSON includes a checksum of the final state, which this function
 /// computes by replaying the run. If the replay fails, the checksum is omitted.
@@ -29,7 +31,7 @@ use crate::saved::{MAX_BOOKMARKS, Saved, SavedBookmark, Shown, truncate_name};
 pub fn to_json(saved: &Saved) -> Result<String, FileError> {
     let mut fields = run_fields(saved, replay::play(&saved.run, MAX_FILE_WORK).ok())?;
     let mut attached = attachment_fields(&saved.attachments);
-    if saved.other_branches.len() > MAX_BOOKMARKS {
+    if !saved.has_valid_scene_count() {
         return Err(FileError::too_large());
     }
     let mut branches = Vec::new();
@@ -71,7 +73,7 @@ fn run_fields(saved: &Saved, end: Option<Cluster>) -> Result<Vec<String>, FileEr
         fields.insert(2, format!("\"name\": {}", quoted(&truncate_name(name))));
     }
     if !bookmarks.is_empty() {
-        let bookmarks = bookmarks.iter().take(MAX_BOOKMARKS).map(bookmark_fields);
+        let bookmarks = bookmarks.iter().map(bookmark_fields);
         fields.push(format!("\"bookmarks\": {}", list(&bookmarks.collect::<Vec<_>>())));
     }
     fields.push(format!("\"rules_version\": {RULES_VERSION}"));
@@ -109,9 +111,13 @@ fn settings_fields(settings: &Settings) -> Vec<String> {
         let (name, value) = name_and_value(setting);
         fields.push(format!("{}: {}", quoted(&name), quoted(&value)));
     }
-    let broken: Vec<String> = settings.raft.broken.iter().map(|rule| quoted(rule.name())).collect();
-    fields.push(format!("\"broken\": [{}]", broken.join(", ")));
+    fields.push(format!("\"broken\": {}", rule_list(settings.raft.broken)));
     fields
+}
+
+fn rule_list(rules: BrokenRules) -> String {
+    let names: Vec<String> = rules.iter().map(|rule| quoted(rule.name())).collect();
+    format!("[{}]", names.join(", "))
 }
 
 /// Formats a setting as it would appear in a script, and splits the text into a name and a value.
@@ -148,24 +154,40 @@ fn action_fields(run: &Run) -> Result<Vec<String>, FileError> {
 }
 
 fn display_state_fields(shown: &Shown) -> String {
-    let Shown { position, at, mode, view } = shown;
-    let (mode, view) = (name_in(&MODES, *mode), name_in(&VIEWS, *view));
-    format!(
-        "{{\"event\": {position}, \"at_us\": {at}, \"mode\": \"{mode}\", \"view\": \"{view}\"}}"
-    )
+    let Shown { position, at, mode, view } = *shown;
+    format!("{{{}, {}}}", moment_fields(Moment { position, at, mode }), view_fields(view))
+}
+
+fn moment_fields(Moment { position, at, mode }: Moment) -> String {
+    format!("\"event\": {position}, \"at_us\": {at}, \"mode\": \"{}\"", name_in(&MODES, mode))
+}
+
+fn view_fields(view: SceneView) -> String {
+    let roles = if view.shows_roles { ", \"roles\": true" } else { "" };
+    let wide = if view.is_wide { ", \"wide\": true" } else { "" };
+    format!("\"view\": \"{}\"{roles}{wide}", name_in(&VIEWS, view.main))
 }
 
 fn bookmark_fields(bookmark: &SavedBookmark) -> String {
-    let SavedBookmark { name, position, at, mode, view, order, is_current } = bookmark;
-    let roles = if view.shows_roles { ", \"roles\": true" } else { "" };
-    let (name, view) = (quoted(&truncate_name(name)), name_in(&VIEWS, view.main));
-    let mode = mode.map(|mode| format!(", \"mode\": \"{}\"", name_in(&MODES, mode)));
-    format!(
-        "{{\"event\": {position}, \"at_us\": {at}, \"name\": {name}{}, \"view\": \"{view}\"{roles}, \
-         \"order\": {order}{}}}",
-        mode.unwrap_or_default(),
-        if *is_current { ", \"current\": true" } else { "" }
-    )
+    let SavedBookmark { name, position, at, mode, view, order, is_current, .. } = bookmark;
+    let name = quoted(&truncate_name(name));
+    let mut fields = vec![format!("\"event\": {position}, \"at_us\": {at}, \"name\": {name}")];
+    fields.extend(mode.map(|mode| format!("\"mode\": \"{}\"", name_in(&MODES, mode))));
+    fields.push(format!("{}, \"order\": {order}", view_fields(*view)));
+    fields.extend(is_current.then(|| "\"current\": true".to_owned()));
+    fields.push(format!("\"scene\": {{{}}}", scene_fields(bookmark).join(", ")));
+    format!("{{{}}}", fields.join(", "))
+}
+
+fn scene_fields(SavedBookmark { note, end, pace, built_in, .. }: &SavedBookmark) -> Vec<String> {
+    let mut fields = vec![format!("\"pace\": \"{}\"", name_in(&PACES, *pace))];
+    fields.extend(end.map(|end| format!("\"end\": {{{}}}", moment_fields(end))));
+    fields.extend(built_in.as_ref().map(|built_in| match built_in {
+        BuiltIn::Lesson(id) => format!("\"lesson\": {}", quoted(id)),
+        BuiltIn::Walkthrough(rules) => format!("\"without\": {}", rule_list(*rules)),
+    }));
+    fields.extend((!note.is_empty()).then(|| format!("\"note\": {}", quoted(note))));
+    fields
 }
 
 fn name_in<T: PartialEq>(names: &[(&'static str, T)], value: T) -> &'static str {

@@ -32,7 +32,7 @@ use retime::retime;
 pub use stamp::RULES_VERSION;
 pub(crate) use stamp::Stamp;
 use trial::Trial;
-pub(crate) use trial::{ReplayError, Waypoint, play};
+pub(crate) use trial::{ReplayError, Waypoint, is_idle_until, play};
 pub use warning::{Cause, Fidelity, ReplayWarning, SkippedCommand};
 
 use crate::saved::Saved;
@@ -86,7 +86,7 @@ impl Opened {
 /// Runs [`reconcile`] on the content of a file or a link.
 pub(crate) fn open(mut saved: Saved, stamp: Stamp, max_work: usize) -> Result<Opened, ReplayError> {
     let Saved { run, shown, bookmarks, .. } = &mut saved;
-    let mut waypoints = bookmarks.iter_mut().map(Waypoint::from).collect();
+    let mut waypoints = Waypoint::all_of(bookmarks);
     Waypoint::from(shown).insert_into(&mut waypoints);
     let warning = reconcile(run, &mut waypoints, stamp.upgraded_for(run), max_work)?;
     Ok(Opened { saved, warning })

@@ -7,6 +7,7 @@ use raft::Micros;
 use script::work_cost;
 
 use crate::saved::{SavedBookmark, Shown};
+use crate::talk::Moment;
 
 /// The reason why a saved run cannot be opened.
 #[derive(Clone, Copy)]
@@ -29,6 +30,18 @@ pub(crate) struct Waypoint<'a> {
 }
 
 impl<'a> Waypoint<'a> {
+    /// Returns the starts and ends of these bookmarks' scenes, sorted by position.
+    pub(crate) fn all_of(bookmarks: &'a mut [SavedBookmark]) -> Vec<Self> {
+        let mut waypoints = Vec::new();
+        for SavedBookmark { position, at, end, .. } in bookmarks {
+            Self { position, at }.insert_into(&mut waypoints);
+            if let Some(Moment { position, at, .. }) = end {
+                Self { position, at }.insert_into(&mut waypoints);
+            }
+        }
+        waypoints
+    }
+
     /// Adds the waypoint to a list that is sorted by position.
     pub(crate) fn insert_into(self, waypoints: &mut Vec<Self>) {
         let index = waypoints.iter().take_while(|other| *other.position <= *self.position).count();
@@ -42,12 +55,6 @@ impl<'a> Waypoint<'a> {
     }
 }
 
-impl<'a> From<&'a mut SavedBookmark> for Waypoint<'a> {
-    fn from(bookmark: &'a mut SavedBookmark) -> Self {
-        Self { position: &mut bookmark.position, at: &mut bookmark.at }
-    }
-}
-
 impl<'a> From<&'a mut Shown> for Waypoint<'a> {
     fn from(shown: &'a mut Shown) -> Self {
         Self { position: &mut shown.position, at: &mut shown.at }
@@ -55,7 +62,7 @@ impl<'a> From<&'a mut Shown> for Waypoint<'a> {
 }
 
 /// Returns whether the clock could run to `at` without any event happening.
-pub(super) fn is_idle_until(cluster: &Cluster, at: Micros) -> bool {
+pub(crate) fn is_idle_until(cluster: &Cluster, at: Micros) -> bool {
     let next = if cluster.mode() == Mode::Flow {
         cluster.next()
     } else {

@@ -2,12 +2,13 @@
 //!
 //! A session has one or more *branches*. Each branch is a complete run (a recorded simulation). A
 //! new branch forks off when the user rewinds and does something different. The length of a run is
-//! counted in simulation steps. A session also includes lesson progress and the
+//! counted in simulation steps. A session also includes the open talk, lesson progress and the
 //! *seats*. A seat is a server whose decisions the learner makes.
 //!
 //! The page saves often, so the encoding is compact and saving never replays a run.
 
 mod seats;
+mod talk;
 
 #[cfg(feature = "english")]
 use std::fmt;
@@ -19,21 +20,27 @@ use script::Sentence;
 use text::key;
 
 pub use self::seats::StoredSeats;
+pub use self::talk::StoredTalk;
 use crate::attachments::Attachments;
+use crate::codec::bookmark::{BookmarkParts, read_bookmarks, write_bookmarks};
 use crate::codec::bytes::{ByteReader, ByteWriter, FrameError, decode_frame, encode_frame};
 use crate::codec::run::{self as codec, StartSupport};
 pub use crate::progress::{StoredCheckpoint, StoredLesson};
 use crate::replay::{self, ReplayWarning, Stamp, Waypoint};
 use crate::saved::{SavedBookmark, Shown};
+use crate::talk::Talk;
 
 /// The letter that identifies a stored session.
 const KIND: char = 's';
 
 /// The current format version.
-const VERSION: u64 = 7;
+const VERSION: u64 = 8;
 
-/// The last version whose bookmarks have only a position and a name. A session that has no bookmarks
-/// is still written in this version or an earlier one.
+/// The last version whose talk consists of the bookmarks on its branches. A session is written in an
+/// earlier version unless it has a talk, or a view with the role diagram or without the side column.
+const LAST_VERSION_WITH_BOOKMARKS: u64 = 7;
+
+/// The last version whose bookmarks have only a position and a name.
 const LAST_VERSION_WITH_PLAIN_BOOKMARKS: u64 = 6;
 
 /// The last version without attachments. A session that has none is still written in this version.
@@ -92,6 +99,15 @@ pub struct Stored {
     pub lesson: Option<StoredLesson>,
     /// The scripts of all branches, and the source of the lesson if it is a custom one.
     pub attachments: Attachments,
+    /// The open talk.
+    pub talk: StoredTalk,
+}
+
+/// What a decoded session says about the origin of a branch.
+struct Provenance {
+    stamp: Stamp,
+    /// The bookmarks that an earlier release stored on the branch.
+    bookmarks: Vec<SavedBookmark>,
 }
 
 /// A saved branch.
@@ -105,8 +121,6 @@ pub struct StoredBranch {
     pub fork: Option<Fork>,
     /// The complete run, including the part shared with the parent.
     pub run: Run,
-    /// The bookmarks, sorted by position.
-    pub bookmarks: Vec<SavedBookmark>,
 }
 
 /// An encoded session.
@@ -116,7 +130,7 @@ pub struct StoreText {
     pub text: String,
     /// The branches that were left out for lack of space.
     pub left_out: Vec<BranchId>,
-    /// Whether a script or the lesson was left out for lack of space.
+    /// Whether the talk, a script or the lesson was left out for lack of space.
     pub lacks_attachments: bool,
 }
 
@@ -235,13 +249,14 @@ impl OpenedStore {
 /// # Errors
 /// Fails if the text is too large, damaged or from a newer release.
 pub fn open(text: &str) -> Result<OpenedStore, StoreError> {
-    let (mut stored, stamps) = Stored::decode(text)?;
+    let (mut stored, mut provenances, talk_stamp) = Stored::decode(text)?;
     let (mut warnings, mut steps_left) = (Vec::new(), MAX_OTHER_BRANCH_STEPS);
     // Newest first, which is the order in which the page restores them.
-    for (branch, stamp) in stored.branches.iter_mut().zip(stamps).rev() {
-        let StoredBranch { id, fork, run, bookmarks, .. } = branch;
+    for (branch, provenance) in stored.branches.iter_mut().zip(&mut provenances).rev() {
+        let (StoredBranch { id, fork, run, .. }, Provenance { stamp, bookmarks }) =
+            (branch, provenance);
         let is_current = *id == stored.current_branch;
-        let mut waypoints: Vec<Waypoint<'_>> = bookmarks.iter_mut().map(Waypoint::from).collect();
+        let mut waypoints = Waypoint::all_of(bookmarks);
         if let Some(Fork { position, at, .. }) = fork {
             Waypoint { position, at }.insert_into(&mut waypoints);
         }
@@ -260,7 +275,29 @@ pub fn open(text: &str) -> Result<OpenedStore, StoreError> {
             warnings.insert(if is_current { 0 } else { warnings.len() }, (*id, warning));
         }
     }
+    match talk_stamp {
+        // The talk's runs are replayed only when their scenes open.
+        Some(stamp) => {
+            warnings.extend(stamp.unverified().map(|warning| (stored.current_branch, warning)))
+        }
+        None => stored.talk.talk = talk_of_bookmarks(&stored.branches, &provenances),
+    }
     Ok(OpenedStore { stored, warnings })
+}
+
+/// Returns the talk of a session whose branches have bookmarks.
+fn talk_of_bookmarks(branches: &[StoredBranch], provenances: &[Provenance]) -> Talk {
+    let mut lists: Vec<Vec<SavedBookmark>> = Vec::new();
+    for (branch, Provenance { bookmarks, .. }) in branches.iter().zip(provenances) {
+        // Release 0.1 copied a branch's bookmarks into each of its forks.
+        let is_copy = |bookmark: &SavedBookmark| {
+            branch.fork.is_some_and(|fork| bookmark.position <= fork.position)
+                && lists.iter().any(|earlier| earlier.contains(bookmark))
+        };
+        let own = bookmarks.iter().filter(|bookmark| !is_copy(bookmark)).cloned().collect();
+        lists.push(own);
+    }
+    Talk::from_bookmarks(branches.iter().zip(&lists).map(|(branch, list)| (&branch.run, &list[..])))
 }
 
 impl Stored {
@@ -269,9 +306,10 @@ impl Stored {
     /// computed. Without it, only the rules version is recorded.
     ///
     /// If space runs out, the oldest unnamed branches are left out first, then the oldest named
-    /// ones, and those with bookmarks last. A branch that is too large to fit even on its own is always left out. If this happens
+    /// ones. A branch that is too large to fit even on its own is always left out. If this happens
     /// to the current branch, the session reopens at the point where that branch forked. The
-    /// attachments get the space that the branches leave, and the last script is left out first.
+    /// talk and then the attachments get the space that the branches leave, and the last script is left
+    /// out first.
     ///
     /// # Errors
     /// Fails if no branch fits, or if an action cannot be encoded.
@@ -305,20 +343,23 @@ impl Stored {
         StoredLesson::write(self.lesson.as_ref(), &mut out);
         let (mut body, mut version) = (out.into_bytes(), LAST_VERSION_WITHOUT_ATTACHMENTS);
         let (mut attachments, mut lacks_attachments) = (self.attachments.clone(), false);
+        if self.talk != StoredTalk::default() || shown.view != shown.view.main.into() {
+            let talk = self.talk.to_bytes().filter(|talk| body.len() + talk.len() < MAX_BODY_BYTES);
+            lacks_attachments = talk.is_none();
+            body.extend(talk.or_else(|| StoredTalk::default().to_bytes()).unwrap_or_default());
+            version = VERSION;
+        }
         while !attachments.is_empty() {
             let attached = attachments.to_bytes();
             if body.len() + attached.len() <= MAX_BODY_BYTES {
                 body.extend(attached);
-                version = LAST_VERSION_WITH_PLAIN_BOOKMARKS;
+                version = version.max(LAST_VERSION_WITH_PLAIN_BOOKMARKS);
                 break;
             }
             lacks_attachments = true;
             if attachments.scripts.pop().is_none() {
                 attachments.lesson = None;
             }
-        }
-        if retained.iter().any(|branch| !branch.bookmarks.is_empty()) {
-            version = VERSION;
         }
         Ok(StoreText { text: encode_frame(KIND, version, &body), left_out, lacks_attachments })
     }
@@ -353,22 +394,21 @@ impl Stored {
     /// Returns a branch's priority. When space runs out, the branch with the lowest priority is
     /// dropped first.
     fn priority(&self, branch: &StoredBranch) -> impl Ord + use<> {
-        let has_bookmarks = !branch.bookmarks.is_empty();
-        (branch.id == self.current_branch, has_bookmarks, branch.name.is_some(), branch.id)
+        (branch.id == self.current_branch, branch.name.is_some(), branch.id)
     }
 
-    /// Decodes a session exactly as it was saved, without replaying or checking its runs. Use
+    /// Decodes a session without replaying or checking its runs, and ignores any bookmarks. Use
     /// [`open`] to restore a session that another release may have saved.
     ///
     /// # Errors
     /// Fails if the text is too large, damaged or from a newer release.
     pub fn from_text(text: &str) -> Result<Self, StoreError> {
-        Self::decode(text).map(|(stored, _)| stored)
+        Self::decode(text).map(|(stored, ..)| stored)
     }
 
-    /// Decodes the session. Also returns each branch's stamp, which holds its rules version and
-    /// outcome checksum.
-    fn decode(text: &str) -> Result<(Self, Vec<Stamp>), StoreError> {
+    /// Decodes the session. Also returns each branch's provenance and, if the version has a talk of its
+    /// own, the stamp of that talk.
+    fn decode(text: &str) -> Result<(Self, Vec<Provenance>, Option<Stamp>), StoreError> {
         if text.len() > MAX_STORE_BYTES {
             return Err(StoreError::TooLarge);
         }
@@ -376,22 +416,17 @@ impl Stored {
         Self::read(version, &body).ok_or(StoreError::Damaged)
     }
 
-    fn read(version: u64, body: &[u8]) -> Option<(Self, Vec<Stamp>)> {
+    fn read(version: u64, body: &[u8]) -> Option<(Self, Vec<Provenance>, Option<Stamp>)> {
         let mut bytes = ByteReader::new(body);
         let current_id = read_id(&mut bytes)?;
         let shown = codec::read_display_state(&mut bytes, u64::MAX)?;
         let count = bytes.count(MAX_BRANCHES)?;
-        let (mut branches, mut stamps) = (Vec::new(), Vec::new());
+        let (mut branches, mut provenances) = (Vec::new(), Vec::new());
         for _ in 0..count {
             let mut bytes = ByteReader::new(bytes.bytes(MAX_STORE_BYTES)?);
-            branches.push(StoredBranch::read(&mut bytes, version)?);
-            stamps.push(if version <= LAST_VERSION_WITHOUT_START {
-                Stamp::RULES_1
-            } else if version <= LAST_VERSION_WITHOUT_STAMP {
-                Stamp::RULES_2
-            } else {
-                Stamp::read(&mut bytes)?
-            });
+            let branch = StoredBranch::read(&mut bytes, version)?;
+            provenances.push(Provenance::read(&mut bytes, version, branch.run.steps)?);
+            branches.push(branch);
         }
         let (seats, lesson) = match version {
             ..=LAST_VERSION_WITHOUT_SEATS => (StoredSeats::default(), None),
@@ -399,6 +434,10 @@ impl Stored {
                 let seats = StoredSeats::read(&mut bytes)?;
                 (seats, StoredLesson::read(&mut bytes, version > LAST_VERSION_WITHOUT_ANSWERS)?)
             }
+        };
+        let (talk, talk_stamp) = match version {
+            ..=LAST_VERSION_WITH_BOOKMARKS => (StoredTalk::default(), None),
+            _ => StoredTalk::read(&mut bytes).map(|(talk, stamp)| (talk, Some(stamp)))?,
         };
         let attachments = match bytes.rest() {
             [] => Attachments::default(),
@@ -410,8 +449,27 @@ impl Stored {
         let current = branches.iter().find(|branch| branch.id == current_id)?;
         let is_valid = ids.all(is_first) && shown.position <= current.run.steps;
         let stored =
-            Self { branches, current_branch: current_id, shown, seats, lesson, attachments };
-        is_valid.then_some((stored, stamps))
+            Self { branches, current_branch: current_id, shown, seats, lesson, attachments, talk };
+        is_valid.then_some((stored, provenances, talk_stamp))
+    }
+}
+
+impl Provenance {
+    /// Reads what follows a branch's run of this many steps.
+    fn read(bytes: &mut ByteReader<'_>, version: u64, steps: u64) -> Option<Self> {
+        let parts = match version {
+            ..=LAST_VERSION_WITH_PLAIN_BOOKMARKS => BookmarkParts::Name,
+            _ => BookmarkParts::View,
+        };
+        let bookmarks = read_bookmarks(bytes, steps, parts)?;
+        let stamp = if version <= LAST_VERSION_WITHOUT_START {
+            Stamp::RULES_1
+        } else if version <= LAST_VERSION_WITHOUT_STAMP {
+            Stamp::RULES_2
+        } else {
+            Stamp::read(bytes)?
+        };
+        Some(Self { stamp, bookmarks })
     }
 }
 
@@ -427,7 +485,7 @@ impl StoredBranch {
         }
         let unencodable = |action| StoreError::Unencodable(self.id, action);
         codec::write_run(&mut out, &self.run, StartSupport::Optional).map_err(unencodable)?;
-        codec::write_bookmarks(&mut out, &self.bookmarks);
+        write_bookmarks(&mut out, &[]);
         Stamp::write(&mut out, end);
         Ok(out.into_bytes())
     }
@@ -448,9 +506,7 @@ impl StoredBranch {
         if fork.is_some_and(|fork| fork.position > run.steps) {
             return None;
         }
-        let bookmarks =
-            codec::read_bookmarks(bytes, run.steps, version > LAST_VERSION_WITH_PLAIN_BOOKMARKS)?;
-        Some(Self { id, name, fork, run, bookmarks })
+        Some(Self { id, name, fork, run })
     }
 }
 

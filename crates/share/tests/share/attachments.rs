@@ -40,9 +40,17 @@ fn saved_with(attachments: Attachments) -> Saved {
 fn to_storage(saved: Saved) -> StoreText {
     let (Saved { run, shown, attachments, .. }, id) = (saved, BranchId(1));
     let history = History::from_stored((id, None), &run, None).expect("it replays");
-    let branches = vec![StoredBranch { id, name: None, fork: None, run, bookmarks: Vec::new() }];
+    let branches = vec![StoredBranch { id, name: None, fork: None, run }];
     let seats = StoredSeats::default();
-    let stored = Stored { branches, current_branch: id, shown, seats, lesson: None, attachments };
+    let stored = Stored {
+        branches,
+        current_branch: id,
+        shown,
+        seats,
+        lesson: None,
+        attachments,
+        talk: Default::default(),
+    };
     stored.to_text(Some(&history)).expect("it fits")
 }
 

@@ -142,28 +142,44 @@ fn rules_7_files_and_links_keep_their_outcomes() {
     assert_outcomes_kept("rules-7-0.2.0", ["1-talk", "2-script", "3-lesson-terms"]);
 }
 
-#[test]
-fn the_talk_of_0_2_0_keeps_its_scenes_in_every_format() {
-    let in_file = file::open(fixture("rules-7-0.2.0/1-talk.json").as_bytes()).expect("it opens");
-    let in_link = link::open(&fixture("rules-7-0.2.0/1-talk.link")).expect("the link opens");
-    assert_eq!(in_file.saved.other_branches, in_link.saved.other_branches);
-    let [prepared] = &in_file.saved.other_branches[..] else { panic!("the talk has one branch") };
-    let stored = checked_session("rules-7-0.2.0").branches;
-    let scenes: Vec<_> = stored.into_iter().flat_map(|branch| branch.bookmarks).collect();
-    assert_eq!(scenes, prepared.bookmarks);
-    let scenes = scenes.iter().map(|scene| {
-        format!("{} {} {:?} {}", scene.order, scene.name, scene.view, scene.is_current)
+/// Returns one line for each scene of a talk that a release saved, which is the same in every format.
+fn scenes_of(release: &str) -> String {
+    let in_file = file::open(fixture(&format!("{release}/1-talk.json")).as_bytes());
+    let in_link = link::open(&fixture(&format!("{release}/1-talk.link"))).expect("the link opens");
+    let talk = in_file.expect("the file opens").saved.talk();
+    assert_eq!(talk, in_link.saved.talk());
+    assert_eq!(talk.scenes, checked_session(release).talk.talk.scenes);
+    let lines = talk.scenes.iter().enumerate().map(|(index, scene)| {
+        let (take, view) = (scene.take().expect("a bookmark has a take"), scene.view);
+        let roles = if view.shows_roles { " roles" } else { "" };
+        let current = if talk.current == Some(index) { " current" } else { "" };
+        let (from, to) = (take.start.position, take.end.position);
+        format!("{from}..{to} {} {:?}{roles}{current}\n", scene.name, view.main)
     });
+    lines.collect()
+}
+
+#[test]
+fn the_bookmarks_of_0_2_0_open_as_scenes_in_every_format() {
     expect![[r#"
-        0 Elect a leader SceneView { main: Cluster, shows_roles: true } false
-        1 Replicate an entry SceneView { main: Cluster, shows_roles: false } false
-        2 Crash the leader SceneView { main: Cluster, shows_roles: false } true
-        3 The old leader returns SceneView { main: Cluster, shows_roles: false } false
-        4 A leader in the minority SceneView { main: Cluster, shows_roles: false } false
-        5 Two leaders SceneView { main: Cluster, shows_roles: false } false
-        6 The old leader's entry is overwritten SceneView { main: Logs, shows_roles: false } false
-        7 A split vote SceneView { main: Cluster, shows_roles: false } false"#]]
-    .assert_eq(&scenes.collect::<Vec<_>>().join("\n"));
+        0..18 Elect a leader Cluster roles
+        18..54 Replicate an entry Cluster
+        54..79 Crash the leader Cluster current
+        79..107 The old leader returns Cluster
+        107..232 A leader in the minority Cluster
+        232..274 Two leaders Cluster
+        274..321 The old leader's entry is overwritten Logs
+        321..374 A split vote Cluster
+    "#]]
+    .assert_eq(&scenes_of("rules-7-0.2.0"));
+    expect![[r#"
+        1..12 Three roles Cluster roles
+        12..23 S3 is far away Cluster
+        128..128 Нет лидера Cluster current
+        23..23 Committed without S3 Logs
+        9..9 第二个集群 Diagram
+    "#]]
+    .assert_eq(&scenes_of("rules-7-0.2.0-branches"));
 }
 
 /// Opens a release's browser storage, and checks the outcome of its current branch.
@@ -206,10 +222,10 @@ fn the_storage_of_0_1_10_keeps_its_branches() {
 
 #[test]
 fn the_storage_of_0_1_9_keeps_its_branches_and_its_bookmark() {
-    let branches = checked_session("rules-6-0.1.9").branches;
-    assert_eq!(branches.len(), 3);
-    let mut bookmarks = branches.iter().flat_map(|branch| &branch.bookmarks);
-    assert!(bookmarks.any(|bookmark| &*bookmark.name == "书签 1"));
+    let stored = checked_session("rules-6-0.1.9");
+    assert_eq!(stored.branches.len(), 3);
+    let names: Vec<&str> = stored.talk.talk.scenes.iter().map(|scene| &*scene.name).collect();
+    assert_eq!(names, ["书签 1"], "the copies in the forks are listed once");
 }
 
 #[test]

@@ -7,7 +7,7 @@ use script::MAX_NAME_BYTES;
 use serde_json::Value;
 use share::file::{MAX_FILE_BYTES, from_json, open, to_json};
 use share::link::{MAX_LINK_CHARS, MAX_LINK_STEPS};
-use share::{MAX_BOOKMARKS, Saved};
+use share::{BuiltIn, MAX_NOTE_CHARS, MAX_SCENES, Moment, Saved, SceneView, View};
 use test_support::s;
 
 use super::attachments::attached;
@@ -53,7 +53,11 @@ fn complete_example() -> Saved {
     let mut saved = Saved { attachments: attached(&["crash S1"], Some("---")), ..example() };
     saved.other_branches = vec![example()];
     (saved.bookmarks[0].mode, saved.bookmarks[0].is_current) = (Some(cluster::Mode::Hold), true);
-    saved.bookmarks[0].view.shows_roles = true;
+    let view = SceneView { main: View::Logs, shows_roles: true, is_wide: true };
+    (saved.shown.view, saved.bookmarks[0].view) = (view, view);
+    saved.bookmarks[0].note = "Ask first.".into();
+    saved.bookmarks[0].end = Some(Moment { position: 1, at: 0, mode: cluster::Mode::Flow });
+    saved.bookmarks[0].built_in = BuiltIn::lesson("terms");
     saved
 }
 
@@ -112,6 +116,7 @@ fn exactly_the_required_fields_are_required() {
         ("### `acts`\n", "/acts/0"),
         ("### `shown`\n", "/shown"),
         ("### `bookmarks`\n", "/bookmarks/0"),
+        ("### `scene`\n", "/bookmarks/0/scene"),
         ("### `attachments`\n", "/attachments"),
         ("### `steps`\n", "/attachments/scripts/0/steps/0"),
     ];
@@ -162,7 +167,8 @@ fn the_limits_are_as_described() {
         (MAX_NAME_BYTES as u64, "bytes"),
         (MAX_COMMANDS as u64, "commands"),
         (MAX_STEPS, "events"),
-        (MAX_BOOKMARKS as u64, "bookmarks"),
+        (MAX_SCENES as u64, "bookmarks"),
+        (MAX_NOTE_CHARS as u64, "characters"),
         (MAX_LINK_CHARS as u64, "characters"),
         (MAX_LINK_STEPS, "events"),
     ];

@@ -62,7 +62,7 @@ fn a_minimal_file_opens() {
     let action = |after, at, command| TimedCommand { after, at, command };
     let actions = vec![action(0, 10, Command::Crash(s(1))), action(1, 20, Command::Restart(s(1)))];
     let settings = Settings { servers: 1, ..Settings::default() };
-    let shown = Shown { position: 0, at: 0, mode: Mode::Flow, view: View::Cluster };
+    let shown = Shown { position: 0, at: 0, mode: Mode::Flow, view: View::Cluster.into() };
     let run = Run { settings, start: None, commands: actions, steps: 2 };
     let expected = Saved::new(run, shown);
     assert_eq!(opened(&minimal_file()), Ok(expected));

@@ -9,16 +9,18 @@ use raft::{BreakableRule, BrokenRules, Config, Micros, Persistent, Snapshot, Sta
 use script::Sentence;
 use share::lines::write_header;
 use share::link::{LinkError, MAX_LINK_CHARS, MAX_LINK_STEPS, from_fragment, open, to_fragment};
-use share::{Opened, Saved, SavedBookmark, Shown, View};
+use share::{Opened, Saved, SavedBookmark, SceneView, Shown, View};
 use test_support::{at, granted, persistent_state, s, servers, value};
 use text::key;
 
 use super::runs::{Recorder, events_of, presentation_run, saved, shown_at_the_end};
 use super::{cases, key_of};
 
+const DIAGRAM: SceneView = SceneView { main: View::Diagram, shows_roles: false, is_wide: false };
+
 /// Wraps a run with no name, no bookmarks and the default display state.
 fn bare(run: Run) -> Saved {
-    let shown = Shown { position: 0, at: 0, mode: Mode::Flow, view: View::Cluster };
+    let shown = Shown { position: 0, at: 0, mode: Mode::Flow, view: View::Cluster.into() };
     Saved::new(run, shown)
 }
 
@@ -34,7 +36,8 @@ proptest! {
     fn links_round_trip(saved in saved(0..80)) {
         let fragment = to_fragment(&saved);
         let fragment = fragment.expect("a short run has a link");
-        let version = if saved.bookmarks.is_empty() { "#r3." } else { "#r5." };
+        let is_plain = saved.bookmarks.is_empty() && saved.shown.view == saved.shown.view.main.into();
+        let version = if is_plain { "#r3." } else { "#r6." };
         prop_assert!(fragment.starts_with(version));
         let safe = |c: char| c.is_ascii_alphanumeric() || "-_.".contains(c);
         prop_assert!(fragment[1..].chars().all(safe), "{}", fragment);
@@ -89,7 +92,7 @@ const VERSION_1_LINKS: [Link; 3] = [
             Command::Read(Some(s(1))),
         ];
         let run = in_sequence(settings, &actions);
-        let shown = Shown { position: 3, at: 3, mode: Mode::Hold, view: View::Logs };
+        let shown = Shown { position: 3, at: 3, mode: Mode::Hold, view: View::Logs.into() };
         Saved { shown, ..bare(run) }
     }),
 ];
@@ -169,7 +172,7 @@ fn every_command() -> Saved {
         Command::Transfer(s(1), s(2)),
     ];
     let run = in_sequence(settings, &actions);
-    let shown = Shown { position: run.steps, at: 100, mode: Mode::Flow, view: View::Diagram };
+    let shown = Shown { position: run.steps, at: 100, mode: Mode::Flow, view: DIAGRAM };
     let bookmark = |position, name: &str| SavedBookmark {
         position,
         at: position,
@@ -196,6 +199,12 @@ fn a_version_3_link_with_bookmarks_still_opens() {
     assert_eq!(from_fragment(link), Ok(VERSION_1_LINKS[1].1()));
 }
 
+#[test]
+fn a_version_5_link_still_opens() {
+    let link = "#r5.vgID0qfNCQsAoI0GwZoMAcC4AgKowAIDiCfwLgUBBgMHAQkBCgHIAQsCDAGAtRgCABkcAAAnYm9vdCBTMSB0ZXJtIDIgdm90ZWQgUzMgbG9nIDEuMUAxIDIuMkAyAQHqAQMB4QoDAeoKAwEJAwcACgAMAAMBEgEBvwMBSgVlYXJseQMBL4COzhwDASQDAVECAwFRBAMBNgMBPwN4PTEDAbQDAWMCAwFaAwMBGwEBACxmb3JnZSBTMi0-UzMgUmVxdWVzdFZvdGVSZXBseSB0ZXJtIDkgZ3JhbnRlZAMBxg8DAYEDAYoDAW0DAXYDAZACCQIDAZwBAwGiAwHYAhlkAgICAgZtZW5kZWQAAAAAAAkJDTxiPnN0YW5kczwvYj4AAAAAAAtsZWQgYnkgaGFuZAcB3PObxwgEY2AAAANjAADX_F3m";
+    assert_eq!(from_fragment(link), Ok(VERSION_1_LINKS[1].1()));
+}
+
 /// The encoding is frozen. If you add a format version, add a new test for it: these links must
 /// keep opening.
 #[test]
@@ -203,7 +212,7 @@ fn links_are_encoded_as_specified() {
     let links = VERSION_1_LINKS.map(|(_, saved)| to_fragment(&saved()).expect("the run is short"));
     expect![[r#"
         #r3.EwUBAAAAAAAAAAAAAAcBgN6c3g38o163
-        #r5.vgID0qfNCQsAoI0GwZoMAcC4AgKowAIDiCfwLgUBBgMHAQkBCgHIAQsCDAGAtRgCABkcAAAnYm9vdCBTMSB0ZXJtIDIgdm90ZWQgUzMgbG9nIDEuMUAxIDIuMkAyAQHqAQMB4QoDAeoKAwEJAwcACgAMAAMBEgEBvwMBSgVlYXJseQMBL4COzhwDASQDAVECAwFRBAMBNgMBPwN4PTEDAbQDAWMCAwFaAwMBGwEBACxmb3JnZSBTMi0-UzMgUmVxdWVzdFZvdGVSZXBseSB0ZXJtIDkgZ3JhbnRlZAMBxg8DAYEDAYoDAW0DAXYDAZACCQIDAZwBAwGiAwHYAhlkAgICAgZtZW5kZWQAAAAAAAkJDTxiPnN0YW5kczwvYj4AAAAAAAtsZWQgYnkgaGFuZAcB3PObxwgEY2AAAANjAADX_F3m
+        #r6.xAID0qfNCQsAoI0GwZoMAcC4AgKowAIDiCfwLgUBBgMHAQkBCgHIAQsCDAGAtRgCABkcAAAnYm9vdCBTMSB0ZXJtIDIgdm90ZWQgUzMgbG9nIDEuMUAxIDIuMkAyAQHqAQMB4QoDAeoKAwEJAwcACgAMAAMBEgEBvwMBSgVlYXJseQMBL4COzhwDASQDAVECAwFRBAMBNgMBPwN4PTEDAbQDAWMCAwFaAwMBGwEBACxmb3JnZSBTMi0-UzMgUmVxdWVzdFZvdGVSZXBseSB0ZXJtIDkgZ3JhbnRlZAMBxg8DAYEDAYoDAW0DAXYDAZACCQIDAZwBAwGiAwHYAhlkAgICAgZtZW5kZWQAAAAAAAAAAAkJDTxiPnN0YW5kczwvYj4AAAAAAAAAAAtsZWQgYnkgaGFuZAcB3PObxwgEY2AAAANjAABoqyQF
         #r3.KgH___________8BAAAABAQAJAMBSALDqQMBzwMBvQMDBQAABwHjjcLKCrrwoWM"#]].assert_eq(&links.join("\n"));
 }
 
@@ -266,7 +275,7 @@ fn other_fragments_are_not_links() {
 
 #[test]
 fn a_newer_link_version_is_reported() {
-    assert_eq!(from_fragment("#r6.anything"), Err(LinkError::UnsupportedVersion(6)));
+    assert_eq!(from_fragment("#r7.anything"), Err(LinkError::UnsupportedVersion(7)));
     assert_eq!(key_of(&LinkError::UnsupportedVersion(4).sentence()), key!("link-newer-version"));
 }
 

@@ -130,7 +130,7 @@ fn session(runs: &[Run]) -> (Stored, History) {
     }
     let branches = history.branches().into_iter().map(|branch| {
         let (id, run) = (branch.id(), branch.run());
-        StoredBranch { id, name: None, fork: None, run, bookmarks: Vec::new() }
+        StoredBranch { id, name: None, fork: None, run }
     });
     let (current, shown) = (history.branch().id(), shown_at_the_end(&history.branch().run()));
     let (branches, seats) = (branches.collect(), StoredSeats::default());
@@ -142,6 +142,7 @@ fn session(runs: &[Run]) -> (Stored, History) {
             seats,
             lesson: None,
             attachments: Default::default(),
+            talk: Default::default(),
         },
         history.clone(),
     )

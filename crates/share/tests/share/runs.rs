@@ -10,7 +10,7 @@ use proptest::option;
 use proptest::prelude::*;
 use proptest::sample::select;
 use raft::{BreakableRule, Config, Micros, Persistent};
-use share::{Saved, SavedBookmark, SceneView, Shown, View};
+use share::{BuiltIn, Moment, Saved, SavedBookmark, ScenePace, SceneView, Shown, View};
 use test_support::messages::MessageFields;
 use test_support::schedule::{self, RandomAction};
 use test_support::{s, servers, value};
@@ -207,6 +207,11 @@ pub fn saved(lengths: std::ops::Range<usize>) -> impl Strategy<Value = Saved> {
         |(run, (position, at, hold), view, bookmarks, name)| {
             let position_in = |index: proptest::sample::Index| index.index(run.steps as usize + 1);
             let mode = if hold { Mode::Hold } else { Mode::Flow };
+            let view_for = |at: u64| SceneView {
+                main: view,
+                shows_roles: at.is_multiple_of(5),
+                is_wide: at % 7 == 1,
+            };
             let mut bookmarks: Vec<SavedBookmark> = bookmarks
                 .into_iter()
                 .filter_map(|(position, at, name)| {
@@ -215,14 +220,25 @@ pub fn saved(lengths: std::ops::Range<usize>) -> impl Strategy<Value = Saved> {
                         at,
                         name: name?.into(),
                         mode: (at % 2 == 0).then_some(mode),
-                        view: SceneView { main: view, shows_roles: at % 5 == 0 },
+                        view: view_for(at),
                         order: at as u32,
                         is_current: at % 3 == 0,
+                        note: "\"注\"\n".repeat(at as usize % 3).into(),
+                        end: (at % 7 > 2).then_some(Moment { position: run.steps, at, mode }),
+                        pace: if at % 11 > 5 { ScenePace::Step } else { ScenePace::Play },
+                        built_in: match at % 13 {
+                            0 => BuiltIn::lesson("terms"),
+                            1 => Some(BuiltIn::Walkthrough(
+                                raft::BreakableRule::ALL.into_iter().step_by(4).collect(),
+                            )),
+                            _ => None,
+                        },
                     })
                 })
                 .collect();
             bookmarks.sort_by_key(|bookmark| bookmark.position);
-            let shown = Shown { position: position_in(position) as u64, at, mode, view };
+            let shown =
+                Shown { position: position_in(position) as u64, at, mode, view: view_for(at) };
             Saved { bookmarks, name: name.map(Into::into), ..Saved::new(run, shown) }
         },
     )
@@ -231,7 +247,7 @@ pub fn saved(lengths: std::ops::Range<usize>) -> impl Strategy<Value = Saved> {
 /// Returns the display state at the end of a run.
 pub fn shown_at_the_end(run: &Run) -> Shown {
     let end = run.play(|_, _| {}).expect("a recorded run replays");
-    Shown { position: run.steps, at: end.now(), mode: end.mode(), view: View::Diagram }
+    Shown { position: run.steps, at: end.now(), mode: end.mode(), view: View::Diagram.into() }
 }
 
 /// A small deterministic random number generator.

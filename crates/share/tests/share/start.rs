@@ -16,16 +16,24 @@ use super::runs::{Recorder, continued_runs, events_of, presentation_run, shown_a
 use super::{cases, key_of};
 
 fn saved(run: Run) -> Saved {
-    let shown = Shown { position: 0, at: 0, mode: Mode::Flow, view: View::Cluster };
+    let shown = Shown { position: 0, at: 0, mode: Mode::Flow, view: View::Cluster.into() };
     Saved::new(run, shown)
 }
 
 fn stored(run: Run) -> Stored {
-    let Saved { run, shown, bookmarks, name, attachments, .. } = saved(run);
+    let Saved { run, shown, name, attachments, .. } = saved(run);
     let id = BranchId(1);
-    let only = StoredBranch { id, name, fork: None, run, bookmarks };
+    let only = StoredBranch { id, name, fork: None, run };
     let seats = StoredSeats::default();
-    Stored { branches: vec![only], current_branch: id, shown, seats, lesson: None, attachments }
+    Stored {
+        branches: vec![only],
+        current_branch: id,
+        shown,
+        seats,
+        lesson: None,
+        attachments,
+        talk: Default::default(),
+    }
 }
 
 /// Returns a short run that starts from the final state of a presentation.

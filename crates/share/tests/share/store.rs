@@ -12,6 +12,7 @@ use proptest::sample::Index;
 use raft::{AppendEntries, Message};
 use share::store::{
     MAX_STORE_BYTES, StoreError, Stored, StoredBranch, StoredCheckpoint, StoredLesson, StoredSeats,
+    StoredTalk,
 };
 use share::{Saved, Shown, View};
 use test_support::{append_entries, at, request, s, servers};
@@ -21,9 +22,9 @@ use super::runs::saved;
 use super::{cases, key_of};
 
 fn branch(id: u32, fork: Option<u64>, saved: Saved) -> StoredBranch {
-    let Saved { run, bookmarks, name, .. } = saved;
+    let Saved { run, name, .. } = saved;
     let fork = fork.map(|position| Fork { branch: BranchId(1), position, at: 7 });
-    StoredBranch { id: BranchId(id), name, fork, run, bookmarks }
+    StoredBranch { id: BranchId(id), name, fork, run }
 }
 
 fn seats() -> impl Strategy<Value = StoredSeats> {
@@ -83,7 +84,7 @@ fn stored() -> impl Strategy<Value = Stored> {
     let branches = vec((saved(0..20), any::<Option<Index>>()), 1..5);
     (branches, any::<Index>(), seats(), reading()).prop_map(|(all, current, seats, reading)| {
         let current = current.index(all.len());
-        let shown = all[current].0.shown;
+        let (shown, talk) = (all[current].0.shown, all[0].0.talk());
         let numbered = (1..).zip(all).map(|(id, (saved, fork))| {
             let fork = fork.map(|fork| fork.index(saved.run.steps as usize + 1) as u64);
             branch(3 * id, fork, saved)
@@ -96,6 +97,7 @@ fn stored() -> impl Strategy<Value = Stored> {
             seats,
             lesson: reading,
             attachments: Default::default(),
+            talk: StoredTalk { talk, ..StoredTalk::default() },
         }
     })
 }
@@ -148,7 +150,7 @@ fn large_run(messages: u64) -> Run {
 }
 
 fn session_with(branches: Vec<StoredBranch>, current: u32) -> Stored {
-    let shown = Shown { position: 0, at: 0, mode: Mode::Flow, view: View::Cluster };
+    let shown = Shown { position: 0, at: 0, mode: Mode::Flow, view: View::Cluster.into() };
     Stored {
         branches,
         current_branch: BranchId(current),
@@ -156,17 +158,12 @@ fn session_with(branches: Vec<StoredBranch>, current: u32) -> Stored {
         seats: StoredSeats::default(),
         lesson: None,
         attachments: Default::default(),
+        talk: Default::default(),
     }
 }
 
 fn new_branch(id: u32, name: Option<&str>, run: Run) -> StoredBranch {
-    StoredBranch {
-        id: BranchId(id),
-        name: name.map(Into::into),
-        fork: None,
-        run,
-        bookmarks: Vec::new(),
-    }
+    StoredBranch { id: BranchId(id), name: name.map(Into::into), fork: None, run }
 }
 
 #[test]
@@ -223,7 +220,7 @@ fn small_branches_are_saved_when_the_current_one_is_too_large() {
 
 #[test]
 fn newer_foreign_and_oversized_texts_are_rejected() {
-    assert_eq!(Stored::from_text("s8.AAAA"), Err(StoreError::UnsupportedVersion(8)));
+    assert_eq!(Stored::from_text("s9.AAAA"), Err(StoreError::UnsupportedVersion(9)));
     assert_eq!(Stored::from_text("r1.AAAA"), Err(StoreError::Damaged));
     assert_eq!(Stored::from_text(""), Err(StoreError::Damaged));
     let long = "s1.".to_string() + &"A".repeat(MAX_STORE_BYTES);

@@ -152,7 +152,7 @@ proptest! {
 
     #[test]
     fn corrupted_starting_states_are_handled(run in continued_runs(0..60), mutations in mutations()) {
-        let shown = Shown { position: 0, at: 0, mode: Mode::Flow, view: View::Cluster };
+        let shown = Shown { position: 0, at: 0, mode: Mode::Flow, view: View::Cluster.into() };
         let saved = Saved::new(run, shown);
         let Ok(link) = to_fragment(&saved) else {
             // Many messages in flight can exceed the size limit of a link.

@@ -3,10 +3,10 @@
 use text::ENGLISH;
 
 /// The nouns that the texts count.
-const NOUNS: &str = "acknowledgments actions answers bookmarks branches bytes candidates characters \
+const NOUNS: &str = "acknowledgments actions answers branches bytes candidates characters \
     choices commands copies deliveries differences elections entries events files followers groups \
     heartbeats leaders lessons lines logs members messages minutes pages participants patterns \
-    players points pre-votes questions replies requests rounds rules seconds servers states steps \
+    players points pre-votes questions replies requests rounds rules scenes seconds servers states steps \
     terms tests times trials values violations voters votes warnings";
 
 /// The words that may come between a count and its noun.

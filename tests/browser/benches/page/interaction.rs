@@ -94,6 +94,7 @@ fn run() -> Saved {
     let run =
         Run { settings: Settings::default(), start: None, commands: Vec::new(), steps: EVENTS };
     let end = run.play(|_, _| ()).expect("a run without actions is valid");
-    let shown = Shown { position: EVENTS, at: end.now(), mode: Mode::Flow, view: View::Cluster };
+    let shown =
+        Shown { position: EVENTS, at: end.now(), mode: Mode::Flow, view: View::Cluster.into() };
     Saved::new(run, shown)
 }

@@ -1,7 +1,7 @@
-//! Measures a talk with the most bookmarks in a long run: the time to open it, and to reach a scene.
+//! Measures a talk with the most scenes in a long run: the time to open it, and to reach a scene.
 
 use serde_json::{Value, json};
-use share::MAX_BOOKMARKS;
+use share::MAX_SCENES;
 
 use crate::driver::Browser;
 use crate::{open, page, print, print_at_most, quantile, wait_for};
@@ -15,7 +15,7 @@ const GIVE_TALK: &str = "
     const [script, count] = arguments;
     window.talk = null;
     const painted = () => new Promise(go => requestAnimationFrame(() => setTimeout(go)));
-    const rows = () => document.querySelectorAll('.bookmark');
+    const rows = () => document.querySelectorAll('.scene-row');
     const timed = async (index, act) => {
         const start = performance.now();
         act();
@@ -47,18 +47,18 @@ pub fn measure(browser: &Browser) {
     open(browser, &page("seed=7"));
     let has_leader = "return document.querySelector('[data-role=leader]') && true";
     wait_for::<bool>(browser, "a leader", has_leader);
-    browser.script::<Value>(GIVE_TALK, &[json!(talk()), json!(MAX_BOOKMARKS)]);
+    browser.script::<Value>(GIVE_TALK, &[json!(talk()), json!(MAX_SCENES)]);
     let (events, opening, mut jumps): (f64, f64, Vec<f64>) =
         wait_for(browser, "the end of the talk", "return window.talk");
-    print("talk, events before the last bookmark", events);
+    print("talk, events before the last scene", events);
     print("talk, opening the script, ms", opening);
-    print("talk, going to a bookmark, median ms", quantile(&mut jumps, 0.5));
-    print_at_most("talk, going to a bookmark, worst ms", quantile(&mut jumps, 1.0), MAX_JUMP_MS);
+    print("talk, going to a scene, median ms", quantile(&mut jumps, 0.5));
+    print_at_most("talk, going to a scene, worst ms", quantile(&mut jumps, 1.0), MAX_JUMP_MS);
 }
 
 /// Returns a script in which each scene has a write and six seconds of heartbeats.
 fn talk() -> String {
     let scene = |number| format!("bookmark \"Scene {number}\"\nrequest \"v{number}\"\nrun 6s\n");
-    let scenes: String = (1..=MAX_BOOKMARKS).map(scene).collect();
+    let scenes: String = (1..=MAX_SCENES).map(scene).collect();
     format!("cluster 5\nuntil agreed\n{scenes}")
 }

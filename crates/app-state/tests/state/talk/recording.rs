@@ -1,0 +1,167 @@
+//! Examples of recording and correcting a scene.
+
+use app_state::keys::{Control, Effect, KeyPress, Screen};
+use app_state::{
+    Action, ClockAction, ClusterAction, LessonAction, Notice, Panel, TalkAction, TravelAction,
+};
+use cluster::Command;
+use share::{MAX_NOTE_CHARS, MAX_SCENES, ScenePace, View};
+
+use super::{EXAMPLE, names, opened_script, press, reloaded};
+use crate::state::page::TestApp;
+
+fn record(name: &str) -> TalkAction {
+    TalkAction::Record(name.to_owned())
+}
+
+/// Returns the commands in a scene's take.
+fn commands_of(app: &TestApp, index: usize) -> Vec<Command> {
+    let take = app.0.talk().scenes[index].take().expect("the scene has a take");
+    let commands = take.run.commands.iter().filter(|timed| timed.after >= take.start.position);
+    commands.map(|timed| timed.command.clone()).collect()
+}
+
+#[test]
+fn each_way_back_takes_a_slip_out_of_the_take() {
+    for correction in [TravelAction::Undo, TravelAction::Back, TravelAction::Rewind] {
+        let (mut app, leader) = TestApp::with_leader(5);
+        app.apply(record("Write"));
+        app.apply(ClusterAction::CrashLeader);
+        app.apply(correction);
+        app.apply(ClusterAction::Request(None));
+        app.apply(TalkAction::Finish);
+        press(&mut app, TravelAction::Scene(0));
+        press(&mut app, ClockAction::PlayPause);
+        assert_eq!(app.cluster().leader(), Some(leader));
+        assert!(matches!(commands_of(&app, 0)[..], [Command::Request(..)]));
+    }
+}
+
+#[test]
+fn a_take_that_leaves_the_run_before_its_start_begins_there() {
+    let (mut app, _) = TestApp::with_leader(5);
+    let before_crash = app.0.position();
+    app.apply(ClusterAction::CrashLeader);
+    app.apply(record("Write"));
+    app.apply(TravelAction::Rewind);
+    app.apply(ClusterAction::Request(None));
+    app.apply(TalkAction::Finish);
+    let take = app.0.talk().scenes[0].take().expect("the scene has a take");
+    assert_eq!((take.start.position, take.end.position), (before_crash, before_crash + 1));
+}
+
+#[test]
+fn recording_again_plays_nothing_of_the_old_take_and_changes_no_other_scene() {
+    let mut app = opened_script(EXAMPLE);
+    app.apply(TalkAction::SetNote(2, "Kept.".to_owned()));
+    let before = app.0.talk().scenes.clone();
+    app.apply(TalkAction::RecordAgain(2));
+    app.apply(ClockAction::PlayPause);
+    app.advance_clock(500_000);
+    app.apply(TalkAction::Finish);
+    let after = app.0.talk().scenes.clone();
+    assert_eq!((commands_of(&app, 2), &*after[2].note), (Vec::new(), "Kept."));
+    assert_eq!((&after[..2], &after[3..]), (&before[..2], &before[3..]));
+    app.apply(TravelAction::Undo);
+    assert_eq!((&app.0.talk().scenes, app.0.recording().is_some()), (&before, true));
+}
+
+#[test]
+fn a_recording_at_the_start_of_a_scene_adds_one_after_it() {
+    let mut app = opened_script("bookmark \"a\"\nuntil leader\nbookmark \"b\"\ncrash leader");
+    app.apply(record("new"));
+    app.apply(TalkAction::Finish);
+    assert_eq!(names(&app.0), ["a", "new", "b"]);
+    app.apply(TravelAction::Scene(0));
+    app.apply(TalkAction::RecordNext(String::new()));
+    assert!(app.cluster().leader().is_some(), "it begins where the scene ends");
+    app.apply(TalkAction::Finish);
+    assert_eq!(names(&app.0), ["a", "4", "new", "b"]);
+}
+
+#[test]
+fn undo_returns_to_a_recording_that_another_scene_has_interrupted() {
+    let mut app = opened_script(EXAMPLE);
+    app.apply(TalkAction::RecordAgain(1));
+    app.apply(ClusterAction::CrashLeader);
+    let (talk, crashed) = (app.0.talk().clone(), app.cluster().clone());
+    app.try_apply(TravelAction::NextScene);
+    assert_eq!((app.0.ui().notice(), app.0.recording()), (Some(&Notice::RecordingLeft), None));
+    app.apply(TravelAction::Undo);
+    assert_eq!((app.0.talk(), app.cluster()), (&talk, &crashed));
+    app.apply(TravelAction::PreviousScene);
+    assert!(app.cluster().leader().is_some() && app.0.recording().is_some(), "Home starts it over");
+}
+
+#[test]
+fn a_reload_keeps_the_recording_and_its_pace() {
+    let mut app = opened_script(EXAMPLE);
+    app.apply(TalkAction::RecordAgain(1));
+    app.apply(ClockAction::PlayPause);
+    app.advance_clock(90_000);
+    let finished = reloaded(&app.0).after(TalkAction::Finish);
+    app.apply(TalkAction::Finish);
+    assert_eq!(finished.talk(), app.0.talk());
+    assert_eq!(finished.talk().scenes[1].take().map(|take| take.pace), Some(ScenePace::Play));
+}
+
+#[test]
+fn deleting_the_scene_that_is_recorded_again_overwrites_no_other() {
+    let mut app = opened_script("bookmark \"a\"\nuntil leader\nbookmark \"b\"");
+    let first = app.0.talk().scenes[0].clone();
+    app.apply(TalkAction::RecordAgain(1));
+    app.apply(TalkAction::Delete(1));
+    app.apply(TalkAction::Finish);
+    assert_eq!((names(&app.0), &app.0.talk().scenes[0]), (vec!["a", "b"], &first));
+}
+
+#[test]
+fn typing_a_note_is_one_change_and_a_long_one_is_refused() {
+    let mut app = opened_script("bookmark \"a\"");
+    for note in ["A", "As", "Ask"] {
+        app.apply(TalkAction::SetNote(0, note.to_owned()));
+    }
+    app.assert_rejected(TalkAction::SetNote(0, "长".repeat(MAX_NOTE_CHARS + 1)), Notice::LongNote);
+    assert_eq!(&*app.0.talk().scenes[0].note, "Ask");
+    app.apply(TravelAction::Undo);
+    assert_eq!(&*app.0.talk().scenes[0].note, "");
+}
+
+#[test]
+fn a_full_talk_takes_no_new_scene() {
+    let mut app = opened_script(&"bookmark \"x\"\n".repeat(MAX_SCENES));
+    app.assert_rejected(record("one more"), Notice::TooManyScenes);
+    app.try_apply(Action::play_lines("bookmark \"one more\""));
+    app.apply(TalkAction::RecordAgain(5));
+    app.apply(TalkAction::Finish);
+    assert_eq!(app.0.talk().scenes.len(), MAX_SCENES);
+}
+
+#[test]
+fn typed_lines_add_a_scene() {
+    let (mut app, _) = TestApp::with_leader(5);
+    app.apply(Action::play_lines("pause S1\nbookmark \"paused\" logs\nresume S1"));
+    app.apply(TravelAction::PreviousScene);
+    assert!(app.cluster().nodes()[0].is_paused());
+    assert_eq!(app.0.ui().view(), View::Logs);
+    press(&mut app, LessonAction::Forward);
+    assert!(!app.cluster().nodes()[0].is_paused());
+}
+
+#[test]
+fn one_key_leads_to_the_name_field_and_finishes_the_recording() {
+    let mut app = opened_script(EXAMPLE);
+    assert_eq!((app.0.ui().panel(), app.0.ui().name_requests()), (Some(Panel::Talk), 0));
+    let key = KeyPress { key: "b".to_owned(), ..KeyPress::default() };
+    for requests in 1..3 {
+        let Some(Effect::Dispatch(action)) = app.0.route_key(&key, Screen::Page) else {
+            panic!("the key has no action");
+        };
+        app.apply(action);
+        assert_eq!((app.0.ui().panel(), app.0.ui().name_requests()), (Some(Panel::Talk), requests));
+    }
+    app.apply(record("new"));
+    assert_eq!(app.0.route_key(&key, Screen::Page), Some(Effect::Press(Control::FinishRecording)));
+    app.apply(TalkAction::Finish);
+    assert_eq!((app.0.ui().panel(), app.0.ui().name_requests()), (Some(Panel::Talk), 0));
+}
