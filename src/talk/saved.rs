@@ -100,7 +100,7 @@ pub(super) fn SavedTalks() -> Html {
     let mut rows: Vec<_> =
         stored.iter().chain(deleted.iter().filter(|talk| !is_stored(talk))).collect();
     rows.retain(|talk| WRITER.with_borrow(|writer| writer.key() != Some(&talk.key)));
-    diagnosis::sort_by_key(&mut rows, |talk| (u64::MAX - talk.saved_at_ms, talk.key.clone()));
+    cluster::sort_by_key(&mut rows, |talk| (u64::MAX - talk.saved_at_ms, talk.key.clone()));
     let row = |talk: &ListedTalk| {
         let named = |key| shared.texts.with(key, &[("name", talk.title.clone().into())]);
         let (is_stored, deleted, kept) = (is_stored(talk), deleted.clone(), talk.clone());

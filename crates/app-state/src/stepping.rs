@@ -105,7 +105,7 @@ impl AppState {
         let cluster = self.cluster();
         let next = self.next_delivery(None);
         let mut messages = cluster.network().envelopes().to_vec();
-        diagnosis::sort_by_key(&mut messages, |message| {
+        cluster::sort_by_key(&mut messages, |message| {
             let is_after_next = Some(message.id) != next;
             let due = if self.timeline.is_holding() { 0 } else { message.ends_at() };
             (is_after_next, cluster.is_blocked(message), due, message.id)

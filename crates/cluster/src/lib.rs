@@ -80,6 +80,7 @@ mod rejection;
 mod request;
 mod settings;
 mod simulator;
+mod sort;
 
 pub use check::{
     ClientAnswer, DigestedEntry, LogPrefix, MAX_ELECTED, Property, Safety, SafetySummary,
@@ -106,3 +107,4 @@ pub use simulator::{
     Next, ProcessState, SplitVote, StartError, StartingNode, StartingState, next_fault_at,
     overrides_stickiness,
 };
+pub use sort::sort_by_key;

@@ -17,6 +17,7 @@ mod cluster {
     mod routine;
     mod safety;
     mod server_latency;
+    mod sort;
     mod split_vote;
     mod starting_state;
 }

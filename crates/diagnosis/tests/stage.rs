@@ -27,7 +27,6 @@ mod stage {
     mod sentences;
     mod sequences;
     mod skipping;
-    mod sort;
     mod soundness;
     mod stops;
     mod stuck;

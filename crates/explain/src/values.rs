@@ -159,7 +159,7 @@ impl Values {
         let earlier = if self.has_earlier { "…" } else { "" };
         let mut labels: Vec<&str> = self.labels.iter().map(String::as_str).collect();
         if self.are_assignments {
-            diagnosis::sort_by_key(&mut labels, |label| variable(label));
+            cluster::sort_by_key(&mut labels, |label| variable(label));
         }
         let labels = labels.join(self.separator.unwrap_or(", "));
         match self.later {

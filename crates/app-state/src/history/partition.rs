@@ -79,7 +79,7 @@ fn minority(cluster: &Cluster) -> Option<ServerSet> {
     let up: ServerSet = cluster.nodes().iter().filter(|it| it.is_up()).map(Node::id).collect();
     let mut groups = groups_with_leader(cluster);
     groups.retain(|it| configuration.has_quorum(up.difference(*it), BrokenRules::default()));
-    diagnosis::sort_by_key(&mut groups, |group| Reverse(group.len()));
+    cluster::sort_by_key(&mut groups, |group| Reverse(group.len()));
     groups.into_iter().find(|group| leaves_majority(cluster, *group))
 }
 

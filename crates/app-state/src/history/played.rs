@@ -162,7 +162,7 @@ impl Programs {
         let program = Program::new(&script.source)?;
         let mut steps = script.steps.clone();
         // In this order, each line is appended to its branch.
-        diagnosis::sort_by_key(&mut steps, |step| (step.to, step.from));
+        cluster::sort_by_key(&mut steps, |step| (step.to, step.from));
         for ScriptStep { branch, from, to, commands_run, at, mode, .. } in steps {
             let branch = branch_of(branch).and_then(|id| history.get(id));
             let branch = branch.filter(|branch| from <= to && to <= branch.len());

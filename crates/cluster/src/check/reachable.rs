@@ -88,7 +88,6 @@ impl PersistentStates<'_> {
         let bases =
             self.states.iter().filter_map(|persistent| entry_before_term(&persistent.log, term));
         let mut bases: Vec<EntryId> = bases.collect();
-        bases.sort_unstable();
         bases.dedup();
         let &[base] = bases.as_slice() else {
             return Some(Unreachable::TwoLeaders(term));

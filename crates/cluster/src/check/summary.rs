@@ -95,8 +95,9 @@ impl Safety {
         let lowest = nodes.iter().map(|node| node.persistent().current_term).min().unwrap_or(0);
         let elected = self.elected.iter().map(|(&term, elected)| (term, elected.leader));
         let before = self.earlier_leaders.iter().map(|(&term, &leader)| (term, leader));
-        let all: BTreeMap<Term, ServerId> =
-            before.chain(elected).filter(|(term, _)| *term >= lowest).collect();
+        // `collect` would add another sort to the first download.
+        let mut all = BTreeMap::new();
+        all.extend(before.chain(elected).filter(|(term, _)| *term >= lowest));
         let excess = all.len().saturating_sub(MAX_ELECTED);
         let committed =
             self.longest_stored_prefix(self.committed.iter().map(|committed| committed.link));
@@ -173,7 +174,7 @@ impl Safety {
             logs.chain(envelopes.iter().filter_map(sent_entries)).collect();
         // Process the sources in order of their first index, so that by the time we reach a
         // compacted log, we have seen the sources that can supply its missing entries.
-        sources.sort_by_key(|(start, _)| start.index);
+        crate::sort_by_key(&mut sources, |(start, _)| start.index);
         let mut in_flight: Vec<Chain> = Vec::new();
         for (start, source) in sources {
             let known = self.chain_up_to(start, &in_flight);
@@ -224,7 +225,8 @@ impl Safety {
         {
             return Err(RestoreError::InconsistentSummary);
         }
-        let mut before: BTreeMap<Term, ServerId> = summary.elected.iter().copied().collect();
+        let mut before = BTreeMap::new();
+        before.extend(summary.elected.iter().copied());
         for node in nodes.iter().filter(|node| node.is_leader()) {
             let (id, term) = (node.id(), node.persistent().current_term);
             if let Some(first) = before.insert(term, id).filter(|first| *first != id) {

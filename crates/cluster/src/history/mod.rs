@@ -62,7 +62,7 @@ impl History {
     #[must_use]
     pub fn branches(&self) -> Vec<&Rc<Branch>> {
         let mut branches: Vec<_> = self.branches.iter().collect();
-        branches.sort_unstable_by_key(|branch| branch.id());
+        crate::sort_by_key(&mut branches, |branch| branch.id());
         branches
     }
 

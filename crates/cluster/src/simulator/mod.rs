@@ -457,7 +457,7 @@ impl Cluster {
     /// deposed but does not know it yet.
     pub fn leaders(&self) -> impl Iterator<Item = &Server> {
         let mut leaders: Vec<&Server> = running_leaders(self.nodes.iter()).collect();
-        leaders.sort_unstable_by_key(newest_first);
+        crate::sort_by_key(&mut leaders, newest_first);
         leaders.into_iter()
     }
 

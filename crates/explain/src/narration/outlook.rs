@@ -110,7 +110,7 @@ pub(super) fn split_vote_text(
     let candidates = split.candidates.iter().filter_map(|id| cluster.node(id).and_then(Node::up));
     let mut votes: Vec<usize> =
         candidates.filter_map(|it| Some(Votes::of(cluster, it)?.granted)).collect();
-    diagnosis::sort_by_key(&mut votes, |count| std::cmp::Reverse(*count));
+    cluster::sort_by_key(&mut votes, |count| std::cmp::Reverse(*count));
     let tally: Vec<String> = votes.iter().map(ToString::to_string).collect();
     let (mut reply, mut candidate, mut voter) = ("none", String::new(), String::new());
     if let Some(Envelope { from, to, message: Message::RequestVoteReply(answer), .. }) = last {

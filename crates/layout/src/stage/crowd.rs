@@ -75,7 +75,7 @@ impl Traffic {
             )
         };
         let mut order: Vec<usize> = (0..self.flights.len()).collect();
-        diagnosis::sort_by_key(&mut order, |nth| key(*nth));
+        cluster::sort_by_key(&mut order, |nth| key(*nth));
         self.by_priority = order;
     }
 

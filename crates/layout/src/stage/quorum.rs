@@ -150,7 +150,7 @@ fn sets_in_use(current: Configuration, servers: &[&Server]) -> Vec<(QuorumKind, 
     let used = || servers.iter().map(|server| server.configuration());
     let configurations = || [current].into_iter().chain(used());
     let mut sets: Vec<ServerSet> = configurations().map(Configuration::old).collect();
-    diagnosis::sort_by_key(&mut sets, |set| *set);
+    cluster::sort_by_key(&mut sets, |set| *set);
     sets.dedup();
     let joint = configurations().find_map(|joint| Some((joint.old(), joint.new_members()?)));
     let direct_change = |server: &&Server| {

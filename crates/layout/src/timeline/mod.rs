@@ -339,7 +339,7 @@ impl ForkPoint {
             })
         });
         let mut all: Vec<Self> = origin.into_iter().chain(others).collect();
-        diagnosis::sort_by_key(&mut all, |fork_point| fork_point.position);
+        cluster::sort_by_key(&mut all, |fork_point| fork_point.position);
         all
     }
 }
@@ -644,7 +644,7 @@ fn flags(run: &TimelineRun<'_>, window: TimelineWindow, strip: Strip) -> Vec<Fla
         window.contains(on_axis).then_some(flag)
     };
     let mut all: Vec<Flag> = run.forks.iter().filter_map(flag).collect();
-    diagnosis::sort_by_key(&mut all, |flag| flag.x);
+    cluster::sort_by_key(&mut all, |flag| flag.x);
     let mut flags: Vec<Flag> = Vec::new();
     for flag in all {
         match flags.last_mut().filter(|last| flag.x - last.x < strip.marker) {

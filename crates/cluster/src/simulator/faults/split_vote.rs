@@ -141,7 +141,7 @@ fn choose_candidates(
         .filter(|node| !node.is_leader() && node.up().is_some_and(Server::may_campaign))
         .filter(|node| highest_term - node.persistent().current_term < MAX_TIMEOUTS)
         .collect();
-    eligible.sort_unstable_by_key(|node| {
+    crate::sort_by_key(&mut eligible, |node| {
         let last = node.persistent().log.last();
         (std::cmp::Reverse((node.persistent().current_term, last.term, last.index)), node.id())
     });

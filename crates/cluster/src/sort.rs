@@ -5,6 +5,9 @@ use std::cmp::Ordering;
 
 /// Sorts `items` by a key, and keeps the order of equal ones.
 pub fn sort_by_key<T, K: PartialOrd>(items: &mut [T], key: impl Fn(&T) -> K) {
+    if items.len() < 2 {
+        return;
+    }
     let compare = |one: usize, other: usize| key(&items[one]).partial_cmp(&key(&items[other]));
     let mut positions = sorted_positions(items.len(), &compare);
     for nth in 0..items.len() {

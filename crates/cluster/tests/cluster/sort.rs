@@ -11,7 +11,7 @@ fn the_shared_sort_is_a_stable_sort() {
         let mut items: Vec<_> = (0..count).map(|nth| (random.next_u32() % 9, nth)).collect();
         let mut expected = items.clone();
         expected.sort_by_key(|(key, _)| *key);
-        diagnosis::sort_by_key(&mut items, |(key, _)| *key);
+        cluster::sort_by_key(&mut items, |(key, _)| *key);
         assert_eq!(items, expected, "seed {seed}");
     }
 }
