@@ -12,7 +12,8 @@ use text::key;
 
 use crate::codec::script_line;
 use crate::replay::is_idle_until;
-use crate::talk::{Moment, Scene, SceneContent, Take, Talk};
+use crate::saved::Moment;
+use crate::talk::{Scene, SceneContent, Take, Talk};
 
 /// Returns a script that reproduces the run.
 ///

@@ -53,6 +53,6 @@ pub use replay::{
     Cause, Fidelity, Opened, RULES_VERSION, ReplayWarning, SkippedCommand, outcome_checksum,
     retime_room_run,
 };
-pub use saved::{Saved, SavedBookmark, Shown};
+pub use saved::{Moment, Saved, SavedBookmark, Shown};
 pub use script::{BuiltIn, ScenePace, SceneView, View};
-pub use talk::{MAX_NOTE_CHARS, MAX_SCENES, Moment, Recording, Scene, SceneContent, Take, Talk};
+pub use talk::{MAX_NOTE_CHARS, MAX_SCENES, Recording, Scene, SceneContent, Take, Talk};

@@ -9,7 +9,6 @@ use raft::Micros;
 use script::{BuiltIn, MAX_NAME_BYTES, ScenePace, SceneView};
 
 use crate::attachments::Attachments;
-use crate::talk::Moment;
 
 /// The number of steps that a branch's length is increased by when branches share a work limit.
 const MIN_BRANCH_WEIGHT: u64 = 1_000;
@@ -52,6 +51,17 @@ impl Saved {
         let total: u64 = self.other_branches.iter().map(weight).sum();
         (max_work as u64 * weight(branch) / total) as usize
     }
+}
+
+/// A moment of a run.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub struct Moment {
+    /// The number of steps before it.
+    pub position: u64,
+    /// The virtual time.
+    pub at: Micros,
+    /// The clock mode.
+    pub mode: Mode,
 }
 
 /// The saved form of a [scene](crate::Scene), which starts at this position of a run.

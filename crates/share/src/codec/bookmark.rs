@@ -6,8 +6,8 @@ use super::bytes::{ByteReader, ByteWriter};
 use super::run::{read_name, read_position, view_at, view_index, write_name, write_position};
 use super::settings::{read_rules, write_rules};
 use super::values::{read_mode, write_mode};
-use crate::saved::{SavedBookmark, sort_bookmarks};
-use crate::talk::{MAX_NOTE_CHARS, MAX_SCENES, Moment};
+use crate::saved::{Moment, SavedBookmark, sort_bookmarks};
+use crate::talk::{MAX_NOTE_CHARS, MAX_SCENES};
 
 /// The parts of a bookmark that a format version holds. Each level includes those before it.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]

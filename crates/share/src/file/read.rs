@@ -29,8 +29,8 @@ use crate::codec::script_line;
 use crate::codec::settings::{baseline_settings, settings_after};
 use crate::codec::start::read_start;
 use crate::replay::{self, Opened, Stamp};
-use crate::saved::{Saved, SavedBookmark, Shown, sort_bookmarks};
-use crate::talk::{MAX_NOTE_CHARS, MAX_SAVED_SCENES, MAX_SCENES, Moment};
+use crate::saved::{Moment, Saved, SavedBookmark, Shown, sort_bookmarks};
+use crate::talk::{MAX_NOTE_CHARS, MAX_SAVED_SCENES, MAX_SCENES};
 
 /// Settings that appear in every file saved under rules version 1, but rarely in a hand-written
 /// file.

@@ -19,8 +19,7 @@ use crate::codec::script_line;
 use crate::codec::settings::settings_after;
 use crate::codec::start::write_start;
 use crate::replay::{self, RULES_VERSION, outcome_checksum};
-use crate::saved::{Saved, SavedBookmark, Shown, truncate_name};
-use crate::talk::Moment;
+use crate::saved::{Moment, Saved, SavedBookmark, Shown, truncate_name};
 
 /// Encodes a run as JSON. The JSON includes a checksum of the final state, which this function
 /// computes by replaying the run. If the replay fails, the checksum is omitted.

@@ -6,8 +6,7 @@ use cluster::{Cluster, Command, Mode};
 use raft::Micros;
 use script::work_cost;
 
-use crate::saved::{SavedBookmark, Shown};
-use crate::talk::Moment;
+use crate::saved::{Moment, SavedBookmark, Shown};
 
 /// The reason why a saved run cannot be opened.
 #[derive(Clone, Copy)]

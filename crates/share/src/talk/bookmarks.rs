@@ -8,8 +8,8 @@ use cluster::history::Run;
 use cluster::{Mode, Settings};
 use script::SceneView;
 
-use super::{MAX_SCENES, Moment, Scene, SceneContent, Take, Talk};
-use crate::saved::{Saved, SavedBookmark, Shown, sort_bookmarks};
+use super::{MAX_SCENES, Scene, SceneContent, Take, Talk};
+use crate::saved::{Moment, Saved, SavedBookmark, Shown, sort_bookmarks};
 
 /// The maximum number of bookmarks on all branches together. It is above [`MAX_SCENES`], because release
 /// 0.2 merged the talks that it opened, and then saved them as one.

@@ -5,12 +5,12 @@ mod bookmarks;
 
 use std::rc::Rc;
 
-use cluster::Mode;
 use cluster::history::Run;
 use raft::Micros;
 use script::{BuiltIn, ScenePace, SceneView};
 
 pub(crate) use self::bookmarks::MAX_SAVED_SCENES;
+use crate::saved::Moment;
 
 /// The maximum number of scenes that can be recorded or written for one talk.
 pub const MAX_SCENES: usize = 100;
@@ -60,17 +60,6 @@ pub struct Take {
     pub end: Moment,
     /// The effect of the forward key.
     pub pace: ScenePace,
-}
-
-/// A moment of a run.
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub struct Moment {
-    /// The number of steps before it.
-    pub position: u64,
-    /// The virtual time.
-    pub at: Micros,
-    /// The clock mode.
-    pub mode: Mode,
 }
 
 /// A scene that is being recorded.
