@@ -89,10 +89,11 @@ impl Spotlight {
         }
     }
 
-    /// Starts the reading time of the summary, if it is on screen and has changed.
-    pub(crate) fn follow_summary(&mut self, cluster: &Cluster) {
+    /// Starts the reading time of the summary, if it is on screen and has changed. `is_known` means that
+    /// the speaker has just talked about this state, so that it needs none.
+    pub(crate) fn follow_summary(&mut self, cluster: &Cluster, is_known: bool) {
         let summary = self.report.is_none().then(|| Outlook::of(cluster));
-        if summary.is_some() && summary != self.summary {
+        if summary.is_some() && summary != self.summary && !is_known {
             self.is_read = false;
         }
         self.summary = summary;

@@ -26,6 +26,7 @@ impl AppState {
     #[must_use]
     pub fn after(mut self, action: impl Into<Action>) -> Self {
         self.timeline.hide_aftermath();
+        let was_playing = self.is_playing();
         match action.into() {
             Action::Run(Deferred { action: RunAction::Mirror(mirrored), .. }) => {
                 self = Self::clone(&mirrored)
@@ -52,7 +53,8 @@ impl AppState {
             }
         }
         if is_running && self.playback.is_auto() {
-            self.spotlight.follow_summary(self.timeline.cluster());
+            let resumes_scene = !was_playing && self.scene.stop.is_some();
+            self.spotlight.follow_summary(self.timeline.cluster(), resumes_scene);
         }
         self
     }

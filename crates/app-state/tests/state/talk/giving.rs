@@ -59,6 +59,19 @@ fn the_example_has_notes_and_takes_one_press_to_play_each_scene() {
 }
 
 #[test]
+fn a_press_runs_the_next_command_without_waiting_for_a_caption_to_be_read() {
+    let mut app = presented(EXAMPLE);
+    // The first scene has no command.
+    for index in 1..8 {
+        app.apply(TravelAction::Scene(index));
+        let (start, mut frames_at_start) = (app.0.position(), 0);
+        app.apply(LessonAction::Forward);
+        watch(&mut app, |state| frames_at_start += u32::from(state.position() == start));
+        assert!(frames_at_start <= 10, "scene {index} waits for {frames_at_start} frames");
+    }
+}
+
+#[test]
 fn the_forward_key_pauses_before_each_command_and_play_only_at_the_end() {
     let script = "cluster 3\nbookmark \"a\"\nuntil agreed\nrun 7ms\nrequest \"x\"\nrequest \"y\"\nrun 9ms\ncrash leader\nrun 5ms\nbookmark \"b\"\ncut S1->S2";
     let mut app = presented(script);
