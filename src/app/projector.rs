@@ -32,7 +32,7 @@ pub fn ProjectorHeader(props: &HeaderProps) -> Html {
                         onclick={|_| browser::set_full_screen(true)} />
                     if !presenter.has_window {
                         <Views view={props.view} has_options=true />
-                        <Button name={shared.text(key!("presenter-open"))} icon={Icon::Presenter} onclick={presenter.open} />
+                        <Button class="presented-window" name={shared.text(key!("presenter-open"))} icon={Icon::Presenter} onclick={presenter.open} />
                     }
                     <Button class="presented-out" name={shared.text(key!("present-exit"))} key_name="Escape"
                         onclick={presenter.show_controls} />

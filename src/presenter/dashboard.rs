@@ -97,6 +97,13 @@ pub fn Dashboard(props: &DashboardProps) -> Html {
     let is_replaced = report.is_some_and(|report| report.is_replaced);
     use_marked_row_in_view(live.map_or(&[], |report| &report.rows), ());
     let messages = live.map(|report| messages(&props.texts, report, &props.oncommand));
+    let has_scenes = report.is_some_and(|report| !report.scenes.is_empty());
+    // Without a lesson's notes, a talk's scenes take the larger place.
+    let (first_list, second_list) = if has_scenes && !is_replaced && props.page().is_none() {
+        (Some(outline(props)), messages)
+    } else {
+        (messages, Some(outline(props)))
+    };
     html! {
         <div class="presenter" onmousedown={prevent_focus_on_click}>
             { header(props) }
@@ -118,7 +125,7 @@ pub fn Dashboard(props: &DashboardProps) -> Html {
                     <div class="presenter-column">
                         { report.map(|report| talk::notes(&props.texts, report)) }
                         { props.page().map(|page| notes(props, page)) }
-                        { messages }
+                        { first_list }
                     </div>
                 }
                 if props.open_lesson().is_some() {
@@ -126,7 +133,7 @@ pub fn Dashboard(props: &DashboardProps) -> Html {
                 }
                 <div class="presenter-overview">
                     <Thumbnail name={props.text(key!("presenter-image"))} />
-                    { outline(props) }
+                    { second_list }
                 </div>
             </main>
             { live.filter(|_| !is_replaced).map(|report| cluster_summary(props, report)) }

@@ -130,20 +130,7 @@ pub fn use_stage(
     }
     use_presented(shared, is_presented);
     use_wake_lock(presenter.is_projected);
-    use_effect_with(presenter.is_projected, {
-        let shared = shared.clone();
-        // The list would show the audience the scenes to come.
-        move |&is_on| {
-            if is_on {
-                shared.dispatch(UiAction::ClosePanel(Panel::Talk));
-            }
-        }
-    });
-    use_effect_with(state.scene_openings(), |&openings| {
-        if openings > 0 {
-            focus::close_popover();
-        }
-    });
+    use_clear_stage(shared, presenter.is_projected, state.scene_openings());
     use_pause_while(shared, presenter.is_blank, state.is_playing(), current);
     use_effect_with(presenter.is_blank, |&is_blank| {
         // A key would otherwise be typed unseen.
@@ -152,6 +139,23 @@ pub fn use_stage(
         }
     });
     presenter
+}
+
+/// Closes the list of scenes on a projector, because it would show the scenes to come, and closes
+/// popovers whenever a scene opens.
+#[hook]
+fn use_clear_stage(shared: &Shared, is_projected: bool, scene_openings: u32) {
+    let shared = shared.clone();
+    use_effect_with(is_projected, move |&is_projected| {
+        if is_projected {
+            shared.dispatch(UiAction::ClosePanel(Panel::Talk));
+        }
+    });
+    use_effect_with(scene_openings, |&openings| {
+        if openings > 0 {
+            focus::close_popover();
+        }
+    });
 }
 
 /// Returns a default state whose callbacks act on `link`.

@@ -21,8 +21,8 @@ pub(super) fn notes(texts: &Texts, report: &StageReport) -> Html {
     html! {
         if !report.scenes.is_empty() {
             <section class="presenter-notes presenter-scene" aria-label={texts.get(key!("talk-note"))} tabindex="0">
-                <h2>{ next }</h2>
                 if !report.scene_note.is_empty() { <p>{ &report.scene_note }</p> }
+                <h2>{ next }</h2>
             </section>
         }
     }

@@ -100,7 +100,7 @@ fn Details(props: &DetailsProps) -> Html {
     let label = shared.text(key!("talk-note"));
     html! {
         <div class="scene-details" ref={area}>
-            <textarea class="scene-name" ref={field} rows="2" aria-label={label.clone()} placeholder={label} {oninput} />
+            <textarea class="scene-name" ref={field} rows="3" aria-label={label.clone()} placeholder={label} {oninput} />
             if let Some(is_stepped) = scene.take().map(|take| take.pace == ScenePace::Step) {
                 <Button name={shared.text(key!("talk-record-again"))} icon={Icon::Restart}
                     reason={is_recording.then(|| shared.text(key!("talk-finish-first")))}
@@ -112,13 +112,15 @@ fn Details(props: &DetailsProps) -> Html {
     }
 }
 
-/// Scrolls the panel as little as necessary to show a row above the buttons at its foot.
+/// Scrolls the panel as little as necessary to show a row between its title and the buttons at its foot.
 fn reveal(row: &Element) {
     let Ok(Some(panel)) = row.closest(".panel") else { return };
-    let foot = panel.query_selector(".talk-start").ok().flatten();
+    let height_of = |selector| {
+        let part = panel.query_selector(selector).ok().flatten();
+        part.map_or(0.0, |part| part.get_bounding_client_rect().height())
+    };
     let (row, frame) = (row.get_bounding_client_rect(), panel.get_bounding_client_rect());
-    let foot_height = foot.map_or(0.0, |foot| foot.get_bounding_client_rect().height());
-    let hidden =
-        (row.bottom() + foot_height - frame.bottom()).max(0.0).min(row.top() - frame.top());
-    panel.set_scroll_top(panel.scroll_top() + hidden as i32);
+    let below = row.bottom() + height_of(".talk-start") - frame.bottom();
+    let room_above = row.top() - height_of(".panel-top") - frame.top();
+    panel.set_scroll_top(panel.scroll_top() + below.max(0.0).min(room_above) as i32);
 }

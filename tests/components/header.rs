@@ -25,6 +25,7 @@ fn the_header_has_the_title_and_all_buttons() {
         en!("view-diagram"),
         en!("view-logs"),
         en!("view-roles"),
+        en!("view-side"),
         en!("button-present"),
         en!("button-share"),
         en!("button-menu"),
