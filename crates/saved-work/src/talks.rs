@@ -2,7 +2,8 @@
 //! displaces them.
 //!
 //! Each talk is a run file under a key that is derived from its text. Opening a talk twice therefore lists
-//! it once, and two tabs that edit one talk each keep their own version.
+//! it once, and two tabs that edit one talk each keep their own version. A link to a listed talk adds
+//! nothing to the list, although it has no notes.
 
 use std::hash::{DefaultHasher, Hash, Hasher};
 
@@ -28,6 +29,8 @@ pub struct ListedTalk {
     pub saved_at_ms: u64,
     /// The number of scenes.
     pub scene_count: usize,
+    /// The number of scenes that have a note.
+    pub note_count: usize,
     /// The name of the first scene.
     pub title: String,
     /// The run file.
@@ -35,14 +38,15 @@ pub struct ListedTalk {
 }
 
 impl ListedTalk {
-    /// Reads a line with the time, the number of scenes and the title, and then the run file.
+    /// Reads a line with the time, the numbers of scenes and notes and the title, and then the run file.
     fn read(key: String, text: &str) -> Option<Self> {
         let (header, json) = text.split_once('\n')?;
-        let mut fields = header.splitn(3, ' ');
-        let (saved_at_ms, scene_count) =
+        let mut fields = header.splitn(4, ' ');
+        let saved_at_ms = fields.next()?.parse().ok()?;
+        let (scene_count, note_count) =
             (fields.next()?.parse().ok()?, fields.next()?.parse().ok()?);
         let (title, json) = (fields.next()?.to_owned(), json.to_owned());
-        Some(Self { key, saved_at_ms, scene_count, title, json })
+        Some(Self { key, saved_at_ms, scene_count, note_count, title, json })
     }
 
     /// Returns the entry for a talk, or `None` if it has no scenes or does not fit in a run file.
@@ -57,7 +61,18 @@ impl ListedTalk {
             json.hash(&mut hasher);
             format!("{KEY_PREFIX}{:016x}", hasher.finish())
         });
-        Some(Self { key, saved_at_ms: now_ms, scene_count: talk.scenes.len(), title, json })
+        let note_count = talk.scenes.iter().filter(|scene| !scene.note.is_empty()).count();
+        let scene_count = talk.scenes.len();
+        Some(Self { key, saved_at_ms: now_ms, scene_count, note_count, title, json })
+    }
+
+    /// Returns whether this is `linked` with the notes that a link leaves out.
+    fn adds_notes_to(&self, linked: &Talk) -> bool {
+        let is_same = |opened: Opened| opened.saved.talk().without_notes().scenes == linked.scenes;
+        self.note_count > 0
+            && linked.scenes.iter().all(|scene| scene.note.is_empty())
+            && self.scene_count == linked.scenes.len()
+            && self.open().is_ok_and(is_same)
     }
 
     /// Replays the talk.
@@ -70,8 +85,9 @@ impl ListedTalk {
 
     /// Stores the talk, and returns whether there was room.
     pub fn store(&self, area: &impl StorageArea) -> bool {
-        let Self { key, saved_at_ms, scene_count, title, json } = self;
-        set_displacing(area, key, &format!("{saved_at_ms} {scene_count} {title}\n{json}"))
+        let Self { key, saved_at_ms, scene_count, note_count, title, json } = self;
+        let text = format!("{saved_at_ms} {scene_count} {note_count} {title}\n{json}");
+        set_displacing(area, key, &text)
     }
 }
 
@@ -120,9 +136,17 @@ pub struct TalkWriter {
     superseded: Option<ListedTalk>,
     /// The key under which that talk is listed as it is now.
     key: Option<String>,
+    /// The key under which this tab had listed its talk before a reload, until it has one again.
+    reloaded_key: Option<String>,
 }
 
 impl TalkWriter {
+    /// Returns the writer of a tab whose talk was listed under `key` before the page was loaded.
+    #[must_use]
+    pub fn after_reload(key: Option<String>) -> Self {
+        Self { reloaded_key: key, ..Self::default() }
+    }
+
     /// Returns the key under which the open talk is listed.
     #[must_use]
     pub fn key(&self) -> Option<&str> {
@@ -135,6 +159,18 @@ impl TalkWriter {
         let is_edit = self.number.replace(number) == Some(number);
         self.superseded.take_if(|_| !is_edit);
         let listed = ListedTalk::of(talk, area, now_ms);
+        let reloaded_key = self.reloaded_key.take_if(|_| listed.is_some());
+        // Another tab may have edited or deleted the talk since, which a reload must not reverse.
+        if let Some(key) = reloaded_key.filter(|key| listed.iter().any(|listed| listed.key == *key))
+        {
+            self.superseded = list(area).into_iter().find(|listed| listed.key == key);
+            self.key = Some(key);
+            return true;
+        }
+        if !is_edit && list(area).iter().any(|listed| listed.adds_notes_to(talk)) {
+            self.key = None;
+            return true;
+        }
         // The old version goes first, because there may be no room for both.
         if let Some(old) = &self.superseded {
             area.remove(&old.key);

@@ -28,6 +28,12 @@ impl Tab {
         self.writer.save(area, self.state.talk(), self.state.talk_number(), 0)
     }
 
+    /// Loads the page again, at a later time than any edit.
+    fn reload(&mut self, area: &Area) {
+        self.writer = TalkWriter::after_reload(self.writer.key().map(str::to_owned));
+        assert!(self.writer.save(area, self.state.talk(), self.state.talk_number(), 1));
+    }
+
     fn open(&mut self, area: &Area, name: &str) -> bool {
         self.apply(area, Action::play_script(&format!("bookmark \"{name}\"\nnote \"n\"\nstep 3")))
     }
@@ -51,11 +57,17 @@ proptest! {
     /// Each talk has one scene, whose name identifies the version.
     #[test]
     fn the_list_has_the_last_version_that_each_tab_gave_each_talk(
-        deeds in vec((0..2_usize, 0..4_u8, 0..3_u8), 1..25),
+        deeds in vec((0..2_usize, 0..5_u8, 0..3_u8), 1..25),
     ) {
         let (area, mut tabs) = (Area::default(), [Tab::new(), Tab::new()]);
         let (mut expected, mut open) = (Vec::<String>::new(), [None::<String>, None]);
         for (number, (nth, kind, file)) in deeds.into_iter().enumerate() {
+            if kind == 4 {
+                let before = list(&area);
+                tabs[nth].reload(&area);
+                prop_assert_eq!(list(&area), before);
+                continue;
+            }
             match (kind, open[nth].take()) {
                 (0, _) => {
                     tabs[nth].apply(&area, TalkAction::Open(Default::default()));
@@ -77,6 +89,20 @@ proptest! {
             prop_assert_eq!(&listed(&area), &expected);
         }
     }
+}
+
+#[test]
+fn a_link_to_a_listed_talk_adds_nothing_and_its_edits_leave_the_notes_alone() {
+    let (area, mut tab, mut other) = (Area::default(), Tab::new(), Tab::new());
+    tab.open(&area, "a");
+    let before = list(&area);
+    assert!(other.apply(&area, TalkAction::Open(tab.state.talk().without_notes())));
+    assert_eq!(list(&area), before);
+    other.apply(&area, TalkAction::Rename(0, "b".to_owned()));
+    let mut notes: Vec<_> =
+        list(&area).into_iter().map(|talk| (talk.title, talk.note_count)).collect();
+    notes.sort();
+    assert_eq!(notes, [("a".to_owned(), 1), ("b".to_owned(), 0)]);
 }
 
 #[test]
