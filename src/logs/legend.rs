@@ -22,6 +22,7 @@ pub(super) fn legend(texts: &Texts, logs: &Logs, committed: Index) -> Html {
             }
         }
     }
+    let has_unwritten = logs.rows.iter().any(|row| row.server.unwritten.log_from.is_some());
     let has_band = committed >= logs.window.first;
     // The line has room for only one of the two marks of a conflict.
     let has_conflict = !has_doomed && logs.columns.iter().any(|column| column.conflict);
@@ -35,6 +36,7 @@ pub(super) fn legend(texts: &Texts, logs: &Logs, committed: Index) -> Html {
                 { item(has_entry, "sample-stored", html! { <>{ "a" }<sub>{ "1" }</sub></> }, key!("logs-sample")) }
                 { item(has_conflict, "sample-conflict", "≠".into(), key!("logs-terms-differ")) }
                 { item(has_doomed, "sample-doomed", "!".into(), key!("logs-doomed")) }
+                { item(has_unwritten, "sample-unwritten", "a".into(), key!("logs-unwritten")) }
                 { item(has_joint, "sample-configuration", "C±".into(), key!("logs-joint")) }
                 { item(has_configuration, "sample-configuration", "C".into(), key!("logs-configuration")) }
                 { item(has_no_op, "sample-no-op", "∅".into(), key!("logs-no-op")) }

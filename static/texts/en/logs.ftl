@@ -14,6 +14,7 @@ logs-doomed = conflicts
 logs-joint = C-old,new
 logs-configuration = configuration
 logs-no-op = no-op
+logs-unwritten = not on disk
 logs-index = index
 logs-commit = commit
 logs-machine = state

@@ -10,6 +10,7 @@ logs-doomed = конфликт
 logs-joint = C-old,new
 logs-configuration = состав
 logs-no-op = no-op
+logs-unwritten = не на диске
 logs-index = №
 logs-commit = коммит
 logs-machine = данные

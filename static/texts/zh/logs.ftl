@@ -10,6 +10,7 @@ logs-doomed = 冲突
 logs-joint = C-old,new
 logs-configuration = 配置
 logs-no-op = 空操作
+logs-unwritten = 尚未写盘
 logs-index = 索引
 logs-commit = 已提交
 logs-machine = 状态机
