@@ -7,7 +7,6 @@
 
 mod answers;
 mod attempt;
-mod double_click;
 mod explanation;
 mod logs;
 mod paper;
@@ -25,7 +24,6 @@ use yew::prelude::*;
 
 pub(crate) use self::answers::{Answers, name};
 use self::attempt::FixedExam;
-use self::double_click::use_double_click_guard;
 pub use self::paper::{ExamPaper, ExamPaperProps};
 pub use self::practice::{Practice, PracticeProps};
 pub use self::question::replay_actions;
@@ -35,6 +33,7 @@ use self::storage::PARAM;
 pub(crate) use self::storage::use_score;
 use crate::ui::browser;
 use crate::ui::button::Button;
+use crate::ui::double_click::use_double_click_guard;
 use crate::ui::shared::use_shared;
 
 #[derive(Clone, PartialEq)]
@@ -82,7 +81,8 @@ pub(crate) fn SoloExam(props: &SoloExamProps) -> Html {
     let shared = use_shared();
     let screen = use_state_eq(|| None::<Screen>);
     let SoloExamProps { score, onscore } = props.clone();
-    use_double_click_guard();
+    // An answer removes its own button. One that stays, such as Next, can still be clicked quickly.
+    use_double_click_guard(|clicked| !clicked.is_connected());
     let show = {
         let screen = screen.setter();
         Callback::from(move |next: Screen| {

@@ -180,6 +180,7 @@ pub(crate) fn notice_text(texts: &Texts, notice: &Notice) -> String {
         Notice::Storage(StorageError::OnlyInTab) => texts.get(key!("notice-kept-in-tab")),
         Notice::NoEarlierScene => texts.get(key!("notice-no-earlier-scene")),
         Notice::NoLaterScene => texts.get(key!("notice-no-later-scene")),
+        Notice::RecordingStart => texts.get(key!("notice-recording-start")),
         Notice::RecordingLeft => texts.get(key!("notice-recording-left")),
         Notice::TooManyScenes => texts.with(key!("notice-scenes"), &[("most", MAX_SCENES.into())]),
         Notice::LongNote => {

@@ -40,7 +40,7 @@ pub fn undo_label(texts: &Texts, label: &UndoLabel) -> String {
             TalkEdit::Begin => with_name(key!("undo-scene-begun"), name),
             TalkEdit::Cancel => with_name(key!("undo-scene-cancelled"), name),
             TalkEdit::Record => with_name(key!("undo-scene-added"), name),
-            TalkEdit::Rename => with_name(key!("undo-scene-renamed"), name),
+            TalkEdit::Rename(_) => texts.get(key!("undo-scene-renamed")),
             TalkEdit::Note(_) => with_name(key!("undo-scene-note"), name),
             TalkEdit::Pace => with_name(key!("undo-scene-pace"), name),
             TalkEdit::Move => texts.get(key!("undo-scene-moved")),

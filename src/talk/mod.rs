@@ -30,7 +30,7 @@ pub fn talk_bar(state: &AppState) -> Html {
                 may_offer={is_free && state.recording().is_none()} />
             if let Some(recording) = state.recording().filter(|_| has_stage) {
                 <RecordingBar name={recording.name.clone()} />
-            } else if is_free && !talk.scenes.is_empty() {
+            } else if (is_free && !talk.scenes.is_empty()) || (has_stage && state.shown_scene().is_some()) {
                 <SceneBar name={state.shown_scene().map(|scene| scene.name.clone())}
                     number={talk.next_index()} count={talk.scenes.len()}
                     step={match state.forward() { Some(Forward::Scene(step)) => Some(step), _ => None }} />
@@ -60,6 +60,7 @@ pub(crate) fn TalkPanel(props: &TalkProps) -> Html {
     let shared = use_shared();
     let presenter = use_context::<Option<PresenterState>>().flatten().unwrap_or_default();
     let TalkProps { ref talk, is_recording, name_requests } = *props;
+    let shows_details = !presenter.is_projected;
     let start = {
         let open_first = shared.callback(TravelAction::Scene(0));
         move |click: MouseEvent| {
@@ -70,7 +71,7 @@ pub(crate) fn TalkPanel(props: &TalkProps) -> Html {
     let row = |(index, scene): (usize, &share::Scene)| {
         html! {
             <SceneRow {index} scene={scene.clone()} is_current={talk.current == Some(index)}
-                is_last={index + 1 == talk.scenes.len()} {is_recording} />
+                is_last={index + 1 == talk.scenes.len()} {is_recording} {shows_details} />
         }
     };
     html! {
@@ -78,8 +79,7 @@ pub(crate) fn TalkPanel(props: &TalkProps) -> Html {
             if is_recording {
                 <p class="panel-reason">{ shared.text(key!("talk-finish-first")) }</p>
             } else {
-                <NewScene count={talk.scenes.len()} {name_requests}
-                    follows_take={talk.current_scene().is_some_and(|scene| scene.take().is_some())} />
+                <NewScene count={talk.scenes.len()} {name_requests} latest_take={talk.latest_take()} />
             }
             if talk.scenes.is_empty() {
                 <p class="panel-reason">{ shared.text(key!("talk-empty")) }</p>

@@ -21,8 +21,8 @@ const NEW_NAME: KeptText = KeptText("raft-workshop-typed-bookmark");
 pub(super) struct NewSceneProps {
     /// The number of scenes.
     pub(super) count: usize,
-    /// Whether the current scene has a take, which the new one can continue.
-    pub(super) follows_take: bool,
+    /// The index of the scene whose take the new one can continue.
+    pub(super) latest_take: Option<usize>,
     pub(super) name_requests: u32,
 }
 
@@ -61,8 +61,8 @@ pub(super) fn NewScene(props: &NewSceneProps) -> Html {
                     autofocus={props.name_requests > 0} {oninput} maxlength={MAX_NAME_CHARS.to_string()}
                     aria-label={shared.text(key!("talk-name"))} placeholder={suggested.clone()} />
                 <button type="submit" class="button main">{ shared.text(key!("talk-record")) }</button>
-                if props.follows_take {
-                    <Button name={shared.text(key!("talk-record-next"))}
+                if let Some(index) = props.latest_take {
+                    <Button name={shared.texts.with(key!("talk-record-next"), &[("number", (index + 1).into())])}
                         onclick={record(TalkAction::RecordNext).reform(|_| ())} />
                 }
             </form>

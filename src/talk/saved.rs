@@ -13,6 +13,7 @@ use wasm_bindgen::JsValue;
 use yew::prelude::*;
 
 use crate::ui::button::Button;
+use crate::ui::double_click::use_double_click_guard;
 use crate::ui::icon::Icon;
 use crate::ui::kept_text::KeptText;
 use crate::ui::shared::{Shared, use_shared};
@@ -21,8 +22,15 @@ use crate::ui::storage::{Area, homework};
 /// A flag that is set once this tab has had a talk open, or has declined the offer of one.
 const IS_OFFER_ANSWERED: KeptText = KeptText("raft-workshop-talk-offered");
 
+/// The key under which this tab has listed its open talk.
+const LISTED_KEY: KeptText = KeptText("raft-workshop-talk-key");
+
+/// The selector of the controls that change a talk. A click on one puts another control in its place.
+const EDITING_CONTROLS: &str =
+    ".recording, .talk-offer, .scene-row, .saved-talk, .panel:has(.scene-name)";
+
 thread_local! {
-    static WRITER: RefCell<TalkWriter> = RefCell::default();
+    static WRITER: RefCell<TalkWriter> = RefCell::new(TalkWriter::after_reload(LISTED_KEY.get()));
 }
 
 #[derive(PartialEq, Properties)]
@@ -39,6 +47,7 @@ pub(super) struct KeeperProps {
 pub(super) fn TalkKeeper(props: &KeeperProps) -> Html {
     let shared = use_shared();
     let (offered, is_saved) = (use_state_eq(|| None::<ListedTalk>), use_state_eq(|| true));
+    use_double_click_guard(|clicked| matches!(clicked.closest(EDITING_CONTROLS), Ok(Some(_))));
     let decline = {
         let offered = offered.setter();
         Callback::from(move |()| {
@@ -61,6 +70,7 @@ pub(super) fn TalkKeeper(props: &KeeperProps) -> Html {
             WRITER.with_borrow_mut(|writer| writer.save(&Area::Shared, talk, *number, now_ms)),
         );
         if had_talk || !talk.scenes.is_empty() {
+            WRITER.with_borrow(|writer| LISTED_KEY.set(writer.key().unwrap_or_default()));
             answer.emit(());
             homework::announce_change();
         }
@@ -137,20 +147,22 @@ pub(super) fn SavedTalks() -> Html {
     }
 }
 
-/// Renders a talk's first scene, its length and the time at which it was last used.
+/// Renders a talk's first scene, its numbers of scenes and notes, and the time at which it was last used.
 fn describe(shared: &Shared, talk: &ListedTalk) -> Html {
     let saved_at = Date::new(&JsValue::from_f64(talk.saved_at_ms as f64));
     let time = String::from(saved_at.to_locale_string(shared.texts.lang(), &JsValue::UNDEFINED));
-    let details = [("count", talk.scene_count.into()), ("time", time.into())];
+    let details = [
+        ("count", talk.scene_count.into()),
+        ("notes", talk.note_count.into()),
+        ("time", time.into()),
+    ];
     html! { <p><b>{ &talk.title }</b>{ " " }<span>{ shared.texts.with(key!("talk-details"), &details) }</span></p> }
 }
 
 /// Returns the callback that opens a saved talk at its first scene.
 fn open(shared: &Shared, talk: &ListedTalk) -> Callback<MouseEvent> {
     let (shared, talk) = (shared.clone(), talk.clone());
-    Callback::from(move |click: MouseEvent| match talk.open() {
-        // The second click of a double click would land on the talk that the first one has replaced.
-        _ if click.detail() > 1 => {}
+    Callback::from(move |_| match talk.open() {
         Ok(opened) => {
             shared.dispatch(TalkAction::Open(opened.saved.talk()));
             if let Some(warning) = opened.notice() {

@@ -1,5 +1,7 @@
 //! A scene in the list, with the controls that edit it.
 
+use std::rc::Rc;
+
 use app_state::{MAX_NAME_CHARS, TalkAction, TravelAction};
 use share::{Scene, ScenePace};
 use text::key;
@@ -8,6 +10,7 @@ use yew::prelude::*;
 
 use crate::ui::button::Button;
 use crate::ui::field::on_enter;
+use crate::ui::focus;
 use crate::ui::icon::Icon;
 use crate::ui::shared::use_shared;
 use crate::ui::toggle::Toggle;
@@ -19,6 +22,8 @@ pub(super) struct SceneRowProps {
     pub(super) is_current: bool,
     pub(super) is_last: bool,
     pub(super) is_recording: bool,
+    /// Whether the current scene has its note and controls, which are not for an audience.
+    pub(super) shows_details: bool,
 }
 
 /// Renders a scene's name and its place in the order. The current scene also has its details.
@@ -28,42 +33,63 @@ pub(super) fn SceneRow(props: &SceneRowProps) -> Html {
     let SceneRowProps { index, ref scene, is_current, is_last, .. } = *props;
     let named = |key| shared.texts.with(key, &[("name", scene.name.to_string().into())]);
     let titled = |key| shared.texts.with(key, &[("title", scene.name.to_string().into())]);
-    let onchange = {
-        let (shared, name) = (shared.clone(), scene.name.clone());
-        move |event: Event| {
-            let field: HtmlInputElement = event.target_unchecked_into();
-            let typed = field.value();
-            // An empty name is ignored, and any other is rendered again.
-            field.set_value(&name);
-            shared.dispatch(TalkAction::Rename(index, typed));
-        }
-    };
-    // The second click of a double click would land on the scene that has moved up.
-    let ondelete = {
-        let shared = shared.clone();
-        move |click: MouseEvent| {
-            if click.detail() < 2 {
-                shared.dispatch(TalkAction::Delete(index));
+    // A keyboard's focus follows the scene to its new row.
+    let onmove = |to: usize, arrow: &'static str| {
+        shared.callback(TalkAction::MoveDown(to.min(index))).reform(move |click: MouseEvent| {
+            if click.detail() == 0 {
+                focus::first(&format!(".scene-row:nth-child({}) > .scene-name", to + 1));
+                focus::first(&format!(".scene-row:nth-child({}) > .{arrow}", to + 1));
             }
-        }
+            click
+        })
     };
-    let number = [("number", (index + 1).into())];
     html! {
         <li class="scene-row" aria-current={is_current.then_some("true")}>
             <Button compact=true icon={Icon::Deliver} name={named(key!("talk-go"))}
                 onclick={shared.callback(TravelAction::Scene(index))} />
-            <input class="scene-name" type="text" autocomplete="off" value={scene.name.to_string()}
-                maxlength={MAX_NAME_CHARS.to_string()} {onchange} onkeydown={on_enter(|_| true)}
-                aria-label={shared.texts.with(key!("talk-rename"), &number)} />
-            <Button compact=true icon={Icon::Up} name={titled(key!("plan-earlier"))}
+            <NameField {index} name={scene.name.clone()} />
+            <Button class="earlier" compact=true icon={Icon::Up} name={titled(key!("plan-earlier"))}
                 reason={(index == 0).then(|| shared.text(key!("notice-no-earlier-scene")))}
-                onclick={shared.callback(TalkAction::MoveDown(index.saturating_sub(1)))} />
-            <Button compact=true icon={Icon::Down} name={titled(key!("plan-later"))}
+                onclick={onmove(index.saturating_sub(1), "earlier")} />
+            <Button class="later" compact=true icon={Icon::Down} name={titled(key!("plan-later"))}
                 reason={is_last.then(|| shared.text(key!("notice-no-later-scene")))}
-                onclick={shared.callback(TalkAction::MoveDown(index))} />
-            <Button compact=true icon={Icon::Cross} name={named(key!("talk-delete"))} onclick={ondelete} />
-            if is_current { <Details {index} scene={scene.clone()} is_recording={props.is_recording} /> }
+                onclick={onmove(index + 1, "later")} />
+            <Button compact=true icon={Icon::Cross} name={named(key!("talk-delete"))}
+                onclick={shared.callback(TalkAction::Delete(index))} />
+            if is_current && props.shows_details { <Details {index} scene={scene.clone()} is_recording={props.is_recording} /> }
         </li>
+    }
+}
+
+#[derive(PartialEq, Properties)]
+struct NameProps {
+    index: usize,
+    name: Rc<str>,
+}
+
+/// Renders a scene's name, which each key changes. An empty field stands for the name before the edit.
+#[component]
+fn NameField(props: &NameProps) -> Html {
+    let shared = use_shared();
+    // The name before the edit, and the text in the field.
+    let edit = use_state(|| None::<(Rc<str>, String)>);
+    let (index, (old, shown)) = (
+        props.index,
+        (*edit).clone().unwrap_or_else(|| (props.name.clone(), props.name.to_string())),
+    );
+    let oninput = {
+        let (shared, edit) = (shared.clone(), edit.setter());
+        move |event: InputEvent| {
+            let typed = event.target_unchecked_into::<HtmlInputElement>().value();
+            let name = if typed.trim().is_empty() { old.to_string() } else { typed.clone() };
+            edit.set(Some((old.clone(), typed)));
+            shared.dispatch(TalkAction::Rename(index, name));
+        }
+    };
+    html! {
+        <input class="scene-name" type="text" autocomplete="off" value={shown} {oninput}
+            maxlength={MAX_NAME_CHARS.to_string()} onblur={move |_| edit.set(None)} onkeydown={on_enter(|_| true)}
+            aria-label={shared.texts.with(key!("talk-rename"), &[("number", (index + 1).into())])} />
     }
 }
 

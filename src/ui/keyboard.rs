@@ -120,7 +120,8 @@ fn claim(target: &Element, key: &str, is_typing: bool) -> Claim {
         "PageUp" | "PageDown" => {
             is("select, textarea, [type=range]")
                 || is_in_widget()
-                || (around(".panel").is_some() && (scrolls(".panel") || scrolls(".side")))
+                // A speaker rehearses with the list of scenes open.
+                || (around(".panel:not(:has(.scenes))").is_some() && (scrolls(".panel") || scrolls(".side")))
         }
         _ if is_typing => return Claim::Required,
         "Home" | "End" => is("select, [type=range]") || is_in_widget(),

@@ -6,6 +6,7 @@ pub mod button;
 pub(crate) mod clipboard;
 pub(crate) mod csv;
 pub(crate) mod device;
+pub(crate) mod double_click;
 pub mod download;
 pub mod draft;
 pub mod entry;

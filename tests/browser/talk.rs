@@ -39,6 +39,11 @@ fn the_single_file_follows_the_keys_and_the_presenter_window_through_a_talk() {
     page.until("the list is closed", |page| page.count(".scene-row") == 0);
     assert_eq!(page.count(".timeline-sign"), 0, "the timeline shows nothing ahead");
     page.open_menu();
+    page.click(t!("talk-title"));
+    page.button(t!("talk-go", name = names[0]));
+    assert_eq!(page.count("textarea"), 0, "the audience sees no note");
+    page.click(t!("button-close"));
+    page.open_menu();
     page.press(&["End"]);
     wait_for_scene(&page, names[1]);
     page.until("the menu is closed", |page| page.count(":popover-open") == 0);
@@ -125,6 +130,25 @@ fn a_recorded_talk_is_corrected_offered_on_a_later_visit_and_given_with_a_clicke
 }
 
 #[test]
+fn a_repeated_click_or_key_in_the_list_acts_on_no_other_scene() {
+    let (page, names) = (Page::open_with(LAPTOP, REDUCED_MOTION, "seed=42"), scene_names());
+    let name_in_row =
+        |number| page.find("textbox", t!("talk-rename", number = number)).property("value");
+    drop_file(&page, TALK);
+    page.button(t!("talk-start"));
+    page.press(&["PageDown"]);
+    page.wait_for_leader();
+    page.click(t!("talk-record-again"));
+    page.button(t!("talk-finish")).double_click();
+    page.button(t!("plan-later", title = names[0])).double_click();
+    assert_eq!(name_in_row(2), names[0]);
+    assert_eq!(page.texts(".scene-bar b"), [names[0]]);
+    page.button(t!("plan-later", title = names[0])).focus();
+    page.press(&["Enter", "Enter"]);
+    assert_eq!(name_in_row(4), names[0]);
+}
+
+#[test]
 fn a_replaced_talk_stays_listed_until_it_is_deleted() {
     let page = Page::open("seed=42");
     drop_file(&page, TALK);
@@ -132,8 +156,11 @@ fn a_replaced_talk_stays_listed_until_it_is_deleted() {
     drop_file(&page, "bookmark \"Other\"");
     page.click(t!("talk-open-named", name = scene_names()[0]));
     page.click(t!("talk-delete-saved", name = "Other"));
-    page.click(t!("talk-restore", name = "Other"));
-    page.click(t!("talk-delete-saved", name = "Other"));
+    // Another click in the same place would be part of a double click.
+    for button in [t!("talk-restore", name = "Other"), t!("talk-delete-saved", name = "Other")] {
+        page.button(button).focus();
+        page.press(&["Enter"]);
+    }
     page.reload();
     page.press(&["b"]);
     page.button(t!("talk-go", name = scene_names()[7]));
@@ -160,6 +187,13 @@ fn a_touch_screen_has_the_scenes_name_and_the_way_to_the_next() {
     page.button(t!("talk-next-scene")).tap();
     page.until("the bar names the scene", |page| page.texts(".scene-bar b") == [scene_names()[1]]);
     assert!(is_visible(&page, ".scene-bar b"));
+    let fits = "return document.querySelector('.header').scrollWidth <= innerWidth;";
+    assert!(page.script::<bool>(fits, &[]));
+    drop_file(&page, "bookmark \"Lesson\" lesson terms\nbookmark \"Last\"");
+    page.until("the lesson is open", |page| page.lesson_position().is_some());
+    assert!(is_visible(&page, ".scene-bar b"));
+    page.button(t!("talk-next-scene")).tap();
+    page.until("the bar names the scene", |page| page.texts(".scene-bar b") == ["Last"]);
 }
 
 #[test]
@@ -172,6 +206,8 @@ fn a_phone_follows_the_talk_from_an_improvisation_to_the_next_scene() {
     presenter.click(t!("button-present"));
     drop_file(&presenter, TALK);
     wait_for_scene(&presenter, scene_names()[0]);
+    wait_until_in_sync(&[&presenter, &phone]);
+    assert_eq!(phone.count(".timeline-sign"), 0, "the timeline shows nothing ahead");
     for name in &scene_names()[1..3] {
         presenter.press(&["End"]);
         wait_for_scene(&presenter, name);

@@ -322,7 +322,7 @@ pub enum BranchAction {
 pub enum TalkAction {
     /// Begins to record a new scene from the moment on screen.
     Record(String),
-    /// Begins to record a new scene from the end of the current one.
+    /// Begins to record a new scene from the end of the [latest take](share::Talk::latest_take).
     RecordNext(String),
     /// Begins to record a scene again from its start.
     RecordAgain(usize),

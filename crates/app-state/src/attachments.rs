@@ -160,7 +160,7 @@ impl AppState {
     /// Adds the attachments to the run that has just been opened. Returns the notice to show.
     pub(crate) fn attach_to_opened(&mut self, opened: &Opened) -> Result<(), Notice> {
         let attachments = &opened.saved.attachments;
-        self.attach_talk(&opened.saved);
+        let replaced = self.attach_talk(&opened.saved);
         let other_runs = attachments.lesson.iter().flat_map(|lesson| &lesson.other_runs);
         let ids = self.timeline.add_runs(&other_runs.map(|run| (run, None)).collect::<Vec<_>>());
         let branch_of = |saved: BranchId| ids.get(saved.0 as usize).copied();
@@ -177,19 +177,17 @@ impl AppState {
         }
         self.attach_scripts(attachments, &branch_of)?;
         let warning = opened.notice();
-        warning.map_or(Ok(()), |warning| Err(Notice::Replay { warning, skipped_branches: 0 }))
+        warning.map_or(replaced, |warning| Err(Notice::Replay { warning, skipped_branches: 0 }))
     }
 
     /// Replaces the talk if the run that has just been opened has one.
-    fn attach_talk(&mut self, saved: &Saved) {
+    fn attach_talk(&mut self, saved: &Saved) -> Result<(), Notice> {
         // The scenes have the other runs, but not the names that release 0.2 saved with them.
         let named = saved.other_branches.iter().filter(|branch| branch.name.is_some());
         self.timeline
             .add_runs(&named.map(|branch| (&branch.run, branch.name.clone())).collect::<Vec<_>>());
         let talk = saved.talk();
-        if !talk.scenes.is_empty() {
-            replace_talk(self, talk);
-        }
+        if talk.scenes.is_empty() { Ok(()) } else { replace_talk(self, talk) }
     }
 
     fn attach_scripts(

@@ -90,6 +90,8 @@ pub enum Notice {
     NoLaterScene,
     /// Opening a scene has ended a recording without a take.
     RecordingLeft,
+    /// The user tried to go back beyond the start of the recording.
+    RecordingStart,
     /// A script line has a syntax error, was rejected, or has an expectation that failed.
     Script(script::Error),
     /// The translations for this language failed to load.

@@ -48,15 +48,18 @@ impl AppState {
         is_shown.then_some(scene)
     }
 
-    /// Returns the history without the part of the current take that an audience has yet to see.
+    /// Returns the history without the part that an audience has yet to see: the rest of the current take
+    /// on a projector, and whatever lies ahead of the presenter on a participant's screen.
     #[must_use]
     pub fn shown_history(&self) -> Rc<History> {
-        let (history, seen) = (self.history(), self.scene.furthest.max(self.position()));
         let take = self.talk.scene().and_then(Scene::take).filter(|_| self.lessons.is_presented());
-        if take.is_some_and(|take| self.has_run_of(take)) && seen < history.branch().len() {
-            return Rc::new(history.until(seen));
+        let furthest = take.filter(|take| self.has_run_of(take)).map(|_| self.scene.furthest);
+        let seen =
+            furthest.or(self.room.presenter_position()).map(|seen| seen.max(self.position()));
+        match seen.filter(|seen| *seen < self.history().branch().len()) {
+            Some(seen) => Rc::new(self.history().until(seen)),
+            None => self.history().clone(),
         }
-        history.clone()
     }
 
     fn shared_steps(&self, take: &Take) -> Option<u64> {
@@ -96,15 +99,14 @@ impl AppState {
         let step = match &scene.content {
             _ if self.prompted_server().is_some() => return None,
             SceneContent::Take(_) => self.take_step(self.followed_take()?),
-            SceneContent::BuiltIn(BuiltIn::Lesson(_)) if self.is_in_scene_lesson() => return None,
-            // A lesson or a walkthrough that cannot be shown must not hold up the talk.
-            SceneContent::BuiltIn(BuiltIn::Lesson(_)) => None,
-            SceneContent::BuiltIn(BuiltIn::Walkthrough(_)) if !self.shows_walkthrough() => None,
-            SceneContent::BuiltIn(BuiltIn::Walkthrough(_)) => {
+            SceneContent::BuiltIn(BuiltIn::Walkthrough(_)) if self.shows_walkthrough() => {
                 let program =
                     self.timeline.program().filter(|_| self.timeline.follows_walkthrough());
                 program?.next_line().map(|_| SceneStep::Step)
             }
+            SceneContent::BuiltIn(_) if self.scene.first_command.is_some() => return None,
+            // A lesson or a walkthrough that was closed or cannot be shown must not hold up the talk.
+            SceneContent::BuiltIn(_) => None,
         };
         Some(step.unwrap_or_else(|| self.step_after_scene()))
     }

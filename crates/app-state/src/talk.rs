@@ -82,6 +82,8 @@ pub(crate) struct SceneProgress {
     pub(crate) furthest: u64,
     /// The first position on the way to the stage from which the clock ran.
     pub(crate) played_from: Option<u64>,
+    /// The position of the user's first command outside a lesson, on the way to the stage.
+    pub(crate) first_command: Option<u64>,
     /// Whether the walkthrough that is being searched for should open at its end.
     pub(crate) awaits_last_frame: bool,
 }

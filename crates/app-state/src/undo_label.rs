@@ -62,8 +62,8 @@ pub enum TalkEdit {
     Cancel,
     /// A scene was added or recorded again.
     Record,
-    /// A scene was renamed.
-    Rename,
+    /// The scene with this index was renamed.
+    Rename(usize),
     /// The note of the scene with this index was edited.
     Note(usize),
     /// A scene's pace was changed.

@@ -7,12 +7,13 @@ notice-long-note = The note is not saved, because it has more than { $most } cha
 notice-no-earlier-scene = There is no earlier scene.
 notice-no-later-scene = There is no later scene.
 notice-recording-left = The recording was not finished. Undo returns to it.
+notice-recording-start = The recording starts here. Cancel it to go further back.
 talk-title = Talk
 view-side = Side column
 undo-scene-begun = starting to record “{ $name }”
 undo-scene-cancelled = cancelling the recording of “{ $name }”
 undo-scene-added = saving the scene “{ $name }”
-undo-scene-renamed = renaming “{ $name }”
+undo-scene-renamed = renaming a scene
 undo-scene-note = editing the note of “{ $name }”
 undo-scene-pace = changing the pace of “{ $name }”
 undo-scene-moved = reordering the scenes
@@ -32,9 +33,9 @@ keys-scene = Return to the scene’s start, or go to the next scene
 share-with-talk = The link includes the talk. Only a file and a script also have its notes.
 talk-empty = A talk is a list of scenes. Set up the cluster, name the scene, press Enter and perform it.
 talk-name = Name of the new scene
-talk-numbered = Scene { $number }
+talk-numbered = Untitled { $number }
 talk-record = Record
-talk-record-next = Record from scene’s end
+talk-record-next = Record from end of scene { $number }
 talk-record-again = Record again
 talk-recording = Recording “{ $name }”
 talk-finish = Finish
@@ -67,6 +68,9 @@ talk-details =
   { $count ->
     [one] { $count } scene
    *[other] { $count } scenes
+  }, { $notes ->
+    [one] { $notes } note
+   *[other] { $notes } notes
   }, { $time }
 talk-open = Open
 talk-open-offered = Open your talk

@@ -163,6 +163,12 @@ impl<'a> Element<'a> {
         self.page.click_at(x, y);
     }
 
+    /// Double-clicks the element's center.
+    pub fn double_click(&self) {
+        let (x, y) = self.aim();
+        self.page.double_click_at(x, y);
+    }
+
     /// Taps the element's center with a finger.
     pub fn tap(&self) {
         let (x, y) = self.aim();

@@ -83,6 +83,18 @@ impl Page {
         ]);
     }
 
+    /// Double-clicks a position, however long the page takes between the two clicks.
+    pub fn double_click_at(&self, x: f64, y: f64) {
+        for count in [1, 2] {
+            for kind in ["mousePressed", "mouseReleased"] {
+                let event =
+                    json!({ "type": kind, "x": x, "y": y, "button": "left", "clickCount": count });
+                self.browser.devtools("Input.dispatchMouseEvent", event);
+            }
+        }
+        self.has_pending_input.set(true);
+    }
+
     /// Taps a position with a finger.
     pub fn tap_at(&self, x: f64, y: f64) {
         for (kind, points) in [("touchStart", json!([{ "x": x, "y": y }])), ("touchEnd", json!([]))]

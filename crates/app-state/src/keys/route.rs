@@ -51,6 +51,13 @@ impl AppState {
             {
                 self.route(Effect::Press(Control::FinishRecording), is_remote)
             }
+            Effect::Screen(ScreenEffect::ToggleBlank)
+                if self.recording().is_some()
+                    && screen == Screen::Projected
+                    && press.key.eq_ignore_ascii_case("b") =>
+            {
+                self.route(Effect::Press(Control::FinishRecording), is_remote)
+            }
             // In front of an audience, the key that submits an answer also reveals one.
             Effect::Press(Control::SeatAnswer) if has_audience && !self.has_seat_answer() => {
                 self.route(Effect::Screen(ScreenEffect::Reveal), is_remote)

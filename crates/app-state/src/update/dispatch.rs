@@ -119,7 +119,8 @@ fn apply(state: &mut AppState, action: Action) {
     let records_progress = action.records_lesson_progress();
 
     let was_command = handle(state, action);
-    scenes::track_progress(state, from, is_playing_on);
+    scenes::keep_within_recording(state);
+    scenes::track_progress(state, from, is_playing_on, was_command);
     lesson::show_repeated_outcome(state, before.choices.reading.as_deref());
     lesson::adapt_ui(state, before.choices.reading.as_deref(), panel_before);
 

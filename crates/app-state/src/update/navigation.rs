@@ -149,7 +149,7 @@ fn backward(state: &mut AppState) -> Outcome {
     } else if state.scene_step().is_some() {
         return scenes::backward(state);
     } else if !state.lessons.is_open() {
-        return walkthrough::step_back(state);
+        return scenes::step_back_improvised(state);
     } else if state.has_diverged() {
         lesson::return_to_path(state);
     } else if state.is_in_scene_lesson()

@@ -12,6 +12,7 @@ use crate::history::Program;
 use crate::notice::Notice;
 use crate::playback::PendingStep;
 use crate::state::AppState;
+use crate::ui::Panel;
 use crate::undo::Change;
 use crate::undo_label::UndoLabel;
 
@@ -32,7 +33,11 @@ fn handle(state: &mut AppState, action: RunAction) -> Outcome {
             talk_script::load(state, &program)?
         }
         RunAction::PlayScript(program) => {
+            let was_listed = state.ui.is_open(Panel::Talk);
             load(state, program)?;
+            if was_listed {
+                scenes::list_scenes(state);
+            }
             scenes::show_awaited_frame(state)?;
         }
         RunAction::LoadScenario(program) => {

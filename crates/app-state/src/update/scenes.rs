@@ -2,7 +2,7 @@
 
 use raft::ServerSet;
 use script::MAX_LINES;
-use share::{BuiltIn, SceneContent, ScenePace, Take, Talk};
+use share::{BuiltIn, Recording, Scene, SceneContent, ScenePace, Take, Talk};
 
 use super::base::{Outcome, without_animation};
 use super::lesson::open_lesson;
@@ -25,11 +25,17 @@ pub(super) enum Frame {
     Last,
 }
 
-/// Replaces the open talk, and lists its scenes.
-pub(crate) fn replace_talk(state: &mut AppState, talk: Talk) {
+/// Replaces the open talk, and lists its scenes. The error says that this has ended a recording.
+pub(crate) fn replace_talk(state: &mut AppState, talk: Talk) -> Outcome {
+    let left = leave_recording(state);
     state.talk = state.talk.replaced_by(talk);
     (state.scene.stop, state.scene.furthest) = (None, 0);
     list_scenes(state);
+    left
+}
+
+fn leave_recording(state: &mut AppState) -> Outcome {
+    state.talk.recording.take().map_or(Ok(()), |_| Err(Notice::RecordingLeft))
 }
 
 /// Opens the list of scenes, unless that would show an audience what is to come.
@@ -44,7 +50,7 @@ pub(super) fn open(state: &mut AppState, index: usize, frame: Frame) -> Outcome 
     let Some(scene) = state.talk().scenes.get(index).cloned() else { return Ok(()) };
     finish_animation(state);
     state.undo.record_move(state.timeline.cursor(), UndoLabel::WentToScene(scene.name.clone()));
-    let (was_listed, recording) = (state.ui.is_open(Panel::Talk), state.talk.recording.take());
+    let (was_listed, left) = (state.ui.is_open(Panel::Talk), leave_recording(state));
     state.talk.talk.current = Some(index);
     state.scene = SceneProgress { openings: state.scene.openings + 1, ..SceneProgress::default() };
     state.playback.pause();
@@ -69,7 +75,7 @@ pub(super) fn open(state: &mut AppState, index: usize, frame: Frame) -> Outcome 
         list_scenes(state);
     }
     state.undo.relabel(UndoLabel::WentToScene(scene.name));
-    outcome.and(recording.map_or(Ok(()), |_| Err(Notice::RecordingLeft)))
+    outcome.and(left)
 }
 
 fn open_scene_lesson(state: &mut AppState, id: &str, frame: Frame) -> Outcome {
@@ -210,14 +216,38 @@ fn return_to_stop(state: &mut AppState, take: &Take) -> Outcome {
     Ok(())
 }
 
+/// Takes a step back through an improvised run. From the scene's start, returns to the scene instead.
+pub(super) fn step_back_improvised(state: &mut AppState) -> Outcome {
+    let start = state.shown_scene().and_then(Scene::take).map(|take| take.start.position);
+    if start.is_some_and(|start| state.position() <= start) && !state.playback.is_busy() {
+        return open(state, state.talk().current.unwrap_or(0), Frame::First);
+    }
+    walkthrough::step_back(state)
+}
+
+/// Returns to the start of the recording if a move back has passed it.
+pub(super) fn keep_within_recording(state: &mut AppState) {
+    let Some(Recording { origin, .. }) = &state.talk.recording else { return };
+    let (start, branch) = (origin.start, state.timeline.history().branch());
+    if state.position() < start.position && branch.shared_steps(&origin.run) == Some(start.position)
+    {
+        show_moment(state, start);
+        state.ui.notify(Notice::RecordingStart);
+    }
+}
+
 /// Updates the progress through the scene after an action that began at the position `from`. `has_played`
 /// means that the action was a move of the running clock.
-pub(super) fn track_progress(state: &mut AppState, from: u64, has_played: bool) {
+pub(super) fn track_progress(state: &mut AppState, from: u64, has_played: bool, was_command: bool) {
     let (position, progress) = (state.timeline.position(), &mut state.scene);
     if has_played {
         progress.played_from.get_or_insert(from);
     }
+    if was_command && !state.lessons.is_open() {
+        progress.first_command.get_or_insert(from);
+    }
     progress.played_from.take_if(|played_from| position <= *played_from);
+    progress.first_command.take_if(|first_command| position <= *first_command);
     progress.furthest =
         if state.lessons.is_presented() { progress.furthest.max(position) } else { 0 };
     if position != from && state.followed_take().is_some() {

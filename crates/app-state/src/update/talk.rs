@@ -5,6 +5,7 @@ use std::rc::Rc;
 use share::{MAX_NOTE_CHARS, MAX_SCENES, Recording, Scene, SceneContent, ScenePace, Talk};
 
 use super::base::Outcome;
+use super::lesson;
 use super::scenes::{self, Frame, list_scenes, replace_talk};
 use super::step::finish_animation;
 use super::take::show_take;
@@ -13,7 +14,6 @@ use crate::history::clean_name;
 use crate::notice::Notice;
 use crate::state::AppState;
 use crate::talk::OpenTalk;
-use crate::ui::Panel;
 use crate::undo::Change;
 use crate::undo_label::{TalkEdit, UndoLabel};
 
@@ -40,11 +40,7 @@ fn handle(state: &mut AppState, action: TalkAction) -> Outcome {
             let scene = Scene { name, note: Rc::default(), view: Default::default(), content };
             return add(state, scene);
         }
-        TalkAction::Rename(index, name) => {
-            if let Some(name) = Some(clean_name(&name)).filter(|name| !name.is_empty()) {
-                edit_scene(state, TalkEdit::Rename, index, |scene| scene.name = name);
-            }
-        }
+        TalkAction::Rename(index, name) => rename(state, index, clean_name(&name)),
         TalkAction::SetNote(index, note) => return set_note(state, index, &note),
         TalkAction::SetPace(index, pace) => edit_scene(state, TalkEdit::Pace, index, |scene| {
             if let SceneContent::Take(take) = &mut scene.content {
@@ -68,10 +64,10 @@ fn handle(state: &mut AppState, action: TalkAction) -> Outcome {
 pub(super) fn open(state: &mut AppState, talk: Talk) -> Outcome {
     finish_animation(state);
     state.undo.record_move(state.timeline.cursor(), UndoLabel::OpenedTalk);
-    replace_talk(state, Talk { current: None, ..talk });
+    let replaced = replace_talk(state, Talk { current: None, ..talk });
     let outcome = scenes::open(state, 0, Frame::First);
     state.undo.relabel(UndoLabel::OpenedTalk);
-    outcome
+    outcome.and(replaced)
 }
 
 /// Changes the talk, and records the change for undo unless it had no effect.
@@ -108,28 +104,35 @@ fn new_name(state: &AppState, typed: &str) -> Result<Rc<str>, Notice> {
     Ok(if name.is_empty() { (count + 1).to_string().into() } else { name })
 }
 
-/// Begins a recording at the moment on screen, with nothing recorded ahead of it.
+/// Begins a recording at the moment on screen, with nothing recorded ahead of it and outside any lesson or
+/// walkthrough.
 fn record(state: &mut AppState, name: Rc<str>) -> Outcome {
     if state.talk.recording.is_some() {
         return Ok(());
     }
     finish_animation(state);
+    let cursor = state.timeline.cursor();
+    if state.lessons.is_open() {
+        lesson::leave(state);
+    }
     state.playback.pause();
-    let (cursor, origin) = (state.timeline.cursor(), state.timeline.empty_take());
-    if !state.timeline.is_at_end() || state.history().is_detached() {
+    let (timeline, origin) = (&state.timeline, state.timeline.empty_take());
+    if !timeline.is_at_end() || timeline.history().is_detached() || timeline.walkthrough().is_some()
+    {
         show_take(state, &origin, origin.start)?;
     }
     state.undo.record_move(cursor, UndoLabel::Talk(TalkEdit::Begin, name.clone()));
     state.talk.recording = Some(Recording { name, origin, is_retake: false });
     state.scene.played_from = None;
-    state.ui.close_panel_if(|panel| panel == Panel::Talk);
+    state.ui.close_all();
     Ok(())
 }
 
 fn record_next(state: &mut AppState, name: Rc<str>) -> Outcome {
-    let has_take = state.talk.scene().and_then(Scene::take).is_some();
-    if let Some(current) = state.talk().current.filter(|_| has_take) {
-        scenes::open(state, current, Frame::Last)?;
+    let current = state.talk().current;
+    if let Some(index) = state.talk().latest_take().filter(|_| state.talk.recording.is_none()) {
+        scenes::open(state, index, Frame::Last)?;
+        state.talk.talk.current = current;
     }
     record(state, name)
 }
@@ -177,7 +180,18 @@ fn add(state: &mut AppState, scene: Scene) -> Outcome {
     outcome
 }
 
-/// Replaces a note. Consecutive changes to one note are undone together, because each key makes one.
+/// Replaces a name, unless the new one is empty. Consecutive changes are undone together, because each
+/// key makes one.
+fn rename(state: &mut AppState, index: usize, name: Rc<str>) {
+    edit(state, TalkEdit::Rename(index), Rc::default(), |talk| {
+        if let Some(scene) = talk.scene_mut(index).filter(|_| !name.is_empty()) {
+            scene.name = name;
+        }
+    });
+    state.undo.merge_repeated();
+}
+
+/// Replaces a note. Consecutive changes are undone together, as for a name.
 fn set_note(state: &mut AppState, index: usize, note: &str) -> Outcome {
     if note.chars().count() > MAX_NOTE_CHARS {
         return Err(Notice::LongNote);

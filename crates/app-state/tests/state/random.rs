@@ -301,7 +301,9 @@ proptest! {
             let ends_batch = state.inspected().is_some_and(|step| step.steps.len() > 1)
                 || state.timeline().last_command().is_some_and(|start| start < before.position() && state.history().branch().is_command(before.position()));
             let began_at_stop = !before.playback().skips_routine() || before.timeline().is_at_stop();
-            if took_one_step && began_at_stop && !ends_batch {
+            // A recording that begins during an animation starts after that step, and Back stops there.
+            let begins_recording = before.recording().is_none() && state.recording().is_some();
+            if took_one_step && began_at_stop && !ends_batch && !begins_recording {
                 let mut back = state.clone();
                 // Within a series of deliveries, Back skips the routine ones like any others.
                 if follows_routine_delivery(&before, &state) {

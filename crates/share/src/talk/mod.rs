@@ -74,6 +74,12 @@ pub struct Recording {
 }
 
 impl Talk {
+    /// Returns the index of the last scene with a take, up to and including the current one.
+    #[must_use]
+    pub fn latest_take(&self) -> Option<usize> {
+        self.scenes.iter().take(self.next_index()).rposition(|scene| scene.take().is_some())
+    }
+
     /// Returns the current scene.
     #[must_use]
     pub fn current_scene(&self) -> Option<&Scene> {

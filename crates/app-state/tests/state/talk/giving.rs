@@ -3,7 +3,7 @@
 use app_state::keys::{Effect, KeyPress, Screen};
 use app_state::{
     Action, ClockAction, ClusterAction, Forward, LessonAction, Notice, Panel, RunAction, SceneStep,
-    TravelAction, UiAction,
+    TalkAction, TravelAction, UiAction,
 };
 use cluster::{Command, Settings};
 use test_support::s;
@@ -187,6 +187,39 @@ fn a_walkthroughs_last_press_opens_the_next_scene_and_the_back_key_returns() {
     for frame in steps.into_iter().rev().chain([(Some(0), None)]) {
         assert_eq!(click(&mut app, LessonAction::Backward), frame);
     }
+}
+
+#[test]
+fn a_walkthrough_keeps_the_list_open_and_a_recording_takes_over_its_cluster() {
+    let mut app = opened_script("bookmark \"why\" without vote-once");
+    app.apply(Action::play_script(WALKTHROUGH));
+    assert_eq!(app.0.ui().panel(), Some(Panel::Talk));
+    app.apply(TalkAction::Record("mine".to_owned()));
+    assert!(app.0.timeline().walkthrough().is_none());
+    app.apply(ClusterAction::Execute(Command::Crash(s(2))));
+}
+
+#[test]
+fn after_a_lesson_is_closed_the_forward_key_opens_the_next_scene_unless_the_speaker_improvises() {
+    let mut app = presented("bookmark \"a\" lesson first\nbookmark \"b\"");
+    app.apply(LessonAction::Leave);
+    app.apply(ClusterAction::Execute(Command::Timeout(s(2))));
+    assert_eq!(app.0.forward(), None);
+    app.apply(TravelAction::Undo);
+    press(&mut app, LessonAction::Forward);
+    assert_eq!(current(&app), Some(1));
+}
+
+#[test]
+fn the_back_key_leads_from_an_improvisation_to_the_scenes_start_and_no_further() {
+    let mut app = presented(EXAMPLE);
+    app.apply(TravelAction::Scene(2));
+    let start = app.0.position();
+    app.apply(ClusterAction::Execute(Command::Crash(s(2))));
+    press(&mut app, LessonAction::Backward);
+    press(&mut app, LessonAction::Backward);
+    assert_eq!((current(&app), app.0.position()), (Some(2), start));
+    assert_eq!(app.0.forward(), Some(Forward::Scene(SceneStep::Play)));
 }
 
 #[test]

@@ -120,8 +120,12 @@ impl Speaker {
     }
 
     fn record(&mut self, begin: TalkAction, name: String, retake: Option<usize>, moves: &[Choice]) {
-        self.app.apply(LessonAction::Leave);
+        let earlier = self.scenes.iter().take(self.current.map_or(0, |current| current + 1));
+        let continued = earlier.filter_map(|scene| scene.take.as_ref()).next_back();
+        let continued = continued.filter(|_| matches!(begin, TalkAction::RecordNext(_)));
         self.app.apply(begin);
+        assert!(!self.app.0.lessons().is_open());
+        assert!(continued.is_none_or(|take| take.last_frame.nodes() == self.app.cluster().nodes()));
         let (mut from, mut path) = (self.app.step_count(), Path::default());
         path.follow(&self.app.0, false);
         for choice in moves {
@@ -144,7 +148,7 @@ impl Speaker {
         }
     }
 
-    /// Makes one move of a take that starts at the position `from`. No move goes back beyond that.
+    /// Makes one move of a take that starts at the position `from`.
     fn perform(&mut self, (kind, a, b): Choice, from: &mut usize, path: &mut Path) {
         let (before, path_before) = (self.app.0.clone(), path.clone());
         let server = s(usize::from(a) % self.app.cluster().nodes().len() + 1);
@@ -200,18 +204,16 @@ impl Speaker {
         }
         app.try_apply(ClockAction::SetPlaying(false));
         path.follow(&app.0, false);
-        if app.step_count() < *from {
-            (app.0, *path) = (before, path_before);
-        }
+        assert!(app.step_count() >= *from, "the stage has left the recording");
     }
 
     /// Makes an edit. With `undos` at 1 it is undone, and at 2 it is then redone.
     fn edit(&mut self, kind: u8, index: usize, text: String, undos: usize) {
         let (mut scenes, mut current) = (self.scenes.clone(), self.current);
         let action = match kind {
-            10 if scenes[index].name != text => {
-                scenes[index].name.clone_from(&text);
-                TalkAction::Rename(index, text)
+            10 if !scenes[index].name.starts_with('!') => {
+                scenes[index].name = format!("!{text}");
+                TalkAction::Rename(index, scenes[index].name.clone())
             }
             11 | 12 if scenes[index].note.is_empty() => {
                 scenes[index].note = format!("\n {text}\n\n{text} ");

@@ -7,7 +7,7 @@ use app_state::{
 use cluster::Command;
 use share::{MAX_NOTE_CHARS, MAX_SCENES, ScenePace, View};
 
-use super::{EXAMPLE, names, opened_script, press, reloaded};
+use super::{EXAMPLE, names, opened_script, press, reloaded, saved_file};
 use crate::state::page::TestApp;
 
 fn record(name: &str) -> TalkAction {
@@ -38,16 +38,29 @@ fn each_way_back_takes_a_slip_out_of_the_take() {
 }
 
 #[test]
-fn a_take_that_leaves_the_run_before_its_start_begins_there() {
-    let (mut app, _) = TestApp::with_leader(5);
-    let before_crash = app.0.position();
-    app.apply(ClusterAction::CrashLeader);
-    app.apply(record("Write"));
-    app.apply(TravelAction::Rewind);
-    app.apply(ClusterAction::Request(None));
-    app.apply(TalkAction::Finish);
-    let take = app.0.talk().scenes[0].take().expect("the scene has a take");
-    assert_eq!((take.start.position, take.end.position), (before_crash, before_crash + 1));
+fn no_way_back_leads_beyond_the_start_of_the_recording() {
+    let back = [TravelAction::Back, TravelAction::Rewind, TravelAction::Seek(0)].map(Action::from);
+    for action in back.into_iter().chain([LessonAction::Backward.into()]) {
+        let mut app = opened_script(EXAMPLE);
+        app.apply(TalkAction::RecordAgain(2));
+        let start = app.cluster().clone();
+        app.try_apply(action);
+        assert_eq!((app.cluster(), app.0.ui().notice()), (&start, Some(&Notice::RecordingStart)));
+    }
+}
+
+#[test]
+fn opening_another_talk_says_that_it_has_ended_the_recording() {
+    let file = saved_file(&opened_script("bookmark \"a\"").0);
+    let empty = TalkAction::Open(share::Talk::default());
+    for action in [Action::play_script("bookmark \"a\""), Action::open(file), empty.into()] {
+        let mut app = opened_script(EXAMPLE);
+        app.apply(TalkAction::RecordAgain(1));
+        app.try_apply(action);
+        assert_eq!((app.0.ui().notice(), app.0.recording()), (Some(&Notice::RecordingLeft), None));
+        app.apply(TravelAction::Undo);
+        assert!(app.0.recording().is_some());
+    }
 }
 
 #[test]
@@ -128,6 +141,17 @@ fn typing_a_note_is_one_change_and_a_long_one_is_refused() {
 }
 
 #[test]
+fn typing_a_name_is_one_change() {
+    let mut app = opened_script("bookmark \"a\"");
+    for name in ["", "N", "New "] {
+        app.apply(TalkAction::Rename(0, name.to_owned()));
+    }
+    assert_eq!(names(&app.0), ["New"]);
+    app.apply(TravelAction::Undo);
+    assert_eq!(names(&app.0), ["a"]);
+}
+
+#[test]
 fn a_full_talk_takes_no_new_scene() {
     let mut app = opened_script(&"bookmark \"x\"\n".repeat(MAX_SCENES));
     app.assert_rejected(record("one more"), Notice::TooManyScenes);
@@ -161,7 +185,9 @@ fn one_key_leads_to_the_name_field_and_finishes_the_recording() {
         assert_eq!((app.0.ui().panel(), app.0.ui().name_requests()), (Some(Panel::Talk), requests));
     }
     app.apply(record("new"));
-    assert_eq!(app.0.route_key(&key, Screen::Page), Some(Effect::Press(Control::FinishRecording)));
+    for screen in [Screen::Page, Screen::Projected] {
+        assert_eq!(app.0.route_key(&key, screen), Some(Effect::Press(Control::FinishRecording)));
+    }
     app.apply(TalkAction::Finish);
     assert_eq!((app.0.ui().panel(), app.0.ui().name_requests()), (Some(Panel::Talk), 0));
 }

@@ -5,15 +5,14 @@ use wasm_bindgen::JsCast;
 use web_sys::Element;
 use yew::prelude::*;
 
-/// Ignores a repeated click if the first click has removed its own button, as an answer does. A
-/// button that stays, such as Next, can still be clicked quickly.
+/// Ignores a repeated click if `acts_once` holds for the element that received the first one.
 #[hook]
-pub(super) fn use_double_click_guard() {
-    use_effect_with((), |()| {
+pub(crate) fn use_double_click_guard(acts_once: fn(&Element) -> bool) {
+    use_effect_with((), move |()| {
         let mut last_clicked: Option<Element> = None;
         let onclick = move |event: &Event| {
             let is_repeated = event.dyn_ref::<MouseEvent>().is_some_and(|click| click.detail() > 1);
-            if is_repeated && last_clicked.as_ref().is_some_and(|clicked| !clicked.is_connected()) {
+            if is_repeated && last_clicked.as_ref().is_some_and(acts_once) {
                 event.prevent_default();
                 event.stop_propagation();
             } else {
