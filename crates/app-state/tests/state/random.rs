@@ -240,6 +240,10 @@ fn assert_invariants(state: &AppState) {
 
 /// Asserts that each press of Back restores the cluster from before a step.
 fn assert_back_reaches_the_start(mut state: AppState) {
+    // Back stops at the start of a recording.
+    if state.recording().is_some() {
+        state = state.after(TalkAction::Cancel);
+    }
     while state.position() > 0 {
         // Back first leads from a verdict to its prompt.
         if has_pending_step(&state) {
