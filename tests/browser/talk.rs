@@ -133,7 +133,7 @@ fn a_recorded_talk_is_corrected_offered_on_a_later_visit_and_given_with_a_clicke
 fn a_repeated_click_or_key_in_the_list_acts_on_no_other_scene() {
     let (page, names) = (Page::open_with(LAPTOP, REDUCED_MOTION, "seed=42"), scene_names());
     let name_in_row =
-        |number| page.find("textbox", t!("talk-rename", number = number)).property("value");
+        |number: usize| page.find("textbox", t!("talk-rename", number = number)).property("value");
     drop_file(&page, TALK);
     page.button(t!("talk-start"));
     page.press(&["PageDown"]);
