@@ -2,8 +2,8 @@
 //! displaces them.
 //!
 //! Each talk is a run file under a key that is derived from its text. Opening a talk twice therefore lists
-//! it once, and two tabs that edit one talk each keep their own version. A link to a listed talk adds
-//! nothing to the list, although it has no notes.
+//! it once, and two tabs that edit one talk each keep their own version. A link to a listed talk has
+//! no notes, so it is listed after that talk.
 
 use std::hash::{DefaultHasher, Hash, Hasher};
 
@@ -158,17 +158,17 @@ impl TalkWriter {
     pub fn save(&mut self, area: &impl StorageArea, talk: &Talk, number: u32, now_ms: u64) -> bool {
         let is_edit = self.number.replace(number) == Some(number);
         self.superseded.take_if(|_| !is_edit);
-        let listed = ListedTalk::of(talk, area, now_ms);
+        let with_notes =
+            (!is_edit).then(|| list(area).into_iter().find(|listed| listed.adds_notes_to(talk)));
+        let saved_at_ms =
+            with_notes.flatten().map_or(now_ms, |listed| listed.saved_at_ms.saturating_sub(1));
+        let listed = ListedTalk::of(talk, area, saved_at_ms);
         let reloaded_key = self.reloaded_key.take_if(|_| listed.is_some());
         // Another tab may have edited or deleted the talk since, which a reload must not reverse.
         if let Some(key) = reloaded_key.filter(|key| listed.iter().any(|listed| listed.key == *key))
         {
             self.superseded = list(area).into_iter().find(|listed| listed.key == key);
             self.key = Some(key);
-            return true;
-        }
-        if !is_edit && list(area).iter().any(|listed| listed.adds_notes_to(talk)) {
-            self.key = None;
             return true;
         }
         // The old version goes first, because there may be no room for both.

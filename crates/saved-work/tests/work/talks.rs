@@ -25,13 +25,13 @@ impl Tab {
     /// Applies an action as the page does, and returns whether the talk is saved.
     fn apply(&mut self, area: &Area, action: impl Into<Action>) -> bool {
         self.state = self.state.clone().after(action);
-        self.writer.save(area, self.state.talk(), self.state.talk_number(), 0)
+        self.writer.save(area, self.state.talk(), self.state.talk_number(), 10)
     }
 
     /// Loads the page again, at a later time than any edit.
     fn reload(&mut self, area: &Area) {
         self.writer = TalkWriter::after_reload(self.writer.key().map(str::to_owned));
-        assert!(self.writer.save(area, self.state.talk(), self.state.talk_number(), 1));
+        assert!(self.writer.save(area, self.state.talk(), self.state.talk_number(), 20));
     }
 
     fn open(&mut self, area: &Area, name: &str) -> bool {
@@ -92,17 +92,12 @@ proptest! {
 }
 
 #[test]
-fn a_link_to_a_listed_talk_adds_nothing_and_its_edits_leave_the_notes_alone() {
-    let (area, mut tab, mut other) = (Area::default(), Tab::new(), Tab::new());
+fn a_link_to_a_listed_talk_is_saved_but_does_not_become_the_latest() {
+    let (area, mut tab) = (Area::default(), Tab::new());
     tab.open(&area, "a");
-    let before = list(&area);
-    assert!(other.apply(&area, TalkAction::Open(tab.state.talk().without_notes())));
-    assert_eq!(list(&area), before);
-    other.apply(&area, TalkAction::Rename(0, "b".to_owned()));
-    let mut notes: Vec<_> =
-        list(&area).into_iter().map(|talk| (talk.title, talk.note_count)).collect();
-    notes.sort();
-    assert_eq!(notes, [("a".to_owned(), 1), ("b".to_owned(), 0)]);
+    assert!(TalkWriter::default().save(&area, &tab.state.talk().without_notes(), 0, 20));
+    let notes: Vec<_> = list(&area).iter().map(|talk| talk.note_count).collect();
+    assert_eq!(notes, [1, 0]);
 }
 
 #[test]
