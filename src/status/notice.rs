@@ -181,6 +181,7 @@ pub(crate) fn notice_text(texts: &Texts, notice: &Notice) -> String {
         Notice::NoEarlierScene => texts.get(key!("notice-no-earlier-scene")),
         Notice::NoLaterScene => texts.get(key!("notice-no-later-scene")),
         Notice::RecordingStart => texts.get(key!("notice-recording-start")),
+        Notice::SceneNotReady => texts.get(key!("notice-scene-not-ready")),
         Notice::RecordingLeft => texts.get(key!("notice-recording-left")),
         Notice::TooManyScenes => texts.with(key!("notice-scenes"), &[("most", MAX_SCENES.into())]),
         Notice::LongNote => {

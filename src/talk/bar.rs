@@ -21,7 +21,7 @@ pub(super) fn RecordingBar(props: &RecordingProps) -> Html {
     let shared = use_shared();
     let name = [("name", props.name.to_string().into())];
     html! {
-        <section class="talk-bar recording" aria-label={shared.text(key!("talk-title"))}>
+        <section class="talk-bar recording" aria-label={shared.text(key!("talk-current"))}>
             <p role="status"><b>{ shared.texts.with(key!("talk-recording"), &name) }</b></p>
             <Button name={shared.text(key!("talk-cancel"))} onclick={shared.callback(TalkAction::Cancel)} />
             <Button class="main finish-recording" name={shared.text(key!("talk-finish"))} key_name="B"
@@ -49,7 +49,7 @@ pub(super) fn SceneBar(props: &SceneProps) -> Html {
     let no_later_scene =
         |is_over: bool| is_over.then(|| shared.text(key!("notice-no-later-scene")));
     html! {
-        <section class="talk-bar scene-bar" aria-label={shared.text(key!("talk-title"))}>
+        <section class="talk-bar scene-bar" aria-label={shared.text(key!("talk-current"))}>
             <p>
                 if let Some(name) = &props.name {
                     <span>{ shared.texts.with(key!("talk-place"), &place) }</span>{ " " }<b>{ &**name }</b>

@@ -43,6 +43,7 @@ pub fn talk_bar(state: &AppState) -> Html {
 #[derive(Clone, PartialEq, Properties)]
 pub(crate) struct TalkProps {
     talk: Talk,
+    number: u32,
     is_recording: bool,
     name_requests: u32,
 }
@@ -50,7 +51,12 @@ pub(crate) struct TalkProps {
 impl TalkProps {
     pub(crate) fn of(state: &AppState) -> Self {
         let (talk, is_recording) = (state.talk().clone(), state.recording().is_some());
-        Self { talk, is_recording, name_requests: state.ui().name_requests() }
+        Self {
+            talk,
+            number: state.talk_number(),
+            is_recording,
+            name_requests: state.ui().name_requests(),
+        }
     }
 }
 
@@ -59,7 +65,7 @@ impl TalkProps {
 pub(crate) fn TalkPanel(props: &TalkProps) -> Html {
     let shared = use_shared();
     let presenter = use_context::<Option<PresenterState>>().flatten().unwrap_or_default();
-    let TalkProps { ref talk, is_recording, name_requests } = *props;
+    let TalkProps { ref talk, number, is_recording, name_requests } = *props;
     let shows_details = !presenter.is_projected;
     let start = {
         let open_first = shared.callback(TravelAction::Scene(0));
@@ -70,7 +76,8 @@ pub(crate) fn TalkPanel(props: &TalkProps) -> Html {
     };
     let row = |(index, scene): (usize, &share::Scene)| {
         html! {
-            <SceneRow {index} scene={scene.clone()} is_current={talk.current == Some(index)}
+            // A field that has the focus must not carry its text over to another talk.
+            <SceneRow key={format!("{number} {index}")} {index} scene={scene.clone()} is_current={talk.current == Some(index)}
                 is_last={index + 1 == talk.scenes.len()} {is_recording} {shows_details} />
         }
     };

@@ -3,7 +3,7 @@
 use app_state::{MAX_NAME_CHARS, Notice, TalkAction};
 use raft::{BreakableRule, BrokenRules};
 use share::{BuiltIn, MAX_SCENES};
-use text::key;
+use text::{key, truncate};
 use web_sys::{HtmlInputElement, HtmlSelectElement};
 use yew::prelude::*;
 
@@ -47,7 +47,10 @@ pub(super) fn NewScene(props: &NewSceneProps) -> Html {
     let onadd = {
         let (shared, field) = (shared.clone(), field.clone());
         Callback::from(move |(title, built_in): (String, BuiltIn)| {
-            shared.dispatch(TalkAction::Add(take_name(&field, &title), built_in));
+            shared.dispatch(TalkAction::Add(
+                take_name(&field, &truncate(&title, MAX_NAME_CHARS)),
+                built_in,
+            ));
         })
     };
     if props.count >= MAX_SCENES {

@@ -162,7 +162,7 @@ pub fn Timeline(props: &TimelineProps) -> Html {
                 if *opened { { zoom.controls(&shared, &scale) } }
                 <Jumps branch={props.branch.clone()} position={props.position}
                     server={props.server} />
-                <Button name={shared.text(key!("talk-title"))}
+                <Button class="open-talk" name={shared.text(key!("talk-title"))}
                     icon={Icon::Flag} key_name="B" pressed={props.is_talk_open}
                     onclick={shared.callback(UiAction::TogglePanel(Panel::Talk))} />
             </div>

@@ -92,6 +92,8 @@ pub enum Notice {
     RecordingLeft,
     /// The user tried to go back beyond the start of the recording.
     RecordingStart,
+    /// The forward key was pressed while the lesson or the walkthrough of a scene was loading.
+    SceneNotReady,
     /// A script line has a syntax error, was rejected, or has an expectation that failed.
     Script(script::Error),
     /// The translations for this language failed to load.

@@ -70,7 +70,7 @@ impl AppState {
         };
         let branches = self.timeline.stored_branches();
         let (lesson, attachments) = (self.lessons.stored_with_score(), self.stored_attachments());
-        let talk = self.talk.stored(self.scene.played_from.is_some());
+        let talk = self.talk.stored(self.has_played());
         Stored { branches, current_branch: current, shown, seats, lesson, attachments, talk }
     }
 

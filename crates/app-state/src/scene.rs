@@ -48,21 +48,28 @@ impl AppState {
         is_shown.then_some(scene)
     }
 
-    /// Returns the history without the part that an audience has yet to see: the rest of the current take
-    /// on a projector, and whatever lies ahead of the presenter on a participant's screen.
+    /// Returns the history for this tab's timeline and diagram, which an audience may see.
     #[must_use]
     pub fn shown_history(&self) -> Rc<History> {
-        let take = self.talk.scene().and_then(Scene::take).filter(|_| self.lessons.is_presented());
-        let furthest = take.filter(|take| self.has_run_of(take)).map(|_| self.scene.furthest);
-        let seen =
-            furthest.or(self.room.presenter_position()).map(|seen| seen.max(self.position()));
-        match seen.filter(|seen| *seen < self.history().branch().len()) {
-            Some(seen) => Rc::new(self.history().until(seen)),
-            None => self.history().clone(),
-        }
+        if self.lessons.is_presented() { self.audience_history() } else { self.history().clone() }
     }
 
-    fn shared_steps(&self, take: &Take) -> Option<u64> {
+    /// Returns the history without the part of any take that an audience has yet to see.
+    pub(crate) fn audience_history(&self) -> Rc<History> {
+        let seen = self.scene.furthest.max(self.position());
+        let mut takes = self.talk().scenes.iter().filter_map(Scene::take);
+        if takes.any(|take| seen < take.run.steps && self.has_run_of(take)) {
+            return Rc::new(self.history().until(seen));
+        }
+        self.history().clone()
+    }
+
+    /// Returns whether the clock has run on the way from the start of the recording to the stage.
+    pub(crate) fn has_played(&self) -> bool {
+        self.scene.played_from.is_some_and(|played_from| played_from < self.position())
+    }
+
+    pub(crate) fn shared_steps(&self, take: &Take) -> Option<u64> {
         self.history().branch().shared_steps(&take.run)
     }
 

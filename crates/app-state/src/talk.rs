@@ -78,12 +78,14 @@ pub(crate) struct SceneProgress {
     pub(crate) openings: u32,
     /// The moment at which the running clock pauses.
     pub(crate) stop: Option<Moment>,
-    /// The highest position that the audience has seen.
+    /// The highest position of the current branch that the audience has seen.
     pub(crate) furthest: u64,
-    /// The first position on the way to the stage from which the clock ran.
+    /// The first position of the recording from which the clock ran.
     pub(crate) played_from: Option<u64>,
     /// The position of the user's first command outside a lesson, on the way to the stage.
     pub(crate) first_command: Option<u64>,
+    /// Whether the speaker has been told that the scene is not ready.
+    pub(crate) may_be_skipped: bool,
     /// Whether the walkthrough that is being searched for should open at its end.
     pub(crate) awaits_last_frame: bool,
 }

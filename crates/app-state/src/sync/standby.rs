@@ -4,7 +4,7 @@
 use crate::room::RoomKeys;
 use crate::state::AppState;
 use crate::undo::UndoStack;
-use crate::update::cancel_prompt;
+use crate::update::{cancel_prompt, rejoin_take};
 
 impl AppState {
     /// Returns the state of a tab that has joined a room but has not received the room's state yet.
@@ -53,6 +53,8 @@ impl AppState {
         let queued = self.room.leave_standby();
         self.room.stop_following();
         self.undo = UndoStack::default();
+        // The room has only the part of a take that has been shown.
+        rejoin_take(&mut self);
         self.ui.continue_letters(self.timeline.history().branch().commands());
         queued.iter().fold(self, |state, action| (action.apply)(state))
     }

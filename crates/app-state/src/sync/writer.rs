@@ -61,7 +61,8 @@ impl RunWriter {
         room_copy: &RoomGroup,
         last_handled: u64,
     ) -> Result<Option<GroupView>, PublishError> {
-        let branch = state.history().branch();
+        let history = state.audience_history();
+        let branch = history.branch();
         self.serialize(branch)?;
         let edit = self.diff(&room_copy.run, branch.len());
         let steps = edit.as_ref().map_or(room_copy.run.steps, |edit| edit.steps);

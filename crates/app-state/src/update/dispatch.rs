@@ -7,6 +7,7 @@ use cluster::Rejection;
 use raft::Micros;
 
 use super::base::{abandon_line, cancel_prompt};
+use super::scenes::Motion;
 use super::step::finish_animation;
 use super::ui::end_sharing;
 use super::{
@@ -113,14 +114,18 @@ fn apply(state: &mut AppState, action: Action) {
     }
     let (before, panel_before) = (state.snapshot(), state.ui.panel());
     let keeps_run = action.keeps_run();
-    let is_playing_on = state.is_playing()
-        && matches!(action, Action::Clock(ClockAction::Tick(_) | ClockAction::FinishStep(_)));
-    let from = state.position();
+    let motion = match action {
+        Action::Clock(ClockAction::Tick(_) | ClockAction::FinishStep(_)) if state.is_playing() => {
+            Motion::Played
+        }
+        Action::Travel(_) => Motion::Revisited,
+        _ => Motion::Performed,
+    };
     let records_progress = action.records_lesson_progress();
 
     let was_command = handle(state, action);
     scenes::keep_within_recording(state);
-    scenes::track_progress(state, from, is_playing_on, was_command);
+    scenes::track_progress(state, &before.cursor, motion, was_command);
     lesson::show_repeated_outcome(state, before.choices.reading.as_deref());
     lesson::adapt_ui(state, before.choices.reading.as_deref(), panel_before);
 

@@ -26,9 +26,9 @@ pub(crate) fn open_lesson(state: &mut AppState, lesson: &Rc<Lesson>, page: usize
     state
         .lessons
         .set_autoplays(page == 0 && state.lessons.is_homework() && state.playback.animates());
-    // Keep the Room or Share panel open. If one of them is open now, the user opened it while a
-    // lesson named in the URL was still loading.
-    let panel = state.ui.panel().filter(|panel| matches!(panel, Panel::Room | Panel::Share));
+    // If one of these panels is open now, it was opened while the lesson was still loading.
+    let panel =
+        state.ui.panel().filter(|panel| matches!(panel, Panel::Room | Panel::Share | Panel::Talk));
     state.undo.record_move(state.timeline.cursor(), UndoLabel::Lesson(lesson.title.clone()));
     state.seats.set_taken(ServerSet::default());
     let outcome =

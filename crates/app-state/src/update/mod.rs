@@ -37,3 +37,4 @@ pub(crate) use self::line::set_seats;
 pub(crate) use self::runs::show_saved_position;
 pub(crate) use self::scenes::replace_talk;
 pub(crate) use self::step::finish_animation;
+pub(crate) use self::take::rejoin_take;

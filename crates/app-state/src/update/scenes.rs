@@ -10,6 +10,7 @@ use super::line::set_seats;
 use super::step::finish_animation;
 use super::take::{continue_letters, show_moment, show_take};
 use super::{play, travel, walkthrough};
+use crate::history::Cursor;
 use crate::lesson::Reading;
 use crate::notice::Notice;
 use crate::scene::stops_of;
@@ -52,7 +53,9 @@ pub(super) fn open(state: &mut AppState, index: usize, frame: Frame) -> Outcome 
     state.undo.record_move(state.timeline.cursor(), UndoLabel::WentToScene(scene.name.clone()));
     let (was_listed, left) = (state.ui.is_open(Panel::Talk), leave_recording(state));
     state.talk.talk.current = Some(index);
-    state.scene = SceneProgress { openings: state.scene.openings + 1, ..SceneProgress::default() };
+    // Undo may return to a recording that this interrupts.
+    let (openings, played_from) = (state.scene.openings + 1, state.scene.played_from);
+    state.scene = SceneProgress { openings, played_from, ..SceneProgress::default() };
     state.playback.pause();
     state.playback.set_fault_percent(None);
     state.lessons.set_closed(true);
@@ -147,6 +150,11 @@ fn is_at_start(state: &AppState) -> bool {
 /// Performs the effect of the forward key.
 pub(super) fn forward(state: &mut AppState, step: SceneStep) -> Outcome {
     if matches!(step, SceneStep::Next | SceneStep::End) {
+        let is_loading =
+            state.ui.searched_rules().is_some() || state.lessons.lesson_to_resume().is_some();
+        if is_loading && !std::mem::replace(&mut state.scene.may_be_skipped, true) {
+            return Err(Notice::SceneNotReady);
+        }
         return open_next(state);
     }
     if step != SceneStep::Skip {
@@ -236,21 +244,44 @@ pub(super) fn keep_within_recording(state: &mut AppState) {
     }
 }
 
-/// Updates the progress through the scene after an action that began at the position `from`. `has_played`
-/// means that the action was a move of the running clock.
-pub(super) fn track_progress(state: &mut AppState, from: u64, has_played: bool, was_command: bool) {
+/// The way in which an action moves the stage.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum Motion {
+    /// The running clock moves it.
+    Played,
+    /// It goes to a point that has been reached before.
+    Revisited,
+    /// The user steps or acts, or it does not move.
+    Performed,
+}
+
+/// Updates the progress through the scene after an action that began at `from`.
+pub(super) fn track_progress(
+    state: &mut AppState,
+    from: &Cursor,
+    motion: Motion,
+    was_command: bool,
+) {
     let (position, progress) = (state.timeline.position(), &mut state.scene);
-    if has_played {
-        progress.played_from.get_or_insert(from);
+    match motion {
+        _ if state.talk.recording.is_none() || position <= from.position => {}
+        Motion::Played => {
+            progress.played_from =
+                Some(progress.played_from.unwrap_or(u64::MAX).min(from.position));
+        }
+        Motion::Performed => {
+            progress.played_from = progress.played_from.filter(|at| *at < from.position)
+        }
+        Motion::Revisited => {}
     }
     if was_command && !state.lessons.is_open() {
-        progress.first_command.get_or_insert(from);
+        progress.first_command.get_or_insert(from.position);
     }
-    progress.played_from.take_if(|played_from| position <= *played_from);
     progress.first_command.take_if(|first_command| position <= *first_command);
-    progress.furthest =
-        if state.lessons.is_presented() { progress.furthest.max(position) } else { 0 };
-    if position != from && state.followed_take().is_some() {
+    let is_same_branch = state.timeline.branch_id() == from.branch;
+    let seen_before = if is_same_branch { progress.furthest } else { 0 };
+    progress.furthest = if state.lessons.is_presented() { seen_before.max(position) } else { 0 };
+    if position != from.position && state.followed_take().is_some() {
         continue_letters(state);
     }
 }

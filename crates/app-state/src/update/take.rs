@@ -1,9 +1,9 @@
 //! Shows the moments of a scene's take, and pauses the running clock at them.
 
 use raft::Micros;
-use share::{Moment, Take};
+use share::{Moment, Scene, Take};
 
-use super::base::{Outcome, seek_in_branch};
+use super::base::{Outcome, resume_if, seek_in_branch};
 use crate::notice::Notice;
 use crate::state::AppState;
 
@@ -14,6 +14,20 @@ pub(super) fn show_take(state: &mut AppState, take: &Take, moment: Moment) -> Ou
     show_moment(state, moment);
     continue_letters(state);
     Ok(())
+}
+
+/// Puts the rest of the current scene's take ahead of the stage, if the run so far is part of that take.
+pub(crate) fn rejoin_take(state: &mut AppState) {
+    let Some(take) = state.shown_scene().and_then(Scene::take).cloned() else { return };
+    let steps = state.history().branch().len();
+    let is_cut_short = steps < take.run.steps && state.shared_steps(&take) == Some(steps);
+    if is_cut_short && state.playback.prompt().is_none() && state.timeline.program().is_none() {
+        let (moment, was_playing) = (state.timeline.moment(), state.is_playing());
+        if show_take(state, &take, moment).is_ok() && was_playing {
+            choose_stop(state);
+            resume_if(state, true);
+        }
+    }
 }
 
 /// Pauses at a moment of the current branch.

@@ -8,7 +8,7 @@ use super::base::Outcome;
 use super::lesson;
 use super::scenes::{self, Frame, list_scenes, replace_talk};
 use super::step::finish_animation;
-use super::take::show_take;
+use super::take::{rejoin_take, show_take};
 use crate::action::{Action, Deferred, TalkAction};
 use crate::history::clean_name;
 use crate::notice::Notice;
@@ -30,11 +30,7 @@ fn handle(state: &mut AppState, action: TalkAction) -> Outcome {
         TalkAction::RecordNext(name) => return record_next(state, new_name(state, &name)?),
         TalkAction::RecordAgain(index) => return record_again(state, index),
         TalkAction::Finish => finish(state),
-        TalkAction::Cancel => {
-            if let Some(Recording { name, .. }) = state.talk.recording.clone() {
-                edit(state, TalkEdit::Cancel, name, |talk| talk.recording = None);
-            }
-        }
+        TalkAction::Cancel => return cancel(state),
         TalkAction::Add(name, built_in) => {
             let (name, content) = (new_name(state, &name)?, SceneContent::BuiltIn(built_in));
             let scene = Scene { name, note: Rc::default(), view: Default::default(), content };
@@ -151,13 +147,24 @@ fn record_again(state: &mut AppState, index: usize) -> Outcome {
     Ok(())
 }
 
+/// Discards the recording, and returns to the stage as it was before.
+fn cancel(state: &mut AppState) -> Outcome {
+    let Some(Recording { name, origin, .. }) = state.talk.recording.clone() else { return Ok(()) };
+    finish_animation(state);
+    state.undo.record_move(state.timeline.cursor(), UndoLabel::Talk(TalkEdit::Cancel, name));
+    state.talk.recording = None;
+    show_take(state, &origin, origin.start)?;
+    rejoin_take(state);
+    Ok(())
+}
+
 /// Makes the path to the moment on screen the take of a new scene, or of the one that is recorded again.
 fn finish(state: &mut AppState) {
     let Some(Recording { name, origin, is_retake }) = state.talk.recording.clone() else { return };
     finish_animation(state);
     state.playback.pause();
     let mut take = state.timeline.take_since(&origin, ScenePace::Play);
-    if state.scene.played_from.is_none() && take.start.position < take.end.position {
+    if !state.has_played() && take.start.position < take.end.position {
         take.pace = ScenePace::Step;
     }
     let (view, content) = (state.ui.scene_view(), SceneContent::Take(take));

@@ -123,6 +123,7 @@ pub(super) fn move_to(state: &mut AppState, point: &UndoPoint) -> Option<Box<Und
     if !return_to(state, cursor) {
         return None;
     }
+    state.scene.furthest = 0;
     if *forks && !state.timeline.is_at_end() {
         state.timeline.fork();
     }

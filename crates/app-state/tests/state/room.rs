@@ -83,8 +83,29 @@ impl MirroredRoom {
         assert_eq!(one.position(), other.position());
         assert_eq!(one.cluster().checksum(), other.cluster().checksum());
         assert_eq!(one.cluster().nodes(), other.cluster().nodes());
-        assert_eq!(one.history().branch().run(), other.history().branch().run());
+        assert_same_run(one, other);
     }
+}
+
+/// Asserts that a tab has the presenter's run. With a talk, it may lack what lies ahead of the stage.
+#[track_caller]
+pub(super) fn assert_same_run(presenter: &AppState, follower: &AppState) {
+    let [ours, theirs] = [presenter, follower].map(|tab| tab.history().branch().run());
+    let has_talk = !presenter.talk().scenes.is_empty();
+    assert_eq!(if has_talk { ours.truncated(theirs.steps) } else { ours }, theirs);
+}
+
+#[test]
+fn a_participant_receives_nothing_of_a_take_before_it_is_shown() {
+    let mut room = MirroredRoom::new(5);
+    room.apply(Action::play_script(include_str!("../../../../examples/talk.raft")));
+    room.apply(LessonAction::SetPresented(true));
+    for _ in 0..23 {
+        assert_eq!(room.room.groups[0].run.steps, room.presenter.0.position());
+        room.assert_in_sync();
+        room.apply(LessonAction::Forward);
+    }
+    assert_eq!(room.presenter.0.talk().current, Some(7));
 }
 
 proptest! {

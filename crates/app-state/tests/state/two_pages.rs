@@ -10,6 +10,7 @@ use test_support::cases::{cases, seeds};
 use super::page::TestApp;
 use super::plan::{catalog, following};
 use super::random::{action, choices};
+use super::room::assert_same_run;
 
 /// The presenter's two tabs, such as a laptop and a tablet, and the room that connects them.
 struct TwoTabs {
@@ -70,7 +71,7 @@ impl TwoTabs {
         let [one, other] = &self.tabs;
         assert_eq!(one.position(), other.position());
         assert_eq!(one.cluster().checksum(), other.cluster().checksum());
-        assert_eq!(one.history().branch().run(), other.history().branch().run());
+        assert_same_run(&self.tabs[self.conductor], &self.tabs[1 - self.conductor]);
     }
 }
 
@@ -91,6 +92,18 @@ proptest! {
             }
         }
     }
+}
+
+#[test]
+fn a_take_continues_after_its_tab_has_been_on_standby() {
+    let mut both = TwoTabs::new([TestApp::new(5).0, TestApp::new(3).0]);
+    both.apply(0, Action::play_script("bookmark \"a\"\nuntil leader\ncrash leader"));
+    both.apply(1, ClockAction::Step);
+    for _ in 0..4 {
+        both.apply(0, LessonAction::Forward);
+        both.assert_in_sync();
+    }
+    assert!(both.tabs[1].cluster().nodes().iter().any(|node| node.up().is_none()));
 }
 
 #[test]

@@ -171,6 +171,18 @@ fn a_lesson_opens_once_it_has_loaded_and_a_missing_one_holds_nothing_up() {
 }
 
 #[test]
+fn one_press_does_not_skip_a_scene_that_is_still_loading() {
+    for content in ["lesson second", "without vote-once"] {
+        let mut app = TestApp::new(3);
+        app.apply(Action::play_script(&format!("bookmark \"a\" {content}\nbookmark \"b\"")));
+        app.try_apply(LessonAction::Forward);
+        assert_eq!((current(&app), app.0.ui().notice()), (Some(0), Some(&Notice::SceneNotReady)));
+        app.apply(LessonAction::Forward);
+        assert_eq!(current(&app), Some(1));
+    }
+}
+
+#[test]
 fn a_walkthroughs_last_press_opens_the_next_scene_and_the_back_key_returns() {
     let mut app = presented("bookmark \"a\"\nbookmark \"b\" without vote-once\nbookmark \"c\"");
     // The page answers each search with the walkthrough's script.

@@ -182,6 +182,15 @@ impl Speaker {
                     apply(app, TravelAction::Undo.into());
                 }
             }
+            12 if a % 3 == 0 => {
+                let leaves = b % 2 == 0 && !self.scenes.is_empty();
+                app.try_apply(if leaves {
+                    TravelAction::Scene(0)
+                } else {
+                    TravelAction::PreviousScene
+                });
+                app.apply(TravelAction::Undo);
+            }
             12 => apply(app, TravelAction::Back.into()),
             13 => apply(app, TravelAction::Rewind.into()),
             14 => apply(app, ClockAction::ToggleHold.into()),
@@ -299,6 +308,18 @@ impl Speaker {
     }
 }
 
+/// Asserts that the projector shows nothing ahead, even after the speaker has undone a slip.
+fn assert_nothing_is_ahead(state: &AppState) {
+    let slips: [Action; 2] =
+        [TravelAction::NextScene.into(), ClusterAction::Execute(Command::Timeout(s(1))).into()];
+    let slipped = slips.map(|slip| state.clone().after(slip));
+    let changed = slipped.into_iter().filter(|slipped| slipped.ui().notice().is_none());
+    let undone = changed.map(|slipped| slipped.after(TravelAction::Undo));
+    for state in undone.chain([state.clone()]) {
+        assert_eq!(state.shown_history().branch().len(), state.position(), "nothing is ahead");
+    }
+}
+
 /// Returns the action with which the page's next frame moves on.
 fn next_move(state: &AppState, frame_us: u64) -> ClockAction {
     let tick = ClockAction::Tick(state.cluster().now() + frame_us);
@@ -329,7 +350,7 @@ fn give_scene(
         path.follow(&app.0, false);
         frames.push(frame_of(&app.0));
         if !app.0.lessons().is_open() {
-            assert_eq!(app.0.shown_history().branch().len(), app.0.position(), "nothing is ahead");
+            assert_nothing_is_ahead(&app.0);
         }
         app.try_apply(LessonAction::Forward);
         if app.0.talk().current != scene || app.0.ui().notice() == Some(&Notice::NoLaterScene) {

@@ -107,6 +107,19 @@ fn undo_returns_to_a_recording_that_another_scene_has_interrupted() {
 }
 
 #[test]
+fn cancelling_a_retake_returns_to_the_old_take_and_can_be_undone() {
+    let mut app = opened_script(EXAMPLE);
+    app.apply(TalkAction::RecordAgain(2));
+    app.apply(ClusterAction::Request(None));
+    let performed = app.cluster().clone();
+    app.apply(TalkAction::Cancel);
+    let undone = app.0.clone().after(TravelAction::Undo);
+    assert_eq!((&**undone.cluster(), undone.recording().is_some()), (&performed, true));
+    press(&mut app, LessonAction::Forward);
+    assert!(app.cluster().nodes()[0].up().is_none(), "the take crashes S1");
+}
+
+#[test]
 fn a_reload_keeps_the_recording_and_its_pace() {
     let mut app = opened_script(EXAMPLE);
     app.apply(TalkAction::RecordAgain(1));
