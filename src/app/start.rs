@@ -81,7 +81,9 @@ fn state_from_options(options: &UrlOptions) -> AppState {
     let servers = options.servers.unwrap_or(Settings::default().servers);
     let settings = Settings { servers, ..Settings::default() };
     let seed = options.seed.unwrap_or_else(|| initial_seed(settings));
-    AppState::new(Settings { seed, ..settings }).expect("the settings are valid")
+    // `expect` would add the error's `Debug` code to the first download.
+    let state = AppState::new(Settings { seed, ..settings });
+    state.unwrap_or_else(|_| unreachable!("the settings are valid"))
 }
 
 /// Returns the panel that the URL requests: `?print` (or `?props`), `?exam` or `?experiment`.

@@ -480,7 +480,8 @@ impl Timeline {
 impl Timeline {
     pub(crate) fn new(settings: Settings) -> Result<Self, SettingsError> {
         settings.validate()?;
-        let history = History::new(settings).expect("the settings are valid");
+        let history =
+            History::new(settings).unwrap_or_else(|_| unreachable!("the settings are valid"));
         let mut cluster = Cluster::clone(history.branch().tip());
         skip_to_first_event(&mut cluster);
         Ok(Self {
