@@ -30,7 +30,7 @@ pub fn in_flight(state: &AppState, texts: &Texts) -> Html {
                 <MessageActions cluster={cluster.clone()} {message} />
             }
             <MessageList state={ListState::of(state)} skips_routine={state.playback().skips_routine()} />
-            if let Some(text) = upcoming_text(state, texts) {
+            if let Some(text) = upcoming_text(state, texts).filter(|_| !state.hides_next_command()) {
                 <p class="upcoming" role="status" data-upcoming="">{ text }</p>
             }
         </>

@@ -47,8 +47,7 @@ fn the_single_file_follows_the_keys_and_the_presenter_window_through_a_talk() {
     page.press(&["End"]);
     wait_for_scene(&page, names[1]);
     page.until("the menu is closed", |page| page.count(":popover-open") == 0);
-    let shows_next_event = "return document.querySelector('.upcoming').checkVisibility();";
-    assert!(!page.script::<bool>(shows_next_event, &[]));
+    assert!(!is_visible(&page, ".upcoming"));
 
     let rehearsed = page.state();
     page.press(&["c"]);

@@ -57,11 +57,28 @@ impl AppState {
     /// Returns the history without the part of any take that an audience has yet to see.
     pub(crate) fn audience_history(&self) -> Rc<History> {
         let seen = self.scene.furthest.max(self.position());
-        let mut takes = self.talk().scenes.iter().filter_map(Scene::take);
-        if takes.any(|take| seen < take.run.steps && self.has_run_of(take)) {
-            return Rc::new(self.history().until(seen));
+        if self.has_take_after(seen) {
+            Rc::new(self.history().until(seen))
+        } else {
+            self.history().clone()
         }
-        self.history().clone()
+    }
+
+    /// Returns whether an audience sees this screen, and must not learn what a take does next.
+    #[must_use]
+    pub fn hides_next_command(&self) -> bool {
+        self.lessons.is_presented() && self.has_take_after(self.position())
+    }
+
+    fn has_take_after(&self, position: u64) -> bool {
+        let mut takes = self.talk().scenes.iter().filter_map(Scene::take);
+        takes.any(|take| position < take.run.steps && self.has_run_of(take))
+    }
+
+    /// Returns whether the stage's whole run is that of a scene's take.
+    pub(crate) fn is_on_run_of(&self, scene: &Scene) -> bool {
+        let steps = self.history().branch().len();
+        scene.take().is_some_and(|take| take.run.steps == steps && self.has_run_of(take))
     }
 
     /// Returns whether the clock has run on the way from the start of the recording to the stage.

@@ -361,6 +361,7 @@ impl AppState {
             seats: self.seats.taken(),
             reading: self.lessons.shared_reading().cloned(),
             talk: self.talk.clone(),
+            played_from: self.scene.played_from,
         }
     }
 

@@ -52,6 +52,8 @@ pub(crate) struct Choices {
     pub(crate) seats: ServerSet,
     pub(crate) reading: Option<Rc<Reading>>,
     pub(crate) talk: OpenTalk,
+    /// The position from which the clock ran during the recording.
+    pub(crate) played_from: Option<u64>,
 }
 
 impl Choices {

@@ -53,9 +53,7 @@ pub(super) fn open(state: &mut AppState, index: usize, frame: Frame) -> Outcome 
     state.undo.record_move(state.timeline.cursor(), UndoLabel::WentToScene(scene.name.clone()));
     let (was_listed, left) = (state.ui.is_open(Panel::Talk), leave_recording(state));
     state.talk.talk.current = Some(index);
-    // Undo may return to a recording that this interrupts.
-    let (openings, played_from) = (state.scene.openings + 1, state.scene.played_from);
-    state.scene = SceneProgress { openings, played_from, ..SceneProgress::default() };
+    state.scene = SceneProgress { openings: state.scene.openings + 1, ..SceneProgress::default() };
     state.playback.pause();
     state.playback.set_fault_percent(None);
     state.lessons.set_closed(true);

@@ -46,10 +46,7 @@ fn handle(state: &mut AppState, action: TalkAction) -> Outcome {
         TalkAction::MoveDown(index) if index.saturating_add(1) < count => {
             edit(state, TalkEdit::Move, Rc::default(), |talk| talk.move_down(index));
         }
-        TalkAction::Delete(index) if index < count => {
-            let name = state.talk().scenes[index].name.clone();
-            edit(state, TalkEdit::Delete, name, |talk| talk.remove(index));
-        }
+        TalkAction::Delete(index) if index < count => return delete(state, index),
         TalkAction::MoveDown(_) | TalkAction::Delete(_) => {}
         TalkAction::Open(talk) => return open(state, talk),
     }
@@ -60,10 +57,35 @@ fn handle(state: &mut AppState, action: TalkAction) -> Outcome {
 pub(super) fn open(state: &mut AppState, talk: Talk) -> Outcome {
     finish_animation(state);
     state.undo.record_move(state.timeline.cursor(), UndoLabel::OpenedTalk);
+    if state.talk().scenes.iter().any(|scene| state.is_on_run_of(scene)) {
+        drop_rest_of_take(state)?;
+    }
     let replaced = replace_talk(state, Talk { current: None, ..talk });
     let outcome = scenes::open(state, 0, Frame::First);
     state.undo.relabel(UndoLabel::OpenedTalk);
     outcome.and(replaced)
+}
+
+fn delete(state: &mut AppState, index: usize) -> Outcome {
+    let scenes = state.talk().scenes.clone();
+    let on_stage = (0..scenes.len()).filter(|index| state.is_on_run_of(&scenes[*index]));
+    if on_stage.eq([index]) {
+        drop_rest_of_take(state)?;
+    }
+    edit(state, TalkEdit::Delete, scenes[index].name.clone(), |talk| talk.remove(index));
+    Ok(())
+}
+
+/// Ends the stage's run at the moment on screen, because its take is leaving the talk. An audience would
+/// otherwise see the rest as an ordinary run.
+fn drop_rest_of_take(state: &mut AppState) -> Outcome {
+    finish_animation(state);
+    if state.timeline.is_at_end() {
+        return Ok(());
+    }
+    state.undo.record_move(state.timeline.cursor(), UndoLabel::OpenedTalk);
+    let shown = state.timeline.empty_take();
+    show_take(state, &shown, shown.end)
 }
 
 /// Changes the talk, and records the change for undo unless it had no effect.
@@ -147,15 +169,20 @@ fn record_again(state: &mut AppState, index: usize) -> Outcome {
     Ok(())
 }
 
-/// Discards the recording, and returns to the stage as it was before.
+/// Discards the recording, and returns to where it began. A scene's lesson or walkthrough starts over.
 fn cancel(state: &mut AppState) -> Outcome {
     let Some(Recording { name, origin, .. }) = state.talk.recording.clone() else { return Ok(()) };
+    let label = UndoLabel::Talk(TalkEdit::Cancel, name);
     finish_animation(state);
-    state.undo.record_move(state.timeline.cursor(), UndoLabel::Talk(TalkEdit::Cancel, name));
+    state.undo.record_move(state.timeline.cursor(), label.clone());
     state.talk.recording = None;
-    show_take(state, &origin, origin.start)?;
-    rejoin_take(state);
-    Ok(())
+    let is_built_in = state.talk.scene().is_some_and(|scene| scene.take().is_none());
+    let outcome = match state.talk().current.filter(|_| is_built_in) {
+        Some(current) => scenes::open(state, current, Frame::First),
+        None => show_take(state, &origin, origin.start).map(|()| rejoin_take(state)),
+    };
+    state.undo.relabel(label);
+    outcome
 }
 
 /// Makes the path to the moment on screen the take of a new scene, or of the one that is recorded again.

@@ -137,6 +137,9 @@ pub(super) fn move_to(state: &mut AppState, point: &UndoPoint) -> Option<Box<Und
     if before.talk != after.talk {
         state.talk.clone_from(&before.talk);
     }
+    if before.played_from != after.played_from {
+        state.scene.played_from = before.played_from;
+    }
     if before.reading != after.reading {
         state.lessons.set_reading(before.reading.clone());
     }

@@ -10,7 +10,7 @@ use app_state::{
 use cluster::{Cluster, Command, Event, Settings};
 use proptest::collection::vec;
 use proptest::prelude::*;
-use share::{BuiltIn, ScenePace, SceneView, View};
+use share::{BuiltIn, ScenePace, SceneView, Talk, View};
 use test_support::cases::cases;
 use test_support::s;
 
@@ -189,6 +189,14 @@ impl Speaker {
                 } else {
                     TravelAction::PreviousScene
                 });
+                // A command at the start replaces the take so far, until it is undone too.
+                let before_command = app.0.position();
+                if !leaves {
+                    app.try_apply(command);
+                }
+                if app.0.position() > before_command {
+                    app.apply(TravelAction::Undo);
+                }
                 app.apply(TravelAction::Undo);
             }
             12 => apply(app, TravelAction::Back.into()),
@@ -308,14 +316,19 @@ impl Speaker {
     }
 }
 
-/// Asserts that the projector shows nothing ahead, even after the speaker has undone a slip.
+/// Asserts that the projector shows nothing ahead, even after the speaker has undone a slip or has taken
+/// the scene out of the talk.
 fn assert_nothing_is_ahead(state: &AppState) {
     let slips: [Action; 2] =
         [TravelAction::NextScene.into(), ClusterAction::Execute(Command::Timeout(s(1))).into()];
     let slipped = slips.map(|slip| state.clone().after(slip));
     let changed = slipped.into_iter().filter(|slipped| slipped.ui().notice().is_none());
     let undone = changed.map(|slipped| slipped.after(TravelAction::Undo));
-    for state in undone.chain([state.clone()]) {
+    let removals =
+        [TalkAction::Delete(state.talk().current.unwrap_or(0)), TalkAction::Open(Talk::default())];
+    let removed = removals.map(|removal| state.clone().after(removal));
+    for state in undone.chain(removed).chain([state.clone()]) {
+        assert!(state.upcoming_command().is_none() || state.hides_next_command());
         assert_eq!(state.shown_history().branch().len(), state.position(), "nothing is ahead");
     }
 }

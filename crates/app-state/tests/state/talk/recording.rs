@@ -120,6 +120,14 @@ fn cancelling_a_retake_returns_to_the_old_take_and_can_be_undone() {
 }
 
 #[test]
+fn cancelling_a_recording_in_a_lessons_scene_opens_the_lesson_again() {
+    let mut app = opened_script("bookmark \"a\" lesson first");
+    app.apply(record("new"));
+    app.apply(TalkAction::Cancel);
+    assert!(app.0.lessons().is_open());
+}
+
+#[test]
 fn a_reload_keeps_the_recording_and_its_pace() {
     let mut app = opened_script(EXAMPLE);
     app.apply(TalkAction::RecordAgain(1));
