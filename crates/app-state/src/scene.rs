@@ -40,7 +40,7 @@ impl AppState {
         let is_shown = match &scene.content {
             _ if self.lessons.is_open() => self.is_in_scene_lesson(),
             SceneContent::Take(take) => self.shared_steps(take) >= Some(take.start.position),
-            SceneContent::BuiltIn(BuiltIn::Lesson(_)) => self.is_in_scene_lesson(),
+            SceneContent::BuiltIn(BuiltIn::Lesson(_)) => false,
             SceneContent::BuiltIn(BuiltIn::Walkthrough(_)) => {
                 self.ui.searched_rules().is_some() || self.timeline.walkthrough().is_some()
             }
@@ -70,15 +70,16 @@ impl AppState {
         self.lessons.is_presented() && self.has_take_after(self.position())
     }
 
-    fn has_take_after(&self, position: u64) -> bool {
-        let mut takes = self.talk().scenes.iter().filter_map(Scene::take);
-        takes.any(|take| position < take.run.steps && self.has_run_of(take))
+    pub(crate) fn has_take_after(&self, position: u64) -> bool {
+        self.talk().scenes.iter().any(|scene| self.end_of_take_after(scene, position).is_some())
     }
 
-    /// Returns whether the stage's whole run is that of a scene's take.
-    pub(crate) fn is_on_run_of(&self, scene: &Scene) -> bool {
-        let steps = self.history().branch().len();
-        scene.take().is_some_and(|take| take.run.steps == steps && self.has_run_of(take))
+    /// Returns the position at which a scene's take ends, if the stage's run has it and it goes beyond
+    /// `position`.
+    pub(crate) fn end_of_take_after(&self, scene: &Scene, position: u64) -> Option<u64> {
+        let take =
+            scene.take().filter(|take| position < take.run.steps && self.has_run_of(take))?;
+        Some(take.run.steps)
     }
 
     /// Returns whether the clock has run on the way from the start of the recording to the stage.

@@ -57,7 +57,7 @@ fn handle(state: &mut AppState, action: TalkAction) -> Outcome {
 pub(super) fn open(state: &mut AppState, talk: Talk) -> Outcome {
     finish_animation(state);
     state.undo.record_move(state.timeline.cursor(), UndoLabel::OpenedTalk);
-    if state.talk().scenes.iter().any(|scene| state.is_on_run_of(scene)) {
+    if state.has_take_after(state.position()) {
         drop_rest_of_take(state)?;
     }
     let replaced = replace_talk(state, Talk { current: None, ..talk });
@@ -66,14 +66,29 @@ pub(super) fn open(state: &mut AppState, talk: Talk) -> Outcome {
     outcome.and(replaced)
 }
 
+/// Removes a scene. If the stage shows it, goes to the end of the one before it, or else to the next.
 fn delete(state: &mut AppState, index: usize) -> Outcome {
     let scenes = state.talk().scenes.clone();
-    let on_stage = (0..scenes.len()).filter(|index| state.is_on_run_of(&scenes[*index]));
-    if on_stage.eq([index]) {
+    let label = UndoLabel::Talk(TalkEdit::Delete, scenes[index].name.clone());
+    let is_shown = state.talk().current == Some(index) && state.shown_scene().is_some();
+    let end_of = |nth: usize| state.end_of_take_after(&scenes[nth], state.position());
+    let reaches_furthest = (0..scenes.len()).all(|nth| nth == index || end_of(nth) < end_of(index));
+    if end_of(index).is_some() && reaches_furthest {
         drop_rest_of_take(state)?;
     }
-    edit(state, TalkEdit::Delete, scenes[index].name.clone(), |talk| talk.remove(index));
-    Ok(())
+    if !is_shown {
+        edit(state, TalkEdit::Delete, scenes[index].name.clone(), |talk| talk.remove(index));
+        return Ok(());
+    }
+    finish_animation(state);
+    state.undo.record_move(state.timeline.cursor(), label.clone());
+    state.talk.remove(index);
+    let outcome = match index.checked_sub(1) {
+        Some(previous) => scenes::open(state, previous, Frame::Last),
+        None => scenes::open(state, 0, Frame::First),
+    };
+    state.undo.relabel(label);
+    outcome
 }
 
 /// Ends the stage's run at the moment on screen, because its take is leaving the talk. An audience would
@@ -130,6 +145,8 @@ fn record(state: &mut AppState, name: Rc<str>) -> Outcome {
     }
     finish_animation(state);
     let cursor = state.timeline.cursor();
+    state.scene.has_closed_built_in =
+        state.shown_scene().is_some_and(|scene| scene.take().is_none());
     if state.lessons.is_open() {
         lesson::leave(state);
     }
@@ -169,15 +186,15 @@ fn record_again(state: &mut AppState, index: usize) -> Outcome {
     Ok(())
 }
 
-/// Discards the recording, and returns to where it began. A scene's lesson or walkthrough starts over.
+/// Discards the recording, and returns to where it began. If it has closed a scene's lesson or walkthrough,
+/// that starts over.
 fn cancel(state: &mut AppState) -> Outcome {
     let Some(Recording { name, origin, .. }) = state.talk.recording.clone() else { return Ok(()) };
     let label = UndoLabel::Talk(TalkEdit::Cancel, name);
     finish_animation(state);
     state.undo.record_move(state.timeline.cursor(), label.clone());
     state.talk.recording = None;
-    let is_built_in = state.talk.scene().is_some_and(|scene| scene.take().is_none());
-    let outcome = match state.talk().current.filter(|_| is_built_in) {
+    let outcome = match state.talk().current.filter(|_| state.scene.has_closed_built_in) {
         Some(current) => scenes::open(state, current, Frame::First),
         None => show_take(state, &origin, origin.start).map(|()| rejoin_take(state)),
     };

@@ -245,7 +245,10 @@ impl Speaker {
             }
             14 => {
                 scenes.remove(index);
+                // The stage goes from a deleted first scene to the next one.
+                let opens_next = current == Some(0) && self.app.0.shown_scene().is_some();
                 current = current.and_then(|at| at.checked_sub((index <= at).into()));
+                current = current.or((opens_next && !scenes.is_empty()).then_some(0));
                 TalkAction::Delete(index)
             }
             _ => return,
@@ -327,7 +330,8 @@ fn assert_nothing_is_ahead(state: &AppState) {
     let removals =
         [TalkAction::Delete(state.talk().current.unwrap_or(0)), TalkAction::Open(Talk::default())];
     let removed = removals.map(|removal| state.clone().after(removal));
-    for state in undone.chain(removed).chain([state.clone()]) {
+    let states = undone.chain(removed).chain([state.clone()]);
+    for state in states.filter(|state| !state.lessons().is_open()) {
         assert!(state.upcoming_command().is_none() || state.hides_next_command());
         assert_eq!(state.shown_history().branch().len(), state.position(), "nothing is ahead");
     }

@@ -125,6 +125,38 @@ fn cancelling_a_recording_in_a_lessons_scene_opens_the_lesson_again() {
     app.apply(record("new"));
     app.apply(TalkAction::Cancel);
     assert!(app.0.lessons().is_open());
+    app.apply(LessonAction::Leave);
+    app.apply(ClusterAction::Execute(Command::Timeout(test_support::s(2))));
+    assert_eq!(app.0.shown_scene(), None);
+    let own = app.cluster().clone();
+    app.apply(record("new"));
+    app.apply(TalkAction::Cancel);
+    assert_eq!(app.cluster(), &own, "a lesson that was closed before stays closed");
+}
+
+#[test]
+fn after_the_scene_on_the_stage_is_deleted_the_forward_key_continues_with_the_next() {
+    for (index, presses) in [(0, 0), (2, 1)] {
+        let mut app = opened_script(EXAMPLE);
+        let next = app.0.talk().scenes[index + 1].clone();
+        app.apply(TravelAction::Scene(index));
+        press(&mut app, LessonAction::Forward);
+        app.apply(TalkAction::Delete(index));
+        (0..presses).for_each(|_| press(&mut app, LessonAction::Forward));
+        assert_eq!(app.0.shown_scene(), Some(&next));
+    }
+}
+
+#[test]
+fn a_take_that_was_played_beyond_its_end_leaves_nothing_ahead_when_it_is_removed() {
+    for removal in [TalkAction::Delete(0), TalkAction::Open(share::Talk::default())] {
+        let mut app = opened_script("bookmark \"a\"\nuntil leader");
+        press(&mut app, LessonAction::Forward);
+        app.apply(ClockAction::Step);
+        app.apply(TravelAction::Seek(0));
+        app.apply(removal);
+        assert_eq!(app.0.history().branch().len(), 0);
+    }
 }
 
 #[test]
