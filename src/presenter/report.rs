@@ -51,7 +51,8 @@ pub(super) fn report(state: &AppState, shared: &Shared) -> StageReport {
     // A scene that is not a lesson has replaced the lesson that it closed.
     let is_lesson =
         |scene: &Scene| matches!(scene.content, SceneContent::BuiltIn(BuiltIn::Lesson(_)));
-    let reading = state.lessons().reading().filter(|_| scene.is_none_or(is_lesson));
+    let may_resume = state.talk().current_scene().is_none_or(is_lesson);
+    let reading = state.lessons().reading().filter(|_| state.lessons().is_open() || may_resume);
     let view = state.ui().scene_view();
     StageReport {
         position: reading.map(lesson_position),
