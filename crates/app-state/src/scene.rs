@@ -136,6 +136,13 @@ impl AppState {
         Some(step.unwrap_or_else(|| self.step_after_scene()))
     }
 
+    /// Returns whether the current scene's walkthrough is being searched for.
+    pub(crate) fn awaits_scene_walkthrough(&self) -> bool {
+        let searched =
+            self.ui.searched_rules().map(BuiltIn::Walkthrough).map(SceneContent::BuiltIn);
+        self.talk.scene().is_some_and(|scene| Some(&scene.content) == searched.as_ref())
+    }
+
     /// Returns whether a walkthrough is on the stage, and no other one is being searched for.
     pub(crate) fn shows_walkthrough(&self) -> bool {
         self.ui.searched_rules().is_none() && self.timeline.walkthrough().is_some()

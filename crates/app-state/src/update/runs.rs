@@ -34,11 +34,17 @@ fn handle(state: &mut AppState, action: RunAction) -> Outcome {
         }
         RunAction::PlayScript(program) => {
             let was_listed = state.ui.is_open(Panel::Talk);
+            // A scene's walkthrough loads later, but is part of the change that opened the scene.
+            let is_for_scene = state.awaits_scene_walkthrough();
+            let undo = state.undo.clone();
             load(state, program)?;
             if was_listed {
                 scenes::list_scenes(state);
             }
             scenes::show_awaited_frame(state)?;
+            if is_for_scene {
+                state.undo.restore_pending(&undo);
+            }
         }
         RunAction::LoadScenario(program) => {
             load(state, program)?;

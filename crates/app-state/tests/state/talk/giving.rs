@@ -202,6 +202,16 @@ fn a_walkthroughs_last_press_opens_the_next_scene_and_the_back_key_returns() {
 }
 
 #[test]
+fn one_undo_reverses_a_deletion_that_led_to_a_walkthrough() {
+    let mut app = presented("bookmark \"why\" without vote-once\nbookmark \"b\"");
+    app.apply(TravelAction::Scene(1));
+    app.apply(TalkAction::Delete(1));
+    app.apply(Action::play_script(WALKTHROUGH));
+    app.apply(TravelAction::Undo);
+    assert_eq!(app.0.shown_scene().map(|scene| &*scene.name), Some("b"));
+}
+
+#[test]
 fn a_walkthrough_keeps_the_list_open_and_a_recording_takes_over_its_cluster() {
     let mut app = opened_script("bookmark \"why\" without vote-once");
     app.apply(Action::play_script(WALKTHROUGH));
