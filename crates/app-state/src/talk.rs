@@ -84,7 +84,7 @@ pub(crate) struct SceneProgress {
     pub(crate) played_from: Option<u64>,
     /// The position of the user's first command outside a lesson, on the way to the stage.
     pub(crate) first_command: Option<u64>,
-    /// Whether the speaker has been told that the scene is not ready.
+    /// Whether the next press of the forward key skips the scene, although it is still loading.
     pub(crate) may_be_skipped: bool,
     /// Whether the recording began by closing the scene's lesson or walkthrough.
     pub(crate) has_closed_built_in: bool,
