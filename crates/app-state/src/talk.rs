@@ -86,8 +86,6 @@ pub(crate) struct SceneProgress {
     pub(crate) first_command: Option<u64>,
     /// Whether the next press of the forward key skips the scene, although it is still loading.
     pub(crate) may_be_skipped: bool,
-    /// Whether the recording began by closing the scene's lesson or walkthrough.
-    pub(crate) has_closed_built_in: bool,
     /// Whether the walkthrough that is being searched for should open at its end.
     pub(crate) awaits_last_frame: bool,
 }

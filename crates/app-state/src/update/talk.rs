@@ -145,8 +145,7 @@ fn record(state: &mut AppState, name: Rc<str>) -> Outcome {
     }
     finish_animation(state);
     let cursor = state.timeline.cursor();
-    state.scene.has_closed_built_in =
-        state.shown_scene().is_some_and(|scene| scene.take().is_none());
+    let has_closed_built_in = state.shown_scene().is_some_and(|scene| scene.take().is_none());
     if state.lessons.is_open() {
         lesson::leave(state);
     }
@@ -157,7 +156,7 @@ fn record(state: &mut AppState, name: Rc<str>) -> Outcome {
         show_take(state, &origin, origin.start)?;
     }
     state.undo.record_move(cursor, UndoLabel::Talk(TalkEdit::Begin, name.clone()));
-    state.talk.recording = Some(Recording { name, origin, is_retake: false });
+    state.talk.recording = Some(Recording { name, origin, is_retake: false, has_closed_built_in });
     state.scene.played_from = None;
     state.ui.close_all();
     Ok(())
@@ -189,12 +188,15 @@ fn record_again(state: &mut AppState, index: usize) -> Outcome {
 /// Discards the recording, and returns to where it began. If it has closed a scene's lesson or walkthrough,
 /// that starts over.
 fn cancel(state: &mut AppState) -> Outcome {
-    let Some(Recording { name, origin, .. }) = state.talk.recording.clone() else { return Ok(()) };
+    let Some(Recording { name, origin, has_closed_built_in, .. }) = state.talk.recording.clone()
+    else {
+        return Ok(());
+    };
     let label = UndoLabel::Talk(TalkEdit::Cancel, name);
     finish_animation(state);
     state.undo.record_move(state.timeline.cursor(), label.clone());
     state.talk.recording = None;
-    let outcome = match state.talk().current.filter(|_| state.scene.has_closed_built_in) {
+    let outcome = match state.talk().current.filter(|_| has_closed_built_in) {
         Some(current) => scenes::open(state, current, Frame::First),
         None => show_take(state, &origin, origin.start).map(|()| rejoin_take(state)),
     };
@@ -204,7 +206,9 @@ fn cancel(state: &mut AppState) -> Outcome {
 
 /// Makes the path to the moment on screen the take of a new scene, or of the one that is recorded again.
 fn finish(state: &mut AppState) {
-    let Some(Recording { name, origin, is_retake }) = state.talk.recording.clone() else { return };
+    let Some(Recording { name, origin, is_retake, .. }) = state.talk.recording.clone() else {
+        return;
+    };
     finish_animation(state);
     state.playback.pause();
     let mut take = state.timeline.take_since(&origin, ScenePace::Play);

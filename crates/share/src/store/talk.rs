@@ -32,11 +32,14 @@ impl StoredTalk {
         out.byte(self.has_played.into());
         out.byte(self.recording.is_some().into());
         // A recording is written as a talk whose only scene is current if it is being recorded again.
-        if let Some(Recording { name, origin, is_retake }) = self.recording.clone() {
+        if let Some(Recording { name, origin, is_retake, has_closed_built_in }) =
+            self.recording.clone()
+        {
             let content = SceneContent::Take(origin);
             let scene = Scene { name, note: Rc::default(), view: SceneView::default(), content };
             let draft = Talk { scenes: Rc::new(vec![scene]), current: is_retake.then_some(0) };
             write_talk(&mut out, &draft)?;
+            out.byte(has_closed_built_in.into());
         }
         Some(out.into_bytes())
     }
@@ -46,7 +49,8 @@ impl StoredTalk {
         let recording = bytes.optional(|bytes| {
             let draft = read_talk(bytes)?;
             let (scene, is_retake) = (draft.scenes.first()?, draft.current.is_some());
-            Some(Recording { name: scene.name.clone(), origin: scene.take()?.clone(), is_retake })
+            let (name, origin) = (scene.name.clone(), scene.take()?.clone());
+            Some(Recording { name, origin, is_retake, has_closed_built_in: bytes.flag()? })
         })?;
         Some((Self { talk, recording, has_played }, stamp))
     }

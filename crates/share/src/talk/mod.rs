@@ -71,6 +71,8 @@ pub struct Recording {
     pub origin: Take,
     /// Whether the take is for the current scene, rather than for a new one after it.
     pub is_retake: bool,
+    /// Whether the recording began by closing the current scene's lesson or walkthrough.
+    pub has_closed_built_in: bool,
 }
 
 impl Talk {

@@ -123,6 +123,10 @@ fn cancelling_a_retake_returns_to_the_old_take_and_can_be_undone() {
 fn cancelling_a_recording_in_a_lessons_scene_opens_the_lesson_again() {
     let mut app = opened_script("bookmark \"a\" lesson first");
     app.apply(record("new"));
+    let undone = app.0.clone().after(TravelAction::Scene(0)).after(TravelAction::Undo);
+    for state in [undone, super::reloaded(&app.0)] {
+        assert!(state.after(TalkAction::Cancel).lessons().is_open());
+    }
     app.apply(TalkAction::Cancel);
     assert!(app.0.lessons().is_open());
     app.apply(LessonAction::Leave);
