@@ -5,6 +5,7 @@ use std::rc::Rc;
 use cluster::history::{History, TimedCommand};
 use share::{BuiltIn, Moment, Recording, Scene, SceneContent, ScenePace, Take, Talk};
 
+use crate::history::Program;
 use crate::state::AppState;
 use crate::talk::SceneStep;
 
@@ -41,8 +42,9 @@ impl AppState {
             _ if self.lessons.is_open() => self.is_in_scene_lesson(),
             SceneContent::Take(take) => self.shared_steps(take) >= Some(take.start.position),
             SceneContent::BuiltIn(BuiltIn::Lesson(_)) => false,
-            SceneContent::BuiltIn(BuiltIn::Walkthrough(_)) => {
-                self.ui.searched_rules().is_some() || self.timeline.walkthrough().is_some()
+            SceneContent::BuiltIn(BuiltIn::Walkthrough(rules)) => {
+                let on_stage = || self.timeline.walkthrough().map(Program::disabled_rules);
+                self.ui.searched_rules().or_else(on_stage) == Some(*rules)
             }
         };
         is_shown.then_some(scene)

@@ -5,7 +5,7 @@ use cluster::{Cluster, Command, EventKind, Node, Property, ServerEvent, Violatio
 use raft::{BreakableRule, BrokenRules, Effect, EntryId};
 use script::{Instruction, MessageOp, Selector};
 
-use super::schedule::{Played, Schedule, Step, commands, disabled_rules};
+use super::schedule::{Played, Schedule, Step};
 
 /// The comment before the second part, whose first paragraph runs up to the step that differs.
 pub(super) const RULE_ACTS: &str = "# The same schedule with the rule, up to the first difference.";
@@ -19,7 +19,8 @@ pub(super) const OVERWRITES: &str =
 #[must_use]
 pub fn compose(script: &str, start: Option<&Cluster>) -> String {
     let Some(mut failing) = Schedule::parse(script, start) else { return script.to_owned() };
-    let disabled = disabled_rules(failing.setup.iter());
+    let disabled: BrokenRules =
+        failing.setup.iter().flat_map(Instruction::disabled_rules).collect();
     let mut restored = failing.with_rules_restored(disabled);
     let (without_rule, with_rule) = (failing.play(), restored.play());
     let difference = first_difference(&without_rule, &with_rule).filter(|_| !disabled.is_empty());
@@ -107,7 +108,7 @@ fn write(
         // A new cluster keeps the settings of the one before.
         let is_new = |line: &&Instruction| {
             matches!(line, Instruction::Cluster(_))
-                || matches!(commands(line), [Command::Restore(_)])
+                || matches!(line.commands(), [Command::Restore(_)])
         };
         let setup = restored.setup.iter().filter(is_new).cloned();
         let opening: Step = setup.chain(opening.concat()).collect();

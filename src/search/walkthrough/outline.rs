@@ -6,7 +6,7 @@ use raft::{BreakableRule, BrokenRules};
 use script::{Fact, Instruction, MessageOp, Statement};
 
 use super::compose::{OVERWRITES, RULE_ACTS};
-use super::schedule::{disabled_rules, is_setup};
+use super::schedule::is_setup;
 
 /// The structure of a walkthrough.
 #[derive(Default)]
@@ -46,7 +46,7 @@ impl Outline {
             lines.split_at(lines.iter().take_while(|line| is_setup(&line.command)).count());
         let mut frame = Frame { lines_run: setup.len(), ..Frame::default() };
         let mut outline = Self {
-            rules: disabled_rules(setup.iter().map(|line| &line.command)),
+            rules: setup.iter().flat_map(|line| line.command.disabled_rules()).collect(),
             property: rest.iter().find_map(expected_violation),
             drops_messages: rest.iter().any(is_drop),
             frames: vec![frame],

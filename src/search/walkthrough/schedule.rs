@@ -99,24 +99,12 @@ pub(super) fn is_setup(line: &Instruction) -> bool {
     !line.starts_simulation() && !matches!(line, Instruction::Expect(_))
 }
 
-/// Returns the rules that these lines disable.
-pub(super) fn disabled_rules<'a>(lines: impl Iterator<Item = &'a Instruction>) -> BrokenRules {
-    let disabled =
-        |command: &Command| if let Command::Break(rule) = command { Some(*rule) } else { None };
-    lines.flat_map(commands).filter_map(disabled).collect()
-}
-
-/// Returns the commands that a line names directly.
-pub(super) fn commands(line: &Instruction) -> &[Command] {
-    if let Instruction::Apply { commands, .. } = line { commands } else { &[] }
-}
-
 /// Returns whether a line only arranges for a later line to happen.
 fn is_housekeeping(line: &Instruction) -> bool {
     use Command::{FinishWrite, Pause, Resume, SetTimer};
     line.is_setup()
         || matches!(line, Instruction::Messages(MessageOp::Drop, _) | Instruction::Expect(_))
-        || matches!(commands(line), [FinishWrite(_) | Pause(_) | Resume(_) | SetTimer(..)])
+        || matches!(line.commands(), [FinishWrite(_) | Pause(_) | Resume(_) | SetTimer(..)])
 }
 
 fn in_flight(cluster: &Cluster) -> Vec<EnvelopeId> {

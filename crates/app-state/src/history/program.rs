@@ -67,6 +67,11 @@ impl Program {
         self.source.starts_with(Self::WALKTHROUGH)
     }
 
+    /// Returns the rules that the script disables.
+    pub(crate) fn disabled_rules(&self) -> raft::BrokenRules {
+        self.lines.iter().flat_map(|line| line.command.disabled_rules()).collect()
+    }
+
     /// Returns the script's lines.
     pub(crate) fn lines(&self) -> &[Statement] {
         &self.lines

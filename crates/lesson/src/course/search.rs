@@ -5,7 +5,6 @@
 use std::cmp::Reverse;
 use std::rc::Rc;
 
-use cluster::Command;
 use raft::BreakableRule;
 use script::Instruction;
 
@@ -217,17 +216,9 @@ fn passages(lesson: &Lesson, rule_name: &dyn Fn(BreakableRule) -> String) -> Vec
 
 /// Returns the rules that a page disables or asks the reader to disable.
 fn disabled_rules(page: &Page) -> Vec<BreakableRule> {
-    let rule = |command: &Command| match command {
-        Command::Break(rule) => Some(*rule),
-        _ => None,
-    };
-    let rules = |command: &Instruction| match command {
-        Instruction::Apply { commands, .. } => commands.iter().filter_map(rule).collect(),
-        _ => Vec::new(),
-    };
     let lines = page.lines.iter().map(|line| match &line.command {
         Instruction::You(action) => action,
         command => command,
     });
-    lines.flat_map(rules).collect()
+    lines.flat_map(Instruction::disabled_rules).collect()
 }

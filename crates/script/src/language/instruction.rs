@@ -189,6 +189,20 @@ impl Instruction {
         }
     }
 
+    /// Returns the commands that the instruction names directly.
+    #[must_use]
+    pub fn commands(&self) -> &[Command] {
+        if let Self::Apply { commands } = self { commands } else { &[] }
+    }
+
+    /// Returns the rules that the instruction disables.
+    pub fn disabled_rules(&self) -> impl Iterator<Item = raft::BreakableRule> {
+        self.commands().iter().filter_map(|command| match command {
+            Command::Break(rule) => Some(*rule),
+            _ => None,
+        })
+    }
+
     /// Returns whether the instruction starts the simulation. Before such an instruction, the
     /// runner checks that Raft can reach the state given by the `boot` lines.
     #[must_use]

@@ -13,6 +13,7 @@ use crate::state::page::TestApp;
 
 const WALKTHROUGH: &str = "# Walkthrough: each paragraph is one step.
 cluster 3
+break vote-once
 hold
 
 timeout S1
@@ -194,10 +195,19 @@ fn a_walkthroughs_last_press_opens_the_next_scene_and_the_back_key_returns() {
         (current(app), app.0.timeline().program().map(|program| program.progress().0))
     };
     let frames: Vec<_> = (0..6).map(|_| click(&mut app, LessonAction::Forward)).collect();
-    let steps = [2, 3, 4, 6, 7].map(|lines| (Some(1), Some(lines)));
+    let steps = [3, 4, 5, 7, 8].map(|lines| (Some(1), Some(lines)));
     assert_eq!(frames, [&steps[..], &[(Some(2), None)]].concat());
     for frame in steps.into_iter().rev().chain([(Some(0), None)]) {
         assert_eq!(click(&mut app, LessonAction::Backward), frame);
+    }
+}
+
+#[test]
+fn another_rules_walkthrough_is_not_shown_under_the_scenes_name() {
+    for (rule, is_shown) in [("vote-once", true), ("majority", false)] {
+        let mut app = presented(&format!("bookmark \"why\" without {rule}"));
+        app.apply(Action::play_script(WALKTHROUGH));
+        assert_eq!(app.0.shown_scene().is_some(), is_shown, "{rule}");
     }
 }
 
