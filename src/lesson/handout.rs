@@ -4,7 +4,7 @@
 
 use std::rc::Rc;
 
-use lesson::{Block, Inline, Lesson, Page, Track};
+use lesson::{Block, Inline, Lesson, Page, Track, VisibleText};
 use text::{Texts, key};
 use web_sys::HtmlElement;
 use yew::prelude::*;
@@ -148,13 +148,14 @@ fn chapter(texts: &Texts, number: usize, lesson: &Lesson, with_answers: bool) ->
         let moment = moments.iter().find(|(at, _)| *at == index);
         let hidden = if lesson.is_story { upcoming_concepts(lesson, index) } else { Vec::new() };
         let printed = |block: &Block| question_or_text(lesson, index, block, with_answers);
+        let VisibleText { body, explanation } = page.visible_text(with_answers);
         html! {
             <li>
                 <div class="handout-text">
-                    { for page.body.iter().map(printed) }
-                    if with_answers && !page.explanation().is_empty() {
+                    { for body.iter().map(printed) }
+                    if !explanation.is_empty() {
                         <div class="explanation">
-                            { for page.explanation().iter().map(printed) }
+                            { for explanation.iter().map(printed) }
                         </div>
                     }
                 </div>

@@ -5,7 +5,7 @@ use std::rc::Rc;
 use std::slice;
 
 use app_state::{Panel, Reading};
-use lesson::{Block, FROM_A_FILE, Lesson};
+use lesson::{Block, VisibleText};
 use text::key;
 use web_sys::Element;
 use yew::prelude::*;
@@ -42,19 +42,16 @@ pub(super) fn PageText(props: &PageTextProps) -> Html {
     let presenter = use_context::<Option<PresenterState>>().flatten().filter(|it| it.is_projected);
     let is_revealed = presenter.as_ref().is_some_and(|presenter| presenter.is_revealed);
     let (lesson, page) = (reading.lesson(), &reading.lesson().pages[reading.page()]);
-    let shows_explanation =
-        !page.explanation().is_empty() && (reading.is_explained() || is_revealed);
-    let shows_notes = has_answers_in_notes(lesson)
-        && !page.notes.is_empty()
-        && !reading.has_open_question()
-        && (presenter.is_none() || is_revealed);
+    let VisibleText { body, explanation } =
+        page.visible_text(reading.is_explained() || is_revealed);
+    let shows_explanation = !explanation.is_empty();
     let key = format!("{} {} {}", lesson.slug, reading.page(), reading.is_repeated());
     let area = use_fit();
     {
         let area = area.clone();
         use_effect_with((key.clone(), shows_explanation, is_revealed), move |_| {
             let Some(area) = area.cast::<Element>() else { return };
-            match area.query_selector(".explanation, .lesson-notes[open]") {
+            match area.query_selector(".explanation") {
                 Ok(Some(answer)) => scroll_into_view(&answer),
                 _ => area.set_scroll_top(0),
             }
@@ -79,29 +76,16 @@ pub(super) fn PageText(props: &PageTextProps) -> Html {
                 aria-live="polite" tabindex="0" role="group" aria-labelledby="lesson-title"
                 id="lesson-text" aria-describedby="lesson-text" ref={area}>
                 <key={key}>
-                    { for page.body.iter().map(block) }
+                    { for body.iter().map(block) }
                     if shows_explanation {
                         <div class="explanation" data-explanation="">
                             <b class="only-heard">{ shared.text(key!("lesson-explanation")) }</b>
-                            { markdown::blocks(page.explanation()) }
+                            { markdown::blocks(&explanation) }
                         </div>
-                    }
-                    if shows_notes {
-                        <details class="lesson-notes" open={is_revealed}>
-                            <summary>{ shared.text(key!("lesson-notes")) }</summary>
-                            { markdown::blocks(&page.notes) }
-                        </details>
                     }
                 </>
             </div>
             <Highlights {targets} />
         </ContextProvider<PanelOpener>>
     }
-}
-
-/// Returns whether the reader should see the speaker notes. If a lesson has no explanations, its
-/// notes are the only place to find the answers. The built-in introductory story is an exception,
-/// because it has no answers to show.
-fn has_answers_in_notes(lesson: &Lesson) -> bool {
-    !lesson.has_explanations() && (!lesson.is_story || lesson.slug == FROM_A_FILE)
 }

@@ -26,7 +26,7 @@ impl AppState {
     pub fn linkable(&self) -> Saved {
         let mut saved = self.run_with_attachments().with_talk(&self.talk().without_notes());
         if let Some(lesson) = &mut saved.attachments.lesson {
-            lesson.source = self.source_for_readers(&lesson.source);
+            lesson.source = without_speaker_notes(&lesson.source).into();
         }
         saved
     }
@@ -37,7 +37,7 @@ impl AppState {
     pub fn lesson_for_class(&self) -> Option<Saved> {
         let lesson = self.lessons.open_reading()?.lesson();
         let source = match &lesson.source {
-            Some(source) => self.source_for_readers(source),
+            Some(source) => without_speaker_notes(source).into(),
             None if lesson.slug == FROM_A_FILE => return None,
             None => Rc::default(),
         };
@@ -50,15 +50,6 @@ impl AppState {
         let lesson = Some(AttachedLesson { progress, ..AttachedLesson::new(source) });
         let blank = Self::new(Settings::default()).ok()?.saved();
         Some(Saved { attachments: Attachments { scripts: Vec::new(), lesson }, ..blank })
-    }
-
-    /// Removes the notes that only the presenter's window shows from the open lesson's Markdown. If
-    /// the lesson has no explanations, its readers see the notes instead.
-    fn source_for_readers(&self, source: &Rc<str>) -> Rc<str> {
-        match self.lessons.reading() {
-            Some(reading) if !reading.lesson().has_explanations() => source.clone(),
-            _ => without_speaker_notes(source).into(),
-        }
     }
 
     /// Returns the contents of a file: the current branch, its scripts, the open lesson and the talk.

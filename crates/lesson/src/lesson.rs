@@ -71,13 +71,6 @@ impl Lesson {
         self.pages.iter().flat_map(|page| page.lines.iter())
     }
 
-    /// Returns whether any page has an explanation. If none does, the answers are in the speaker
-    /// notes instead.
-    #[must_use]
-    pub fn has_explanations(&self) -> bool {
-        self.pages.iter().any(|page| !page.explanation().is_empty())
-    }
-
     /// Returns the indices of a page's choices in display order. See [`choice_order`].
     #[must_use]
     pub fn choice_order(&self, page: usize) -> Vec<usize> {

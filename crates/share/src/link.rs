@@ -23,6 +23,7 @@ use std::fmt;
 
 use cluster::Cluster;
 use cluster::history::{Run, RunError};
+use lesson::notes_as_explanations;
 use miniz_oxide::deflate::compress_to_vec;
 use miniz_oxide::inflate::{TINFLStatus, decompress_to_vec_with_limit};
 use script::Sentence;
@@ -246,6 +247,12 @@ pub fn open(fragment: &str) -> Result<Opened, LinkError> {
     if let Some(section) = sections.first() {
         let attachments = Attachments::from_bytes(&decompress(section)?);
         opened.saved.attachments = attachments.ok_or(LinkError::Altered)?;
+        // Only an earlier release puts speaker notes in a link.
+        if let Some(attached) = &mut opened.saved.attachments.lesson
+            && let Some(source) = notes_as_explanations(&attached.source)
+        {
+            attached.source = source.into();
+        }
     }
     if let Some(section) = sections.get(1) {
         let (branches, stamps) =

@@ -105,7 +105,6 @@ lesson-custom = Custom lesson, not part of the course
 lesson-custom-missing = this address does not contain its custom lesson; ask the author for the link from the Share panel
 lesson-return = Return to the lesson
 lesson-explanation = Explanation:
-lesson-notes = Answers and background
 lesson-away = You are exploring on your own. The lesson will resume where you left it.
 lesson-unfit = That action is not part of this lesson. Undo it, or explore on your own.
 lesson-take-back = Undo that action

@@ -93,7 +93,6 @@ lesson-custom = 自定义课程，不属于内置教程
 lesson-custom-missing = 此地址不包含该自定义课程；请向作者索取“分享”面板中的链接
 lesson-return = 返回课程
 lesson-explanation = 讲解：
-lesson-notes = 答案与背景
 lesson-away = 你正在自由探索。课程会从你离开的地方继续。
 lesson-unfit = 这个操作不在本课的步骤中。你可以撤销它，或者自由探索。
 lesson-take-back = 撤销该操作

@@ -179,9 +179,11 @@ fn the_explanation_appears_at_the_end_of_the_page_and_the_speaker_notes_never_do
 }
 
 #[test]
-fn a_lesson_without_explanations_keeps_its_notes_reachable() {
-    let rendered = opened(&EXPLAINED.replace("[!EXPLANATION]", ""), 0);
-    assert_eq!(rendered.plain_text(".lesson-notes p"), "Poll the class.");
+fn a_lesson_without_explanations_shows_no_speaker_notes_either() {
+    for page in [0, usize::MAX] {
+        let rendered = opened(&EXPLAINED.replace("[!EXPLANATION]", ""), page);
+        assert!(!rendered.plain_text(".lesson").contains("Poll the class."));
+    }
 }
 
 #[test]

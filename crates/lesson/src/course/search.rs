@@ -14,6 +14,7 @@ use super::words::{Stems, words};
 use crate::format::glossary::GlossaryEntry;
 use crate::lesson::{Lesson, Page};
 use crate::markdown::plain_text;
+use crate::visibility::VisibleText;
 
 /// The maximum number of lessons in the results.
 const MAX_RESULTS: usize = 10;
@@ -206,9 +207,8 @@ fn passages(lesson: &Lesson, rule_name: &dyn Fn(BreakableRule) -> String) -> Vec
     for (nth, page) in lesson.pages.iter().enumerate() {
         let rules = disabled_rules(page).into_iter();
         passages.extend(rules.map(|rule| passage(Some(nth), Kind::Rule, &rule_name(rule))));
-        // Readers see the speaker notes only if the lesson has no explanations.
-        let answer = if lesson.has_explanations() { page.explanation() } else { &page.notes };
-        let texts = [&page.body[..], answer].map(plain_text);
+        let VisibleText { body, explanation } = page.visible_text(true);
+        let texts = [&body[..], &explanation].map(plain_text);
         passages.extend(texts.iter().map(|text| passage(Some(nth), Kind::Text, text)));
     }
     passages

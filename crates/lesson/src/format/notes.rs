@@ -1,37 +1,77 @@
-//! Removes the speaker notes from a lesson file.
+//! Rewrites the speaker notes of a lesson file for a reader.
 //!
 //! This module does not use the Markdown parser, because the web app's binary does not include it.
 
+use std::mem;
+
 use super::parse::{Fence, NOTES_SEPARATOR, PAGE_SEPARATOR, numbered_lines};
-use crate::markdown::explanation::MARKER;
+use crate::markdown::explanation::{MARKER, is_marked};
 
 /// Returns a lesson file without its speaker notes. An explanation among them stays.
 #[must_use]
 pub fn without_speaker_notes(text: &str) -> String {
     let mut kept = Vec::new();
-    // The page's notes so far, with a blank line in place of each line of a code block.
-    let mut notes: Option<Vec<&str>> = None;
-    let mut fence: Option<Fence<'_>> = None;
-    for (number, line) in numbered_lines(text) {
-        let was_in_fence = fence.is_some();
-        fence = match fence {
-            Some(open) => Some(open).filter(|open| !open.is_closed_by(line)),
-            None => Fence::opened_by(number, line),
-        };
-        let is_code = was_in_fence || fence.is_some();
-        match &mut notes {
-            Some(page_notes) if line == PAGE_SEPARATOR && !is_code => {
-                kept.extend(explanations(page_notes));
-                kept.push(line);
-                notes = None;
-            }
-            Some(page_notes) => page_notes.push(if is_code { "" } else { line }),
-            None if line == NOTES_SEPARATOR && !is_code => notes = Some(Vec::new()),
-            None => kept.push(line),
+    for (body, notes) in pages(text) {
+        kept.extend(body.iter().map(|line| line.text));
+        kept.extend(explanations(&notes.iter().map(Line::prose).collect::<Vec<_>>()));
+    }
+    kept.iter().flat_map(|line| [line, "\n"]).collect()
+}
+
+/// Returns a lesson file in which each page's speaker notes have become its explanation, or `None` if it has
+/// no notes or any explanation. Up to release 0.2, a link had the notes of such a lesson for its readers.
+#[must_use]
+pub fn notes_as_explanations(text: &str) -> Option<String> {
+    let (pages, mut rewritten) = (pages(text), String::new());
+    for (body, notes) in &pages {
+        if body.iter().chain(notes).filter_map(|line| quoted_text(line.prose())).any(is_marked) {
+            return None;
+        }
+        rewritten.extend(body.iter().flat_map(|line| [line.text, "\n"]));
+        if !notes.is_empty() {
+            rewritten.extend([NOTES_SEPARATOR, "\n> ", MARKER, "\n>\n"]);
+            rewritten.extend(notes.iter().flat_map(|line| ["> ", line.text, "\n"]));
         }
     }
-    kept.extend(explanations(&notes.unwrap_or_default()));
-    kept.iter().flat_map(|line| [line, "\n"]).collect()
+    pages.iter().any(|(_, notes)| !notes.is_empty()).then_some(rewritten)
+}
+
+struct Line<'a> {
+    text: &'a str,
+    /// Whether the line belongs to a fenced code block.
+    is_code: bool,
+}
+
+impl<'a> Line<'a> {
+    /// Returns the text, or a blank line in place of code.
+    fn prose(&self) -> &'a str {
+        if self.is_code { "" } else { self.text }
+    }
+}
+
+/// Splits a file into pages, each with the lines before and after its `???`.
+fn pages(text: &str) -> Vec<(Vec<Line<'_>>, Vec<Line<'_>>)> {
+    let (mut pages, mut body, mut notes) = (Vec::new(), Vec::new(), Vec::new());
+    let (mut fence, mut is_in_notes) = (None::<Fence<'_>>, false);
+    for (number, text) in numbered_lines(text) {
+        let was_in_fence = fence.is_some();
+        fence = match fence {
+            Some(open) => Some(open).filter(|open| !open.is_closed_by(text)),
+            None => Fence::opened_by(number, text),
+        };
+        let line = Line { text, is_code: was_in_fence || fence.is_some() };
+        match line.prose() {
+            PAGE_SEPARATOR => {
+                pages.push((mem::replace(&mut body, vec![line]), mem::take(&mut notes)));
+                is_in_notes = false;
+            }
+            _ if is_in_notes => notes.push(line),
+            NOTES_SEPARATOR => is_in_notes = true,
+            _ => body.push(line),
+        }
+    }
+    pages.push((body, notes));
+    pages
 }
 
 /// Returns the explanations in a page's notes, after the line that starts the notes.
@@ -41,8 +81,7 @@ fn explanations<'a>(mut notes: &[&'a str]) -> Vec<&'a str> {
         let quote;
         (quote, notes) = notes[start..].split_at(quote_len(&notes[start..]));
         let first = quote.iter().filter_map(|line| quoted_text(line)).find(|text| !text.is_empty());
-        let marker = first.and_then(|text| text.get(..MARKER.len()));
-        if marker.is_some_and(|marker| marker.eq_ignore_ascii_case(MARKER)) {
+        if first.is_some_and(is_marked) {
             kept.push(if kept.is_empty() { NOTES_SEPARATOR } else { "" });
             kept.extend(quote);
         }

@@ -6,9 +6,9 @@ use script::{Runner, Sentence};
 use text::{Key, key, truncate};
 
 use super::glossary::Glossary;
-use super::parse::{Fence, NumberedLine, PAGE_SEPARATOR, numbered_lines};
+use super::parse::{Fence, NOTES_SEPARATOR, NumberedLine, PAGE_SEPARATOR, numbered_lines};
 use crate::lesson::{Lesson, Page};
-use crate::markdown::explanation::MARKER;
+use crate::markdown::explanation::is_marked;
 use crate::markdown::{Block, Link};
 use crate::target::Target;
 
@@ -136,13 +136,16 @@ fn unsupported_markdown(line: &str) -> Option<Key> {
     let is_rule = |mark: &str| {
         content.matches(mark).count() >= 3 && content.replace(mark, "").trim().is_empty()
     };
-    let is_explanation =
-        content.get(..MARKER.len()).is_some_and(|it| it.eq_ignore_ascii_case(MARKER));
-    if content.contains('|') && content.contains('-') && consists_of("|-: \t") {
+    let is_meant_as_notes =
+        [NOTES_SEPARATOR, "？？？"].iter().any(|mark| content.starts_with(mark));
+    if is_meant_as_notes && line != NOTES_SEPARATOR {
+        Some(key!("lesson-warning-notes"))
+    } else if content.contains('|') && content.contains('-') && consists_of("|-: \t") {
         Some(key!("lesson-warning-table"))
     } else if ["*", "_", "-"].into_iter().any(is_rule) {
         Some(key!("lesson-warning-rule"))
-    } else if line.trim_start().starts_with('>') && content.starts_with("[!") && !is_explanation {
+    } else if line.trim_start().starts_with('>') && content.starts_with("[!") && !is_marked(content)
+    {
         Some(key!("lesson-warning-alert"))
     } else if has_html(content) {
         Some(key!("lesson-warning-html"))

@@ -9,6 +9,11 @@ use super::tree::{Block, Inline};
 /// The first line of an explanation.
 pub(crate) const MARKER: &str = "[!EXPLANATION]";
 
+/// Returns whether a line of a block quote starts with the marker.
+pub(crate) fn is_marked(text: &str) -> bool {
+    text.get(..MARKER.len()).is_some_and(|start| start.eq_ignore_ascii_case(MARKER))
+}
+
 /// Removes the explanations from `body` and `notes`, and puts their content into one quote at the
 /// front of `notes`. That quote starts with a paragraph that holds only the marker.
 pub(crate) fn move_to_notes(body: &mut Vec<Block>, notes: &mut Vec<Block>) {

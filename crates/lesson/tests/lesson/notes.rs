@@ -1,6 +1,8 @@
 //! Tests the removal of speaker notes, and the detection of a lesson without front matter.
 
-use lesson::{Lesson, LessonErrorKind, is_lesson, read, without_speaker_notes};
+use lesson::{
+    Lesson, LessonErrorKind, is_lesson, notes_as_explanations, read, without_speaker_notes,
+};
 use proptest::collection::vec;
 use proptest::prelude::*;
 use proptest::sample::select;
@@ -47,8 +49,28 @@ proptest! {
         let text = text.replace('\n', line_end);
         let stripped = without_speaker_notes(&text);
         assert!(!stripped.contains("SECRET"), "{stripped}");
+        assert_eq!(notes_as_explanations(&stripped), None);
         let [before, after] = [text, stripped].map(|text| read("a", &text).expect("it is valid"));
         assert_eq!(for_readers(&after), for_readers(&before));
+        for page in &before.pages {
+            assert!(!format!("{:?}", page.visible_text(true)).contains("SECRET"));
+            assert!(!format!("{:?}", page.visible_text(false)).contains("Because"));
+        }
+    }
+
+    #[test]
+    fn the_notes_of_a_lesson_without_explanations_can_become_explanations(
+        pages in vec(vec(select(&["One\ntwo.", "- a\n- b", "> Quote", "```text\n---\n???\n```"][..]), 0..3), 1..4),
+    ) {
+        let page = |notes: &Vec<&str>| format!("> Page.\n???\n{}\n", notes.join("\n\n"));
+        let text = FRONT.to_owned() + &pages.iter().map(page).collect::<Vec<_>>().join("---\n");
+        let rewritten = notes_as_explanations(&text).expect("the lesson has notes");
+        let [before, after] = [text, rewritten].map(|text| read("a", &text).expect("it is valid"));
+        assert_eq!(before.pages.len(), after.pages.len());
+        for (before, after) in before.pages.iter().zip(&after.pages) {
+            assert_eq!((&after.body, after.explanation()), (&before.body, before.speaker_notes()));
+            assert_eq!(after.speaker_notes(), []);
+        }
     }
 }
 

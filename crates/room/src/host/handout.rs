@@ -6,7 +6,7 @@
 
 use std::collections::BTreeSet;
 
-use lesson::{Block, FROM_A_FILE, Page};
+use lesson::{Block, FROM_A_FILE, Page, VisibleText};
 use script::Instruction;
 
 use super::markdown;
@@ -68,14 +68,15 @@ impl Handout {
 impl HandoutPage {
     fn new(page: &Page) -> Self {
         let (has_question, script_len) = (!page.choices().is_empty(), page.lines.len());
-        let disclosed = join([markdown::blocks(&page.body), script(page, true), explanation(page)]);
-        // With nothing to answer and nothing to play, the projector shows the whole page at once.
-        let withheld = if has_question || page.setup_len() < script_len {
-            join([markdown::blocks(&without_answers(&page.body)), script(page, !has_question)])
-        } else {
-            disclosed.clone()
+        let text = |is_answered: bool| {
+            let VisibleText { body, explanation } = page.visible_text(is_answered);
+            let body = if is_answered { body } else { with_correct_choices(body) };
+            let script = script(page, is_answered || !has_question);
+            join([markdown::blocks(&body), script, quoted(&explanation)])
         };
-        Self { withheld, disclosed, has_question, script_len }
+        // With nothing to answer and nothing to play, the projector shows the whole page at once.
+        let withheld = text(!has_question && page.setup_len() >= script_len);
+        Self { withheld, disclosed: text(true), has_question, script_len }
     }
 }
 
@@ -83,15 +84,11 @@ fn join<const N: usize>(parts: [String; N]) -> String {
     parts.into_iter().filter(|part| !part.is_empty()).collect::<Vec<_>>().join("\n\n")
 }
 
-/// Removes the feedback and marks every choice as correct, which keeps the lesson valid.
-fn without_answers(body: &[Block]) -> Vec<Block> {
-    let mut body = body.to_vec();
+/// Marks every choice as correct, because a valid lesson needs one.
+fn with_correct_choices(mut body: Vec<Block>) -> Vec<Block> {
     for block in &mut body {
         if let Block::Choices(choices) = block {
-            for choice in choices {
-                choice.feedback.clear();
-                choice.is_correct = true;
-            }
+            choices.iter_mut().for_each(|choice| choice.is_correct = true);
         }
     }
     body
@@ -110,8 +107,8 @@ fn script(page: &Page, has_outcome: bool) -> String {
     if text.is_empty() { text } else { format!("```raft\n{text}```") }
 }
 
-fn explanation(page: &Page) -> String {
-    match page.explanation() {
+fn quoted(explanation: &[Block]) -> String {
+    match explanation {
         [] => String::new(),
         blocks => markdown::quote(&format!("[!EXPLANATION]\n\n{}", markdown::blocks(blocks))),
     }
