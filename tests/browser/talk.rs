@@ -237,3 +237,14 @@ fn a_resumed_room_gives_the_presenter_window_its_custom_lesson() {
     open_presenter_window(&page);
     page.until("the notes are shown", |page| page.body().contains("Smile."));
 }
+
+#[test]
+fn the_presenter_window_has_no_notes_of_a_lesson_that_another_scene_has_closed() {
+    let page = Page::open("seed=42");
+    drop_file(&page, "bookmark \"Lesson\" lesson terms\nbookmark \"Own\"\nrun 1s\n");
+    page.until("the lesson is open", |page| page.lesson_position().is_some());
+    open_presenter_window(&page);
+    page.until("the notes are shown", |page| page.count("#presenter-notes") == 1);
+    page.click(t!("talk-skip-scene"));
+    page.until("the notes are gone", |page| page.count("#presenter-notes") == 0);
+}

@@ -38,10 +38,10 @@ fn handle(state: &mut AppState, action: RunAction) -> Outcome {
             let is_for_scene = state.awaits_scene_walkthrough();
             let undo = state.undo.clone();
             load(state, program)?;
+            scenes::show_awaited_frame(state)?;
             if was_listed {
                 scenes::list_scenes(state);
             }
-            scenes::show_awaited_frame(state)?;
             if is_for_scene {
                 state.undo.restore_pending(&undo);
             }

@@ -163,12 +163,17 @@ fn record(state: &mut AppState, name: Rc<str>) -> Outcome {
 }
 
 fn record_next(state: &mut AppState, name: Rc<str>) -> Outcome {
+    let Some(index) = state.talk().latest_take().filter(|_| state.talk.recording.is_none()) else {
+        return record(state, name);
+    };
     let current = state.talk().current;
-    if let Some(index) = state.talk().latest_take().filter(|_| state.talk.recording.is_none()) {
-        scenes::open(state, index, Frame::Last)?;
-        state.talk.talk.current = current;
+    scenes::open(state, index, Frame::Last)?;
+    state.talk.talk.current = current;
+    record(state, name)?;
+    if let Some(recording) = &mut state.talk.recording {
+        recording.has_closed_built_in = current != Some(index);
     }
-    record(state, name)
+    Ok(())
 }
 
 fn record_again(state: &mut AppState, index: usize) -> Outcome {

@@ -222,6 +222,15 @@ fn one_undo_reverses_a_deletion_that_led_to_a_walkthrough() {
 }
 
 #[test]
+fn a_deletion_that_leads_to_a_walkthroughs_end_keeps_the_list_open() {
+    let mut app = opened_script("bookmark \"why\" without vote-once\nbookmark \"b\"");
+    app.apply(TravelAction::Scene(1));
+    app.apply(TalkAction::Delete(1));
+    app.apply(Action::play_script(WALKTHROUGH));
+    assert_eq!(app.0.ui().panel(), Some(Panel::Talk));
+}
+
+#[test]
 fn a_walkthrough_keeps_the_list_open_and_a_recording_takes_over_its_cluster() {
     let mut app = opened_script("bookmark \"why\" without vote-once");
     app.apply(Action::play_script(WALKTHROUGH));

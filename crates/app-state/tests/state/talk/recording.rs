@@ -139,6 +139,15 @@ fn cancelling_a_recording_in_a_lessons_scene_opens_the_lesson_again() {
 }
 
 #[test]
+fn cancelling_a_recording_from_an_earlier_take_opens_the_lesson_again() {
+    let mut app = opened_script("bookmark \"a\"\nrun 1s\nbookmark \"b\" lesson first");
+    app.apply(TravelAction::Scene(1));
+    app.apply(TalkAction::RecordNext("new".to_owned()));
+    app.apply(TalkAction::Cancel);
+    assert!(app.0.lessons().is_open());
+}
+
+#[test]
 fn after_the_scene_on_the_stage_is_deleted_the_forward_key_continues_with_the_next() {
     for (index, presses) in [(0, 0), (2, 1)] {
         let mut app = opened_script(EXAMPLE);
