@@ -68,6 +68,8 @@ fn copy(from: &Document, to: &Document) -> Option<()> {
         }
     }
     if !page.is_equal_node(body.first_child().as_ref()) {
+        // A copy of a field with `autofocus` would otherwise take the keys from this window.
+        body.set_attribute("inert", "").ok()?;
         body.replace_children_with_node_1(&page.clone_node_with_deep(true).ok()?);
     }
     copy_scroll_positions(from, to)
