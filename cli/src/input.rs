@@ -7,8 +7,8 @@ use std::path::Path;
 use anyhow::{Result, anyhow, bail};
 use serde_json::Value;
 use share::file::{MAX_FILE_BYTES, reason_to_reject};
-use text::Texts;
-use trace_check::{SNIFF_BYTES, decode_text};
+use text::{Key, Texts};
+use trace_check::{SNIFF_BYTES, decode_lossy, decode_text};
 
 /// The file name that means standard input.
 const STDIN: &str = "-";
@@ -33,7 +33,7 @@ pub fn read(path: &Path) -> Result<String> {
             MAX_FILE_BYTES >> 20
         );
     }
-    let text = decode(path, &bytes)?;
+    let text = decode_text(&bytes).map_err(|key| decoding_error(path, key))?;
     match reason_to_reject(&text) {
         Some(reason) => bail!("{}: {reason}", path.display()),
         None if is_link_fragment(&text) => bail!(
@@ -45,12 +45,16 @@ pub fn read(path: &Path) -> Result<String> {
     }
 }
 
-/// Decodes the content of the file at `path`.
+/// Decodes the content of the file at `path`, and replaces invalid bytes.
 ///
 /// # Errors
 /// Fails if the file is UTF-16 without a byte order mark.
 pub fn decode(path: &Path, bytes: &[u8]) -> Result<String> {
-    decode_text(bytes).map_err(|key| anyhow!("{}: {}", path.display(), Texts::english().get(key)))
+    decode_lossy(bytes).map_err(|key| decoding_error(path, key))
+}
+
+fn decoding_error(path: &Path, key: Key) -> anyhow::Error {
+    anyhow!("{}: {}", path.display(), Texts::english().get(key))
 }
 
 /// Opens a file, or standard input if `path` is `-`.

@@ -38,8 +38,7 @@ const RULES_1_SETTINGS: [&str; 4] = ["max-entries", "snapshot-chunk", "client-re
 
 /// Checks whether a file can be opened at all. Returns an error message if the file is empty or is
 /// not UTF-8 text, because then it cannot be a script, a lesson or a saved run. It does the same
-/// for a saved run that has other text before it. `text` holds the file's contents,
-/// with any invalid bytes decoded as the Unicode replacement character.
+/// for a saved run that has other text before it.
 #[must_use]
 pub fn reason_to_reject(text: &str) -> Option<Sentence> {
     if text.trim().is_empty() {
@@ -48,8 +47,7 @@ pub fn reason_to_reject(text: &str) -> Option<Sentence> {
     if is_wrapped_run(text) {
         return Some(Sentence::of(key!("file-wrapped-run")));
     }
-    let is_binary = text.contains(['\0', char::REPLACEMENT_CHARACTER]);
-    is_binary.then(|| Sentence::of(key!("file-no-text")))
+    text.contains('\0').then(|| Sentence::of(key!("file-no-text")))
 }
 
 /// Returns whether a saved run follows a comment or a Markdown fence, as it may after it was copied

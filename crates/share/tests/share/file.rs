@@ -238,7 +238,7 @@ fn binary_and_empty_files_are_rejected() {
     for text in ["", " \r\n\t"] {
         assert_eq!(reason_to_reject(text), Some(Sentence::of(key!("file-empty"))));
     }
-    for text in ["cluster 3\n", "{", "---\ntitle: A\n", "# 日本語\n"] {
+    for text in ["cluster 3\n", "{", "---\ntitle: A\n", "# 日本語\n", "# \u{fffd}\n"] {
         assert_eq!(reason_to_reject(text), None, "{text}");
     }
 }

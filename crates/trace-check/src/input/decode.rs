@@ -15,15 +15,26 @@ const GZIP_MAGIC: [u8; 2] = [0x1f, 0x8b];
 /// Decodes a whole text file, such as a script or a lesson.
 ///
 /// Accepts UTF-8, and UTF-16 with a byte order mark. The result has no byte order mark, and its
-/// lines end in `\n` even if the file uses `\r\n` or `\r`. Invalid sequences become U+FFFD.
+/// lines end in `\n` even if the file uses `\r\n` or `\r`.
 ///
 /// ```
 /// assert_eq!(trace_check::decode_text(b"\xff\xfea\0\r\0b\0").unwrap(), "a\nb");
 /// ```
 ///
 /// # Errors
-/// Returns the key of an error message if the file is UTF-16 without a byte order mark.
+/// Returns the key of an error message if the file has neither encoding.
 pub fn decode_text(bytes: &[u8]) -> Result<String, Key> {
+    let text = decode_lossy(bytes)?;
+    let is_valid = Utf16Decoder::for_prefix(bytes).is_some() || str::from_utf8(bytes).is_ok();
+    if is_valid { Ok(text) } else { Err(key!("file-no-text")) }
+}
+
+/// Decodes like [`decode_text`], but replaces invalid sequences with U+FFFD. The start of a file can end
+/// inside a character.
+///
+/// # Errors
+/// Returns the key of an error message if the file is UTF-16 without a byte order mark.
+pub fn decode_lossy(bytes: &[u8]) -> Result<String, Key> {
     reject_unmarked_utf16(bytes)?;
     Ok(match Utf16Decoder::for_prefix(bytes) {
         Some(mut decoder) => clean_text(&decoder.decode(bytes)),

@@ -55,6 +55,12 @@ fn every_encoding_and_line_ending_gives_the_same_result() {
 }
 
 #[test]
+fn only_invalid_bytes_are_refused_and_not_the_replacement_character() {
+    assert_eq!(decode_text("a\u{fffd}".as_bytes()).as_deref(), Ok("a\u{fffd}"));
+    assert_eq!(decode_text(b"caf\xe9"), Err(text::key!("file-no-text")));
+}
+
+#[test]
 fn utf16_without_a_byte_order_mark_is_an_error() {
     let message = "the file looks like UTF-16 without a byte order mark; save it as UTF-8";
     let texts = Texts::english();
