@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 use std::rc::Rc;
 
 use exam::{ExamPlan, Task};
-use saved_work::ExamRecord;
+use saved_work::{ExamAttempt, ExamRecord};
 use text::{Key, key};
 use yew::prelude::*;
 
@@ -26,7 +26,7 @@ pub(super) struct FixedExamProps {
     pub(super) buttons: Html,
 }
 
-/// Renders the review of the last finished attempt, or the attempt in progress. The screen always
+/// Renders the review of an earlier attempt, or the attempt in progress. The screen always
 /// shows the stored answers.
 #[component]
 pub(super) fn FixedExam(props: &FixedExamProps) -> Html {
@@ -36,7 +36,8 @@ pub(super) fn FixedExam(props: &FixedExamProps) -> Html {
         plan.questions().into_iter().map(|(_, task)| Rc::new(task)).collect()
     });
     let record = use_record(&plan);
-    let (attempt, finished_count) = (record.open(), record.finished_count());
+    let (attempt, finished) = (record.open(), record.finished());
+    let (finished_count, reviewed) = (finished.len(), use_state_eq(|| None));
     let first_open = (0..tasks.len()).find(|nth| attempt.answer(*nth).is_none());
     let first_open = first_open.unwrap_or(tasks.len());
     // The question on the screen, or `None` for the review. It applies until any tab finishes the
@@ -48,10 +49,36 @@ pub(super) fn FixedExam(props: &FixedExamProps) -> Html {
     let button = |name: Key, position: Option<usize>| {
         html! { <Button name={shared.text(name)} onclick={go_to.reform(move |_| position)} /> }
     };
-    if let (None, Some(finished)) = (position, record.finished()) {
+    // The choice of an attempt to review lasts until another one is finished.
+    let listed = [finished, record.unfinished().into_iter().skip(1).collect()].concat();
+    let chosen = reviewed.filter(|(count, _)| *count == finished_count).map(|(_, id)| id);
+    let shown = listed.iter().position(|attempt| Some(attempt.id) == chosen).unwrap_or(0);
+    if position.is_none() && finished_count > 0 {
         let name = if attempt.answered() > 0 { key!("exam-continue") } else { key!("exam-retake") };
         let retake = button(name, Some(first_open));
-        return html! { <Review {plan} {tasks} attempt={finished} {buttons} {retake} /> };
+        let entry = |(nth, ExamAttempt { id, answers }): (usize, &ExamAttempt)| {
+            let key = if nth < finished_count {
+                key!("attempt-finished")
+            } else {
+                key!("attempt-unfinished")
+            };
+            let args = [
+                ("right", answers.score(tasks.iter().map(Rc::as_ref)).into()),
+                ("count", tasks.len().into()),
+            ];
+            let (reviewed, choice) = (reviewed.setter(), Some((finished_count, *id)));
+            html! { <Button name={shared.texts.with(key, &args)} pressed={nth == shown} onclick={move |_| reviewed.set(choice)} /> }
+        };
+        let attempts = html! {
+            if listed.len() > 1 {
+                <div class="exam-answers exam-attempts">
+                    <p>{ shared.text(key!("exam-attempts")) }</p>
+                    { for listed.iter().enumerate().map(entry) }
+                </div>
+            }
+        };
+        let attempt = listed[shown].answers.clone();
+        return html! { <Review {plan} {tasks} {attempt} {buttons} {retake} {attempts} /> };
     }
     let buttons = html! {
         <>
@@ -75,12 +102,16 @@ struct QuestionsProps {
 }
 
 impl QuestionsProps {
-    /// Returns a callback that changes the stored attempt.
-    fn update<T: 'static>(&self, change: impl Fn(&mut ExamRecord, T) + 'static) -> Callback<T> {
+    /// Returns a callback that changes the stored attempt. `change` also receives the time.
+    fn update<T: 'static>(
+        &self,
+        change: impl Fn(&mut ExamRecord, T, u64) + 'static,
+    ) -> Callback<T> {
         let (plan, shown) = (self.plan.clone(), self.record.clone());
         Callback::from(move |input| {
+            let now_ms = homework::device().now_ms;
             homework::change(|work| {
-                work.update_exam(&plan, &shown, |record| change(record, input))
+                work.update_exam(&plan, &shown, |record| change(record, input, now_ms))
             });
         })
     }
@@ -98,7 +129,7 @@ fn Questions(props: &QuestionsProps) -> Html {
     let previous = position.checked_sub(1).map(|to| turn(key!("exam-previous"), to));
     let Some(task) = props.tasks.get(position).cloned() else {
         let args = [("answered", attempt.answered().into()), ("total", total.into())];
-        let onfinish = props.update(|record, _: MouseEvent| record.finish());
+        let onfinish = props.update(|record, _: MouseEvent, now_ms| record.finish(now_ms));
         return html! {
             <ExamPage progress="" task={None::<Rc<Task>>} {buttons}>
                 <div class="exam-form">
@@ -113,7 +144,8 @@ fn Questions(props: &QuestionsProps) -> Html {
     };
     let chosen = attempt.answer(position).cloned();
     let forward = if chosen.is_some() { key!("exam-forward") } else { key!("exam-skip") };
-    let onselect = props.update(move |record, choices| record.answer(position, choices));
+    let onselect =
+        props.update(move |record, choices, now_ms| record.answer(position, choices, now_ms));
     let onanswer = {
         let onselect = onselect.clone();
         props.go_to.reform(move |choices: BTreeSet<u8>| {

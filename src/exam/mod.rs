@@ -33,7 +33,6 @@ use self::storage::PARAM;
 pub(crate) use self::storage::use_score;
 use crate::ui::browser;
 use crate::ui::button::Button;
-use crate::ui::double_click::use_double_click_guard;
 use crate::ui::shared::use_shared;
 
 #[derive(Clone, PartialEq)]
@@ -81,8 +80,6 @@ pub(crate) fn SoloExam(props: &SoloExamProps) -> Html {
     let shared = use_shared();
     let screen = use_state_eq(|| None::<Screen>);
     let SoloExamProps { score, onscore } = props.clone();
-    // An answer removes its own button. One that stays, such as Next, can still be clicked quickly.
-    use_double_click_guard(|clicked| !clicked.is_connected());
     let show = {
         let screen = screen.setter();
         Callback::from(move |next: Screen| {

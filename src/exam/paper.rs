@@ -11,10 +11,13 @@ use crate::ui::browser;
 use crate::ui::shared::{Shared, use_shared};
 
 /// Lets a component print arbitrary content instead of the page. Returns hidden markup that holds
-/// the content, and a callback that starts printing. The caller must render the markup.
+/// the content, and a callback that starts printing. The caller must render the markup. The browser's own
+/// Print command uses the same content, until `subject` changes.
 #[hook]
-pub(super) fn use_printing() -> (Html, Callback<Html>) {
+pub(super) fn use_printing<T: PartialEq + 'static>(subject: T) -> (Html, Callback<Html>) {
     let content = use_state(|| None::<Html>);
+    let outdated = content.setter();
+    use_effect_with(subject, move |_| outdated.set(None));
     let print = {
         let content = content.setter();
         Callback::from(move |next| {

@@ -26,6 +26,8 @@ pub(super) struct ReviewProps {
     pub(super) buttons: Html,
     /// The button that starts or continues the next attempt.
     pub(super) retake: Html,
+    /// The buttons that choose the attempt to review.
+    pub(super) attempts: Html,
 }
 
 /// Renders the review.
@@ -33,7 +35,7 @@ pub(super) struct ReviewProps {
 pub(super) fn Review(props: &ReviewProps) -> Html {
     let shared = use_shared();
     let save_failed = use_state_eq(|| false);
-    let (paper, print) = use_printing();
+    let (paper, print) = use_printing(props.attempt.clone());
     let score = html! { <p class="exam-result" role="status">{ props.score(&shared) }</p> };
     let items: Html =
         (0..props.tasks.len()).map(|position| props.item(&shared, position)).collect();
@@ -58,6 +60,7 @@ pub(super) fn Review(props: &ReviewProps) -> Html {
                     <Button name={shared.text(key!("exam-print"))} onclick={print.reform(move |_| printout.clone())} />
                     { props.retake.clone() }
                 </div>
+                { props.attempts.clone() }
                 if *save_failed { <p class="exam-wrong" role="alert">{ shared.text(key!("exam-not-saved")) }</p> }
                 { items }
             </div>

@@ -39,7 +39,7 @@ pub(super) fn ExamSetup(props: &ExamSetupProps) -> Html {
         use_state_eq(|| props.linked.clone().or_else(load_form).unwrap_or_else(fresh_values));
     let status = use_copy_status((*values).clone());
     let address = use_link_address();
-    let (paper, print) = use_printing();
+    let (paper, print) = use_printing((*values).clone());
     let plan = read_plan(&shared.texts, &values);
     let error = plan.as_ref().err().map(|error| AttrValue::from(describe(&shared, *error)));
     let button = |key: Key, class: Option<&'static str>, action: Callback<ExamPlan>| {

@@ -10,6 +10,7 @@ use std::rc::Rc;
 
 use app_state::{LessonAction, Notice, Reading, UiAction};
 use lesson::{Block, FROM_A_FILE, Inline, Lesson, LessonError, LessonErrorKind, Link};
+use saved_work::custom_lessons;
 use text::{Texts, key};
 use wasm_bindgen_futures::spawn_local;
 use web_sys::Url;
@@ -19,6 +20,7 @@ use super::reader;
 use crate::ui::browser::is_embedded;
 use crate::ui::kept_text::KeptText;
 use crate::ui::shared::Shared;
+use crate::ui::storage::Area;
 
 /// The tab's latest custom lesson, in packed (serialized) form.
 const PACKED: KeptText = KeptText("raft-workshop-packed-lesson");
@@ -113,7 +115,7 @@ pub(super) fn use_is_own(reading: &Reading) -> bool {
 }
 
 /// Saves the open lesson as the tab's latest custom lesson, wherever it came from, for the presenter
-/// window and the browser's Back button. An embedded page saves nothing, because it shares its
+/// window. Also keeps it for its [address](address_id). An embedded page saves nothing, because it shares its
 /// storage with other frames.
 #[hook]
 pub(super) fn use_remembered(reading: Option<&Reading>) {
@@ -122,8 +124,25 @@ pub(super) fn use_remembered(reading: Option<&Reading>) {
         if let Some((lesson, source)) = lesson.zip(source.as_ref()).filter(|_| !is_embedded()) {
             PACKED.set(&lesson::pack([&*lesson]));
             SOURCE.set(source);
+            custom_lessons::remember(&Area::Shared, source);
         }
     });
+}
+
+/// Returns the ID of a lesson in the page's address. That of a custom lesson names its source, which only this
+/// browser has.
+pub(super) fn address_id(lesson: &Lesson) -> String {
+    match &lesson.source {
+        Some(source) => format!("{FROM_A_FILE}-{}", custom_lessons::name_of(source)),
+        None => lesson.slug.clone(),
+    }
+}
+
+/// Returns the source of the custom lesson that has this [`address_id`].
+pub(super) fn source_at(id: &str) -> Option<Rc<str>> {
+    let name = id.strip_prefix(FROM_A_FILE)?.strip_prefix('-')?;
+    let in_tab = SOURCE.get().filter(|source| custom_lessons::name_of(source) == name);
+    in_tab.or_else(|| custom_lessons::find(&Area::Shared, name)).map(Rc::from)
 }
 
 /// Returns the tab's latest custom lesson. It has no source if an earlier release saved it.

@@ -6,7 +6,7 @@ use std::rc::Rc;
 use app_state::{AppState, LessonAction, Notice, Panel, UiAction, parse_page_parameter};
 use gloo_timers::callback::Timeout;
 pub use lesson::FROM_A_FILE;
-use lesson::{Catalog, CompletedLessons, Lesson};
+use lesson::{Catalog, CompletedLessons, Lesson, MAX_PAGES};
 use script::Sentence;
 use share::{BuiltIn, Scene, SceneContent};
 use text::{Locale, key};
@@ -87,7 +87,7 @@ pub fn use_library(shared: &Shared, state: &AppState, room_needs_them: bool) -> 
                 match (find(slug, catalog), catalog.replacement(slug)) {
                     (Some(lesson), _) => open(&shared, lesson, page),
                     (None, Some((lesson, page))) => open(&shared, lesson.clone(), &Ok(page)),
-                    (None, None) => shared.dispatch(UiAction::Notify(missing_lesson(slug))),
+                    (None, None) => open_custom(&shared, slug, page),
                 }
                 requested.set(None);
             }
@@ -103,14 +103,23 @@ pub fn use_library(shared: &Shared, state: &AppState, room_needs_them: bool) -> 
     Library { catalog, open, done }
 }
 
-/// Returns the notice for a URL that names an unknown lesson. The URL of a custom lesson does not
-/// contain the lesson, so it works only in the tab that loaded it.
-fn missing_lesson(slug: &str) -> Notice {
-    if slug != FROM_A_FILE {
-        return Notice::NoSuchLesson(slug.to_owned());
-    }
-    let warning = Sentence::of(key!("lesson-custom-missing"));
-    Notice::Replay { warning, skipped_branches: 0 }
+/// Opens the custom lesson that an address names, or reports that there is no such lesson. The address does not
+/// contain the lesson, so it works only in a browser that has opened it.
+fn open_custom(shared: &Shared, id: &str, page: &Result<usize, String>) {
+    let notice = match custom::source_at(id) {
+        Some(source) => {
+            let page = page
+                .clone()
+                .unwrap_or_else(|typed| parse_page_parameter(&typed, MAX_PAGES).unwrap_or(0));
+            return custom::open(shared, source, page);
+        }
+        None if id.starts_with(FROM_A_FILE) => {
+            let warning = Sentence::of(key!("lesson-custom-missing"));
+            Notice::Replay { warning, skipped_branches: 0 }
+        }
+        None => Notice::NoSuchLesson(id.to_owned()),
+    };
+    shared.dispatch(UiAction::Notify(notice));
 }
 
 /// Opens a lesson at the given page. If the page came from the URL and is invalid, we open the

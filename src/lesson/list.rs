@@ -16,6 +16,7 @@ use super::duration::duration_summary;
 use super::plan_form::PlanForm;
 use super::planning::Planning;
 use super::progress_file::ProgressFile;
+use super::results::other_attempts;
 use super::tracks::TrackCard;
 use super::{Library, markdown};
 use crate::ui::browser;
@@ -389,16 +390,16 @@ fn Entry(props: &EntryProps) -> Html {
     let is_done =
         use_context::<Library>().is_some_and(|library| library.done.contains(&lesson.slug));
     let records = use_context::<Planning>().unwrap_or_default().records;
-    let score = use_memo((records.clone(), lesson.clone()), |(records, lesson)| {
-        let (correct, count) = records.first_tries(lesson)?;
-        Some([("right", correct), ("count", count)])
+    let progress = use_memo((records, lesson.clone()), |(records, lesson)| {
+        (records.results(lesson), records.page_in(lesson))
     });
-    let score = score.filter(|_| is_done).map(|args| {
-        shared
-            .texts
-            .with(key!("lesson-first-tries"), &args.map(|(name, value)| (name, value.into())))
+    let (results, place) = &*progress;
+    let score = results.first().filter(|_| is_done).map(|score| {
+        let args = [("right", score.correct.into()), ("count", score.count.into())];
+        shared.texts.with(key!("lesson-first-tries"), &args)
     });
-    let start = if *page == 0 { records.page_in(lesson) } else { *page };
+    let others = other_attempts(&shared.texts, results.get(1..).unwrap_or_default());
+    let start = if *page == 0 { *place } else { *page };
     let (page, action) = match current.filter(|_| *page == 0) {
         Some(current) => (current.page(), LessonAction::Return),
         None => (start, LessonAction::Open(lesson.clone(), start)),
@@ -415,6 +416,7 @@ fn Entry(props: &EntryProps) -> Html {
                 { shared.texts.with(key!("lessons-minutes"), &minutes) }
                 if !lesson.paper.is_empty() { { " · " }{ &lesson.paper } }
             </small>
+            if let Some(others) = others { <small>{ others }</small> }
             <span>{ prose(text) }</span>
         </button>
     }

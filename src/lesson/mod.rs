@@ -38,7 +38,7 @@ mod worksheet;
 
 use std::rc::Rc;
 
-use app_state::{AppState, Forward, LessonAction, Panel, Reading, UiAction};
+use app_state::{AppState, Forward, LessonAction, LessonResult, Panel, Reading, UiAction};
 use gloo_timers::callback::Timeout;
 use lesson::{PlanProgress, Target};
 use script::{ActionCounts, Instruction};
@@ -101,6 +101,9 @@ pub struct LessonProps {
     pub commands_used: ActionCounts,
     /// The number of pages that were correct on the first try, and the number of scored pages.
     pub first_tries: (usize, usize),
+    /// The results of the other attempts at the lesson, starting with its score.
+    #[prop_or_default]
+    pub other_results: Vec<LessonResult>,
     /// Whether an answer to the page's question would be the first try.
     pub is_first_try: bool,
     /// The task to show.
@@ -134,6 +137,7 @@ pub fn lesson_page(state: &AppState, poll: PollSlots) -> Html {
                     progress={state.plan_progress()} continues={state.continues_page()}
                     delay_ms={state.story_delay_ms()} {task} has_panel={state.ui().panel().is_some()}
                     first_tries={lessons.first_tries()} is_first_try={lessons.is_first_try()}
+                    other_results={if reading.page() == 0 || reading.is_over() { lessons.other_results() } else { Vec::new() }}
                     commands_used={reading.commands_used(state.timeline())} {poll}
                     settings={state.listed_lesson_settings()} />
                 <Navigation ..NavigationProps::of(state, reading) />
@@ -298,7 +302,26 @@ fn status(texts: &Texts, props: &LessonProps) -> Option<String> {
     // A presenter who only reveals the answers has no score.
     let has_score = count > 0 && (!props.has_audience || reading.has_graded_answers());
     let shows_score = has_score && reading.is_free_play();
-    shows_score.then(|| texts.with(key!("lesson-first-tries"), &score_args))
+    let (score, others) = match &props.other_results[..] {
+        others if shows_score => (texts.with(key!("lesson-first-tries"), &score_args), others),
+        // The list of lessons has the score of a built-in one.
+        [last, others @ ..]
+            if last.is_finished
+                && reading.lesson().is_custom()
+                && !reading.has_graded_answers() =>
+        {
+            let args = [("right", last.correct.into()), ("count", last.count.into())];
+            (texts.with(key!("lesson-last-score"), &args), others)
+        }
+        _ => return None,
+    };
+    Some(
+        [score]
+            .into_iter()
+            .chain(results::other_attempts(texts, others))
+            .collect::<Vec<_>>()
+            .join(" · "),
+    )
 }
 
 /// Returns the status of the page's question while it is open and has no feedback on screen.

@@ -35,7 +35,7 @@ pub struct PlanOverviewProps {
     pub room_offer: Html,
     /// Whether the durations include the games on the phones.
     pub plays_games: bool,
-    /// Whether a learner follows the track without a presenter.
+    /// Whether a learner follows the track or plan without a presenter.
     pub is_homework: bool,
 }
 
@@ -93,8 +93,8 @@ pub fn PlanOverview(props: &PlanOverviewProps) -> Html {
                 <Button name={shared.text(key!("button-close"))} icon={Icon::Cross} compact=true
                     onclick={shared.callback(UiAction::Close)} />
             </div>
-            if let Some(track) = track.filter(|_| has_results) {
-                <Results {track} catalog={curriculum.catalog.clone()} />
+            if has_results {
+                <Results curriculum={curriculum.clone()} />
             } else if let Some(track) = track {
                 { objectives(&shared.texts, track) }
             } else {

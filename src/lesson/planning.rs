@@ -6,14 +6,14 @@ use std::rc::Rc;
 
 use app_state::{AppState, LessonAction, Notice, Panel, Records, UiAction, parse_track_parameter};
 use lesson::{Catalog, Curriculum, DroppedSlugs, Plan, Track};
-use saved_work::PLAN_KEY;
+use saved_work::{PLAN_KEY, TRACK_KEY};
 use yew::prelude::*;
 
 use super::Library;
 use super::records::use_records;
 use crate::ui::browser;
 use crate::ui::shared::Shared;
-use crate::ui::storage::{Preference, homework};
+use crate::ui::storage::homework;
 
 /// The query parameter that holds the plan.
 const PLAN_PARAM: &str = "plan";
@@ -23,9 +23,6 @@ const TRACK_PARAM: &str = "track";
 
 /// The query parameter that opens a handout. It holds the ID of a track, or `plan`.
 pub(super) const HANDOUT_PARAM: &str = "handout";
-
-/// The ID of the track that the learner has followed last and has not left.
-const LAST_TRACK: Preference = Preference("raft-workshop-track");
 
 /// The context that gives access to the plan and the track.
 #[derive(Clone, PartialEq, Default)]
@@ -126,7 +123,7 @@ pub fn use_plan(shared: &Shared, state: &AppState, library: &Library, embedded: 
     };
     let last_track = use_last_track(order.track());
     let follow = use_callback(set_order.clone(), |is_active: bool, set_order| {
-        LAST_TRACK.set("");
+        remember_track("");
         set_order.emit(if is_active { Order::Plan } else { Order::Course });
     });
     let follow_track =
@@ -189,13 +186,20 @@ fn use_stored_plan(text: UseStateSetter<Rc<str>>, is_active: bool) {
 fn use_last_track(active: Option<Track>) -> Option<Track> {
     let last = use_state_eq(|| None);
     let setter = last.setter();
-    use_effect_with(active, move |active| {
-        if let Some(track) = active {
-            LAST_TRACK.set(track.id());
-        }
-        setter.set(LAST_TRACK.get().and_then(|id| Track::from_id(&id)));
-    });
+    use_effect_with(active, |active| active.iter().for_each(|track| remember_track(track.id())));
+    let revision = homework::use_revision();
+    use_effect_with(revision, move |_| setter.set(Track::from_id(&saved_track())));
     *last
+}
+
+fn remember_track(id: &str) {
+    if saved_track() != id {
+        homework::change(|work| work.set(TRACK_KEY, id));
+    }
+}
+
+fn saved_track() -> String {
+    homework::read(|work| work.get(TRACK_KEY)).unwrap_or_default()
 }
 
 /// Sends the lessons and their order to the app state whenever either one changes.

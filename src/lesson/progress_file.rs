@@ -1,6 +1,8 @@
 //! Saves all of a learner's progress to a file and opens it again, and warns if the browser cannot
 //! store it.
 
+use std::cell::RefCell;
+
 use app_state::{Notice, UiAction};
 use saved_work::Homework;
 use script::Sentence;
@@ -13,12 +15,18 @@ use yew::prelude::*;
 use crate::status::notice::notice_text;
 use crate::trace_viewer::files::{chosen_files, read_file};
 use crate::ui::button::Button;
+use crate::ui::close_warning::use_close_warning;
 use crate::ui::download;
 use crate::ui::presenter::PresenterState;
 use crate::ui::shared::{Shared, use_shared};
 use crate::ui::storage::homework;
 
 const FILE_NAME: &str = "raft-progress.json";
+
+thread_local! {
+    /// The file that this tab has saved last.
+    static SAVED_FILE: RefCell<String> = const { RefCell::new(String::new()) };
+}
 
 /// Renders the buttons that save and open a progress file.
 #[component]
@@ -70,8 +78,9 @@ fn save_button(shared: &Shared) -> Html {
         if download::save_text(&file, "application/json", FILE_NAME).is_err() {
             let message = Sentence::of(key!("share-not-saved"));
             let error = FileError { path: FILE_NAME.to_owned(), message };
-            shared.dispatch(UiAction::Notify(Notice::File(error)));
+            return shared.dispatch(UiAction::Notify(Notice::File(error)));
         }
+        SAVED_FILE.set(file);
     };
     html! { <Button {name} {onclick} /> }
 }
@@ -90,12 +99,26 @@ pub(crate) fn UnsavedWarning() -> Html {
     let revision = homework::use_revision();
     let has_unsaved =
         use_memo(revision, |&revision| revision > 0 && homework::read(Homework::has_unsaved));
-    html! {
-        if *has_unsaved && !presenter.is_some_and(|presenter| presenter.is_projected) {
-            <div class="deferred unsaved" role="alert">
+    use_close_warning(*has_unsaved, || {
+        SAVED_FILE.with_borrow(|file| *file != homework::read(Homework::to_file))
+    });
+    if !*has_unsaved || presenter.is_some_and(|presenter| presenter.is_projected) {
+        return html! {};
+    }
+    let warning = |class| {
+        html! {
+            <div class={classes!("deferred", class)} role="alert">
                 <p>{ shared.text(key!("progress-unsaved")) }</p>
                 { save_button(&shared) }
             </div>
         }
+    };
+    // The trace viewer covers the page and makes it inert. The second copy is displayed only then.
+    let body = web_sys::window().and_then(|window| window.document()?.body());
+    html! {
+        <>
+            { warning("unsaved") }
+            { body.map(|body| create_portal(warning("unsaved-in-viewer"), body.into())) }
+        </>
     }
 }

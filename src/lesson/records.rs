@@ -18,12 +18,12 @@ pub(super) fn use_records(shared: &Shared, records: &Rc<Records>, embedded: bool
             homework::change(|work| work.save_lessons(records));
         }
     });
-    let (shared, records) = (shared.clone(), records.clone());
-    let revision = homework::use_revision();
+    homework::use_unsaved_exchange(!embedded);
+    let (shared, revision) = (shared.clone(), homework::use_revision());
     use_effect_with(revision, move |_| {
-        let stored = (!embedded).then(|| homework::read(Homework::lessons));
-        if let Some(stored) = stored.filter(|stored| *stored != *records) {
-            shared.dispatch(LessonAction::LoadRecords(stored.into()));
+        if !embedded {
+            let stored = homework::read(Homework::lessons);
+            shared.dispatch(LessonAction::LoadRecords(stored.into(), homework::device()));
         }
     });
 }

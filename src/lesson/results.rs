@@ -1,10 +1,10 @@
-//! The end of a track: the learner's score, the missed questions and what to do next.
+//! The end of a track or a plan: the learner's score, the missed questions and what to do next.
 
 use std::rc::Rc;
 
-use app_state::{LessonAction, Panel, UiAction};
-use lesson::{Catalog, Lesson, Track};
-use text::key;
+use app_state::{LessonAction, LessonResult, Panel, UiAction};
+use lesson::{Curriculum, Lesson, Track};
+use text::{Texts, key};
 use yew::prelude::*;
 
 use super::planning::Planning;
@@ -15,26 +15,29 @@ use crate::ui::shared::use_shared;
 /// Properties of [`Results`].
 #[derive(Clone, PartialEq, Properties)]
 pub(super) struct ResultsProps {
-    pub(super) track: Track,
-    pub(super) catalog: Rc<Catalog>,
+    pub(super) curriculum: Rc<Curriculum>,
 }
 
-/// Renders a track's score, a button for each lesson with missed questions, and the next step.
+/// Renders the score, a button for each lesson with missed questions, and the next step.
 #[component]
 pub(super) fn Results(props: &ResultsProps) -> Html {
     let shared = use_shared();
     let records = use_context::<Planning>().unwrap_or_default().records;
-    let scores =
-        use_memo((props.clone(), records), |(ResultsProps { track, catalog }, records)| {
-            let lessons = track.plan(catalog).lessons(catalog).into_iter();
-            lessons.filter_map(|it| Some((records.first_tries(&it)?, it))).collect::<Vec<_>>()
-        });
-    let (correct, count) = scores.iter().fold((0, 0), |sum, (it, _)| (sum.0 + it.0, sum.1 + it.1));
-    let total = [("right", correct.into()), ("count", count.into())];
-    let retry = |((correct, count), lesson): &((usize, usize), Rc<Lesson>)| {
-        let args = [("title", lesson.title.clone().into()), ("count", (count - correct).into())];
+    let scores = use_memo((props.curriculum.clone(), records), |(curriculum, records)| {
+        let lessons = curriculum.plan.lessons(&curriculum.catalog).into_iter();
+        lessons
+            .filter_map(|lesson| Some((*records.results(&lesson).first()?, lesson)))
+            .collect::<Vec<_>>()
+    });
+    let sum = |part: fn(&LessonResult) -> usize| {
+        scores.iter().map(|(result, _)| part(result)).sum::<usize>()
+    };
+    let (count, to_retry) = (sum(|result| result.count), sum(|result| result.to_retry));
+    let total = [("right", sum(|result| result.correct).into()), ("count", count.into())];
+    let retry = |(result, lesson): &(LessonResult, Rc<Lesson>)| {
+        let args = [("title", lesson.title.clone().into()), ("count", result.to_retry.into())];
         html! {
-            if correct < count {
+            if result.to_retry > 0 {
                 <Button name={shared.texts.with(key!("track-missed"), &args)}
                     onclick={shared.callback(LessonAction::Review(lesson.clone()))} />
             }
@@ -43,7 +46,7 @@ pub(super) fn Results(props: &ResultsProps) -> Html {
     html! {
         <div class="track-results">
             if count > 0 { <p role="status">{ shared.texts.with(key!("lesson-first-tries"), &total) }</p> }
-            if correct < count {
+            if to_retry > 0 {
                 <h3>{ shared.text(key!("lesson-repeat")) }</h3>
                 <div>{ for scores.iter().map(retry) }</div>
             }
@@ -57,11 +60,11 @@ pub(super) fn Results(props: &ResultsProps) -> Html {
 #[component]
 fn NextSteps(props: &ResultsProps) -> Html {
     let shared = use_shared();
-    let Planning { records, follow_track, .. } = use_context().unwrap_or_default();
-    let ResultsProps { track, catalog } = props;
+    let Planning { records, follow_track, track, .. } = use_context().unwrap_or_default();
+    let Curriculum { catalog, plan } = &*props.curriculum;
     let offer = |next: Track| {
         let lessons = next.plan(catalog).lessons(catalog);
-        let is_new = |it: &Rc<Lesson>| !track.slugs().contains(&it.slug.as_str()) && !it.is_story;
+        let is_new = |it: &Rc<Lesson>| !plan.contains(&it.slug) && !it.is_story;
         let (lesson, page) =
             records.next_in(&lessons.into_iter().filter(is_new).collect::<Vec<_>>())?;
         let title = [("title", shared.texts.get(track_topic(next)).into())];
@@ -73,7 +76,8 @@ fn NextSteps(props: &ResultsProps) -> Html {
         };
         Some(html! { <Button class="main" {name} {onclick} /> })
     };
-    let next = [Track::Core, Track::Lecture].into_iter().find_map(offer);
+    let next =
+        [Track::Core, Track::Lecture].into_iter().find_map(offer).filter(|_| track.is_some());
     html! {
         <div>
             { next.clone() }
@@ -81,4 +85,15 @@ fn NextSteps(props: &ResultsProps) -> Html {
                 onclick={shared.callback(UiAction::Open(Panel::Exam))} />
         </div>
     }
+}
+
+/// Returns the sentence that lists the results of other attempts at a lesson, if there are any.
+pub(super) fn other_attempts(texts: &Texts, results: &[LessonResult]) -> Option<String> {
+    let result = |result: &LessonResult| {
+        let key =
+            if result.is_finished { key!("attempt-finished") } else { key!("attempt-unfinished") };
+        texts.with(key, &[("right", result.correct.into()), ("count", result.count.into())])
+    };
+    let list = results.iter().map(result).collect::<Vec<_>>().join(" · ");
+    (!results.is_empty()).then(|| texts.with(key!("attempt-others"), &[("results", list.into())]))
 }

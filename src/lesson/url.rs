@@ -4,14 +4,14 @@
 use std::cell::RefCell;
 use std::rc::Rc;
 
-use app_state::{AppState, LessonAction, Panel, Reading, UiAction};
+use app_state::{AppState, LessonAction, Panel, UiAction};
 use gloo_events::EventListener;
 use gloo_timers::callback::Timeout;
 use wasm_bindgen::JsValue;
 use web_sys::{Url, UrlSearchParams};
 use yew::prelude::*;
 
-use super::{Library, planning};
+use super::{Library, custom, planning};
 use crate::ui::browser::query_param;
 use crate::ui::shared::Shared;
 
@@ -23,7 +23,7 @@ const DEBOUNCE_MS: u32 = 400;
 /// The names of the query parameters that hold the lesson ID and the one-based page number.
 const PARAMS: [&str; 2] = ["lesson", "page"];
 
-/// A lesson ID and a zero-based page index.
+/// A lesson's [ID in an address](custom::address_id) and a zero-based page index.
 type LessonPage = (String, usize);
 
 /// The state that keeps the URL in sync with the lesson.
@@ -54,12 +54,15 @@ struct NavigationContext {
 #[hook]
 pub(crate) fn use_lesson_url(shared: &Shared, state: &AppState, library: &Library, embedded: bool) {
     let sync = use_memo((), |()| RefCell::new(UrlSync::default()));
+    let lesson = state.lessons().reading().map(|reading| reading.lesson().clone());
+    let id =
+        use_memo(lesson, |lesson| lesson.as_deref().map(custom::address_id).unwrap_or_default());
     {
         let sync = sync.clone();
         let latest = NavigationContext {
             shared: shared.clone(),
             open: library.open.clone(),
-            lesson: state.lessons().reading().map(|reading| reading.lesson().slug.clone()),
+            lesson: state.lessons().reading().map(|_| String::clone(&id)),
             has_open_plan: state.ui().panel() == Some(Panel::Plan),
         };
         use_effect(move || {
@@ -70,7 +73,7 @@ pub(crate) fn use_lesson_url(shared: &Shared, state: &AppState, library: &Librar
     }
     // After a reload, leave the URL alone until the saved lesson has been resumed.
     let is_settled = !embedded && state.lessons().lesson_to_resume().is_none();
-    let page = state.lessons().open_reading().map(current_page);
+    let page = state.lessons().open_reading().map(|reading| (String::clone(&id), reading.page()));
     {
         let sync = sync.clone();
         use_effect_with((page, is_settled), move |(page, is_settled)| {
@@ -85,10 +88,6 @@ pub(crate) fn use_lesson_url(shared: &Shared, state: &AppState, library: &Librar
             .map(|window| EventListener::new(&window, "popstate", move |_| on_popstate(&sync)));
         move || drop(listener)
     });
-}
-
-fn current_page(reading: &Reading) -> LessonPage {
-    (reading.lesson().slug.clone(), reading.page())
 }
 
 impl UrlSync {

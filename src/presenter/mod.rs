@@ -37,6 +37,7 @@ pub use self::stage::use_stage;
 use crate::lesson::Library;
 use crate::lesson::library::{self, FROM_A_FILE};
 use crate::ui::browser;
+use crate::ui::double_click::use_double_click_guard;
 use crate::ui::field::watch_fields;
 use crate::ui::keyboard;
 use crate::ui::language;
@@ -105,6 +106,7 @@ impl Reducible for FollowerStore {
 /// Renders the presenter's window.
 #[component]
 pub fn Presenter(props: &PresenterProps) -> Html {
+    use_double_click_guard();
     let store = use_reducer_eq(|| FollowerStore(StageFollower::new(props.stage.clone())));
     let follower = &store.0;
     let send = use_commands(&store);

@@ -5,9 +5,11 @@
 //! stores its results so far whenever its page is hidden.
 
 use room::Client;
+use saved_work::StorageArea;
+use saved_work::runs::set_displacing;
 
 use super::membership::{Membership, requested_code};
-use crate::ui::browser::{local_storage, session_storage};
+use crate::ui::storage::Area;
 
 /// The key in session storage, and the prefix of the keys in local storage.
 const KEY: &str = "raft-workshop-room-ended";
@@ -39,60 +41,56 @@ pub(super) fn save(client: &Client) -> Option<()> {
     let text = serialize(client)?;
     discard_interim(client);
     // If this fails, the user has to reopen the results after a reload.
-    let _ = session_storage().map(|storage| storage.set_item(KEY, &text));
-    local_storage()?.set_item(&local_key(client.code(), client.is_presenter()), &text).ok()
+    Area::Tab.set(KEY, &text);
+    set_displacing(&Area::Shared, &local_key(client.code(), client.is_presenter()), &text)
+        .then_some(())
 }
 
 /// Saves a participant's results so far, replacing those of any earlier room.
 pub(super) fn save_interim(client: &Client) {
-    if let Some((storage, text)) = local_storage().zip(serialize(client)) {
+    if let Some(text) = serialize(client) {
         // If this fails, the results last only as long as the tab.
-        let _ = storage.set_item(INTERIM_KEY, &text);
+        set_displacing(&Area::Shared, INTERIM_KEY, &text);
     }
 }
 
 /// Returns the results so far that a participant's browser has saved for this client's room.
 pub(super) fn interim(client: &Client) -> Option<Client> {
-    let saved = parse(&local_storage()?.get_item(INTERIM_KEY).ok()??)?;
+    let saved = parse(&Area::Shared.get(INTERIM_KEY)?)?;
     (!client.is_presenter() && saved.code().eq_ignore_ascii_case(client.code())).then_some(saved)
 }
 
 fn discard_interim(client: &Client) {
-    if let Some(storage) = local_storage().filter(|_| interim(client).is_some()) {
-        // If this fails, they stay until the next room replaces them.
-        let _ = storage.remove_item(INTERIM_KEY);
+    if interim(client).is_some() {
+        Area::Shared.remove(INTERIM_KEY);
     }
 }
 
 /// Returns the results that this tab showed before a reload, unless the URL names another room.
 pub(super) fn shown() -> Option<Client> {
-    let client = parse(&session_storage()?.get_item(KEY).ok()??)?;
+    let client = parse(&Area::Tab.get(KEY)?)?;
     requested_code().is_none_or(|code| code.eq_ignore_ascii_case(client.code())).then_some(client)
 }
 
 /// Returns the stored results of a room, as its presenter or a participant saw them.
 pub(super) fn stored(code: &str, is_presenter: bool) -> Option<Client> {
-    parse(&local_storage()?.get_item(&local_key(code, is_presenter)).ok()??)
+    parse(&Area::Shared.get(&local_key(code, is_presenter))?)
 }
 
 /// Returns the codes of the stored rooms that this browser has presented.
 pub(super) fn presented() -> Vec<String> {
-    let Some(storage) = local_storage() else { return Vec::new() };
-    let keys = (0..storage.length().unwrap_or(0)).filter_map(|nth| storage.key(nth).ok()?);
+    let keys = Area::Shared.keys().into_iter();
     keys.filter_map(|key| Some(key.strip_prefix(&local_key("", true))?.to_owned())).collect()
 }
 
 /// Records that this tab no longer shows any results.
 pub(super) fn close() {
-    // If this fails, a reload shows them again.
-    let _ = session_storage().map(|storage| storage.remove_item(KEY));
+    Area::Tab.remove(KEY);
 }
 
 /// Deletes a room's results.
 pub(super) fn discard(client: &Client) {
     close();
     discard_interim(client);
-    // If this fails, they are offered again.
-    let _ =
-        local_storage().map(|it| it.remove_item(&local_key(client.code(), client.is_presenter())));
+    Area::Shared.remove(&local_key(client.code(), client.is_presenter()));
 }

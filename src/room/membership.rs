@@ -6,12 +6,12 @@
 //! long as the room is open, so that it survives a crash of the browser.
 
 use room::{Client, ParticipantId, RoomToken};
+use saved_work::StorageArea;
+use saved_work::runs::set_displacing;
 
 use crate::storage::links::PRESENTER_FRAGMENT;
-use crate::ui::browser::{
-    address, has_touch_screen, local_storage, query_param, session_storage, set_fragment,
-    set_query_param,
-};
+use crate::ui::browser::{address, has_touch_screen, query_param, set_fragment, set_query_param};
+use crate::ui::storage::Area;
 
 /// The session storage key for the tab's membership.
 const TAB_KEY: &str = "raft-workshop-room";
@@ -35,26 +35,23 @@ pub(super) type Membership = (String, RoomToken, Option<ParticipantId>, bool, Op
 
 /// Saves the membership so that it survives a reload, or clears it.
 pub(super) fn save_membership(membership: Option<(&Client, Option<usize>)>) {
-    let Some(storage) = session_storage() else {
-        return;
-    };
     let text = membership.and_then(|(client, group)| {
         let code = client.code().to_owned();
         let membership: Membership =
             (code, client.token(), client.participant_id(), client.is_presenter(), group);
         serde_json::to_string(&membership).ok()
     });
-    if let (Some(local), Some(text), Some((client, _))) = (local_storage(), &text, membership)
+    if let (Some(text), Some((client, _))) = (&text, membership)
         && client.is_presenter()
     {
         // If storage is unavailable, the room cannot be resumed after a crash.
-        let _ = local.set_item(PRESENTER_KEY, text);
+        set_displacing(&Area::Shared, PRESENTER_KEY, text);
     }
     // If storage is unavailable, the user drops out of the room when they reload the page.
-    let _ = match text {
-        Some(text) => storage.set_item(TAB_KEY, &text),
-        None => storage.remove_item(TAB_KEY),
-    };
+    match text {
+        Some(text) => _ = Area::Tab.set(TAB_KEY, &text),
+        None => Area::Tab.remove(TAB_KEY),
+    }
 }
 
 /// Offers this tab's membership to the next tab that opens the room. `is_closed` is `true` if the
@@ -63,33 +60,29 @@ pub(super) fn save_membership(membership: Option<(&Client, Option<usize>)>) {
 /// A hidden tab makes the offer only on a phone, because phones discard hidden tabs without firing
 /// an event. On a desktop, the user may want to join the room separately in a second tab.
 pub(super) fn offer_membership(is_closed: bool) {
-    let saved = session_storage().and_then(|storage| storage.get_item(TAB_KEY).ok()?);
-    if let (Some(storage), Some(text)) = (local_storage(), saved)
+    if let Some(text) = Area::Tab.get(TAB_KEY)
         && (is_closed || has_touch_screen())
     {
         // If storage is unavailable, the user rejoins as a new participant.
-        let _ = storage.set_item(CLOSED_TAB_KEY, &text);
+        set_displacing(&Area::Shared, CLOSED_TAB_KEY, &text);
     }
 }
 
 /// Withdraws the offer when the tab becomes visible again.
 pub(super) fn withdraw_offer() {
-    if session_storage().is_some_and(|storage| storage.get_item(TAB_KEY) != Ok(None)) {
+    if Area::Tab.get(TAB_KEY).is_some() {
         clear_offer();
     }
 }
 
 /// Discards the membership that a closed tab has offered.
 fn clear_offer() {
-    if let Some(storage) = local_storage() {
-        // If this fails, the next tab takes over the offered membership.
-        let _ = storage.remove_item(CLOSED_TAB_KEY);
-    }
+    Area::Shared.remove(CLOSED_TAB_KEY);
 }
 
 /// Returns a client for the presenter's membership that is stored under `key` in local storage.
 fn presenter_in(key: &str) -> Option<Client> {
-    let text = local_storage()?.get_item(key).ok()??;
+    let text = Area::Shared.get(key)?;
     let (code, token, you, is_presenter, _): Membership = serde_json::from_str(&text).ok()?;
     is_presenter.then(|| Client::returning(token, &code, you, true))
 }
@@ -103,9 +96,8 @@ pub(super) fn stored_presenter() -> Option<Client> {
 pub(super) fn forget_presenter(token: Option<RoomToken>) {
     for key in [CLOSED_TAB_KEY, PRESENTER_KEY] {
         let is_match = |client: Client| token.is_none_or(|token| token == client.token());
-        if let Some(storage) = local_storage().filter(|_| presenter_in(key).is_some_and(is_match)) {
-            // If this fails, the room is offered again.
-            let _ = storage.remove_item(key);
+        if presenter_in(key).is_some_and(is_match) {
+            Area::Shared.remove(key);
         }
     }
 }
@@ -117,7 +109,7 @@ pub(super) fn requested_code() -> Option<String> {
 
 /// Takes the membership that a closed tab has offered, if it is for the room with this code.
 pub(super) fn take_offered_membership(code: &str) -> Option<Client> {
-    let offered = local_storage()?.get_item(CLOSED_TAB_KEY).ok()??;
+    let offered = Area::Shared.get(CLOSED_TAB_KEY)?;
     let (stored_code, token, you, is_presenter, _): Membership =
         serde_json::from_str(&offered).ok()?;
     let is_same_room = stored_code.eq_ignore_ascii_case(code);
@@ -131,7 +123,7 @@ pub(super) fn take_offered_membership(code: &str) -> Option<Client> {
 /// conductor, also returns the index of the group that it displayed.
 pub(super) fn saved_membership() -> Option<(Client, Option<usize>)> {
     let requested = requested_code();
-    let Some(saved) = session_storage()?.get_item(TAB_KEY).ok()? else {
+    let Some(saved) = Area::Tab.get(TAB_KEY) else {
         return Some((take_offered_membership(&requested?)?, None));
     };
     let (code, token, you, is_presenter, group): Membership = serde_json::from_str(&saved).ok()?;

@@ -7,44 +7,60 @@ use saved_work::is_progress_file;
 use script::Sentence;
 use share::file::{FileError, MAX_FILE_BYTES, reason_to_reject};
 use text::key;
+use wasm_bindgen::JsValue;
 use wasm_bindgen_futures::spawn_local;
-use web_sys::{File, FileList};
+use web_sys::File;
 
-use crate::lesson::course::load_scenario;
 use crate::lesson::custom;
-use crate::trace_viewer::files::read_file;
+use crate::trace_viewer::files::{files_in, holds_progress, read_file};
 use crate::trace_viewer::open as trace;
 use crate::ui::shared::Shared;
 use crate::ui::storage::homework;
 
-/// Opens a saved run, a script, a lesson, a progress file or a trace. If there are several files,
-/// they are opened together as one trace.
-pub fn open(shared: &Shared, files: &FileList) {
-    let Some(file) = files.get(0) else { return };
+/// Opens a list of files, each a saved run, a script, a lesson, a progress file or a trace. Apart from the
+/// progress files, several files are opened together as one trace.
+pub fn open(shared: &Shared, list: &JsValue) {
     // Copy the list, because resetting a file input empties it.
-    let (shared, files) = (shared.clone(), Array::from(files));
+    let (shared, files) = (shared.clone(), files_in(list));
     spawn_local(async move {
-        let name = file.name();
-        let is_trace = match files.length() {
-            1 if is_markdown(&name) => Ok(false),
-            1 => trace::is_trace(&file).await,
-            _ => Ok(true),
-        };
-        let result = match is_trace {
-            Ok(true) => {
-                trace::open(&files, load_scenario(&shared)).await.map(|()| UiAction::Close.into())
+        let (mut others, mut failures) = (Vec::new(), Vec::new());
+        for file in files {
+            if !holds_progress(&file).await {
+                others.push(file);
+                continue;
             }
-            Ok(false) => read(file).await,
-            Err(sentence) => Err((String::new(), sentence)),
-        };
-        shared.dispatch(result.unwrap_or_else(|(location, sentence)| {
-            let location = if location.is_empty() { name } else { format!("{name}: {location}") };
-            Action::Ui(UiAction::Notify(Notice::File(FileError {
-                path: location,
-                message: sentence,
-            })))
-        }));
+            match read(&file).await {
+                Ok(action) => shared.dispatch(action),
+                Err(error) => failures.push(failure(&file, error)),
+            }
+        }
+        if let Some(file) = others.first() {
+            let opened = open_together(&shared, &others).await;
+            shared.dispatch(opened.unwrap_or_else(|error| failure(file, error)));
+        }
+        // Only the last notice stays on the screen.
+        failures.into_iter().for_each(|failure| shared.dispatch(failure));
     });
+}
+
+/// The place in a file, and what is wrong there.
+type ReadError = (String, Sentence);
+
+fn failure(file: &File, (location, message): ReadError) -> Action {
+    let name = file.name();
+    let path = if location.is_empty() { name } else { format!("{name}: {location}") };
+    UiAction::Notify(Notice::File(FileError { path, message })).into()
+}
+
+async fn open_together(shared: &Shared, files: &[File]) -> Result<Action, ReadError> {
+    let in_file = |sentence| (String::new(), sentence);
+    if let [file] = files
+        && (is_markdown(&file.name()) || !trace::is_trace(file).await.map_err(in_file)?)
+    {
+        return read(file).await;
+    }
+    trace::show(shared, &Array::from_iter(files)).await.map_err(in_file)?;
+    Ok(UiAction::Close.into())
 }
 
 fn is_markdown(file_name: &str) -> bool {
@@ -53,7 +69,7 @@ fn is_markdown(file_name: &str) -> bool {
 }
 
 /// Returns the action that opens a file, or an error that says what is wrong and where in the file.
-async fn read(file: File) -> Result<Action, (String, Sentence)> {
+async fn read(file: &File) -> Result<Action, ReadError> {
     if file.size() > MAX_FILE_BYTES as f64 {
         let limit = (MAX_FILE_BYTES >> 20).into();
         return Err((
@@ -61,7 +77,7 @@ async fn read(file: File) -> Result<Action, (String, Sentence)> {
             Sentence::with(key!("file-too-many-megabytes"), [("most", limit)]),
         ));
     }
-    let text = read_file(&file).await.map_err(|key| (String::new(), Sentence::of(key)))?;
+    let text = read_file(file).await.map_err(|key| (String::new(), Sentence::of(key)))?;
     if let Some(reason) = reason_to_reject(&text) {
         return Err((String::new(), reason));
     }

@@ -91,7 +91,7 @@ pub(crate) fn TalkPanel(props: &TalkProps) -> Html {
             if talk.scenes.is_empty() {
                 <p class="panel-reason">{ shared.text(key!("talk-empty")) }</p>
             } else {
-                <ol class="scenes">{ for talk.scenes.iter().enumerate().map(row) }</ol>
+                <ol class="scenes" data-subject={talk.scenes.len().to_string()}>{ for talk.scenes.iter().enumerate().map(row) }</ol>
                 <div class="panel-row talk-start">
                     <Button class="main" name={shared.text(key!("talk-start"))} icon={Icon::Presenter} onclick={start} />
                     <Button name={shared.text(key!("talk-new"))}

@@ -13,7 +13,6 @@ use wasm_bindgen::JsValue;
 use yew::prelude::*;
 
 use crate::ui::button::Button;
-use crate::ui::double_click::use_double_click_guard;
 use crate::ui::icon::Icon;
 use crate::ui::kept_text::KeptText;
 use crate::ui::shared::{Shared, use_shared};
@@ -24,10 +23,6 @@ const IS_OFFER_ANSWERED: KeptText = KeptText("raft-workshop-talk-offered");
 
 /// The key under which this tab has listed its open talk.
 const LISTED_KEY: KeptText = KeptText("raft-workshop-talk-key");
-
-/// The selector of the controls that change a talk. A click on one puts another control in its place.
-const EDITING_CONTROLS: &str =
-    ".recording, .talk-offer, .scene-row, .saved-talk, .panel:has(.scene-name)";
 
 thread_local! {
     static WRITER: RefCell<TalkWriter> = RefCell::new(TalkWriter::after_reload(LISTED_KEY.get()));
@@ -47,7 +42,6 @@ pub(super) struct KeeperProps {
 pub(super) fn TalkKeeper(props: &KeeperProps) -> Html {
     let shared = use_shared();
     let (offered, is_saved) = (use_state_eq(|| None::<ListedTalk>), use_state_eq(|| true));
-    use_double_click_guard(|clicked| matches!(clicked.closest(EDITING_CONTROLS), Ok(Some(_))));
     let decline = {
         let offered = offered.setter();
         Callback::from(move |()| {

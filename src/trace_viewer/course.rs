@@ -4,6 +4,7 @@
 use std::rc::Rc;
 
 use lesson::CompletedLessons;
+use saved_work::Homework;
 use text::{Key, Texts, key};
 use trace_check::{ObservedRun, exercise_explanation, listed_rules};
 use web_sys::File;
@@ -15,12 +16,10 @@ use super::overview::TraceOverview;
 use super::panels::quiz::TraceExercise;
 use super::reader::SharedRun;
 use super::view::{STYLE, TraceView, use_dialog_focus};
-use crate::ui::browser::{local_storage, set_query_param};
+use crate::ui::browser::set_query_param;
 use crate::ui::button::Button;
 use crate::ui::icon::Icon;
-
-/// The local storage key for the solved exercises.
-const STORAGE_KEY: &str = "raft-workshop-traces";
+use crate::ui::storage::homework;
 
 /// The trace of one exercise.
 #[derive(PartialEq)]
@@ -79,7 +78,8 @@ pub fn Course(props: &CourseProps) -> Html {
     let CourseProps { texts, traces, .. } = props;
     let chosen =
         use_state_eq(|| traces.iter().position(|it| Some(&it.name) == props.first.as_ref()));
-    let solved = use_state_eq(load_solved);
+    homework::use_revision();
+    let solved = homework::read(Homework::exercises);
     let name = chosen.and_then(|nth| traces.get(nth)).map(|trace| trace.name.clone());
     use_effect_with(name, |name| {
         set_query_param(PARAM, name.clone());
@@ -94,7 +94,7 @@ pub fn Course(props: &CourseProps) -> Html {
             let chosen = chosen.setter();
             Callback::from(move |nth| chosen.set(Some(nth)))
         };
-        let props = CourseListProps { course: props.clone(), solved: (*solved).clone(), onchoose };
+        let props = CourseListProps { course: props.clone(), solved, onchoose };
         return html! { <CourseList ..props /> };
     };
     let select = |index: Option<usize>| {
@@ -102,8 +102,8 @@ pub fn Course(props: &CourseProps) -> Html {
         Callback::from(move |()| chosen.set(index))
     };
     let onsolved = {
-        let (solved, name) = (solved.clone(), trace.name.clone());
-        Callback::from(move |()| solved.set(mark_solved(&solved, &name)))
+        let name = trace.name.clone();
+        Callback::from(move |()| homework::change(|work| work.solve_exercise(&name)))
     };
     let next = Some(nth + 1).filter(|next| *next < traces.len());
     let exercise = TraceExercise {
@@ -191,19 +191,3 @@ fn CourseList(props: &CourseListProps) -> Html {
 
 /// An example trace line.
 const EXAMPLE: &str = r#"{"server":2,"event":"receive","from":1,"message":{"type":"RequestVote","term":4},"term":4,"votedFor":1,"log":[1,1,3],"commit":2}"#;
-
-/// Loads the names of the exercises that the user has solved in this browser.
-fn load_solved() -> CompletedLessons {
-    let text = local_storage().and_then(|storage| storage.get_item(STORAGE_KEY).ok()?);
-    CompletedLessons::from_text(&text.unwrap_or_default())
-}
-
-/// Marks an exercise as solved and returns the updated set. `known` holds the exercises solved so
-/// far, which may be missing from storage if it is full.
-fn mark_solved(known: &CompletedLessons, name: &str) -> CompletedLessons {
-    let solved = load_solved().merged(known).with(name);
-    if let Some(storage) = local_storage() {
-        let _ = storage.set_item(STORAGE_KEY, &solved.to_text());
-    }
-    solved
-}

@@ -1,6 +1,7 @@
 //! Collects the files of a trace from drag and drop or from a file input, and reads text files.
 
 use js_sys::{Array, Uint8Array};
+use saved_work::is_progress_file;
 use text::{Key, key};
 use wasm_bindgen::{JsCast, JsValue};
 use wasm_bindgen_futures::JsFuture;
@@ -8,6 +9,9 @@ use web_sys::{Blob, File, FileList, HtmlInputElement};
 use yew::prelude::*;
 
 use crate::ui::file_drop::{DropHandlers, use_drop_handlers};
+
+/// The number of bytes that are read from the start of a file to decide what it is.
+pub(crate) const PREFIX_BYTES: usize = 1 << 16;
 
 /// Converts a `File`, a `FileList` or an array of files to a list. Returns an empty list for any
 /// other value.
@@ -26,8 +30,26 @@ pub(crate) fn files_in(source: &JsValue) -> Vec<File> {
 /// # Errors
 /// Returns the key of an error message if the file cannot be read or decoded.
 pub(crate) async fn read_file(file: &Blob) -> Result<String, Key> {
+    trace_check::decode_text(&read_bytes(file).await?)
+}
+
+/// Reads up to `max_bytes` of a file and decodes them with [`trace_check::decode_lossy`].
+///
+/// # Errors
+/// Returns the key of an error message if the file cannot be read or decoded.
+pub(crate) async fn read_start(file: &Blob, max_bytes: usize) -> Result<String, Key> {
+    let start = file.slice_with_f64_and_f64(0.0, max_bytes as f64);
+    trace_check::decode_lossy(&read_bytes(&start.map_err(|_| key!("file-unreadable"))?).await?)
+}
+
+async fn read_bytes(file: &Blob) -> Result<Vec<u8>, Key> {
     let buffer = JsFuture::from(file.array_buffer()).await.map_err(|_| key!("file-unreadable"))?;
-    trace_check::decode_text(&Uint8Array::new(&buffer).to_vec())
+    Ok(Uint8Array::new(&buffer).to_vec())
+}
+
+/// Returns whether a file starts like a progress file.
+pub(crate) async fn holds_progress(file: &Blob) -> bool {
+    read_start(file, PREFIX_BYTES).await.is_ok_and(|start| is_progress_file(&start))
 }
 
 /// Returns the files chosen in the input that fired this event.

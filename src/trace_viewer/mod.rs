@@ -29,7 +29,7 @@ use web_sys::{Element, File};
 use yew::{AppHandle, Callback, Renderer};
 
 use self::course::unpack;
-use self::files::files_in;
+use self::files::{files_in, holds_progress};
 use self::open::FUNCTION;
 use self::reader::{read_prefix, worker};
 use self::view::set_page_attribute;
@@ -62,10 +62,16 @@ pub fn run() {
 
 /// Opens the viewer. `request` is a `File`, a list of files or the name of an exercise. If no
 /// exercise has that name, the viewer shows the list of exercises. `play` is a callback that runs a
-/// script in the simulator.
+/// script in the simulator, or opens a list of files that has a progress file.
 async fn show(request: JsValue, play: Function) -> Result<JsValue, JsValue> {
     let initial = language::load_all_texts().await.ok_or(JsValue::NULL)?;
     let files = files_in(&request);
+    for file in &files {
+        if holds_progress(file).await {
+            close();
+            return play.call1(&JsValue::NULL, &request);
+        }
+    }
     let source = if files.is_empty() {
         let packed = language::fetch(COURSE).await.map_err(|_| JsValue::NULL)?;
         TraceSource::Course { traces: unpack(&packed).into(), first: request.as_string() }

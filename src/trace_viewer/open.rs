@@ -1,6 +1,7 @@
 //! Recognizes trace files and loads the trace viewer. Only this module and `files` are compiled
 //! into the main WebAssembly bundle.
 
+use app_state::Action;
 use js_sys::{Function, Promise, Reflect, global};
 use lesson::is_lesson;
 use script::{Sentence, parse_line};
@@ -10,10 +11,11 @@ use wasm_bindgen::prelude::Closure;
 use wasm_bindgen::{JsCast, JsValue};
 use wasm_bindgen_futures::JsFuture;
 use web_sys::File;
-use yew::Callback;
 
-use super::files::read_file;
+use super::files::{PREFIX_BYTES, read_start};
+use crate::storage::files;
 use crate::ui::entry;
+use crate::ui::shared::Shared;
 
 /// The name of the global function that the viewer registers.
 pub(super) const FUNCTION: &str = "openTrace";
@@ -21,18 +23,12 @@ pub(super) const FUNCTION: &str = "openTrace";
 /// The query parameter that names an exercise.
 pub(crate) const PARAM: &str = "trace";
 
-/// How many bytes we read from the start of a file to decide whether it is a trace.
-const PREFIX_BYTES: i32 = 1 << 16;
-
 /// Returns whether a file looks like a trace or like a plain-text log.
 ///
 /// # Errors
 /// Fails if the file cannot be read or decoded.
 pub(crate) async fn is_trace(file: &File) -> Result<bool, Sentence> {
-    let Ok(prefix) = file.slice_with_i32_and_i32(0, PREFIX_BYTES) else {
-        return Ok(false);
-    };
-    Ok(is_for_viewer(&read_file(&prefix).await.map_err(Sentence::of)?))
+    Ok(is_for_viewer(&read_start(file, PREFIX_BYTES).await.map_err(Sentence::of)?))
 }
 
 /// Returns whether the start of a file belongs in the trace viewer. A saved run or a lesson says
@@ -58,8 +54,6 @@ fn looks_like_trace(text: &str) -> bool {
 /// objects or plain text, and none of them is a script command. A log with vector clocks is
 /// accepted even if some of its lines look like commands.
 fn looks_like_log(text: &str) -> bool {
-    // The slice may end in the middle of a character.
-    let text = text.trim_end_matches(char::REPLACEMENT_CHARACTER);
     let lines = || text.lines().map(str::trim).filter(|line| !line.is_empty());
     let is_object = |line: &str| line.starts_with('{') && line.len() > 1;
     let is_command = |line| matches!(parse_line(line), Ok(Some(_)));
@@ -70,29 +64,18 @@ fn looks_like_log(text: &str) -> bool {
         && (lines().any(has_clock) || !lines().any(is_command))
 }
 
-/// Opens a trace in the viewer. `files` is a `File` or a `FileList`.
+/// Loads the viewer and opens `source`, which is a list of files or the name of an exercise. If there is no
+/// such exercise, the viewer lists them. It hands back a script to run, or files that are not for it.
 ///
 /// # Errors
 /// Fails if the viewer cannot be loaded.
-pub(crate) async fn open(
-    files: &JsValue,
-    onplay: Callback<String>,
-) -> Result<(), (String, Sentence)> {
-    show(files, onplay).await.map_err(|sentence| (String::new(), sentence))
-}
-
-/// Opens the exercise with this name. If there is no such exercise, opens the list of exercises.
-///
-/// # Errors
-/// Fails if the viewer cannot be loaded.
-pub(crate) async fn open_course(name: &str, onplay: Callback<String>) -> Result<(), Sentence> {
-    show(&name.into(), onplay).await
-}
-
-/// Loads the viewer and opens `source`. The user can pick a line of the trace and continue from
-/// there in the simulator. `onplay` then receives a script that recreates the state at that line.
-async fn show(source: &JsValue, onplay: Callback<String>) -> Result<(), Sentence> {
-    let play = Closure::<dyn Fn(String)>::new(move |script| onplay.emit(script)).into_js_value();
+pub(crate) async fn show(shared: &Shared, source: &JsValue) -> Result<(), Sentence> {
+    let shared = shared.clone();
+    let play = Closure::<dyn Fn(JsValue)>::new(move |value: JsValue| match value.as_string() {
+        Some(script) => shared.dispatch(Action::load_scenario(&script)),
+        None => files::open(&shared, &value),
+    });
+    let play = play.into_js_value();
     let opening = async {
         entry::load(entry::TRACE_VIEWER).await?;
         let open: Function = Reflect::get(&global(), &FUNCTION.into())?.dyn_into()?;
@@ -104,7 +87,7 @@ async fn show(source: &JsValue, onplay: Callback<String>) -> Result<(), Sentence
 
 #[cfg(test)]
 mod tests {
-    use app_state::{Action, AppState, ClockAction};
+    use app_state::{AppState, ClockAction};
     use cluster::Settings;
     use share::file::to_json;
 

@@ -3,7 +3,7 @@
 use wasm_bindgen::{JsCast, JsValue};
 use web_sys::{NavigationType, PerformanceNavigationTiming};
 
-use super::storage::{Area, Items, Preference};
+use super::storage::Preference;
 
 /// The theme. `index.html` reads it before the first paint.
 const THEME: Preference = Preference("raft-workshop-theme");
@@ -182,16 +182,6 @@ pub(crate) fn toggle_theme() {
     // The attribute's name is valid, so this cannot fail.
     let _ = root.set_attribute("data-theme", theme);
     THEME.set(theme);
-}
-
-/// Returns the storage that lasts across visits, if the browser provides it.
-pub(crate) fn local_storage() -> Option<Items> {
-    Items::of(Area::Shared)
-}
-
-/// Returns this tab's storage, which survives a reload.
-pub(crate) fn session_storage() -> Option<Items> {
-    Items::of(Area::Tab)
 }
 
 /// Returns the focused element, unless it is the body.

@@ -4,6 +4,7 @@
 pub mod browser;
 pub mod button;
 pub(crate) mod clipboard;
+pub(crate) mod close_warning;
 pub(crate) mod csv;
 pub(crate) mod device;
 pub(crate) mod double_click;

@@ -11,6 +11,15 @@ use crate::catalog::{lesson, t};
 use crate::page::Page;
 use crate::share::drop_file;
 
+/// A script that leaves no room in the storage that all tabs share.
+const FILL: &str = "let text = '';
+    for (let size = 1 << 23; size > 0; size >>= 1) {
+        try {
+            localStorage.setItem('other', text + 'x'.repeat(size));
+            text += 'x'.repeat(size);
+        } catch {}
+    }";
+
 fn wait_for_text(page: &Page, text: &str) {
     page.until(text, |page| page.body().contains(text));
 }
@@ -84,6 +93,12 @@ fn an_invalid_link_opens_the_form_where_the_exam_can_be_corrected_printed_and_st
     wait_for_text(&page, t!("exam-position", number = 1, total = 2));
     let query: String = page.script("return location.search;", &[]);
     assert!(query.contains("topics=clients&questions=2&seed=7"), "{query}");
+
+    page.click(t!("exam-new"));
+    page.click(t!("exam-print-key"));
+    page.until("the key is ready", |page| page.count(".exam-key") == 1);
+    page.click(t!("exam-new-seed"));
+    page.until("the previous exam cannot be printed", |page| page.count(".exam-paper") == 0);
 }
 
 /// Opens the same URL in a second tab and switches to it. Returns the handles of both tabs.
@@ -136,13 +151,6 @@ fn a_double_click_answers_one_question() {
 
 #[test]
 fn answers_that_do_not_fit_are_reported_survive_a_reload_and_move_by_file() {
-    const FILL: &str = "let text = '';
-        for (let size = 1 << 23; size > 0; size >>= 1) {
-            try {
-                localStorage.setItem('other', text + 'x'.repeat(size));
-                text += 'x'.repeat(size);
-            } catch {}
-        }";
     let (query, second) =
         ("exam&topics=clients&questions=6&seed=3", t!("exam-position", number = 2, total = 6));
     let page = Page::open(query);
@@ -193,4 +201,44 @@ fn continue_stays_in_the_track_on_a_later_visit() {
     // A lesson that opens later would close the list.
     page.find("heading", &lesson("reads").title);
     resume(&lesson("game-2").title);
+}
+
+#[test]
+fn tabs_share_the_answers_that_do_not_fit_and_ask_before_they_close() {
+    const CLOSE: &str = "return !dispatchEvent(new Event('beforeunload', { cancelable: true }));";
+    let position = |number: usize| t!("exam-position", number = number, total = 6);
+    let page = Page::open("exam&topics=clients&questions=6&seed=3");
+    page.button(t!("exam-yes"));
+    let [first, second] = open_second_tab(&page);
+    page.script::<()>(FILL, &[]);
+    assert!(!page.script::<bool>(CLOSE, &[]));
+    page.click(t!("exam-yes"));
+    wait_for_text(&page, position(2));
+    page.switch_to_window(&first);
+    page.click(t!("exam-forward"));
+    wait_for_text(&page, position(2));
+    page.click(t!("exam-no"));
+    page.switch_to_window(&second);
+    page.until("the other tab's answer is here", |page| page.button(t!("exam-no")).is_pressed());
+    assert!(page.script::<bool>(CLOSE, &[]));
+    download(&page, t!("progress-save"), "raft-progress.json");
+    assert!(!page.script::<bool>(CLOSE, &[]));
+}
+
+#[test]
+fn a_custom_lesson_continues_from_its_address_and_a_double_click_turns_one_page() {
+    let question = "---\n\nWhich?\n\n- [x] This\n  Yes.\n- [ ] That\n  No.\n\n";
+    let front = "---\ntitle: Mine\nsummary: S\nminutes: 1\norder: 1\n---\n\nStart.\n\n";
+    let page = Page::open("seed=1");
+    drop_file(&page, &format!("{front}{question}---\n\nEnd.\n"));
+    page.button(t!("lesson-turn")).double_click();
+    page.click("This");
+    page.click(t!("lesson-turn"));
+    let address: String = page.wait("the address names the last page", |page| {
+        Some(page.script::<String>("return location.search;", &[]))
+            .filter(|query| query.contains("page=3"))
+    });
+    page.script::<()>("addEventListener('pagehide', () => sessionStorage.clear());", &[]);
+    page.go_to(&address);
+    wait_for_text(&page, t!("lesson-first-tries", right = 1, count = 1));
 }

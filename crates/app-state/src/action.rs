@@ -12,6 +12,7 @@ use script::Script;
 use script::switches::Switch;
 use share::{BuiltIn, Opened, Saved, ScenePace, Talk, View};
 
+use crate::attempts::Device;
 use crate::history::{Goal, Preset, Program};
 use crate::lesson::Records;
 use crate::notice::Notice;
@@ -126,7 +127,7 @@ impl Action {
                 LessonAction::InstallCurriculum(..)
                     | LessonAction::InstallTrack(..)
                     | LessonAction::SetPresented(_)
-                    | LessonAction::LoadRecords(_)
+                    | LessonAction::LoadRecords(..)
                     | LessonAction::Resume(_)
             ) | Self::Ui(UiAction::Scrub(_) | UiAction::SetRoomKeys(_))
         )
@@ -483,7 +484,7 @@ pub enum LessonAction {
     /// Repeats a lesson's missed questions, and then returns to the track's results.
     Review(Rc<Lesson>),
     /// Adds the progress from earlier visits and other tabs.
-    LoadRecords(Rc<Records>),
+    LoadRecords(Rc<Records>, Device),
     /// Shows or hides the controls that the page does not need.
     Explore,
     /// Reports whether a presenter is in control.

@@ -9,7 +9,7 @@ use std::rc::Rc;
 
 use cluster::Settings;
 use cluster::history::BranchId;
-use lesson::{Answers, FROM_A_FILE, without_speaker_notes};
+use lesson::{Answers, FROM_A_FILE, MAX_PAGES, PageAnswer, without_speaker_notes};
 use share::store::{StoredCheckpoint, StoredLesson};
 use share::{AttachedLesson, AttachedScript, Attachments, Opened, Saved};
 
@@ -31,14 +31,14 @@ impl AppState {
         saved
     }
 
-    /// Returns the contents of a link that gives the open lesson to a class. It starts at the first
-    /// page, and has no run, no answers and no speaker notes.
+    /// Returns the contents of a link that gives the open lesson to a class. It has no run, no position, no
+    /// answers and no speaker notes.
     #[must_use]
     pub fn lesson_for_class(&self) -> Option<Saved> {
         let lesson = self.lessons.open_reading()?.lesson();
         let source = match &lesson.source {
             Some(source) => without_speaker_notes(source).into(),
-            None if lesson.slug == FROM_A_FILE => return None,
+            None if lesson.is_custom() => return None,
             None => Rc::default(),
         };
         let progress = Some(StoredLesson {
@@ -198,7 +198,8 @@ impl AppState {
 }
 
 /// Translates the branches in the progress of a link or a file. Checkpoints whose run is missing
-/// are dropped. If that is the case for the last one, the lesson restarts at the same page.
+/// are dropped. If that is the case for the last one, the lesson restarts at the same page. Whatever
+/// happened on the pages so far was someone else's doing.
 fn resumable(
     saved: Option<&StoredLesson>,
     branch_of: &dyn Fn(BranchId) -> Option<BranchId>,
@@ -207,13 +208,18 @@ fn resumable(
     let saved_checkpoints = saved.map(|it| &it.checkpoints[..]).unwrap_or_default();
     let translate =
         |it: &StoredCheckpoint| Some(StoredCheckpoint { branch: branch_of(it.branch)?, ..*it });
-    let checkpoints = if saved_checkpoints.last().and_then(translate).is_some() {
-        saved_checkpoints.iter().filter_map(translate).collect()
-    } else {
-        let (page, line) =
-            (saved_checkpoints.last().map_or(0, |checkpoint| checkpoint.page), MISSING_LINE);
-        vec![StoredCheckpoint { page, line, branch, position, at, mode }]
+    let checkpoints = match saved_checkpoints.last() {
+        Some(last @ &StoredCheckpoint { page, .. }) if translate(last).is_none() => {
+            vec![StoredCheckpoint { page, line: MISSING_LINE, branch, position, at, mode }]
+        }
+        _ => saved_checkpoints.iter().filter_map(translate).collect(),
     };
-    let answers = saved.map_or_else(Answers::default, |it| it.answers.clone());
+    let visited = saved_checkpoints.iter().filter(|checkpoint| checkpoint.page < MAX_PAGES);
+    let skipped =
+        visited.map(|checkpoint| PageAnswer { page: checkpoint.page, ..PageAnswer::default() });
+    let mut answers = Answers::default();
+    for answer in skipped.chain(saved.iter().flat_map(|saved| saved.answers.iter().copied())) {
+        answers.insert(PageAnswer { is_by_others: true, ..answer });
+    }
     StoredLesson { slug: FROM_A_FILE.into(), is_closed: false, checkpoints, answers }
 }

@@ -25,6 +25,7 @@
 
 mod action;
 mod attachments;
+pub mod attempts;
 mod backstage;
 mod frame_clock;
 mod history;
@@ -62,9 +63,7 @@ pub use self::history::{
     DeviatingReply, Goal, MAX_NAME_CHARS, Preset, Program, RECENT_STEPS, Timeline, decides,
     decisive_rules, elects_unopposed, goal_from, overwriting_commands,
 };
-pub use self::lesson::{
-    Completion, Forward, Lessons, Reading, Record, Records, parse_track_parameter,
-};
+pub use self::lesson::{Forward, LessonResult, Lessons, Reading, Records, parse_track_parameter};
 pub use self::notice::{Notice, RunLimit, StorageError, Unattainable, UrlParameterError};
 pub use self::playback::{Pace, PendingStep, Playback, SPEEDS, Speed, StepAnimation, StepDelivery};
 pub use self::reading_timer::{READING_MS, ReadingTimer};

@@ -53,7 +53,7 @@ impl AppState {
     /// Returns the history for this tab's timeline and diagram, which an audience may see.
     #[must_use]
     pub fn shown_history(&self) -> Rc<History> {
-        if self.lessons.is_presented() { self.audience_history() } else { self.history().clone() }
+        if self.lessons.has_audience() { self.audience_history() } else { self.history().clone() }
     }
 
     /// Returns the history without the part of any take that an audience has yet to see.
@@ -69,7 +69,7 @@ impl AppState {
     /// Returns whether an audience sees this screen, and must not learn what a take does next.
     #[must_use]
     pub fn hides_next_command(&self) -> bool {
-        self.lessons.is_presented() && self.has_take_after(self.position())
+        self.lessons.has_audience() && self.has_take_after(self.position())
     }
 
     pub(crate) fn has_take_after(&self, position: u64) -> bool {

@@ -335,7 +335,7 @@ impl AppState {
     /// send it, so it has to lead from one lesson or scene to the next, and a presenter back from a detour.
     #[must_use]
     pub fn arrow_is_forward_key(&self) -> bool {
-        self.arrow_is_forward_key_if(self.lessons.is_presented())
+        self.arrow_is_forward_key_if(self.lessons.has_audience())
     }
 
     /// Returns [`Self::arrow_is_forward_key`] for a user who may or may not be presenting.

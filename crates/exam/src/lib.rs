@@ -30,7 +30,7 @@ mod topic;
 
 pub use attempt::Attempt;
 pub use judge::{ImpossibleLogs, check_logs};
-pub use plan::{ExamPlan, PlanError};
+pub use plan::{ExamPlan, MAX_QUESTIONS, PlanError};
 pub use questions::balanced::next_number;
 pub use questions::curated::CURATED_COUNT;
 pub use scenario::leaders::{NoReigns, Reign, Reigns};

@@ -7,7 +7,7 @@ use crate::task::Task;
 use crate::topic::Topic;
 
 /// The maximum number of questions in an exam.
-const MAX_QUESTIONS: usize = 30;
+pub const MAX_QUESTIONS: usize = 30;
 
 /// The maximum number of questions per topic. It cannot be much higher, because [`Topic::Clients`]
 /// would run out of distinct questions.

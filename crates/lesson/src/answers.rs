@@ -29,6 +29,9 @@ pub struct PageAnswer {
     pub marked: Option<usize>,
     /// Whether the solution has been shown.
     pub is_shown: bool,
+    /// Whether the answer is a class's, or came with a link or a file. It is then no part of the reader's
+    /// progress.
+    pub is_by_others: bool,
 }
 
 impl Answers {

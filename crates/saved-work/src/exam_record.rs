@@ -1,149 +1,157 @@
 //! [`ExamRecord`]: everything that is stored about one exam.
 
 use std::collections::BTreeSet;
-use std::fmt::Write;
 
-use exam::Attempt;
+use app_state::attempts::{Attempt, AttemptId, Attempts, Device, StoredAnswer};
+use exam::MAX_QUESTIONS;
 
-/// The last finished attempt at an exam, and the attempt in progress.
-///
-/// It is stored as up to two lines, such as `finished@2 0,2 - 1` and `open 0 -@2 1@3`. After the
-/// first word, each word lists the choices selected for one question, or is `-` if there are none.
-/// A number after `@` counts the finished attempts, or the changes to an answer. It is left out
-/// where it has the lowest possible value.
+/// The attempts at an exam, as one device sees them. Each is stored as one line.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub struct ExamRecord {
-    finished_count: u32,
-    finished: Vec<Answer>,
-    open: Vec<Answer>,
+    attempts: Attempts<Answer>,
+    device: u64,
 }
 
-/// The answer to one question. Of two answers, the greater one is newer.
-#[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Debug, Default)]
+/// An attempt that the learner can look at.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub struct ExamAttempt {
+    /// The ID.
+    pub id: AttemptId,
+    /// The answers.
+    pub answers: exam::Attempt,
+}
+
+/// The answer to one question. Of two copies, the greater one is newer.
+#[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Debug)]
 struct Answer {
+    question: u64,
     changes: u32,
     choices: BTreeSet<u8>,
 }
 
 impl ExamRecord {
-    /// Returns the number of finished attempts.
+    /// Returns the finished attempts, the latest first.
     #[must_use]
-    pub fn finished_count(&self) -> u32 {
-        self.finished_count
+    pub fn finished(&self) -> Vec<ExamAttempt> {
+        self.attempts
+            .distinct()
+            .into_iter()
+            .filter(|attempt| attempt.is_finished)
+            .map(shown)
+            .collect()
     }
 
-    /// Returns the last finished attempt.
+    /// Returns the unfinished attempts, starting with the one in progress: this device's, or else the latest.
     #[must_use]
-    pub fn finished(&self) -> Option<Attempt> {
-        (self.finished_count > 0).then(|| attempt(&self.finished))
+    pub fn unfinished(&self) -> Vec<ExamAttempt> {
+        let unfinished =
+            self.attempts.distinct().into_iter().filter(|attempt| !attempt.is_finished);
+        let (own, others): (Vec<_>, Vec<_>) =
+            unfinished.partition(|attempt| attempt.id.device == self.device);
+        own.into_iter().chain(others).map(shown).collect()
     }
 
     /// Returns the attempt in progress, which has no answers until the learner gives one.
     #[must_use]
-    pub fn open(&self) -> Attempt {
-        attempt(&self.open)
+    pub fn open(&self) -> exam::Attempt {
+        self.unfinished().into_iter().next().map(|attempt| attempt.answers).unwrap_or_default()
     }
 
     /// Sets an answer of the attempt in progress.
-    pub fn answer(&mut self, question: usize, choices: BTreeSet<u8>) {
-        self.make_room(question + 1);
-        let answer = &mut self.open[question];
-        if answer.choices != choices {
-            *answer = Answer { changes: answer.changes.saturating_add(1), choices };
+    pub fn answer(&mut self, question: usize, choices: BTreeSet<u8>, now_ms: u64) {
+        let (id, question) = (self.open_id(), question as u64);
+        let known = self.attempts.get(id).and_then(|attempt| attempt.answer(question));
+        if known.map_or(!choices.is_empty(), |known| known.choices != choices) {
+            let changes = known.map_or(0, |known| known.changes).saturating_add(1);
+            self.save(&Attempt::new(id, false, &[Answer { question, changes, choices }]), now_ms);
         }
     }
 
-    /// Finishes the attempt in progress, which replaces the last finished one.
-    pub fn finish(&mut self) {
-        self.finished_count = self.finished_count.saturating_add(1);
-        self.finished = std::mem::take(&mut self.open);
+    /// Finishes the attempt in progress.
+    pub fn finish(&mut self, now_ms: u64) {
+        self.save(&Attempt::new(self.open_id(), true, &[]), now_ms);
     }
 
-    /// Combines two copies. The one with more finished attempts wins. Otherwise, each question gets
-    /// its newer answer, and the finished attempt is this copy's.
-    pub(crate) fn merged(mut self, other: Self) -> Self {
-        if other.finished_count != self.finished_count {
-            return if other.finished_count > self.finished_count { other } else { self };
+    fn open_id(&self) -> AttemptId {
+        let new_id = || self.attempts.next_id(Device { id: self.device, now_ms: 0 });
+        self.unfinished().first().map_or_else(new_id, |attempt| attempt.id)
+    }
+
+    fn save(&mut self, change: &Attempt<Answer>, now_ms: u64) {
+        if let Some(changed) = self.attempts.changed_by(change, Device { id: self.device, now_ms })
+        {
+            self.attempts.merge(&changed);
         }
-        self.make_room(other.open.len());
-        for (ours, theirs) in self.open.iter_mut().zip(other.open) {
-            if theirs > *ours {
-                *ours = theirs;
-            }
-        }
-        self
     }
 
-    fn make_room(&mut self, questions: usize) {
-        self.open.resize(self.open.len().max(questions), Answer::default());
-    }
-
-    /// Parses the stored text. A damaged line loses only its own attempt.
-    pub(crate) fn from_text(text: &str) -> Self {
-        let mut record = Self::default();
+    /// Parses the stored text, and merges the lines that are copies of one attempt. A damaged line loses
+    /// only its own attempt.
+    pub(crate) fn from_text(text: &str, device: u64) -> Self {
+        let mut attempts = Attempts::default();
         for line in text.lines() {
-            let mut words = line.split(' ');
-            let state = words.next().and_then(split_count);
-            match (state, words.map(Answer::from_word).collect()) {
-                (Some(("open", _)), Some(answers)) => record.open = answers,
-                (Some(("finished", count)), Some(answers)) => {
-                    (record.finished_count, record.finished) = (count.unwrap_or(1), answers);
-                }
-                _ => {}
-            }
+            let current = Attempt::from_line(line).map(|(attempt, _)| attempt);
+            current
+                .or_else(|| from_earlier_release(line))
+                .iter()
+                .for_each(|attempt| attempts.merge(attempt));
         }
-        record
+        Self { attempts, device }
     }
 
     pub(crate) fn to_text(&self) -> String {
-        let line = |state: String, answers: &[Answer]| {
-            answers.iter().fold(state, |line, answer| line + " " + &answer.to_word())
-        };
-        let mut lines = Vec::new();
-        if self.finished_count > 0 {
-            let state = with_count("finished".to_owned(), self.finished_count, 1);
-            lines.push(line(state, &self.finished));
-        }
-        if !self.open.is_empty() {
-            lines.push(line("open".to_owned(), &self.open));
-        }
-        lines.join("\n")
+        self.attempts.all().iter().map(|attempt| attempt.to_line() + "\n").collect()
     }
 }
 
-impl Answer {
+impl StoredAnswer for Answer {
+    fn question(&self) -> u64 {
+        self.question
+    }
+
+    fn join(&mut self, other: &Self, _is_final: bool) {
+        if *other > *self {
+            self.clone_from(other);
+        }
+    }
+
+    /// Returns a word such as `4:0,2@3`, for choices 0 and 2 of question 4 after 3 changes.
+    fn to_word(&self) -> String {
+        let choices: Vec<String> = self.choices.iter().map(u8::to_string).collect();
+        let list = if choices.is_empty() { "-".to_owned() } else { choices.join(",") };
+        format!("{}:{list}@{}", self.question, self.changes)
+    }
+
     fn from_word(word: &str) -> Option<Self> {
-        let (list, changes) = split_count(word)?;
+        let (question, rest) = word.split_once(':')?;
+        let (list, changes) = rest.split_once('@').unwrap_or((rest, "1"));
         let mut choices = BTreeSet::new();
         for choice in list.split(',').filter(|_| list != "-") {
             choices.insert(choice.parse().ok()?);
         }
-        Some(Self { changes: changes.unwrap_or(u32::from(!choices.is_empty())), choices })
-    }
-
-    fn to_word(&self) -> String {
-        let choices: Vec<String> = self.choices.iter().map(u8::to_string).collect();
-        let list = if choices.is_empty() { "-".to_owned() } else { choices.join(",") };
-        with_count(list, self.changes, u32::from(!choices.is_empty()))
+        let question = question.parse().ok().filter(|question| *question < MAX_QUESTIONS as u64)?;
+        Some(Self { question, changes: changes.parse().ok()?, choices })
     }
 }
 
-fn attempt(answers: &[Answer]) -> Attempt {
-    answers.iter().map(|answer| answer.choices.clone()).collect()
+fn shown(attempt: &Attempt<Answer>) -> ExamAttempt {
+    let count = attempt.answers().last().map_or(0, |last| last.question + 1);
+    let choices = |question| attempt.answer(question).map(|answer| answer.choices.clone());
+    let answers = (0..count).map(|question| choices(question).unwrap_or_default()).collect();
+    ExamAttempt { id: attempt.id, answers }
 }
 
-/// Splits a word such as `0,2@3`. Returns `None` if its count is not a number.
-fn split_count(word: &str) -> Option<(&str, Option<u32>)> {
-    match word.split_once('@') {
-        Some((word, count)) => Some((word, Some(count.parse().ok()?))),
-        None => Some((word, None)),
-    }
-}
-
-fn with_count(mut word: String, count: u32, implied: u32) -> String {
-    if count != implied {
-        // Writing to a string cannot fail.
-        let _ = write!(word, "@{count}");
-    }
-    word
+/// Parses a line that release 0.2 or an earlier one stored, such as `finished@2 0,2 - 1` or `open 0 -@2 1@3`.
+/// The number after the first word counts the finished attempts. Each further word is one answer.
+fn from_earlier_release(line: &str) -> Option<Attempt<Answer>> {
+    let mut words = line.split(' ');
+    let state = words.next()?;
+    let (state, count) = state.split_once('@').unwrap_or((state, "1"));
+    let is_finished = ["open", "finished"].iter().position(|known| *known == state)? == 1;
+    let answers =
+        (0..).zip(words).map(|(question, word)| Answer::from_word(&format!("{question}:{word}")));
+    Some(Attempt::of_earlier_release(
+        count.parse().ok()?,
+        is_finished,
+        &answers.collect::<Option<Vec<_>>>()?,
+    ))
 }

@@ -6,13 +6,13 @@ use text::key;
 
 const FORMAT: &str = "raft-workshop-progress";
 
-const VERSION: u64 = 1;
+const VERSION: u64 = 2;
 
 /// The maximum number of items in a file. Each exam that a learner has taken is one.
 const MAX_ITEMS: usize = 2_000;
 
-/// The maximum size of an item's key and text. The progress in the whole course has a few kilobytes.
-const MAX_ITEM_BYTES: usize = 100_000;
+/// The maximum size of an item's key and text. One attempt at every lesson of the course has a few kilobytes.
+const MAX_ITEM_BYTES: usize = 1_000_000;
 
 /// Returns whether a file claims to be a progress file, even if it is damaged.
 #[must_use]

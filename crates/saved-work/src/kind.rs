@@ -7,19 +7,27 @@ use lesson::CompletedLessons;
 use crate::exam_record::ExamRecord;
 
 /// The key of the progress in all lessons.
-pub(crate) const LESSONS_KEY: &str = "raft-workshop-progress";
+pub(crate) const LESSONS_KEY: &str = "raft-workshop-lesson-attempts";
 
 /// The key of the score in the exam's practice questions.
 pub(crate) const PRACTICE_KEY: &str = "raft-workshop-exam";
 
 /// The start of each exam's key, which continues with the exam's plan.
-const EXAM_PREFIX: &str = "raft-workshop-exam:";
+const EXAM_PREFIX: &str = "raft-workshop-exam-attempts:";
+
+/// The starts of the keys under which release 0.2 kept attempts, each with today's. They are only read, because
+/// a tab that still runs that release would delete what it cannot parse.
+const RENAMED: [(&str, &str); 2] =
+    [("raft-workshop-progress", LESSONS_KEY), ("raft-workshop-exam:", EXAM_PREFIX)];
 
 /// The key of the solved debugging exercises.
-const EXERCISES_KEY: &str = "raft-workshop-traces";
+pub(crate) const EXERCISES_KEY: &str = "raft-workshop-traces";
 
 /// The key of a teacher's own list of lessons.
 pub const PLAN_KEY: &str = "raft-workshop-plan";
+
+/// The key of the track that the learner has followed last and has not left.
+pub const TRACK_KEY: &str = "raft-workshop-track";
 
 /// The key of the values in the form that sets up an exam.
 pub const EXAM_FORM_KEY: &str = "raft-workshop-exam-form";
@@ -31,7 +39,7 @@ pub(crate) enum Kind {
     Exam,
     Practice,
     Exercises,
-    Plan,
+    Order,
     ExamForm,
 }
 
@@ -41,7 +49,7 @@ impl Kind {
             LESSONS_KEY => Some(Self::Lessons),
             PRACTICE_KEY => Some(Self::Practice),
             EXERCISES_KEY => Some(Self::Exercises),
-            PLAN_KEY => Some(Self::Plan),
+            PLAN_KEY | TRACK_KEY => Some(Self::Order),
             EXAM_FORM_KEY => Some(Self::ExamForm),
             _ => key.starts_with(EXAM_PREFIX).then_some(Self::Exam),
         }
@@ -57,9 +65,7 @@ impl Kind {
     pub(crate) fn merge(self, ours: &str, theirs: &str) -> String {
         match self {
             Self::Lessons => Records::from_text(ours).merged(&Records::from_text(theirs)).to_text(),
-            Self::Exam => {
-                ExamRecord::from_text(ours).merged(ExamRecord::from_text(theirs)).to_text()
-            }
+            Self::Exam => ExamRecord::from_text(&format!("{ours}\n{theirs}"), 0).to_text(),
             Self::Practice => {
                 let answered =
                     |text: &str| text.parse().ok().map(|score: ExamScore| score.answered);
@@ -69,7 +75,9 @@ impl Kind {
                 let [ours, theirs] = [ours, theirs].map(CompletedLessons::from_text);
                 ours.merged(&theirs).to_text()
             }
-            Self::Plan | Self::ExamForm => (if ours.is_empty() { theirs } else { ours }).to_owned(),
+            Self::Order | Self::ExamForm => {
+                (if ours.is_empty() { theirs } else { ours }).to_owned()
+            }
         }
     }
 }
@@ -77,7 +85,19 @@ impl Kind {
 /// Returns whether a storage key holds homework.
 #[must_use]
 pub fn is_homework(key: &str) -> bool {
-    Kind::of(key).is_some()
+    Kind::of(&current_key(key)).is_some()
+}
+
+/// Returns the key under which this release writes what is stored under `key`.
+pub(crate) fn current_key(key: &str) -> String {
+    let renamed =
+        RENAMED.iter().find_map(|(old, new)| Some([new, key.strip_prefix(old)?].concat()));
+    renamed.unwrap_or_else(|| key.to_owned())
+}
+
+/// Returns the key that release 0.2 used instead of `key`, if it differs.
+pub(crate) fn earlier_key(key: &str) -> Option<String> {
+    RENAMED.iter().find_map(|(old, new)| Some([old, key.strip_prefix(new)?].concat()))
 }
 
 pub(crate) fn exam_key(plan: &ExamPlan) -> String {

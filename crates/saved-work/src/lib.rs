@@ -7,10 +7,12 @@
 //!   newer work. If there is no room, it displaces the saved runs. If that does not help, the tab
 //!   keeps it and reports it as unsaved.
 //! - [Talks](talks) cannot be recreated either, and displace the saved runs too.
-//! - [Saved runs](runs) let a later visit restore a session. They displace nothing.
+//! - [Saved runs](runs) let a later visit restore a session, and [custom lessons](custom_lessons) let it open
+//!   their addresses. They displace nothing.
 //! - Preferences and typed text are written if there is room. They need no rules.
 
 mod area;
+pub mod custom_lessons;
 mod exam_record;
 mod file;
 mod homework;
@@ -19,7 +21,7 @@ pub mod runs;
 pub mod talks;
 
 pub use area::StorageArea;
-pub use exam_record::ExamRecord;
+pub use exam_record::{ExamAttempt, ExamRecord};
 pub use file::is_progress_file;
 pub use homework::Homework;
-pub use kind::{EXAM_FORM_KEY, PLAN_KEY, is_homework};
+pub use kind::{EXAM_FORM_KEY, PLAN_KEY, TRACK_KEY, is_homework};

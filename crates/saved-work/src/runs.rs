@@ -1,6 +1,7 @@
 //! The saved runs, which give way to work that cannot be recreated.
 
 use crate::area::StorageArea;
+use crate::custom_lessons;
 
 /// The key of the latest session. `index.html` uses it and [`BACKUP_KEY`] after a panic.
 pub const SESSION_KEY: &str = "raft-workshop-session";
@@ -11,8 +12,8 @@ pub const PREVIOUS_KEY: &str = "raft-workshop-session-before";
 /// The key of a session that could not be restored exactly.
 pub const BACKUP_KEY: &str = "raft-workshop-session-aside";
 
-/// The keys of all saved runs, in the order in which they give way.
-const KEYS: [&str; 3] = [BACKUP_KEY, PREVIOUS_KEY, SESSION_KEY];
+/// The keys of all saved runs and custom lessons, in the order in which they give way.
+const KEYS: [&str; 4] = [BACKUP_KEY, PREVIOUS_KEY, SESSION_KEY, custom_lessons::KEY];
 
 /// Stores a text, and returns whether there was room. Deletes saved runs to make room, but only
 /// those that are in the way, and none if that does not help.

@@ -3,8 +3,10 @@
 mod work {
     mod browser;
 
+    mod custom;
     mod files;
     mod lessons;
+    mod model;
     mod releases;
     mod runs;
     mod tabs;

@@ -20,6 +20,7 @@ use crate::storage::files;
 use crate::storage::links::use_links;
 use crate::trace_viewer::open::PARAM;
 use crate::ui::browser::query_param;
+use crate::ui::double_click::use_double_click_guard;
 use crate::ui::focus::use_focus_fallback;
 use crate::ui::presenter::PresenterState;
 use crate::ui::shared::use_shared;
@@ -83,6 +84,7 @@ pub fn Background(props: &BackgroundProps) -> Html {
     use_autosave(state, &shared, props.work_count, embedded);
     use_links(&shared, state, embedded);
     use_focus_fallback();
+    use_double_click_guard();
     use_slide(&shared, state, embedded);
     let room = use_room(&shared, &props.current, embedded);
     let library = use_library(&shared, state, room.needs_lessons());
@@ -93,7 +95,7 @@ pub fn Background(props: &BackgroundProps) -> Html {
         use_stage(&shared, state, &props.current, &library, embedded, room_status(&shared, &room));
     let open_file = {
         let shared = shared.clone();
-        use_callback((), move |dropped, ()| files::open(&shared, &dropped))
+        use_callback((), move |dropped: FileList, ()| files::open(&shared, &dropped))
     };
     {
         let shared = shared.clone();

@@ -7,6 +7,8 @@ mod preview;
 use std::rc::Rc;
 use std::slice;
 
+use saved_work::StorageArea;
+use saved_work::runs::set_displacing;
 use text::{Key, Texts, key};
 use trace_check::{
     MAX_DESCRIPTION_BYTES, PatternSet, TraceReason, guess_format, is_known, is_parser, pattern_for,
@@ -16,16 +18,17 @@ use web_sys::{File, HtmlInputElement, HtmlSelectElement, Url};
 use yew::prelude::*;
 
 use self::preview::LogPreview;
-use crate::trace_viewer::files::{read_file, use_file_drop};
+use crate::trace_viewer::files::{read_start, use_file_drop};
 use crate::trace_viewer::open::PARAM;
 use crate::trace_viewer::reader::SharedRun;
 use crate::trace_viewer::view::{STYLE, TraceView, use_dialog_focus};
-use crate::ui::browser::{local_storage, query_param, set_query_param};
+use crate::ui::browser::{query_param, set_query_param};
 use crate::ui::button::Button;
 use crate::ui::clipboard::{copy, select_all};
 use crate::ui::download::save_text;
 use crate::ui::icon::Icon;
 use crate::ui::link_address::{use_link_address, warning_key};
+use crate::ui::storage::Area;
 
 /// The size of the largest pattern file before decoding. In UTF-16, a CRLF takes four bytes.
 const MAX_PATTERN_FILE_BYTES: usize = 4 * MAX_DESCRIPTION_BYTES;
@@ -143,7 +146,7 @@ pub fn TracePatterns(props: &TracePatternsProps) -> Html {
     let TracePatternsProps { texts, files, log, onclose, onplay, onopen } = props.clone();
     let name = files.iter().map(File::name).collect::<Vec<_>>().join(", ");
     let text = use_state_eq(|| {
-        let stored = || local_storage()?.get_item(STORAGE_KEY).ok()?;
+        let stored = || Area::Shared.get(STORAGE_KEY);
         let in_link = query_param(PATTERNS_PARAM).or_else(|| query_param(OLD_PATTERNS_PARAM));
         in_link.or_else(stored).unwrap_or_default()
     });
@@ -173,10 +176,8 @@ pub fn TracePatterns(props: &TracePatternsProps) -> Html {
             if PatternSet::of(&text).is_err() {
                 return;
             }
-            if let Some(storage) = local_storage() {
-                // If storage is full, the patterns last only for this visit.
-                let _ = storage.set_item(STORAGE_KEY, &text);
-            }
+            // If storage is full, the patterns last only for this visit.
+            set_displacing(&Area::Shared, STORAGE_KEY, &text);
             // Remove the patterns from the URL. They are in local storage now, and the copy in the
             // URL would override later edits.
             set_query_param(PATTERNS_PARAM, None);
@@ -280,7 +281,7 @@ fn on_drop(
             if file.size() > MAX_PATTERN_FILE_BYTES as f64 {
                 return onopen.emit(files);
             }
-            let text = read_file(file).await.unwrap_or_default();
+            let text = read_start(file, MAX_PATTERN_FILE_BYTES).await.unwrap_or_default();
             let loaded = rows_of(&text);
             if PatternSet::of(&text).is_ok() && !text_of(&loaded).is_empty() {
                 rows.set(loaded);

@@ -14,7 +14,7 @@ pub(crate) enum Area {
 
 impl Area {
     /// Returns the area, unless the browser denies access to it.
-    pub(super) fn open(self) -> Option<Storage> {
+    fn open(self) -> Option<Storage> {
         let window = web_sys::window()?;
         match self {
             Self::Shared => window.local_storage().ok()?,

@@ -3,12 +3,14 @@
 use std::cell::{Cell, RefCell};
 use std::rc::Rc;
 
+use app_state::attempts::Device;
 use gloo_events::EventListener;
-use js_sys::{Function, Promise, Reflect};
+use js_sys::{Date, Function, Math, Promise, Reflect};
 use saved_work::talks::is_talk;
 use saved_work::{Homework, is_homework};
 use wasm_bindgen::{JsCast, JsValue};
 use wasm_bindgen_futures::{JsFuture, spawn_local};
+use web_sys::{BroadcastChannel, MessageEvent};
 use yew::prelude::*;
 
 use super::area::Area;
@@ -18,8 +20,18 @@ use super::area::Area;
 const CHANGED: &str = "homeworkchange";
 
 thread_local! {
-    static HOMEWORK: RefCell<Homework<Area>> = const { RefCell::new(Homework::new(Area::Shared, Area::Tab)) };
+    static HOMEWORK: RefCell<Homework<Area>> = RefCell::new(Homework::new(Area::Shared, Area::Tab, random_id()));
+    static CHANNEL: Option<BroadcastChannel> = BroadcastChannel::new("raft-workshop-unsaved").ok();
     static HAS_ASKED_TO_PERSIST: Cell<bool> = const { Cell::new(false) };
+}
+
+fn random_id() -> u64 {
+    (Math::random() * 2_f64.powi(53)) as u64
+}
+
+/// Returns this browser and its time.
+pub(crate) fn device() -> Device {
+    Device { id: read(Homework::device_id), now_ms: Date::now() as u64 }
 }
 
 /// Reads the homework.
@@ -31,7 +43,43 @@ pub(crate) fn read<T>(read: impl FnOnce(&Homework<Area>) -> T) -> T {
 pub(crate) fn change<T>(change: impl FnOnce(&mut Homework<Area>) -> T) -> T {
     let result = HOMEWORK.with_borrow_mut(change);
     announce_change();
+    send_unsaved();
     result
+}
+
+/// Sends each item of the unsaved work to the other tabs, as a line with its key and then its text.
+fn send_unsaved() {
+    for (key, text) in read(Homework::unsaved) {
+        send(&format!("{key}\n{text}"));
+    }
+}
+
+fn send(message: &str) {
+    // Posting a string cannot fail while the channel is open.
+    let _ = CHANNEL.with(|channel| Some(channel.as_ref()?.post_message(&message.into())));
+}
+
+/// Exchanges the unsaved work with the other tabs. A new tab asks for it with an empty message.
+#[hook]
+pub(crate) fn use_unsaved_exchange(is_on: bool) {
+    use_effect_with(is_on, |&is_on| {
+        let onmessage = |event: &Event| {
+            let message =
+                event.dyn_ref::<MessageEvent>().and_then(|event| event.data().as_string());
+            let Some((key, text)) = message.as_ref().and_then(|message| message.split_once('\n'))
+            else {
+                return send_unsaved();
+            };
+            HOMEWORK.with_borrow_mut(|work| work.receive(key, text));
+            announce_change();
+        };
+        let channel = CHANNEL.with(Clone::clone).filter(|_| is_on);
+        let listener = channel.map(|channel| EventListener::new(&channel, "message", onmessage));
+        if is_on {
+            send("");
+        }
+        move || drop(listener)
+    });
 }
 
 /// Updates every component that shows the homework or the saved talks.

@@ -80,6 +80,7 @@ exam-not-saved = The browser blocked the download. Print the review instead.
 exam-retake = Try again
 exam-continue = Continue the new attempt
 exam-last-review = Last score
+exam-attempts = Your attempts, the latest first:
 exam-play = Show how it happened
 exam-name = Name:
 exam-key = Answer key

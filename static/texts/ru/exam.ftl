@@ -64,6 +64,7 @@ exam-not-saved = Браузер заблокировал скачивание. �
 exam-retake = Пройти заново
 exam-continue = Продолжить новую попытку
 exam-last-review = Прошлый результат
+exam-attempts = Ваши попытки, начиная с последней:
 exam-play = Показать, как это произошло
 exam-name = Фамилия и имя:
 exam-key = Ответы

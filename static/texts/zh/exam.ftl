@@ -64,6 +64,7 @@ exam-not-saved = 浏览器阻止了下载。请改为打印解析。
 exam-retake = 重做
 exam-continue = 继续本次作答
 exam-last-review = 上次得分
+exam-attempts = 你的作答记录（最新的在前）：
 exam-play = 查看形成过程
 exam-name = 姓名：
 exam-key = 参考答案

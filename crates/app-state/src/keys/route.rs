@@ -17,7 +17,7 @@ impl AppState {
         let has_audience = screen == Screen::Projected || self.lessons.has_audience();
         // No clicker sends Shift, so with it the right arrow still steps through a detour.
         let may_be_clicker =
-            !press.has_shift && (press.is_clicker(screen) || self.lessons.is_presented());
+            !press.has_shift && (press.is_clicker(screen) || self.lessons.has_audience());
         let has_talk = !self.talk().scenes.is_empty() || self.recording().is_some();
         match press.shortcut(screen)? {
             // Without a talk, these keys scroll.

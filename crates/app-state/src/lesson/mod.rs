@@ -10,11 +10,14 @@
 //! workshop, and a *track* is a ready-made plan. A *prompt* asks the user to predict what a server
 //! does.
 
-mod attempt;
+mod marks;
 mod questions;
 mod reading;
 mod recognize;
+mod record;
 mod records;
+mod score;
+mod scoring;
 mod settings;
 mod steps;
 mod stored;
@@ -24,16 +27,17 @@ mod task;
 use std::rc::Rc;
 
 use cluster::Cluster;
-use lesson::{Answers, Curriculum, FROM_A_FILE, Lesson, PlanProgress, Track};
-use raft::ServerId;
+use lesson::{Answers, Curriculum, Lesson, PlanProgress, Track};
 use script::Instruction;
 use share::store::{StoredCheckpoint, StoredLesson};
 
-use self::attempt::Attempt;
+pub use self::marks::LessonResult;
 pub use self::reading::Reading;
 use self::reading::is_translation;
 pub(crate) use self::reading::{LessonPosition, Replay, strip_you_prefix};
-pub use self::records::{Completion, Record, Records};
+pub use self::records::Records;
+use self::score::Score;
+use crate::attempts::Device;
 use crate::history::{Cursor, Timeline};
 use crate::notice::UrlParameterError;
 use crate::playback::Pace;
@@ -102,9 +106,11 @@ pub enum Forward {
 pub struct Lessons {
     reading: Option<Rc<Reading>>,
     /// The score in each lesson that has been opened in this tab.
-    attempts: Rc<Vec<Rc<Attempt>>>,
+    scores: Rc<Vec<Rc<Score>>>,
     /// The progress in this visit and in earlier ones.
     records: Rc<Records>,
+    /// The browser, and the time at which the records were last loaded.
+    device: Device,
     curriculum: Rc<Curriculum>,
     /// The progress that was saved before a reload. It is kept here until the lesson has loaded.
     progress_to_resume: Option<Rc<StoredLesson>>,
@@ -162,11 +168,10 @@ impl Lessons {
         self.curriculum.progress(&reading.lesson().slug, reading.page())
     }
 
-    /// Returns whether the lesson has an audience, which is the case if a presenter is showing it
-    /// or if it is part of a teacher's plan. An audience discusses an answer before it is graded.
+    /// Returns whether a presenter is showing the lesson. An audience discusses an answer before it is graded.
     #[must_use]
     pub fn has_audience(&self) -> bool {
-        self.is_presented || (!self.is_track && self.plan_progress().is_some())
+        self.is_presented
     }
 
     /// Returns the id of the lesson that the user was reading before a reload, unless that lesson
@@ -260,13 +265,13 @@ impl Lessons {
     }
 
     /// Returns whether the page's answer must be revealed before the lesson advances. A user who is
-    /// reading alone may skip a question, unless it is being asked for the second time or is
+    /// reading alone may skip a question, unless it ends the lesson, is being asked for the second time or is
     /// followed by a task or an explanation.
     pub(crate) fn must_reveal_answer(&self) -> bool {
         let may_skip = |it: &Reading| {
             let page = it.current_page();
             let has_sequel = page.has_task() || !page.explanation().is_empty();
-            !it.is_repeated() && !self.has_audience() && !has_sequel
+            !it.is_over() && !self.has_audience() && !has_sequel
         };
         self.reading().is_some_and(|it| it.has_open_question() && !may_skip(it))
     }
@@ -352,9 +357,6 @@ impl Lessons {
 
     /// Starts a lesson before any of its lines have run, in order to open it at `page`. Returns the
     /// page to skip to.
-    ///
-    /// Returning to a later page brings back the user's answers, and the end of the lesson if the
-    /// user left it there. Starting over from the end of a lesson begins a new attempt.
     pub(crate) fn start(&mut self, lesson: &Rc<Lesson>, page: usize, timeline: &Timeline) -> usize {
         let cursor = timeline.cursor();
         // If another lesson is already open, inherit its origin, which is the point in the history
@@ -364,32 +366,8 @@ impl Lessons {
             Some(reading) => reading.origin().cloned(),
             None => Some(cursor.clone()),
         };
-        let mut reading = Reading::new(lesson.clone(), cursor, origin);
-        let is_finished = |it: &Reading| it.is_over() && it.lesson().slug == lesson.slug;
-        let was_finished = self.reading().is_some_and(is_finished);
-        self.reading = Some(Rc::new(reading.clone()));
-        let latest = self.attempt().zip(self.record_of(lesson));
-        if latest.is_some_and(|(attempt, record)| attempt.is_superseded_by(record)) {
-            Rc::make_mut(&mut self.attempts).retain(|attempt| !attempt.has_slug(&lesson.slug));
-        }
-        let (attempt, record) = (self.attempt(), self.record_of(lesson));
-        let was_completed = attempt.is_none() && record.is_some_and(Record::is_completed);
-        let mut target = page;
-        if page == 0 && (was_finished || was_completed) {
-            self.replace_attempt(Attempt::following(&reading, self.records.get(&lesson.slug)));
-        } else if let Some(attempt) = attempt.filter(|_| page > 0) {
-            reading.current.answers.clone_from(&attempt.answers);
-            if attempt.is_over && page == lesson.pages.len() - 1 {
-                target = usize::MAX;
-            }
-        } else if let Some(record) = record.filter(|_| attempt.is_none()) {
-            // A link to any other page asks that page's question again.
-            let continues = !record.is_completed() && record.page == page;
-            let last = if continues { Some(page) } else { page.checked_sub(1) };
-            reading.current.answers =
-                last.map(|it| record.answers.up_to(it)).unwrap_or_default().into();
-        }
-        self.reading = Some(Rc::new(reading));
+        let previous = self.reading.replace(Rc::new(Reading::new(lesson.clone(), cursor, origin)));
+        let target = self.choose_attempt(lesson, page, previous.as_deref());
         (self.autoplays, self.progress_to_resume) = (false, None);
         (self.is_exploring, self.returns_to_results) = (false, false);
         target
@@ -419,16 +397,17 @@ impl Lessons {
     /// Picks an answer to the page's question. If there is an audience, the choice is only
     /// highlighted, and is not graded until the answer is revealed.
     pub(crate) fn choose_answer(&mut self, choice: usize) {
-        let defers_grading = self.has_audience();
+        let is_by_class = self.has_audience();
         if let Some(reading) = self.reading_mut().filter(|it| it.has_open_question()) {
-            reading.choose_answer(choice, defers_grading);
+            reading.choose_answer(choice, is_by_class);
             self.has_acted = !reading.has_open_question();
         }
     }
 
     pub(crate) fn reveal_answer(&mut self) {
+        let is_by_class = self.is_presented;
         if let Some(reading) = self.reading_mut() {
-            reading.reveal_answer();
+            reading.reveal_answer(is_by_class);
         }
     }
 
@@ -456,17 +435,16 @@ impl Lessons {
     /// Copies the curriculum, the records and the presenter flag from `other`. None depends on the run.
     pub(crate) fn copy_curriculum(&mut self, other: &Self) {
         self.curriculum.clone_from(&other.curriculum);
-        self.is_presented = other.is_presented;
         self.is_track = other.is_track;
-        self.records.clone_from(&other.records);
+        self.set_presented(other.is_presented);
+        self.load_records(&other.records, other.device);
     }
 
-    pub(crate) fn is_presented(&self) -> bool {
-        self.is_presented
-    }
-
+    /// Switches between the learner's own score and a class's.
     pub(crate) fn set_presented(&mut self, is_presented: bool) {
-        self.is_presented = is_presented;
+        if std::mem::replace(&mut self.is_presented, is_presented) != is_presented {
+            self.scores = Rc::default();
+        }
     }
 
     pub(crate) fn set_autoplays(&mut self, autoplays: bool) {
@@ -493,203 +471,6 @@ impl Lessons {
 
     pub(crate) fn take_progress_to_resume(&mut self) -> Option<Rc<StoredLesson>> {
         self.progress_to_resume.take()
-    }
-}
-
-// The score.
-impl Lessons {
-    /// Returns how many pages of the current lesson were answered correctly on the first try, and
-    /// how many have a question or an exercise in which the user plays a server.
-    #[must_use]
-    pub fn first_tries(&self) -> (usize, usize) {
-        self.attempt().map_or((0, 0), Attempt::first_tries)
-    }
-
-    /// Returns whether an answer to the question on screen would be the first try.
-    #[must_use]
-    pub fn is_first_try(&self) -> bool {
-        self.reading().zip(self.attempt()).is_none_or(|(it, attempt)| attempt.is_untried(it.page()))
-    }
-
-    /// Returns whether the user has reached the end of the current lesson and has answered or
-    /// skipped all of its questions. Opening it at a later page passes questions unseen.
-    #[must_use]
-    pub fn is_completed(&self) -> bool {
-        self.reading().zip(self.attempt()).is_some_and(|(reading, attempt)| {
-            let mut pages = 0..reading.lesson().pages.len();
-            reading.is_over() && !pages.any(|page| attempt.is_untried(page))
-        })
-    }
-
-    /// Returns whether the lesson is over and has a missed question to repeat.
-    #[must_use]
-    pub fn can_repeat(&self) -> bool {
-        self.reading().is_some_and(Reading::is_over) && self.next_missed_page().is_some()
-    }
-
-    /// Returns whether the forward key leads through the missed questions after the last page. It
-    /// does after a wrong answer, but a user who only skipped questions has to ask for them.
-    pub(crate) fn repeats_questions(&self) -> bool {
-        self.reading().is_some_and(|it| it.is_repeated() || it.has_wrong_choices())
-            && self.next_missed_page().is_some()
-    }
-
-    /// Returns the earliest page whose question still has to be repeated. A missed question is
-    /// repeated until it is answered correctly or its answer is revealed. An audience repeats only
-    /// its wrong answers, because the presenter reveals every answer.
-    pub(crate) fn next_missed_page(&self) -> Option<usize> {
-        let reading = self.reading()?;
-        let attempt = self.attempt().filter(|_| !self.has_audience());
-        (0..reading.lesson().pages.len()).find(|&page| {
-            let is_missed =
-                reading.has_wrong_choice(page) || attempt.is_some_and(|it| it.is_missed(page));
-            is_missed && reading.awaits_second_try(page)
-        })
-    }
-
-    /// Updates the score with what is on screen. `is_ahead` means that the user has run the cluster
-    /// past the lesson's last step.
-    pub(crate) fn observe(&mut self, is_ahead: bool) {
-        let Some(reading) = self.reading.clone() else { return };
-        if self.attempt().is_none() {
-            self.replace_attempt(Attempt::new(&reading, self.record_of(reading.lesson())));
-        }
-        let has_moved_on = reading.has_open_question() && (is_ahead || reading.steps().0 > 0);
-        self.update_attempt(|attempt, _| attempt.observe(&reading, has_moved_on));
-        self.update_record(&reading);
-    }
-
-    /// Replaces the attempt at the current lesson.
-    fn replace_attempt(&mut self, attempt: Attempt) {
-        let Some(reading) = &self.reading else { return };
-        let attempts = Rc::make_mut(&mut self.attempts);
-        attempts.retain(|it| !it.has_slug(&reading.lesson().slug));
-        attempts.push(Rc::new(attempt));
-    }
-
-    /// Records that the user is moving on, which skips the page's question if it is open.
-    pub(crate) fn skip_question(&mut self) {
-        if self.reading().is_some_and(Reading::has_open_question) {
-            self.update_attempt(Attempt::skip_question);
-        }
-    }
-
-    /// Scores the user's answers for `server`, provided that the lesson asked for them. `None` means
-    /// that the user had the answers revealed.
-    pub(crate) fn record_exercise(&mut self, server: ServerId, is_correct: Option<bool>) {
-        if !self.reading().is_some_and(|it| it.asks_for(server)) {
-            return;
-        }
-        if let Some((is_correct, reading)) = is_correct.zip(self.reading_mut()) {
-            reading.record_exercise(is_correct);
-        }
-        if is_correct != Some(true) {
-            self.update_attempt(Attempt::fail_exercise);
-        }
-    }
-
-    /// Returns [`Self::stored`] together with the score. A link or a file omits the score, because it
-    /// is for someone else.
-    pub(crate) fn stored_with_score(&self) -> Option<StoredLesson> {
-        let mut stored = self.stored()?;
-        if let Some(attempt) = self.attempt() {
-            attempt.save_into(&mut stored.answers);
-        }
-        Some(stored)
-    }
-
-    fn attempt(&self) -> Option<&Attempt> {
-        self.attempt_at(self.reading()?.lesson())
-    }
-
-    fn attempt_at(&self, lesson: &Rc<Lesson>) -> Option<&Attempt> {
-        self.attempts.iter().find(|it| it.is_at(lesson)).map(|it| &**it)
-    }
-
-    /// Calls `update` with the attempt at the current lesson and the current page.
-    fn update_attempt(&mut self, update: impl FnOnce(&mut Attempt, usize)) {
-        let Some(reading) = &self.reading else { return };
-        let mut attempts = Rc::make_mut(&mut self.attempts).iter_mut();
-        if let Some(attempt) = attempts.find(|it| it.is_at(reading.lesson())) {
-            update(Rc::make_mut(attempt), reading.page());
-        }
-    }
-}
-
-// The progress that outlives the visit.
-impl Lessons {
-    /// Returns the learner's progress in every lesson.
-    #[must_use]
-    pub fn records(&self) -> &Rc<Records> {
-        &self.records
-    }
-
-    /// Returns the records, or none in front of a class, which starts every lesson afresh.
-    #[must_use]
-    pub fn own_records(&self) -> Rc<Records> {
-        if self.is_presented { Rc::default() } else { self.records.clone() }
-    }
-
-    /// Returns whether a learner follows a track without a presenter.
-    #[must_use]
-    pub fn is_homework(&self) -> bool {
-        self.is_track && !self.is_presented
-    }
-
-    /// Adds the progress of earlier visits and other tabs.
-    pub(crate) fn load_records(&mut self, stored: &Records) {
-        self.records = stored.clone().merged(&self.records).into();
-        if self.has_audience() {
-            return;
-        }
-        for attempt in Rc::make_mut(&mut self.attempts) {
-            if let Some(record) = self.records.iter().find(|record| attempt.has_slug(&record.slug))
-            {
-                Rc::make_mut(attempt).catch_up(record);
-            }
-        }
-    }
-
-    /// Makes every missed question of the current lesson due again. The lesson then leads back to
-    /// the track's results.
-    pub(crate) fn start_review(&mut self) {
-        self.returns_to_results = true;
-        let Some(reading) = self.reading.clone() else { return };
-        let record = self.record_of(reading.lesson());
-        let earlier = record.and_then(|record| Attempt::earlier(reading.lesson(), record));
-        let scored = earlier.as_ref().map_or(&reading.current.answers, |attempt| &attempt.answers);
-        let answers = scored.up_to(usize::MAX).into();
-        if let Some(attempt) = earlier {
-            self.replace_attempt(attempt);
-        }
-        if let Some(reading) = self.reading_mut() {
-            reading.current.answers = answers;
-        }
-    }
-
-    /// Returns a lesson's record. A class neither sees nor changes the presenter's own answers.
-    fn record_of(&self, lesson: &Lesson) -> Option<&Record> {
-        self.records.get(&lesson.slug).filter(|_| !self.has_audience())
-    }
-
-    fn update_record(&mut self, reading: &Reading) {
-        let slug = &reading.lesson().slug;
-        let old = self.records.get(slug);
-        // Merely opening a lesson does not replace the progress in it.
-        let is_untouched = !reading.has_begun() && !reading.has_graded_answers() && old.is_some();
-        if is_untouched || reading.is_closed || slug == FROM_A_FILE {
-            return;
-        }
-        if self.has_audience() {
-            if self.is_completed() && !self.records.has_completed(slug) {
-                Rc::make_mut(&mut self.records).mark_completed(slug);
-            }
-            return;
-        }
-        let new = self.attempt().map(|it| it.record(reading.page()));
-        if let Some(new) = new.filter(|new| self.records.changed_by(new.clone()).is_some()) {
-            Rc::make_mut(&mut self.records).insert(new);
-        }
     }
 }
 

@@ -70,10 +70,20 @@ impl Reading {
         self.checkpoints().find(|it| it.page == page && !it.is_repeated)
     }
 
-    pub(super) fn choose_answer(&mut self, choice: usize, defers_grading: bool) {
+    /// Returns the answer that the class or the learner is about to add to. A learner does not build on
+    /// someone else's answer.
+    fn answer_by(&self, is_by_class: bool) -> PageAnswer {
+        let answer @ PageAnswer { page, is_repeated, .. } = self.answer();
+        if answer.is_by_others && !is_by_class {
+            return PageAnswer { page, is_repeated, ..PageAnswer::default() };
+        }
+        PageAnswer { is_by_others: is_by_class, ..answer }
+    }
+
+    pub(super) fn choose_answer(&mut self, choice: usize, is_by_class: bool) {
         if choice < self.choices().len() {
-            let answer = self.answer();
-            self.save_answer(if defers_grading {
+            let answer = self.answer_by(is_by_class);
+            self.save_answer(if is_by_class {
                 PageAnswer { marked: Some(choice), ..answer }
             } else {
                 answer.with(choice)
@@ -86,15 +96,15 @@ impl Reading {
         self.seats().contains(server) && !self.is_closed && !self.is_on_detour()
     }
 
-    pub(super) fn record_exercise(&mut self, is_correct: bool) {
-        self.save_answer(self.answer().with_exercise(is_correct));
+    pub(super) fn record_exercise(&mut self, is_correct: bool, is_by_class: bool) {
+        self.save_answer(self.answer_by(is_by_class).with_exercise(is_correct));
     }
 
     /// Reveals the answer. Doing so counts as a step.
-    pub(super) fn reveal_answer(&mut self) {
+    pub(super) fn reveal_answer(&mut self, is_by_class: bool) {
         if self.has_open_question() {
             self.push(self.current.clone());
-            self.save_answer(self.answer().shown());
+            self.save_answer(self.answer_by(is_by_class).shown());
         }
     }
 

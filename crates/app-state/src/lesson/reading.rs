@@ -7,7 +7,7 @@
 
 use std::rc::Rc;
 
-use lesson::{Answers, FROM_A_FILE, Lesson, Page, Target};
+use lesson::{Answers, Lesson, Page, Target};
 use raft::{ServerId, ServerSet};
 use script::{
     ActionCounts, ActionLimits, Conditions, Instruction, MessageFilter, MessageOp, Runner,
@@ -144,7 +144,7 @@ impl Reading {
 
     /// Returns whether `lesson`, from the file `name`, is another version of this custom lesson.
     pub(crate) fn is_edited_by(&self, lesson: &Lesson, name: &str) -> bool {
-        self.lesson.slug == FROM_A_FILE
+        self.lesson.is_custom()
             && (self.file_name.as_deref() == Some(name) || self.lesson.title == lesson.title)
     }
 

@@ -1,271 +1,176 @@
-//! [`Records`]: where the learner stopped in each lesson, and what they answered.
+//! [`Records`]: the learner's attempts at all lessons, and what follows from them.
 //!
-//! A record holds no run, because a lesson's script recreates any of its pages. It therefore
-//! outlives the session, and stays valid when a lesson's commands change.
-//!
-//! Records only grow: each change is merged into what is known. Several tabs or devices can
-//! therefore exchange them in any order.
+//! Records only grow, so several tabs or devices can exchange them in any order.
 
-use std::fmt::Write;
 use std::rc::Rc;
 
-use lesson::{Answers, CompletedLessons, Lesson, MAX_COMPLETED, MAX_PAGES, PageAnswer};
+use lesson::{CompletedLessons, Lesson};
 
-/// The start of the stored word that holds [`Record::attempt`].
-const ATTEMPT_PREFIX: &str = "attempt=";
+use super::marks::{LessonResult, ScoredPages};
+use super::record::{self, FirstTry, Record};
+use crate::attempts::{Attempt, AttemptId, Attempts, Device};
 
-/// The start of each stored word that holds one of the [`Record::earlier_answers`].
-const EARLIER_PREFIX: &str = "earlier=";
-
-/// Whether the learner has completed a lesson.
-#[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
-pub enum Completion {
-    /// The lesson has never been completed.
-    #[default]
-    Started,
-    /// The latest attempt completed it.
-    Completed,
-    /// It has been completed before, and the latest attempt is unfinished.
-    Restarted,
-}
-
-impl Completion {
-    /// Returns the word that represents this value in storage.
-    fn word(self) -> &'static str {
-        match self {
-            Self::Started => "false",
-            Self::Completed => "true",
-            Self::Restarted => "again",
-        }
-    }
-
-    fn from_word(word: &str) -> Option<Self> {
-        [Self::Started, Self::Completed, Self::Restarted]
-            .into_iter()
-            .find(|known| known.word() == word)
-    }
-}
-
-/// The learner's progress in one lesson.
+/// The attempts at each lesson, ordered by [`Lesson::progress_id`].
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
-pub struct Record {
-    /// The lesson's ID.
-    pub slug: String,
-    /// The number of times that the learner has started over.
-    pub attempt: u32,
-    /// The index of the furthest page in the latest attempt.
-    pub page: usize,
-    /// Whether the learner has completed the lesson.
-    pub completion: Completion,
-    /// The first tries in the latest attempt.
-    pub answers: Answers,
-    /// The first tries in the last completed attempt, while the latest one is unfinished.
-    pub earlier_answers: Answers,
-}
-
-impl Record {
-    /// Returns whether the latest attempt completed the lesson.
-    #[must_use]
-    pub fn is_completed(&self) -> bool {
-        self.completion == Completion::Completed
-    }
-
-    /// Returns the first tries that the lesson's score is based on. A score stays until a new
-    /// attempt is completed.
-    #[must_use]
-    pub fn scored_answers(&self) -> &Answers {
-        if self.earlier_answers.is_empty() { &self.answers } else { &self.earlier_answers }
-    }
-
-    /// Returns whether this is all that [`Records::mark_completed`] has recorded.
-    fn is_only_marked(&self) -> bool {
-        self.is_completed() && self.page == 0 && self.answers.is_empty()
-    }
-
-    /// Combines two records of a lesson. If both have completed the same attempt, this one's score
-    /// stays.
-    fn merged(self, other: Self) -> Self {
-        let rank =
-            |record: &Self| (record.attempt, !record.is_only_marked(), record.is_completed());
-        let (mut newer, older) =
-            if rank(&other) > rank(&self) { (other, self) } else { (self, other) };
-        if newer.attempt == older.attempt {
-            newer.page = newer.page.max(older.page);
-            older.answers.iter().for_each(|answer| newer.add_answer(*answer));
-        }
-        if !newer.is_completed() && older.completion != Completion::Started {
-            newer.completion = Completion::Restarted;
-            if newer.earlier_answers.is_empty() {
-                newer.earlier_answers =
-                    if older.is_completed() { older.answers } else { older.earlier_answers };
-            }
-        }
-        newer
-    }
-
-    /// Adds the choices of another answer in the same attempt, unless its score is final.
-    fn add_answer(&mut self, answer: PageAnswer) {
-        let known = self.answers.get(answer.page, false);
-        let (graded, is_shown) = (known.graded | answer.graded, known.is_shown || answer.is_shown);
-        let combined = PageAnswer { graded, is_shown, ..known };
-        if combined != known && !(self.is_completed() && known.graded != 0) {
-            self.answers.insert(combined);
-        }
-    }
-
-    /// Parses a line such as `game-2 4 false 1:2:false`: the ID, the page, whether the lesson is
-    /// completed, and each answer's page, graded choices and whether it was revealed. After a restart, it
-    /// also has words such as `attempt=1` and `earlier=1:4:false`.
-    fn from_line(line: &str) -> Option<Self> {
-        let answer = |word: &str| {
-            let mut parts = word.split(':');
-            Some(PageAnswer {
-                page: parts.next()?.parse().ok()?,
-                graded: parts.next()?.parse().ok()?,
-                is_shown: parts.next()?.parse().ok()?,
-                ..PageAnswer::default()
-            })
-        };
-        let mut words = line.split(' ');
-        let (slug, page) = (words.next()?.to_owned(), words.next()?.parse().ok()?);
-        let completion = Completion::from_word(words.next()?)?;
-        let with_prefix =
-            |prefix: &'static str| words.clone().filter_map(move |word| word.strip_prefix(prefix));
-        let answers = |prefix| {
-            Answers::from_stored(with_prefix(prefix).filter_map(answer).take(MAX_PAGES).collect())
-        };
-        Some(Self {
-            slug,
-            attempt: with_prefix(ATTEMPT_PREFIX).find_map(|word| word.parse().ok()).unwrap_or(0),
-            page,
-            completion,
-            answers: answers(""),
-            earlier_answers: answers(EARLIER_PREFIX),
-        })
-    }
-}
-
-/// The records of all lessons, ending with the one that changed last.
-#[derive(Clone, PartialEq, Eq, Debug, Default)]
-pub struct Records(Vec<Record>);
+pub struct Records(Vec<(String, Attempts<FirstTry>)>);
 
 impl Records {
-    /// Parses the stored text. A damaged line loses only its own record.
+    /// Parses the stored text, in which a line has an attempt and its lesson. A damaged line loses only its
+    /// own attempt.
     #[must_use]
     pub fn from_text(text: &str) -> Self {
-        Self(text.lines().filter_map(Record::from_line).take(MAX_COMPLETED).collect())
+        let mut records = Self::default();
+        for (nth, line) in (0..).zip(text.lines()) {
+            let current = Attempt::from_line(line).map(|(record, lesson)| (lesson, vec![record]));
+            if let Some((lesson, attempts)) =
+                current.or_else(|| record::from_earlier_release(nth, line))
+            {
+                attempts.iter().for_each(|record| records.merge(lesson, record));
+            }
+        }
+        records
     }
 
     /// Serializes the records for [`Self::from_text`].
     #[must_use]
     pub fn to_text(&self) -> String {
-        let mut text = String::new();
-        // Writing to a string cannot fail.
-        for Record { slug, attempt, page, completion, answers, earlier_answers } in &self.0 {
-            let _ = write!(text, "{slug} {page} {}", completion.word());
-            if *attempt > 0 {
-                let _ = write!(text, " {ATTEMPT_PREFIX}{attempt}");
-            }
-            for (prefix, answers) in [("", answers), (EARLIER_PREFIX, earlier_answers)] {
-                for PageAnswer { page, graded, is_shown, .. } in answers.iter() {
-                    let _ = write!(text, " {prefix}{page}:{graded}:{is_shown}");
-                }
-            }
-            text.push('\n');
-        }
-        text
-    }
-
-    /// Iterates over the records, oldest first.
-    pub fn iter(&self) -> impl Iterator<Item = &Record> {
-        self.0.iter()
-    }
-
-    /// Returns a lesson's record.
-    #[must_use]
-    pub fn get(&self, slug: &str) -> Option<&Record> {
-        self.0.iter().find(|it| it.slug == slug)
-    }
-
-    /// Merges a record into that of its lesson. If that changes anything, the lesson becomes the
-    /// latest one.
-    pub fn insert(&mut self, record: Record) {
-        if let Some(record) = self.changed_by(record) {
-            self.0.retain(|known| known.slug != record.slug);
-            self.0.push(record);
-        }
-    }
-
-    /// Returns the result of merging `record` into that of its lesson, unless it adds nothing.
-    pub(super) fn changed_by(&self, record: Record) -> Option<Record> {
-        match self.get(&record.slug) {
-            Some(known) => Some(known.clone().merged(record)).filter(|merged| merged != known),
-            None => (self.0.len() < MAX_COMPLETED).then_some(record),
-        }
+        self.iter().map(|(lesson, record)| format!("{} {lesson}\n", record.to_line())).collect()
     }
 
     /// Adds the progress of another tab or device.
     #[must_use]
     pub fn merged(mut self, other: &Self) -> Self {
-        for record in &other.0 {
-            match record.is_only_marked() {
-                true => self.mark_completed(&record.slug),
-                false => self.insert(record.clone()),
-            }
-        }
+        other.iter().for_each(|(lesson, record)| self.merge(lesson, record));
         self
     }
 
-    /// Returns whether the learner has been through all of these lessons, even if they have since
-    /// restarted one. A story may have been skipped.
-    #[must_use]
-    pub fn has_finished(&self, lessons: &[Rc<Lesson>]) -> bool {
-        let is_skipped = |lesson: &Lesson| lesson.is_story && self.get(&lesson.slug).is_some();
-        lessons.iter().all(|lesson| self.has_completed(&lesson.slug) || is_skipped(lesson))
+    fn iter(&self) -> impl Iterator<Item = (&str, &Record)> {
+        self.0
+            .iter()
+            .flat_map(|(lesson, attempts)| attempts.all().iter().map(|record| (&**lesson, record)))
     }
 
-    /// Returns whether any attempt has completed a lesson.
-    pub(super) fn has_completed(&self, slug: &str) -> bool {
-        self.get(slug).is_some_and(|record| record.completion != Completion::Started)
+    fn position(&self, lesson: &str) -> Result<usize, usize> {
+        self.0.binary_search_by(|(known, _)| known.as_str().cmp(lesson))
+    }
+
+    pub(super) fn at(&self, lesson: &str) -> &Attempts<FirstTry> {
+        static NONE: Attempts<FirstTry> = Attempts::new();
+        self.position(lesson).map_or(&NONE, |index| &self.0[index].1)
+    }
+
+    pub(super) fn merge(&mut self, lesson: &str, record: &Record) {
+        let index = self.position(lesson).unwrap_or_else(|index| {
+            self.0.insert(index, (lesson.to_owned(), Attempts::new()));
+            index
+        });
+        self.0[index].1.merge(record);
+    }
+
+    /// Returns a time that is later than every change so far.
+    pub(super) fn time_after_changes(&self, device: Device) -> u64 {
+        self.iter()
+            .fold(device.now_ms, |time, (_, record)| time.max(record.time_ms.saturating_add(1)))
     }
 
     /// Records a completion that has no answers, such as one in front of a class. The learner's own
     /// place and answers stay as they are.
     pub fn mark_completed(&mut self, slug: &str) {
-        if self.has_completed(slug) {
-            return;
-        }
-        match self.0.iter_mut().find(|record| record.slug == slug) {
-            Some(unfinished) => unfinished.completion = Completion::Restarted,
-            None => {
-                // It goes before the unfinished lessons at the end, so that they still continue.
-                let position =
-                    self.0.iter().rposition(Record::is_completed).map_or(0, |last| last + 1);
-                let (slug, completion) = (slug.to_owned(), Completion::Completed);
-                self.0.insert(position, Record { slug, completion, ..Record::default() });
-            }
+        if !self.has_completed(slug) {
+            self.merge(slug, &record::completion(self.time_after_changes(Device::default())));
         }
     }
 
-    /// Returns the lessons that any attempt has completed.
+    /// Returns the attempts that have any page of a lesson, starting with the one that continues. Merely
+    /// opening a lesson does not displace an attempt.
+    pub(super) fn attempts_at(&self, pages: &ScoredPages) -> Vec<&Record> {
+        let mut attempts = self.at(&pages.lesson_id).distinct();
+        attempts.retain(|record| record.id != AttemptId::default() && pages.is_subject_of(record));
+        let latest = attempts.iter().position(|record| has_progress(record));
+        attempts.drain(..latest.unwrap_or(0));
+        attempts
+    }
+
+    /// Returns the attempt that a lesson's score comes from: the latest finished one, or else the latest.
+    pub(super) fn scored_attempt(&self, pages: &ScoredPages) -> Option<&Record> {
+        let attempts = self.attempts_at(pages);
+        let is_scored =
+            |record: &&&Record| pages.is_finished_in(record) && pages.result_of(record).is_some();
+        attempts.iter().find(is_scored).or(attempts.first()).copied()
+    }
+
+    /// Returns the result of each attempt in which the learner has tried a page, starting with the score.
+    #[must_use]
+    pub fn results(&self, lesson: &Rc<Lesson>) -> Vec<LessonResult> {
+        self.pages_of(lesson).map(|pages| self.results_in(&pages)).unwrap_or_default()
+    }
+
+    pub(super) fn results_in(&self, pages: &ScoredPages) -> Vec<LessonResult> {
+        let scored = self.scored_attempt(pages);
+        let others = self.attempts_at(pages).into_iter().filter(|record| Some(*record) != scored);
+        scored.into_iter().chain(others).filter_map(|record| pages.result_of(record)).collect()
+    }
+
+    /// Returns the scored pages of a lesson, unless it has no attempt. Finding them may run its script.
+    fn pages_of(&self, lesson: &Rc<Lesson>) -> Option<ScoredPages> {
+        self.position(&lesson.progress_id()).ok().map(|_| ScoredPages::of(lesson))
+    }
+
+    /// Returns the page at which a lesson continues. A finished lesson starts over.
+    #[must_use]
+    pub fn page_in(&self, lesson: &Rc<Lesson>) -> usize {
+        let may_continue = lesson.is_custom() || self.is_in_progress(&lesson.slug);
+        let Some(pages) = may_continue.then(|| self.pages_of(lesson)).flatten() else { return 0 };
+        self.attempts_at(&pages).first().map_or(0, |record| pages.place_in(record))
+    }
+}
+
+// The course.
+impl Records {
+    /// Returns whether the learner has been through all of these lessons, even if they have since
+    /// restarted one. A story may have been skipped.
+    #[must_use]
+    pub fn has_finished(&self, lessons: &[Rc<Lesson>]) -> bool {
+        lessons.iter().all(|lesson| self.has_completed(&lesson.slug) || self.has_skipped(lesson))
+    }
+
+    fn has_skipped(&self, lesson: &Lesson) -> bool {
+        lesson.is_story && self.position(&lesson.slug).is_ok()
+    }
+
+    /// Returns whether any attempt has finished a lesson.
+    pub(super) fn has_completed(&self, slug: &str) -> bool {
+        self.at(slug).all().iter().any(|record| record.is_finished)
+    }
+
+    /// Returns the learner's own latest attempt at a lesson.
+    fn latest(&self, slug: &str) -> Option<&Record> {
+        let own = self.at(slug).all().iter().filter(|record| record.id != AttemptId::default());
+        own.max_by_key(|record| (has_progress(record), record.recency()))
+    }
+
+    fn is_in_progress(&self, slug: &str) -> bool {
+        self.latest(slug).is_some_and(|record| !record.is_finished)
+    }
+
+    /// Returns the lessons that any attempt has finished, in the order in which they were finished.
     #[must_use]
     pub fn completed(&self) -> CompletedLessons {
-        let completed = self.0.iter().filter(|record| record.completion != Completion::Started);
-        completed.fold(CompletedLessons::default(), |all, record| all.with(&record.slug))
+        let is_of_course = |lesson: &str| !lesson.contains(' ');
+        let mut finished: Vec<_> = self
+            .iter()
+            .filter(|(lesson, record)| record.is_finished && is_of_course(lesson))
+            .collect();
+        cluster::sort_by_key(&mut finished, |(_, record)| record.time_ms);
+        finished.iter().fold(CompletedLessons::default(), |all, (slug, _)| all.with(slug))
     }
 
-    /// Returns the page at which a lesson continues. A completed lesson starts over.
-    #[must_use]
-    pub fn page_in(&self, lesson: &Lesson) -> usize {
-        let unfinished = self.get(&lesson.slug).filter(|it| !it.is_completed());
-        unfinished.map_or(0, |it| it.page.min(lesson.pages.len() - 1))
-    }
-
-    /// Returns the lesson among `lessons` that the learner worked on last, unless it is completed.
+    /// Returns the lesson among `lessons` that the learner worked on last, unless it is finished.
     #[must_use]
     pub fn interrupted<'a>(&self, lessons: &'a [Rc<Lesson>]) -> Option<&'a Rc<Lesson>> {
-        let find = |it: &Record| lessons.iter().find(|lesson| lesson.slug == it.slug);
-        self.0.iter().rfind(|it| find(it).is_some()).filter(|it| !it.is_completed()).and_then(find)
+        let begun = lessons.iter().filter_map(|lesson| Some((lesson, self.latest(&lesson.slug)?)));
+        let (lesson, record) = begun.max_by_key(|(_, record)| record.time_ms)?;
+        (!record.is_finished).then_some(lesson)
     }
 
     /// Returns the lesson and page at which a track continues, or `None` if it is completed. A
@@ -273,9 +178,19 @@ impl Records {
     #[must_use]
     pub fn next_in(&self, lessons: &[Rc<Lesson>]) -> Option<(Rc<Lesson>, usize)> {
         let is_due = |lesson: &&Rc<Lesson>| {
-            self.get(&lesson.slug).is_none_or(|it| !it.is_completed() && !lesson.is_story)
+            let is_open = self.is_in_progress(&lesson.slug) || !self.has_completed(&lesson.slug);
+            is_open && !self.has_skipped(lesson)
         };
         let lesson = self.interrupted(lessons).or_else(|| lessons.iter().find(is_due))?;
         Some((lesson.clone(), self.page_in(lesson)))
+    }
+}
+
+/// Returns whether the learner has done more than open the lesson.
+fn has_progress(record: &Record) -> bool {
+    match record.answers() {
+        [] => false,
+        [only] => record.is_finished || only.graded != 0,
+        _ => true,
     }
 }

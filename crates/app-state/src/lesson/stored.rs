@@ -50,11 +50,6 @@ impl Reading {
         Some(reading)
     }
 
-    /// Adopts the answers of saved progress that no longer fits the lesson.
-    pub(crate) fn keep_answers(&mut self, stored: &StoredLesson) {
-        self.current.answers = Rc::new(stored.answers.clone());
-    }
-
     /// Returns the progress in the form that is sent to the other clients in a room.
     pub(crate) fn to_remote(&self, has_diverged: bool) -> ShownLesson {
         let cursor = &self.current.cursor;
@@ -101,7 +96,11 @@ impl Reading {
             return None;
         }
         let mut answers = current.map(|it| it.current.answers.up_to(page)).unwrap_or_default();
-        answers.insert(PageAnswer { is_shown: is_answered, ..answers.get(page, false) });
+        answers.insert(PageAnswer {
+            is_shown: is_answered,
+            is_by_others: true,
+            ..answers.get(page, false)
+        });
         checkpoints.retain(|saved| (saved.page, saved.line) < (page, line));
         checkpoints.push(saved);
         rebuild(lesson, &checkpoints, &answers)

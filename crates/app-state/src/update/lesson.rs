@@ -40,12 +40,17 @@ pub(crate) fn open_lesson(state: &mut AppState, lesson: &Rc<Lesson>, page: usize
 
 /// Resumes the lesson that the user was reading before a reload. The saved progress may no longer
 /// match the lesson's script. In that case, if the lesson was open, we restart it at the same page.
-/// The saved run then stays on screen until the user returns to the lesson.
+/// The saved run then stays on screen until the user returns to the lesson. A link for a class has no
+/// position, and opens the lesson where the learner left it.
 pub(super) fn resume_after_reload(state: &mut AppState, lesson: Option<&Rc<Lesson>>) -> Outcome {
     let Some(stored) = state.lessons.take_progress_to_resume() else {
         return Ok(());
     };
     let lesson = lesson.ok_or_else(|| Notice::NoSuchLesson(stored.slug.to_string()))?;
+    if stored.checkpoints.is_empty() && !stored.is_closed {
+        let page = state.lessons.own_records().page_in(lesson);
+        return open_lesson(state, lesson, page);
+    }
     let restored = Reading::from_stored(lesson, &stored);
     if let Some(reading) = restored.filter(|it| it.fits(&state.timeline)) {
         if !reading.is_closed() {
@@ -57,9 +62,7 @@ pub(super) fn resume_after_reload(state: &mut AppState, lesson: Option<&Rc<Lesso
     } else if let Some(last) = stored.checkpoints.last().filter(|_| !stored.is_closed) {
         let saved = state.timeline.cursor();
         open_lesson(state, lesson, last.page)?;
-        if let Some(reading) = state.lessons.reading_mut() {
-            reading.keep_answers(&stored);
-        }
+        state.lessons.keep_answers(&stored);
         if saved.position > 0 && last.line != MISSING_LINE {
             return_to(state, &saved);
         }

@@ -47,7 +47,8 @@ pub(super) fn handle_lesson(state: &mut AppState, action: LessonAction) -> Outco
         }
         LessonAction::OpenFile(lesson, name) => {
             let edited = state.lessons.reading().filter(|it| it.is_edited_by(&lesson, &name));
-            let page = edited.map_or(0, |it| it.page().min(lesson.pages.len() - 1));
+            let page = edited.map(|reading| reading.page().min(lesson.pages.len() - 1));
+            let page = page.unwrap_or_else(|| state.lessons.own_records().page_in(&lesson));
             let outcome = handle_lesson(state, LessonAction::Open(lesson, page));
             if let Some(reading) = state.lessons.reading_mut() {
                 reading.set_file_name(name);
@@ -66,7 +67,7 @@ pub(super) fn handle_lesson(state: &mut AppState, action: LessonAction) -> Outco
         LessonAction::Choose(choice) => state.lessons.choose_answer(choice),
         LessonAction::Repeat => lesson::repeat_missed(state),
         LessonAction::Review(missed) => return lesson::review(state, &missed),
-        LessonAction::LoadRecords(records) => state.lessons.load_records(&records),
+        LessonAction::LoadRecords(records, device) => state.lessons.load_records(&records, device),
         LessonAction::Explore => state.lessons.toggle_exploring(),
         LessonAction::SetPresented(is_presented) => state.lessons.set_presented(is_presented),
         LessonAction::Forward => return forward(state),

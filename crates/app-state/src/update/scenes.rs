@@ -41,7 +41,7 @@ fn leave_recording(state: &mut AppState) -> Outcome {
 
 /// Opens the list of scenes, unless that would show an audience what is to come.
 pub(super) fn list_scenes(state: &mut AppState) {
-    if !state.lessons.is_presented() {
+    if !state.lessons.has_audience() {
         state.ui.set_panel(Some(Panel::Talk));
     }
 }
@@ -278,7 +278,7 @@ pub(super) fn track_progress(
     progress.first_command.take_if(|first_command| position <= *first_command);
     let is_same_branch = state.timeline.branch_id() == from.branch;
     let seen_before = if is_same_branch { progress.furthest } else { 0 };
-    progress.furthest = if state.lessons.is_presented() { seen_before.max(position) } else { 0 };
+    progress.furthest = if state.lessons.has_audience() { seen_before.max(position) } else { 0 };
     if position != from.position && state.followed_take().is_some() {
         continue_letters(state);
     }

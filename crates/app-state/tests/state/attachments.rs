@@ -420,13 +420,23 @@ fn a_link_for_a_class_starts_the_lesson_afresh() {
 fn only_a_file_has_the_notes_that_only_the_presenter_sees() {
     let has_notes =
         |saved: Saved| saved.attachments.lesson.is_some_and(|it| it.source.contains("Hint"));
-    for (notes, readers_see_them) in [("Hint.", true), ("> [!EXPLANATION] Why.\n\nHint.", false)] {
+    for notes in ["Hint.", "> [!EXPLANATION] Why.\n\nHint."] {
         let teacher = teacher_with(notes);
         assert!(has_notes(teacher.shareable()));
-        assert_eq!(has_notes(teacher.linkable()), readers_see_them);
-        assert_eq!(teacher.lesson_for_class().map(has_notes), Some(readers_see_them));
+        assert!(!has_notes(teacher.linkable()));
+        assert_eq!(teacher.lesson_for_class().map(has_notes), Some(false));
         let guest = opened_as_link(&teacher.linkable());
         assert_eq!(guest.lessons().reading().map(Reading::page), Some(2));
         assert_eq!(guest.cluster(), teacher.cluster());
     }
+}
+
+#[test]
+fn the_notes_in_a_link_of_an_earlier_release_open_as_explanations() {
+    let guest = opened_as_link(&teacher_with("Hint.").shareable());
+    let lesson = guest.lessons().reading().expect("the lesson is open").lesson();
+    let last = lesson.pages.last().expect("the lesson has pages");
+    assert!(
+        format!("{:?}", last.explanation()).contains("Hint") && last.speaker_notes().is_empty()
+    );
 }

@@ -2,6 +2,7 @@
 
 use std::rc::Rc;
 
+use app_state::attempts::Device;
 use app_state::{AppState, Forward, LessonAction, Panel, Reading, Records, UiAction};
 use lesson::{Catalog, Curriculum, Track};
 use share::{link, store};
@@ -12,7 +13,7 @@ use super::plan::{catalog, following};
 fn visit(catalog: &Rc<Catalog>, track: Track, stored: &str) -> AppState {
     let curriculum = Curriculum { catalog: catalog.clone(), plan: track.plan(catalog) };
     following(catalog, "")
-        .after(LessonAction::LoadRecords(Records::from_text(stored).into()))
+        .after(LessonAction::LoadRecords(Records::from_text(stored).into(), Device::default()))
         .after(LessonAction::InstallTrack(curriculum.into()))
         .after(UiAction::Open(Panel::Plan))
 }
@@ -89,7 +90,14 @@ fn teaching_a_lesson_completes_it_and_keeps_the_teachers_own_progress() {
     let (records, lessons) =
         (end.lessons().records(), Track::Core.plan(&catalog).lessons(&catalog));
     assert!(lessons.iter().all(|lesson| records.completed().contains(&lesson.slug)));
-    assert!(records.to_text().ends_with("game-2 3 again 1:2:false\n"), "{}", records.to_text());
+    let (game, own) = (
+        catalog.get("game-2").expect("it exists"),
+        Records::from_text("game-2 3 false 1:2:false\n"),
+    );
+    assert_eq!(
+        (records.results(game), records.page_in(game)),
+        (own.results(game), own.page_in(game))
+    );
 }
 
 #[test]
@@ -99,7 +107,10 @@ fn the_results_repeat_every_missed_question_and_role_form() {
         let end = walk(visit(&catalog, track, "")).pop().expect("the track has steps");
         let next_day = visit(&catalog, track, &end.lessons().records().to_text());
         for lesson in track.plan(&catalog).lessons(&catalog).iter().filter(|it| !it.is_story) {
-            let score = |state: &AppState| state.lessons().records().first_tries(lesson);
+            let score = |state: &AppState| {
+                let results = state.lessons().records().results(lesson);
+                results.first().map(|result| (result.correct, result.count))
+            };
             let (right, count) = score(&end).expect("the lesson has questions");
             for start in [&end, &next_day] {
                 let review = start.clone().after(LessonAction::Review(lesson.clone()));
@@ -145,7 +156,7 @@ fn a_reload_restores_every_step_of_a_review() {
 fn a_damaged_record_loses_no_other() {
     let stored = "client x\n\ngame-2 999 false 1:2:false 999:255:true 4:?\n<b> 0 true";
     let state = visit(&catalog("en"), Track::Overview, stored).after(LessonAction::Forward);
-    assert_eq!((reading(&state).page(), state.lessons().first_tries().0), (7, 1));
+    assert_eq!((reading(&state).page(), state.lessons().first_tries().0), (2, 1));
 }
 
 /// The fixtures come from release 0ced66b4: every step of its tour, and the end of `game-4`.
@@ -166,7 +177,11 @@ fn progress_in_a_changed_lesson_keeps_its_run_and_answers_and_can_continue() {
         assert_eq!(state.ui().notice(), None);
         assert!(saved.position() == 0 || state.cluster() == saved.cluster(), "{nth}");
         assert_eq!(Some(reading(&state).page()), progress.checkpoints.last().map(|it| it.page));
-        assert_eq!(state.lessons().first_tries().0, usize::from(&*progress.slug == "game-4"));
+        let has_own_answer = progress.answers.iter().any(|answer| !answer.is_by_others);
+        assert_eq!(
+            state.lessons().first_tries().0,
+            usize::from(&*progress.slug == "game-4" && has_own_answer)
+        );
         walk(state);
     }
 }

@@ -81,6 +81,15 @@ fn unsupported_markdown_is_reported() {
 }
 
 #[test]
+fn a_note_on_the_line_of_its_separator_is_reported() {
+    expect![[r#"
+        readers see this line; speaker notes start after a line that is exactly `???`
+          ??? Ask first.
+    "#]]
+    .assert_eq(&report_pages(&["Text.\n\n??? Ask first.\n", "Why???\n\n???\n\nA note.\n"]));
+}
+
+#[test]
 fn valid_text_has_no_warnings() {
     let page = "`<b>`, `[a](termz.md)`, \\<b>, <https://raft.github.io>, 1 < 2 > 0, S1 | S2, \
         [old](start-up.md), [run](experiment.md#trials=100), [S5](#S5).\n\n\

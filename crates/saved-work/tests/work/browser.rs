@@ -4,7 +4,8 @@ use std::cell::{Cell, RefCell};
 use std::collections::BTreeMap;
 use std::rc::Rc;
 
-use app_state::{AppState, ClockAction, Forward, LessonAction};
+use app_state::attempts::Device;
+use app_state::{Action, AppState, ClockAction, Forward, LessonAction, Records};
 use cluster::Settings;
 use exam::ExamPlan;
 use lesson::Lesson;
@@ -63,9 +64,15 @@ impl StorageArea for Area {
     }
 }
 
+/// Returns a greater number each time, which serves as a time or as a random ID.
+pub fn tick() -> u64 {
+    thread_local!(static CLOCK: Cell<u64> = const { Cell::new(1_000) });
+    CLOCK.replace(CLOCK.get() + 1_000)
+}
+
 /// Returns what a tab that opens now would find.
 pub fn next_visit(shared: &Area) -> Homework<Area> {
-    Homework::new(shared.clone(), Area::default())
+    Homework::new(shared.clone(), Area::default(), tick())
 }
 
 pub fn plan() -> ExamPlan {
@@ -97,7 +104,7 @@ impl Tab {
     }
 
     fn load(shared: Area, area: Area, state: AppState) -> Self {
-        let work = Homework::new(shared.clone(), area.clone());
+        let work = Homework::new(shared.clone(), area.clone(), tick());
         let state = state.after(ClockAction::Animate(false));
         let mut tab = Self { work, state, exam: ExamRecord::default(), area, shared };
         tab.refresh();
@@ -113,12 +120,15 @@ impl Tab {
 
     pub fn refresh(&mut self) {
         self.exam = self.work.exam(&plan());
-        self.act(LessonAction::LoadRecords(self.work.lessons().into()));
+        let device = Device { id: self.work.device_id(), now_ms: tick() };
+        self.act(LessonAction::LoadRecords(self.work.lessons().into(), device));
     }
 
-    pub fn act(&mut self, action: LessonAction) {
+    pub fn act(&mut self, action: impl Into<Action>) {
         self.state = self.state.clone().after(action);
-        self.work.save_lessons(self.state.lessons().records());
+        if **self.state.lessons().records() != Records::default() {
+            self.work.save_lessons(self.state.lessons().records());
+        }
     }
 
     /// Goes through the open lesson for this many presses, always picking this choice.

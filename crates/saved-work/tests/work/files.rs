@@ -10,11 +10,13 @@ const FILE: &str = r#"{
   "format": "raft-workshop-progress",
   "items": {
     "raft-workshop-exam": "3 1 2",
+    "raft-workshop-exam-attempts:topics=logs&questions=3&seed=7": "@1 5 60 finished - 0:0,2@1;2:-@2\n",
+    "raft-workshop-lesson-attempts": "@2 5 80 open 6/70 7:2:1 custom: A quiz\n@1 5 90 finished - 0:0:0;1:1:0 terms\n",
     "raft-workshop-plan": "terms",
-    "raft-workshop-progress": "terms 4 true 1:1:false\n",
-    "raft-workshop-traces": "double-vote"
+    "raft-workshop-traces": "double-vote",
+    "raft-workshop-track": "45"
   },
-  "version": 1
+  "version": 2
 }
 "#;
 
@@ -31,15 +33,19 @@ fn a_file_adds_to_the_work_on_the_device_and_writes_no_other_key() {
     let own = [
         ("raft-workshop-exam", "9 5 8"),
         ("raft-workshop-plan", "reads"),
-        ("raft-workshop-progress", "reads 2 false\nterms 1 false 1:2:false\n"),
+        ("raft-workshop-lesson-attempts", "@1 9 50 open - 1:2:0 terms\n"),
         ("raft-workshop-traces", "stale-read"),
     ];
     let shared = Area::with(&own);
     let file = FILE.replace("\"items\": {", "\"items\": { \"another-project\": \"x\",");
     next_visit(&shared).open_file(&file).expect("the file opens");
-    let texts: Vec<_> = shared.keys().iter().filter_map(|key| shared.get(key)).collect();
-    let lessons = "reads 2 false\nterms 4 true 1:1:false\n";
-    assert_eq!(texts, ["9 5 8", "reads", lessons, "stale-read,double-vote"]);
+    let text = |name: &str| shared.get(&format!("raft-workshop-{name}")).unwrap_or_default();
+    assert_eq!(
+        ["exam", "plan", "traces", "track"].map(text),
+        ["9 5 8", "reads", "stale-read,double-vote", "45"]
+    );
+    assert!(text("lesson-attempts").ends_with("0:0:0;1:1:0 terms\n@1 9 50 open - 1:2:0 terms\n"));
+    assert_eq!(shared.get("another-project"), None);
 }
 
 #[test]
@@ -48,8 +54,8 @@ fn an_invalid_file_changes_nothing() {
         (r#"{"format": "raft-workshop-run"}"#.to_owned(), key!("progress-other-file")),
         (FILE[..FILE.len() - 20].to_owned(), key!("progress-damaged")),
         (FILE.replace("\"double-vote\"", "7"), key!("progress-damaged")),
-        (FILE.replace("double-vote", &"x".repeat(200_000)), key!("progress-damaged")),
-        (FILE.replace("\"version\": 1", "\"version\": 2"), key!("progress-newer-version")),
+        (FILE.replace("double-vote", &"x".repeat(2_000_000)), key!("progress-damaged")),
+        (FILE.replace("\"version\": 2", "\"version\": 3"), key!("progress-newer-version")),
     ] {
         let shared = Area::default();
         assert_eq!(next_visit(&shared).open_file(&text), Err(Sentence::of(error)));
@@ -62,7 +68,7 @@ fn an_invalid_file_changes_nothing() {
 fn work_stays_in_memory_if_neither_area_has_room() {
     let [shared, tab] = [(); 2].map(|()| Area::default());
     [&shared, &tab].iter().for_each(|area| area.leave_room(0));
-    let mut work = saved_work::Homework::new(shared.clone(), tab);
+    let mut work = saved_work::Homework::new(shared.clone(), tab, 1);
     work.open_file(FILE).expect("the file opens");
     assert!(work.has_unsaved());
     assert_eq!(work.to_file(), FILE);

@@ -15,7 +15,8 @@ fn reading(shared: &Area) -> Tab {
 }
 
 fn score(shared: &Area) -> Option<(usize, usize)> {
-    next_visit(shared).lessons().first_tries(&quiz("one"))
+    let results = next_visit(shared).lessons().results(&quiz("one"));
+    results.first().map(|result| (result.correct, result.count))
 }
 
 #[test]
@@ -41,7 +42,9 @@ fn the_missed_questions_of_a_score_can_be_repeated_during_a_new_attempt() {
     let asked = review.state.lessons().reading().filter(|reading| reading.has_open_question());
     assert_eq!(asked.map(|reading| reading.page()), Some(1));
     review.study(TO_THE_END, RIGHT);
-    assert_eq!(next_visit(&shared).lessons(), before);
+    let mut expected = before.results(&quiz("one"));
+    assert_eq!(std::mem::take(&mut expected[0].to_retry), 3);
+    assert_eq!(next_visit(&shared).lessons().results(&quiz("one")), expected);
 }
 
 #[test]
@@ -76,4 +79,28 @@ fn a_mistake_after_going_back_does_not_change_the_stored_score() {
     }
     tab.study(2, WRONG);
     assert_eq!(score(&shared), Some((1, 3)));
+}
+
+#[test]
+fn only_a_question_that_was_retried_without_a_mistake_is_not_offered_again() {
+    let shared = Area::default();
+    reading(&shared).study(TO_THE_END, WRONG);
+    let mut review = Tab::open(&shared);
+    review.act(LessonAction::Review(quiz("one")));
+    review.study(2, RIGHT);
+    review.act(LessonAction::Choose(WRONG));
+    review.act(LessonAction::Choose(RIGHT));
+    let mut later = Tab::open(&shared);
+    later.act(LessonAction::Review(quiz("one")));
+    assert_eq!(later.state.lessons().reading().map(|reading| reading.page()), Some(2));
+    assert_eq!(later.work.lessons().results(&quiz("one"))[0].to_retry, 2);
+}
+
+#[test]
+fn opening_a_lesson_on_a_new_device_does_not_hide_the_place_in_a_file() {
+    let (home, school) = (Area::default(), Area::default());
+    reading(&home).study(3, RIGHT);
+    let mut tab = reading(&school);
+    tab.work.open_file(&next_visit(&home).to_file()).expect("the file opens");
+    assert_eq!(tab.work.lessons().page_in(&quiz("one")), 2);
 }

@@ -1,10 +1,10 @@
 //! Tests that the storage of earlier releases opens.
 
-use app_state::{Record, Records};
-use saved_work::{ExamRecord, PLAN_KEY, StorageArea, runs};
+use app_state::Records;
+use saved_work::{PLAN_KEY, StorageArea, runs};
 use serde_json::Value;
 
-use super::browser::{Area, next_visit, plan};
+use super::browser::{Area, next_visit, plan, quiz};
 
 const LESSONS_KEY: &str = "raft-workshop-progress";
 const EXAM_KEY: &str = "raft-workshop-exam:topics=logs&questions=3&seed=7";
@@ -23,16 +23,35 @@ pub fn released_storage(release: &str) -> Area {
     shared
 }
 
+/// Checks that the records have the state, the page and the answers of each line that release 0.2 stored.
+fn assert_has_lines(records: &Records, stored: &str) {
+    let text = records.to_text();
+    for line in stored.lines() {
+        let words: Vec<_> = line.split(' ').collect();
+        let attempt = text.lines().find(|attempt| attempt.ends_with(&format!(" {}", words[0])));
+        let attempt = attempt.expect("the lesson has an attempt").replace(';', " ");
+        assert_eq!(attempt.contains("finished"), words[2] == "true", "{attempt}");
+        assert!(words[2] == "true" || attempt.contains(&format!(" {}:", words[1])), "{attempt}");
+        for answer in &words[3..] {
+            let answer = answer.replace("true", "1").replace("false", "0");
+            assert!(attempt.contains(&format!(" {answer} ")), "{answer} in {attempt}");
+        }
+    }
+}
+
 #[test]
 fn a_release_without_records_keeps_its_completed_lessons() {
     let records = next_visit(&released_storage("rules-5")).lessons();
-    assert!(records.get("your-sheet").is_some_and(Record::is_completed), "{records:?}");
+    assert!(records.completed().contains("your-sheet"), "{records:?}");
 }
 
 #[test]
 fn a_release_with_records_and_a_list_keeps_its_pages_and_answers() {
     let shared = released_storage("rules-6");
-    assert_eq!(Some(next_visit(&shared).lessons().to_text()), shared.get(LESSONS_KEY));
+    assert_has_lines(
+        &next_visit(&shared).lessons(),
+        &shared.get(LESSONS_KEY).expect("it has records"),
+    );
 }
 
 #[test]
@@ -43,8 +62,10 @@ fn a_lesson_that_only_the_list_calls_completed_stays_completed() {
     ]);
     for _ in 0..2 {
         next_visit(&shared).save_lessons(&Records::default());
-        let merged = "terms 0 true\ngame-2 3 again 1:2:false\n";
-        assert_eq!(shared.get(LESSONS_KEY).as_deref(), Some(merged));
+        let records = next_visit(&shared).lessons();
+        assert!(["terms", "game-2"].iter().all(|slug| records.completed().contains(slug)));
+        assert_eq!(records.page_in(&quiz("game-2")), 2, "the first question without an answer");
+        assert_eq!(records.to_text().lines().count(), 3);
     }
 }
 
@@ -54,9 +75,12 @@ fn the_exams_and_the_plan_of_0_1_15_open() {
         let items = [(EXAM_KEY, text), ("raft-workshop-exam", "17 9 12 true"), (PLAN_KEY, "terms")];
         let work = next_visit(&Area::with(&items));
         let record = work.exam(&plan());
-        assert_eq!(record.finished().is_some(), is_finished);
+        assert_eq!(record.finished().len(), usize::from(is_finished));
         let expected = [[0, 2].into(), [].into(), [1].into()].into_iter().collect();
-        assert_eq!(record.finished().unwrap_or(record.open()), expected);
+        assert_eq!(
+            record.finished().pop().map_or(record.open(), |attempt| attempt.answers),
+            expected
+        );
         assert_eq!((work.practice().number, work.practice().correct), (17, 9));
         assert_eq!(work.get(PLAN_KEY).as_deref(), Some("terms"));
     }
@@ -67,23 +91,39 @@ fn the_storage_and_the_progress_file_of_0_2_0_open_with_the_same_work() {
     let file = include_str!("../../../share/tests/fixtures/rules-7-0.2.0/progress.json");
     let mut other_device = next_visit(&Area::default());
     other_device.open_file(file).expect("the file opens");
-    for work in [other_device, next_visit(&released_storage("rules-7-0.2.0"))] {
-        assert_eq!(work.lessons().to_text(), "terms 2 false 1:2:false\n");
-        assert_eq!(work.to_file(), file);
-    }
+    let mut same_device = next_visit(&released_storage("rules-7-0.2.0"));
+    assert_has_lines(&same_device.lessons(), "terms 2 false 1:2:false\n");
+    assert_eq!(same_device.to_file(), other_device.to_file());
+    same_device.open_file(file).expect("the file opens");
+    assert_eq!(same_device.to_file(), other_device.to_file());
+    let items = |file: &str| {
+        serde_json::from_str::<Value>(file).expect("it is JSON")["items"]
+            .as_object()
+            .map(|items| items.len())
+    };
+    assert_eq!(items(&same_device.to_file()), items(file));
 }
 
 #[test]
-fn the_format_of_a_second_attempt_is_stable() {
-    let shared = Area::with(&[(EXAM_KEY, "finished 0,2 - 1")]);
+fn a_second_attempt_of_0_2_0_opens_beside_the_first_and_continues() {
+    let lessons =
+        "one 2 again attempt=1 1:2:true earlier=1:1:false earlier=2:1:false earlier=3:2:true\n";
+    let shared =
+        Area::with(&[(EXAM_KEY, "finished@2 0,2 - 1\nopen - 1@2"), (LESSONS_KEY, lessons)]);
     let mut work = next_visit(&shared);
-    for choice in [0, 1] {
-        work.update_exam(&plan(), &work.exam(&plan()), |record| record.answer(1, [choice].into()));
-    }
-    assert_eq!(shared.get(EXAM_KEY).as_deref(), Some("finished 0,2 - 1\nopen - 1@2"));
-    work.update_exam(&plan(), &work.exam(&plan()), ExamRecord::finish);
-    assert_eq!(shared.get(EXAM_KEY).as_deref(), Some("finished@2 - 1@2"));
+    let results = work.lessons().results(&quiz("one"));
+    let scores: Vec<_> =
+        results.iter().map(|result| (result.correct, result.is_finished)).collect();
+    assert_eq!(
+        (&scores[..], work.lessons().page_in(&quiz("one"))),
+        (&[(2, true), (0, false)][..], 2)
+    );
 
-    let line = "terms 2 again attempt=1 1:2:false earlier=1:1:false\n";
-    assert_eq!(Records::from_text(line).to_text(), line);
+    work.update_exam(&plan(), &work.exam(&plan()), |record| record.answer(0, [1].into(), 5));
+    work.update_exam(&plan(), &work.exam(&plan()), |record| record.finish(6));
+    let record = next_visit(&shared).exam(&plan());
+    let answered: Vec<_> =
+        record.finished().iter().map(|attempt| attempt.answers.answer(0).cloned()).collect();
+    assert_eq!(answered, [Some([1].into()), Some([0, 2].into())]);
+    assert_eq!((record.finished()[0].answers.answered(), record.unfinished()), (2, Vec::new()));
 }

@@ -2,14 +2,14 @@
 
 use std::collections::BTreeSet;
 
-use app_state::{Completion, LessonAction, Records};
+use app_state::{LessonAction, Records};
 use proptest::collection::vec;
 use proptest::prelude::*;
 use saved_work::runs::{self, BACKUP_KEY, PREVIOUS_KEY, SESSION_KEY, SessionWriter};
-use saved_work::{ExamRecord, Homework, StorageArea};
+use saved_work::{ExamAttempt, Homework, StorageArea};
 use test_support::cases::cases;
 
-use super::browser::{Area, Tab, next_visit, plan, quiz};
+use super::browser::{Area, Tab, next_visit, plan, quiz, tick};
 
 const SLUGS: [&str; 2] = ["one", "two"];
 
@@ -46,9 +46,9 @@ fn perform(step: Step, tab: &mut Tab, shared: &Area) {
     match step {
         Step::Answer(nth, choice) => {
             let choices = choice.into_iter().collect();
-            tab.work.update_exam(&plan(), &tab.exam, |record| record.answer(nth, choices));
+            tab.work.update_exam(&plan(), &tab.exam, |record| record.answer(nth, choices, tick()));
         }
-        Step::Finish => tab.work.update_exam(&plan(), &tab.exam, ExamRecord::finish),
+        Step::Finish => tab.work.update_exam(&plan(), &tab.exam, |record| record.finish(tick())),
         Step::Practice(number, verdict) => tab.work.save_practice(number, Some(verdict)),
         Step::OpenLesson(nth, page) => tab.act(LessonAction::Open(quiz(SLUGS[nth]), page)),
         Step::Study(presses, choice) => tab.study(presses, choice),
@@ -73,41 +73,42 @@ fn perform(step: Step, tab: &mut Tab, shared: &Area) {
 /// Everything that a learner can see of their work.
 #[derive(PartialEq, Debug)]
 struct Seen {
-    exam: ExamRecord,
+    finished_exams: Vec<ExamAttempt>,
+    /// The unfinished attempts, in an order that all devices share.
+    open_exams: Vec<ExamAttempt>,
     practiced: u64,
     lessons: Records,
 }
 
 impl Seen {
     fn in_tab(work: &Homework<Area>) -> Self {
+        let mut open_exams = work.exam(&plan()).unfinished();
+        open_exams.sort_by_key(|attempt| attempt.id);
         Self {
-            exam: work.exam(&plan()),
+            finished_exams: work.exam(&plan()).finished(),
+            open_exams,
             practiced: work.practice().answered,
             lessons: work.lessons(),
         }
     }
 
-    /// Checks that nothing in `before` has been lost. A score is replaced only by a later attempt.
+    /// Checks that nothing in `before` has been lost.
     fn assert_follows(&self, before: &Self, has_one_history: bool) {
-        assert!(self.exam.finished_count() >= before.exam.finished_count());
-        if has_one_history && self.exam.finished_count() == before.exam.finished_count() {
-            assert_eq!(self.exam.finished(), before.exam.finished());
+        for old in &before.finished_exams {
+            let new =
+                self.finished_exams.iter().find(|new| new.id == old.id).expect("an exam stays");
+            assert!(!has_one_history || new == old);
         }
         assert!(self.practiced >= before.practiced);
-        for old in before.lessons.iter() {
-            let new = self.lessons.get(&old.slug).expect("a record stays");
-            assert!((new.attempt, new.page) >= (old.attempt, old.page), "{old:?} → {new:?}");
-            if old.completion == Completion::Started {
-                continue;
+        for lesson in SLUGS.map(quiz) {
+            let results = self.lessons.results(&lesson);
+            for old in before.lessons.results(&lesson).iter().filter(|old| old.is_finished) {
+                let new = results.iter().find(|new| new.id == old.id).expect("an attempt stays");
+                assert!(
+                    new.is_finished && (!has_one_history || new.correct == old.correct),
+                    "{old:?} → {new:?}"
+                );
             }
-            assert_ne!(new.completion, Completion::Started);
-            let next_attempt = old.attempt + u32::from(old.is_completed());
-            let [old_score, new_score] =
-                [before, self].map(|seen| seen.lessons.first_tries(&quiz(&old.slug)));
-            let is_replaced =
-                new.attempt > next_attempt || (new.attempt == next_attempt && new.is_completed());
-            assert!(new_score.is_some());
-            assert!(is_replaced || !has_one_history || new_score == old_score, "{old:?} → {new:?}");
         }
     }
 }
@@ -116,7 +117,7 @@ impl Seen {
 fn assert_runs_gave_way(tab: &Tab, shared: &Area) {
     let without_runs = shared.detached();
     [SESSION_KEY, PREVIOUS_KEY, BACKUP_KEY].iter().for_each(|key| without_runs.remove(key));
-    let mut work = Homework::new(without_runs, tab.area.detached());
+    let mut work = Homework::new(without_runs, tab.area.detached(), tick());
     work.retry();
     assert_eq!(work.has_unsaved(), tab.work.has_unsaved());
 }
@@ -132,7 +133,7 @@ proptest! {
         for (nth, step) in steps {
             let (tab, before) = (&mut tabs[nth], Seen::in_tab(&next_visit(&shared)));
             match step {
-                _ if tab.exam.finished_count() < finished_count => {}
+                _ if tab.exam.finished().len() < finished_count => {}
                 Step::Answer(question, choice) => answers[question] = choice.into_iter().collect(),
                 Step::Finish => (finished_count, answers) = (finished_count + 1, Default::default()),
                 _ => {}
@@ -140,8 +141,8 @@ proptest! {
             perform(step, tab, &shared);
             let stored = Seen::in_tab(&next_visit(&shared));
             stored.assert_follows(&before, true);
-            assert_eq!(stored.exam.finished_count(), finished_count);
-            let open = stored.exam.open();
+            assert_eq!(stored.finished_exams.len(), finished_count);
+            let open = next_visit(&shared).exam(&plan()).open();
             assert_eq!([0, 1, 2].map(|nth| open.answer(nth).cloned().unwrap_or_default()), answers);
             assert!(!tab.work.has_unsaved());
             assert_eq!(**tab.state.lessons().records(), stored.lessons);
@@ -155,7 +156,7 @@ proptest! {
         for (nth, step) in steps {
             let tab = &mut tabs[nth];
             let (shown, stored) = (Seen::in_tab(&tab.work), Seen::in_tab(&next_visit(&shared)));
-            let is_current = tab.exam.finished_count() == shown.exam.finished_count();
+            let is_current = tab.exam.finished().len() == shown.finished_exams.len();
             perform(step, tab, &shared);
             let (now_shown, now_stored) = (Seen::in_tab(&tab.work), Seen::in_tab(&next_visit(&shared)));
             // While nothing can be stored, two tabs can each finish the same attempt.
@@ -163,9 +164,9 @@ proptest! {
             match step {
                 Step::Reopen => {}
                 Step::Answer(question, choice) if is_current => {
-                    assert_eq!(now_shown.exam.open().answer(question).and_then(BTreeSet::first), choice.as_ref());
+                    assert_eq!(tab.exam.open().answer(question).and_then(BTreeSet::first), choice.as_ref());
                 }
-                Step::Reload => assert_eq!(now_shown.exam, shown.exam),
+                Step::Reload => assert_eq!((&now_shown.finished_exams, &now_shown.open_exams), (&shown.finished_exams, &shown.open_exams)),
                 _ => now_shown.assert_follows(&shown, false),
             }
             assert!(tab.work.has_unsaved() || now_shown == now_stored);

@@ -58,14 +58,18 @@ impl StoredLesson {
 /// Writes an answer. A choice that was selected but not submitted is not saved.
 fn write_answer(answer: &PageAnswer, out: &mut ByteWriter) {
     out.number(answer.page as u64);
-    out.byte(u8::from(answer.is_repeated) | u8::from(answer.is_shown) << 1);
+    out.byte(
+        u8::from(answer.is_repeated)
+            | u8::from(answer.is_shown) << 1
+            | u8::from(answer.is_by_others) << 2,
+    );
     out.byte(answer.graded);
 }
 
 fn read_answer(bytes: &mut ByteReader<'_>) -> Option<PageAnswer> {
     let (page, flags, graded) = (bytes.count(usize::MAX)?, bytes.byte()?, bytes.byte()?);
-    let (is_repeated, is_shown) = (flags & 1 != 0, flags & 2 != 0);
-    Some(PageAnswer { page, is_repeated, graded, marked: None, is_shown })
+    let (is_repeated, is_shown, is_by_others) = (flags & 1 != 0, flags & 2 != 0, flags & 4 != 0);
+    Some(PageAnswer { page, is_repeated, graded, marked: None, is_shown, is_by_others })
 }
 
 impl StoredCheckpoint {

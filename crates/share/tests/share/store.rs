@@ -65,6 +65,7 @@ fn reading() -> impl Strategy<Value = Option<StoredLesson>> {
     });
     let answer = (0..200_usize, any::<bool>(), any::<u8>(), any::<bool>());
     let answer = answer.prop_map(|(page, is_repeated, graded, is_shown)| PageAnswer {
+        is_by_others: graded % 2 == 1,
         page,
         is_repeated,
         graded,

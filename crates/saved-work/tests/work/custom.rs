@@ -1,0 +1,119 @@
+//! Tests the progress in custom lessons, and the copies of their sources.
+
+use std::rc::Rc;
+
+use app_state::{Action, AppState, LessonAction};
+use cluster::Settings;
+use lesson::{FROM_A_FILE, Lesson, MAX_LESSON_BYTES};
+use saved_work::custom_lessons::{find, name_of, remember};
+use saved_work::{PLAN_KEY, StorageArea};
+use share::{Saved, link};
+
+use super::browser::{Area, Tab, next_visit};
+
+/// Returns a custom lesson. A page that ends in `?` is a question whose first choice is correct. Every page
+/// has a speaker note.
+pub fn custom(title: &str, pages: &[&str]) -> Rc<Lesson> {
+    let page = |text: &&str| {
+        let choices =
+            if text.ends_with('?') { "\n\n- [x] This\n  Yes.\n- [ ] That\n  No." } else { "" };
+        format!("---\n\n{text}{choices}\n\n???\n\nSECRET\n\n")
+    };
+    let pages: String = pages.iter().map(page).collect();
+    parsed(&format!("---\ntitle: {title}\nsummary: S\nminutes: 1\norder: 1\n{pages}"))
+}
+
+fn parsed(source: &str) -> Rc<Lesson> {
+    let lesson = lesson::read(FROM_A_FILE, source).expect("the lesson is valid");
+    Lesson { source: Some(source.into()), ..lesson }.into()
+}
+
+pub fn teacher_in(lesson: &Rc<Lesson>) -> AppState {
+    AppState::new(Settings::default())
+        .expect("the settings are valid")
+        .after(LessonAction::Open(lesson.clone(), 0))
+}
+
+/// Opens a link as the page does. `built_in` is its lesson, unless that is a custom one.
+pub fn open_link(tab: &mut Tab, saved: &Saved, built_in: Option<Rc<Lesson>>) {
+    let opened = link::open(&link::to_fragment(saved).expect("it fits")).expect("the link opens");
+    tab.act(Action::open(opened));
+    let lesson = tab.state.lessons().source_to_resume().map(|source| parsed(source));
+    tab.act(LessonAction::Resume(lesson.or(built_in)));
+}
+
+fn student(shared: &Area, lesson: &Rc<Lesson>) -> Tab {
+    let mut tab = Tab::open(shared);
+    open_link(&mut tab, &teacher_in(lesson).lesson_for_class().expect("a lesson is open"), None);
+    tab
+}
+
+/// Returns the page and the number of correct answers that the class link opens with.
+fn place(shared: &Area, lesson: &Rc<Lesson>) -> (usize, usize) {
+    let tab = student(&shared.detached(), lesson);
+    (tab.state.lessons().reading().expect("it is open").page(), tab.state.lessons().first_tries().0)
+}
+
+#[test]
+fn a_class_link_continues_after_its_author_has_edited_the_lesson() {
+    let shared = Area::default();
+    let pages = ["Strat.", "One?", "Two?", "Three?", "End."];
+    student(&shared, &custom("T", &pages)).study(5, 0);
+    assert_eq!(place(&shared, &custom("T", &pages)), (3, 2));
+    assert_eq!(
+        place(&shared, &custom("T", &["Start.", "New.", "One?", "Two?", "Three?", "End."])),
+        (4, 2)
+    );
+    assert_eq!(
+        place(&shared, &custom("T", &["Strat.", "One?", "Edited?", "Three?", "End."])),
+        (1, 1)
+    );
+    assert_eq!(place(&shared, &custom("T", &["Strat.", "One?", "One?", "End."])), (1, 1));
+    assert_eq!(place(&shared, &custom("Another title", &pages)), (0, 0));
+}
+
+#[test]
+fn lessons_that_share_a_title_have_their_own_scores() {
+    let shared = Area::default();
+    let [first, second] =
+        ["One?", "Two?"].map(|question| custom("T", &["Start.", question, "End."]));
+    student(&shared, &first).study(9, 0);
+    assert_eq!(
+        (place(&shared, &second), next_visit(&shared).lessons().results(&second)),
+        ((0, 0), Vec::new())
+    );
+    student(&shared, &second).study(9, 1);
+    for (lesson, correct) in [(first, 1), (second, 0)] {
+        let results = next_visit(&shared).lessons().results(&lesson);
+        let scores: Vec<_> = results
+            .iter()
+            .map(|result| (result.correct, result.count, result.is_finished))
+            .collect();
+        assert_eq!(scores, [(correct, 1, true)]);
+    }
+}
+
+#[test]
+fn the_id_of_a_question_is_stable() {
+    let lesson = custom("A  quiz", &["Who\nwins?", "Who wins?"]);
+    assert_eq!(
+        (lesson.progress_id(), lesson.page_ids()),
+        ("custom: A quiz".to_owned(), vec![9_572_665_631_271_756_623, 12_161_764_034_259_393_980])
+    );
+}
+
+#[test]
+fn the_latest_sources_are_kept_until_homework_needs_their_room() {
+    let (shared, long) = (Area::default(), |letter: &str| letter.repeat(MAX_LESSON_BYTES - 9));
+    for source in [long("a"), "short".to_owned(), long("b"), long("c"), "short".to_owned()] {
+        remember(&shared, &source);
+    }
+    let is_kept = |source: &str| find(&shared, &name_of(source)).as_deref() == Some(source);
+    assert_eq!(
+        [&long("a"), &long("b"), &long("c"), "short"].map(is_kept),
+        [false, true, true, true]
+    );
+    shared.leave_room(0);
+    assert!(next_visit(&shared).set(PLAN_KEY, "terms"));
+    assert_eq!(shared.keys(), [PLAN_KEY]);
+}
