@@ -10,6 +10,7 @@ use yew::prelude::*;
 
 use super::story::{STORY, TrackOffer};
 use crate::ui::button::Button;
+use crate::ui::double_click::ACTS_ONCE;
 use crate::ui::icon::Icon;
 use crate::ui::shared::use_shared;
 
@@ -73,7 +74,7 @@ pub(crate) fn ForwardButton(props: &ForwardProps) -> Html {
     };
     match name {
         Some(name) if props.forward != Some(Forward::Scene(SceneStep::End)) => html! {
-            <Button class="main" name={shared.text(name)} icon={Icon::Step}
+            <Button class={classes!("main", ACTS_ONCE)} name={shared.text(name)} icon={Icon::Step}
                 key_name={shows_key.then_some("PageDown")}
                 onclick={shared.callback(LessonAction::Forward)} />
         },
@@ -91,8 +92,6 @@ type Offer = (Key, Action);
 pub(super) struct NavigationProps {
     forward: Option<Forward>,
     can_go_back: bool,
-    /// A text that differs for each page.
-    page: AttrValue,
     /// The number of completed steps and the total number of steps on the page.
     steps: (usize, usize),
     /// Whether a story advances by itself, or `None` unless a story is in progress.
@@ -124,7 +123,6 @@ impl NavigationProps {
         let leaves = matches!(forward, Some(Forward::NextLesson(_)));
         Self {
             can_go_back: state.has_backward(),
-            page: format!("{} {}", reading.lesson().slug, reading.page()).into(),
             steps: reading.steps(),
             autoplays: lessons.story_autoplays().filter(|_| is_story && !has_ended),
             is_exploring: (!is_story && !reading.needs_all_controls())
@@ -171,7 +169,7 @@ pub(super) fn Navigation(props: &NavigationProps) -> Html {
     let dot = |nth: usize| html! { <i class={classes!((nth < done).then_some("done"))}></i> };
     let is_icon = exit == key!("lesson-leave");
     html! {
-        <div class="lesson-way" data-subject={props.page.clone()}>
+        <div class="lesson-way">
             <Button class="lesson-exit" name={shared.text(exit)} icon={is_icon.then_some(Icon::Cross)}
                 compact={is_icon} onclick={shared.callback(leave)} />
             if let Some((name, action)) = props.onward.clone() {

@@ -16,6 +16,7 @@ use self::new_scene::NewScene;
 use self::saved::{SavedTalks, TalkKeeper};
 use self::scenes::SceneRow;
 use crate::ui::button::Button;
+use crate::ui::double_click::ACTS_ONCE;
 use crate::ui::icon::Icon;
 use crate::ui::presenter::PresenterState;
 use crate::ui::shared::use_shared;
@@ -91,7 +92,7 @@ pub(crate) fn TalkPanel(props: &TalkProps) -> Html {
             if talk.scenes.is_empty() {
                 <p class="panel-reason">{ shared.text(key!("talk-empty")) }</p>
             } else {
-                <ol class="scenes" data-subject={talk.scenes.len().to_string()}>{ for talk.scenes.iter().enumerate().map(row) }</ol>
+                <ol class={classes!("scenes", ACTS_ONCE)}>{ for talk.scenes.iter().enumerate().map(row) }</ol>
                 <div class="panel-row talk-start">
                     <Button class="main" name={shared.text(key!("talk-start"))} icon={Icon::Presenter} onclick={start} />
                     <Button name={shared.text(key!("talk-new"))}
