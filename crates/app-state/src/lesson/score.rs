@@ -21,7 +21,7 @@ pub(super) struct Score {
     /// One mark per page.
     marks: Vec<Mark>,
     pub(super) answers: Rc<Answers>,
-    /// Whether the user left the lesson at its end.
+    /// Whether the user left the lesson at its end, rather than at a question on its last page.
     pub(super) is_over: bool,
     /// Whether the user has been at the end with every question answered or skipped.
     pub(super) was_completed: bool,
@@ -77,7 +77,7 @@ impl Score {
     /// in which the page opened.
     pub(super) fn observe(&mut self, reading: &Reading, has_moved_on: bool) {
         self.answers.clone_from(&reading.current.answers);
-        self.is_over = reading.is_over();
+        self.is_over = reading.is_over() && (reading.is_repeated() || !reading.has_open_question());
         if reading.is_repeated() {
             return;
         }
@@ -89,7 +89,7 @@ impl Score {
         if *mark == Mark::Passing && reading.is_explained() {
             *mark = Mark::Correct;
         }
-        self.was_completed |= self.is_over && !self.marks.contains(&Mark::Untried);
+        self.was_completed |= reading.is_over() && !self.marks.contains(&Mark::Untried);
     }
 
     /// Returns what to add to `known`, the attempt's record, while `page` is on screen.

@@ -205,7 +205,7 @@ impl Lessons {
         };
         let kept = self.score().filter(is_current).cloned();
         let left_end = previous.is_some_and(|previous| {
-            previous.is_over() && kept.as_ref().is_some_and(|score| score.is_at(previous.lesson()))
+            kept.as_ref().is_some_and(|score| score.is_over && score.is_at(previous.lesson()))
         });
         let (mut answers, mut target) = (Rc::default(), page);
         match (kept, latest) {

@@ -219,31 +219,7 @@ impl Device {
             Step::Reload if tab.state.lessons().lesson_to_resume().is_none() => tab.reload(),
             Step::Reload | Step::Reopen => *tab = Tab::open(&self.shared),
             Step::LeaveRoom(bytes) => self.shared.leave_room(bytes),
-            Step::Import => {
-                let (file, begun) = (other.tabs[nth].work.to_file(), tab.exam.unfinished());
-                tab.work.open_file(&file).expect("the file opens");
-                let once = tab.work.to_file();
-                tab.work.open_file(&file).expect("the file opens");
-                assert_eq!(tab.work.to_file(), once);
-                // The other device may have continued an attempt that it got from this one, or gave to it.
-                let unfinished = tab.work.exam(&plan()).unfinished();
-                assert!(
-                    self.has_exported
-                        || other.has_exported
-                        || begun.iter().all(|attempt| unfinished.contains(attempt))
-                );
-                other.has_exported = true;
-                let Done { first_tries, answers, scores, exams } = other.done.clone();
-                done.first_tries.extend(first_tries);
-                done.answers.extend(answers);
-                done.scores.extend(
-                    scores
-                        .into_iter()
-                        .filter(|score| !done.scores.contains(score))
-                        .collect::<Vec<_>>(),
-                );
-                done.exams.extend(exams);
-            }
+            Step::Import => self.import(nth, other),
         }
         // Opening a lesson at its end passes its questions, and going back shows their solutions.
         let reading = self.tabs[nth].state.lessons().open_reading();
@@ -253,6 +229,30 @@ impl Device {
             let (lesson, page) = question(reading.lesson(), reading.page());
             self.done.answers.insert((lesson, page, false));
         }
+    }
+
+    fn import(&mut self, nth: usize, other: &mut Self) {
+        let (tab, done) = (&mut self.tabs[nth], &mut self.done);
+        let (file, begun) = (other.tabs[nth].work.to_file(), tab.exam.unfinished());
+        tab.work.open_file(&file).expect("the file opens");
+        let once = tab.work.to_file();
+        tab.work.open_file(&file).expect("the file opens");
+        assert_eq!(tab.work.to_file(), once);
+        // The other device may have continued an attempt that it got from this one, or gave to it.
+        let unfinished = tab.work.exam(&plan()).unfinished();
+        assert!(
+            self.has_exported
+                || other.has_exported
+                || begun.iter().all(|attempt| unfinished.contains(attempt))
+        );
+        other.has_exported = true;
+        let Done { first_tries, answers, scores, exams } = other.done.clone();
+        done.first_tries.extend(first_tries);
+        done.answers.extend(answers);
+        done.scores.extend(
+            scores.into_iter().filter(|score| !done.scores.contains(score)).collect::<Vec<_>>(),
+        );
+        done.exams.extend(exams);
     }
 
     /// Delivers the browser's events: each tab gets the other's unsaved work, and loads the records.
