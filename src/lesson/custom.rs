@@ -8,7 +8,7 @@
 use std::cell::Cell;
 use std::rc::Rc;
 
-use app_state::{LessonAction, Notice, Reading, UiAction};
+use app_state::{LessonAction, Notice, ProgressAction, Reading, UiAction};
 use lesson::{Block, FROM_A_FILE, Inline, Lesson, LessonError, LessonErrorKind, Link};
 use saved_work::custom_lessons;
 use text::{Texts, key};
@@ -75,11 +75,11 @@ pub(super) fn use_resume(shared: &Shared, source: Option<Rc<str>>) {
             spawn_local(async move {
                 match read(source).await {
                     _ if is_stale.get() => {}
-                    Ok(lesson) => shared.dispatch(LessonAction::Resume(Some(lesson))),
+                    Ok(lesson) => shared.dispatch(ProgressAction::Resume(Some(lesson))),
                     Err(error) => {
                         // If only the download failed, keep the lesson for the next reload.
                         if error.kind != LessonErrorKind::NoReader {
-                            shared.dispatch(LessonAction::Resume(None));
+                            shared.dispatch(ProgressAction::Resume(None));
                         }
                         shared.dispatch(UiAction::Notify(Notice::Lesson(error)));
                     }

@@ -3,7 +3,9 @@
 use std::cell::Cell;
 use std::rc::Rc;
 
-use app_state::{AppState, LessonAction, Notice, Panel, UiAction, parse_page_parameter};
+use app_state::{
+    AppState, LessonAction, Notice, Panel, ProgressAction, UiAction, parse_page_parameter,
+};
 use gloo_timers::callback::Timeout;
 pub use lesson::FROM_A_FILE;
 use lesson::{Catalog, CompletedLessons, Lesson, MAX_PAGES};
@@ -74,8 +76,8 @@ pub fn use_library(shared: &Shared, state: &AppState, room_needs_them: bool) -> 
             }
             if let Some(slug) = to_resume {
                 shared.dispatch(match catalog.replacement(slug) {
-                    Some((lesson, page)) => LessonAction::ResumeAt(lesson.clone(), page),
-                    None => LessonAction::Resume(find(slug, catalog)),
+                    Some((lesson, page)) => ProgressAction::ResumeAt(lesson.clone(), page),
+                    None => ProgressAction::Resume(find(slug, catalog)),
                 });
             }
         });

@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use app_state::{LessonAction, Reading, Records};
+use app_state::{ProgressAction, Reading, Records};
 use saved_work::Homework;
 use yew::prelude::*;
 
@@ -23,7 +23,7 @@ pub(super) fn use_records(shared: &Shared, records: &Rc<Records>, embedded: bool
     use_effect_with(revision, move |_| {
         if !embedded {
             let stored = homework::read(Homework::lessons);
-            shared.dispatch(LessonAction::LoadRecords(stored.into(), homework::device()));
+            shared.dispatch(ProgressAction::LoadRecords(stored.into(), homework::device()));
         }
     });
 }

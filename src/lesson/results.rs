@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use app_state::{LessonAction, LessonResult, Panel, UiAction};
+use app_state::{LessonAction, LessonResult, Panel, ProgressAction, UiAction};
 use lesson::{Curriculum, Lesson, Track};
 use text::{Texts, key};
 use yew::prelude::*;
@@ -39,7 +39,7 @@ pub(super) fn Results(props: &ResultsProps) -> Html {
         html! {
             if result.to_retry > 0 {
                 <Button name={shared.texts.with(key!("track-missed"), &args)}
-                    onclick={shared.callback(LessonAction::Review(lesson.clone()))} />
+                    onclick={shared.callback(ProgressAction::Review(lesson.clone()))} />
             }
         }
     };

@@ -4,7 +4,7 @@
 use std::cell::RefCell;
 use std::rc::Rc;
 
-use app_state::{AppState, LessonAction, Panel, UiAction};
+use app_state::{AppState, Panel, ProgressAction, UiAction};
 use gloo_events::EventListener;
 use gloo_timers::callback::Timeout;
 use wasm_bindgen::JsValue;
@@ -129,14 +129,14 @@ fn on_popstate(sync: &Rc<RefCell<UrlSync>>) {
     drop(state);
     match page {
         Some((slug, page)) if lesson.as_ref() == Some(&slug) => {
-            shared.dispatch(LessonAction::Visit(Some(page)));
+            shared.dispatch(ProgressAction::Visit(Some(page)));
         }
         Some(requested) => {
             shared.dispatch(UiAction::Close);
             open.emit(requested);
         }
         None => {
-            shared.dispatch(LessonAction::Visit(None));
+            shared.dispatch(ProgressAction::Visit(None));
             if planning::is_in_url() && !has_open_plan {
                 shared.dispatch(UiAction::TogglePanel(Panel::Plan));
             }

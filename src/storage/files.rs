@@ -1,6 +1,6 @@
 //! Opens files that the user picks or drops.
 
-use app_state::{Action, LessonAction, Notice, UiAction};
+use app_state::{Action, Notice, ProgressAction, UiAction};
 use js_sys::Array;
 use lesson::{LessonError, LessonErrorKind};
 use saved_work::is_progress_file;
@@ -116,7 +116,7 @@ async fn open_lesson(file_name: String, text: &str) -> Action {
     match checked {
         Ok(lesson) => {
             custom::remember_as_own(text);
-            LessonAction::OpenFile(lesson, file_name.into()).into()
+            ProgressAction::OpenFile(lesson, file_name.into()).into()
         }
         Err(error) => Action::Ui(UiAction::Notify(Notice::Lesson(error))),
     }

@@ -37,6 +37,8 @@ pub enum Action {
     Seat(SeatAction),
     /// Navigates a lesson.
     Lesson(LessonAction),
+    /// Returns to a place in a lesson.
+    Progress(Deferred<ProgressAction>),
     /// Replaces the run.
     Run(Deferred<RunAction>),
     /// Changes only the user interface.
@@ -127,9 +129,10 @@ impl Action {
                 LessonAction::InstallCurriculum(..)
                     | LessonAction::InstallTrack(..)
                     | LessonAction::SetPresented(_)
-                    | LessonAction::LoadRecords(..)
-                    | LessonAction::Resume(_)
-            ) | Self::Ui(UiAction::Scrub(_) | UiAction::SetRoomKeys(_))
+            ) | Self::Progress(Deferred {
+                action: ProgressAction::LoadRecords(..) | ProgressAction::Resume(_),
+                ..
+            }) | Self::Ui(UiAction::Scrub(_) | UiAction::SetRoomKeys(_))
         )
     }
 
@@ -139,7 +142,8 @@ impl Action {
             && !matches!(
                 self,
                 Self::Clock(ClockAction::FinishStep(_) | ClockAction::Animate(_))
-                    | Self::Lesson(LessonAction::Translate(_) | LessonAction::ResumeAt(..))
+                    | Self::Lesson(LessonAction::Translate(_))
+                    | Self::Progress(Deferred { action: ProgressAction::ResumeAt(..), .. })
                     | Self::Ui(UiAction::Notify(_))
             )
     }
@@ -174,8 +178,9 @@ impl Action {
             Self::Travel(_) | Self::Branch(_) | Self::Talk(_) | Self::Cluster(_) | Self::Run(_) => {
                 true
             }
-            Self::Lesson(action) => {
-                matches!(action, LessonAction::Open(..) | LessonAction::OpenFile(..))
+            Self::Lesson(action) => matches!(action, LessonAction::Open(..)),
+            Self::Progress(Deferred { action, .. }) => {
+                matches!(action, ProgressAction::OpenFile(..))
             }
             Self::Seat(_) | Self::Ui(_) => false,
         }
@@ -206,16 +211,21 @@ impl Action {
         !matches!(
             self,
             Self::Travel(Undo | Redo | Back)
-                | Self::Lesson(LessonAction::Backward | LessonAction::Resume(_))
+                | Self::Lesson(LessonAction::Backward)
+                | Self::Progress(Deferred { action: ProgressAction::Resume(_), .. })
         )
     }
 
     /// Returns whether this action stops the remaining steps of a lesson page from playing
     /// automatically.
     pub(crate) fn stops_page_autoplay(&self) -> bool {
-        use LessonAction::{Backward, Leave, Visit};
+        use LessonAction::{Backward, Leave};
         self.interference() == Some(Interference::Navigation)
-            || matches!(self, Self::Lesson(Backward | Leave | Visit(_)))
+            || matches!(
+                self,
+                Self::Lesson(Backward | Leave)
+                    | Self::Progress(Deferred { action: ProgressAction::Visit(_), .. })
+            )
     }
 
     /// Returns the way in which this action can make the run diverge from a lesson's script, or
@@ -228,7 +238,9 @@ impl Action {
                 Some(Interference::Command)
             }
             Self::Travel(_) | Self::Branch(_) | Self::Run(_) => Some(Interference::Navigation),
-            Self::Clock(_) | Self::Talk(_) | Self::Lesson(_) | Self::Ui(_) => None,
+            Self::Clock(_) | Self::Talk(_) | Self::Lesson(_) | Self::Progress(_) | Self::Ui(_) => {
+                None
+            }
         }
     }
 }
@@ -458,22 +470,11 @@ pub enum LinkDirections {
 pub enum LessonAction {
     /// Opens a lesson at the page with this zero-based index.
     Open(Rc<Lesson>, usize),
-    /// Opens a lesson from the file with this name. If it has the title or the file name of the
-    /// current custom lesson, it is an edit of that lesson, and opens at the same page.
-    OpenFile(Rc<Lesson>, Rc<str>),
     /// Switches to a translation of the current lesson.
     Translate(Rc<Lesson>),
-    /// Resumes the lesson that was open before a reload. `None` means that the lesson no longer
-    /// exists.
-    Resume(Option<Rc<Lesson>>),
-    /// Opens this lesson at this page after a reload. It is used instead of `Resume` when the
-    /// lesson that the user had open has been replaced by this one.
-    ResumeAt(Rc<Lesson>, usize),
     /// Installs the curriculum once the lessons have loaded.
     InstallCurriculum(Rc<Curriculum>),
-    /// Installs a curriculum that follows a *track*, which is a ready-made sequence of lessons. A
-    /// teacher's own plan assumes an audience that discusses each answer first. A track does not,
-    /// so answers are graded immediately.
+    /// Installs a curriculum that follows a *track*, which is a ready-made sequence of lessons.
     InstallTrack(Rc<Curriculum>),
     /// Performs the action that [`AppState::forward`](crate::AppState::forward) returns.
     Forward,
@@ -481,10 +482,6 @@ pub enum LessonAction {
     Choose(usize),
     /// Repeats the next missed question, if the lesson is over.
     Repeat,
-    /// Repeats a lesson's missed questions, and then returns to the track's results.
-    Review(Rc<Lesson>),
-    /// Adds the progress from earlier visits and other tabs.
-    LoadRecords(Rc<Records>, Device),
     /// Shows or hides the controls that the page does not need.
     Explore,
     /// Reports whether a presenter is in control.
@@ -497,15 +494,33 @@ pub enum LessonAction {
     Return,
     /// Suspends the lesson so that the user can experiment with the cluster.
     PlayFreely,
-    /// Handles the browser's Back or Forward button. Goes to the given lesson page. `None` goes
-    /// back to the run that was on screen before the lesson was opened.
-    Visit(Option<usize>),
     /// Plays the page's next step if [`AppState::continues_page`](crate::AppState::continues_page) returns `true`.
     ContinuePage,
     /// Advances the story when its delay has elapsed.
     AdvanceStory,
     /// Pauses or resumes the story.
     PauseStory,
+}
+
+/// An action that returns to a place in a lesson, or loads the progress in it.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub enum ProgressAction {
+    /// Opens a lesson from the file with this name. If it has the title or the file name of the
+    /// current custom lesson, it is an edit of that lesson, and opens at the same page.
+    OpenFile(Rc<Lesson>, Rc<str>),
+    /// Resumes the lesson that was open before a reload. `None` means that the lesson no longer
+    /// exists.
+    Resume(Option<Rc<Lesson>>),
+    /// Opens this lesson at this page after a reload. It is used instead of `Resume` when the
+    /// lesson that the user had open has been replaced by this one.
+    ResumeAt(Rc<Lesson>, usize),
+    /// Repeats a lesson's missed questions, and then returns to the track's results.
+    Review(Rc<Lesson>),
+    /// Adds the progress from earlier visits and other tabs.
+    LoadRecords(Rc<Records>, Device),
+    /// Handles the browser's Back or Forward button. Goes to the given lesson page. `None` goes
+    /// back to the run that was on screen before the lesson was opened.
+    Visit(Option<usize>),
 }
 
 /// An action on the user interface that leaves the cluster unchanged.

@@ -56,7 +56,7 @@ mod url_parameters;
 
 pub use self::action::{
     Action, BranchAction, ClockAction, ClusterAction, Deferred, LessonAction, LinkDirections,
-    RunAction, SeatAction, TalkAction, TravelAction, UiAction,
+    ProgressAction, RunAction, SeatAction, TalkAction, TravelAction, UiAction,
 };
 pub use self::frame_clock::{Frame, FrameClock};
 pub use self::history::{

@@ -6,7 +6,8 @@
 
 use app_state::keys::{Effect, KeyPress, Screen, ScreenEffect};
 use app_state::{
-    Action, AppState, ClockAction, ClusterAction, LessonAction, Preset, TravelAction, UiAction,
+    Action, AppState, ClockAction, ClusterAction, LessonAction, Preset, ProgressAction,
+    TravelAction, UiAction,
 };
 use cluster::{Command, EnvelopeId};
 use raft::{Micros, Term};
@@ -187,7 +188,7 @@ impl PresenterCommand {
             Self::Redo => Action::Travel(TravelAction::Redo),
             Self::ToggleView(view) => Action::Ui(UiAction::ToggleView(*view)),
             Self::Play(lines) => Action::play_lines(lines),
-            Self::Page(page) => LessonAction::Visit(Some(*page)).into(),
+            Self::Page(page) => ProgressAction::Visit(Some(*page)).into(),
             Self::Scene(index) => TravelAction::Scene(*index).into(),
             Self::StartTalk => TravelAction::Scene(0).into(),
             Self::NextScene => TravelAction::NextScene.into(),

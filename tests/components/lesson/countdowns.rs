@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use app_state::{AppState, Forward, LessonAction};
+use app_state::{AppState, Forward, LessonAction, ProgressAction};
 use cluster::Command;
 use lesson::Lesson;
 use raft::{Micros, ServerId};
@@ -107,7 +107,7 @@ fn progress_that_was_saved_with_an_earlier_script_keeps_its_run_and_page_and_can
         let current = lessons.iter().find(|lesson| lesson.slug == earlier.slug);
         for saved in frames(opened(&earlier)) {
             let (restored, _) = AppState::restored(&saved.stored()).expect("the run replays");
-            let resumed = apply(restored, [LessonAction::Resume(current.cloned())]);
+            let resumed = apply(restored, [ProgressAction::Resume(current.cloned())]);
             assert!(saved.position() == 0 || resumed.cluster() == saved.cluster());
             assert_eq!(page_number(&resumed), page_number(&saved));
             assert_eq!(frames(resumed).last().map(page_number), Some(earlier.pages.len()));

@@ -177,6 +177,7 @@ fn handle(state: &mut AppState, action: Action) -> bool {
         Action::Lesson(action) => navigation::handle_lesson(state, action),
         Action::Run(Deferred { action, handler }) => handler(state, action),
         Action::Talk(Deferred { action, handler }) => handler(state, action),
+        Action::Progress(Deferred { action, handler }) => handler(state, action),
         Action::Ui(action) => ui::handle(state, action),
     };
     let changed = !state.timeline.is_showing(&cluster);

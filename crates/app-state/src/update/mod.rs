@@ -18,6 +18,7 @@ mod line;
 mod messages;
 mod navigation;
 mod play;
+mod progress;
 mod runs;
 mod scenes;
 mod script;

@@ -45,36 +45,16 @@ pub(super) fn handle_lesson(state: &mut AppState, action: LessonAction) -> Outco
             state.lessons.set_autoplays(page == 0 && state.playback.animates());
             return outcome;
         }
-        LessonAction::OpenFile(lesson, name) => {
-            let edited = state.lessons.reading().filter(|it| it.is_edited_by(&lesson, &name));
-            let page = edited.map(|reading| reading.page().min(lesson.pages.len() - 1));
-            let page = page.unwrap_or_else(|| state.lessons.own_records().page_in(&lesson));
-            let outcome = handle_lesson(state, LessonAction::Open(lesson, page));
-            if let Some(reading) = state.lessons.reading_mut() {
-                reading.set_file_name(name);
-            }
-            return outcome;
-        }
-        LessonAction::ResumeAt(lesson, page) => {
-            if state.lessons.take_progress_to_resume().is_some_and(|stored| !stored.is_closed) {
-                return open_lesson(state, &lesson, page);
-            }
-        }
         LessonAction::Translate(lesson) => state.lessons.translate(&lesson),
-        LessonAction::Resume(found) => return lesson::resume_after_reload(state, found.as_ref()),
         LessonAction::InstallCurriculum(curriculum) => state.lessons.install(curriculum, false),
         LessonAction::InstallTrack(curriculum) => state.lessons.install(curriculum, true),
         LessonAction::Choose(choice) => state.lessons.choose_answer(choice),
         LessonAction::Repeat => lesson::repeat_missed(state),
-        LessonAction::Review(missed) => return lesson::review(state, &missed),
-        LessonAction::LoadRecords(records, device) => state.lessons.load_records(&records, device),
         LessonAction::Explore => state.lessons.toggle_exploring(),
         LessonAction::SetPresented(is_presented) => state.lessons.set_presented(is_presented),
         LessonAction::Forward => return forward(state),
         LessonAction::Backward => return backward(state),
         LessonAction::Leave => lesson::leave(state),
-        LessonAction::Visit(Some(page)) => return lesson::visit_page(state, page),
-        LessonAction::Visit(None) => lesson::visit_free_play(state),
         LessonAction::Return => lesson::return_to_path(state),
         LessonAction::PlayFreely => {
             if let Some(reading) = state.lessons.reading_mut() {

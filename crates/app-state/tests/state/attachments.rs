@@ -4,8 +4,8 @@
 use std::rc::Rc;
 
 use app_state::{
-    Action, AppState, ClockAction, ClusterAction, LessonAction, Notice, Preset, Reading, RunAction,
-    TravelAction,
+    Action, AppState, ClockAction, ClusterAction, LessonAction, Notice, Preset, ProgressAction,
+    Reading, RunAction, TravelAction,
 };
 use cluster::{Cluster, Command, Settings};
 use lesson::{FROM_A_FILE, Lesson};
@@ -41,7 +41,7 @@ fn resumed(state: AppState) -> AppState {
     let is_of_course = state.lessons().lesson_to_resume().is_some_and(|it| **it == *COURSE_ID);
     let lesson = lesson.or_else(|| is_of_course.then(of_course));
     let state = state.after(LessonAction::InstallCurriculum(Rc::default()));
-    state.after(LessonAction::Resume(lesson))
+    state.after(ProgressAction::Resume(lesson))
 }
 
 fn reading(page: usize) -> AppState {

@@ -2,7 +2,7 @@
 //! Their learner answered every multiple-choice question correctly.
 
 use app_state::sync::{RunMirror, RunWriter};
-use app_state::{AppState, ClockAction, Forward, LessonAction};
+use app_state::{AppState, ClockAction, Forward, LessonAction, ProgressAction};
 use cluster::Mode;
 use room::{Room, RoomAction, RoomEntry, ShownLesson};
 use share::store::StoredLesson;
@@ -43,7 +43,8 @@ fn assert_continues(mut state: AppState, saved: &AppState, progress: &StoredLess
 fn a_session_or_a_link_keeps_its_run_page_and_answers() {
     let catalog = catalog("en");
     for (saved, progress) in saved_states() {
-        let state = saved.clone().after(LessonAction::Resume(catalog.get(&progress.slug).cloned()));
+        let state =
+            saved.clone().after(ProgressAction::Resume(catalog.get(&progress.slug).cloned()));
         let resumed = state.stored().lesson.expect("the lesson is open");
         for answer in progress.answers.iter() {
             assert_eq!(resumed.answers.get(answer.page, false), *answer, "{}", progress.slug);

@@ -7,7 +7,7 @@ use std::rc::Rc;
 use std::sync::Arc;
 
 use app_state::sync::{Activity, Effect, Now, Session, SessionEvent};
-use app_state::{Action, AppState, ClockAction, LessonAction, Panel, UiAction};
+use app_state::{Action, AppState, ClockAction, LessonAction, Panel, ProgressAction, UiAction};
 use cluster::Settings;
 use lesson::{Catalog, Curriculum, FROM_A_FILE, Lesson, Track};
 use proptest::prelude::Rng;
@@ -209,7 +209,7 @@ impl Class {
         let tab = &mut self.tabs[nth];
         tab.apply(LessonAction::InstallTrack(Curriculum { catalog, plan }.into()));
         if let Some(slug) = tab.state.lessons().lesson_to_resume().cloned() {
-            tab.apply(LessonAction::Resume(Some(lesson(&slug))));
+            tab.apply(ProgressAction::Resume(Some(lesson(&slug))));
         }
         self.settle();
     }

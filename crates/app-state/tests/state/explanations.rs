@@ -5,8 +5,8 @@
 use std::rc::Rc;
 
 use app_state::{
-    Action, AppState, ClockAction, ClusterAction, Forward, LessonAction, Reading, SeatAction,
-    TravelAction,
+    Action, AppState, ClockAction, ClusterAction, Forward, LessonAction, ProgressAction, Reading,
+    SeatAction, TravelAction,
 };
 use cluster::Command;
 use lesson::{Curriculum, Lesson, Track};
@@ -205,7 +205,7 @@ fn reloaded(state: &AppState) -> AppState {
 #[test]
 fn a_session_in_a_retired_lesson_resumes_in_its_replacement() {
     let replacement = Rc::new(Lesson { slug: "u".into(), ..Lesson::clone(&lesson()) });
-    let resume = LessonAction::ResumeAt(replacement, 2);
+    let resume = ProgressAction::ResumeAt(replacement, 2);
     let resumed = reloaded(&at_page(1)).after(resume.clone());
     assert_eq!((&*reading(&resumed).lesson().slug, reading(&resumed).page()), ("u", 2));
     let closed = reloaded(&at_page(1).after(LessonAction::Leave)).after(resume);
@@ -218,6 +218,6 @@ fn a_session_in_a_lesson_with_fewer_commands_restarts_its_page() {
     let end = end.after(LessonAction::Forward);
     let shorter = lesson_file(&PAGES).replace("settle\n", "");
     let shorter = Rc::new(lesson::read("t", &shorter).expect("the lesson is valid"));
-    let resumed = reloaded(&end).after(LessonAction::Resume(Some(shorter)));
+    let resumed = reloaded(&end).after(ProgressAction::Resume(Some(shorter)));
     assert_eq!((reading(&resumed).page(), reading(&resumed).steps()), (1, (0, 1)));
 }

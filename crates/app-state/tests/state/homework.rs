@@ -3,7 +3,9 @@
 use std::rc::Rc;
 
 use app_state::attempts::Device;
-use app_state::{AppState, Forward, LessonAction, Panel, Reading, Records, UiAction};
+use app_state::{
+    AppState, Forward, LessonAction, Panel, ProgressAction, Reading, Records, UiAction,
+};
 use lesson::{Catalog, Curriculum, Track};
 use share::{link, store};
 
@@ -13,7 +15,7 @@ use super::plan::{catalog, following};
 fn visit(catalog: &Rc<Catalog>, track: Track, stored: &str) -> AppState {
     let curriculum = Curriculum { catalog: catalog.clone(), plan: track.plan(catalog) };
     following(catalog, "")
-        .after(LessonAction::LoadRecords(Records::from_text(stored).into(), Device::default()))
+        .after(ProgressAction::LoadRecords(Records::from_text(stored).into(), Device::default()))
         .after(LessonAction::InstallTrack(curriculum.into()))
         .after(UiAction::Open(Panel::Plan))
 }
@@ -113,7 +115,7 @@ fn the_results_repeat_every_missed_question_and_role_form() {
             };
             let (right, count) = score(&end).expect("the lesson has questions");
             for start in [&end, &next_day] {
-                let review = start.clone().after(LessonAction::Review(lesson.clone()));
+                let review = start.clone().after(ProgressAction::Review(lesson.clone()));
                 let states = [vec![review.clone()], walk(review)].concat();
                 let asks = |it: &&AppState| {
                     reading(it).has_open_question() || it.playback().prompt().is_some()
@@ -141,7 +143,7 @@ fn a_reload_restores_every_step_of_a_review() {
     let mut pages = Vec::new();
     while reading(&state).is_repeated() {
         let (restored, _) = AppState::restored(&state.stored()).expect("the run replays");
-        let restored = restored.after(LessonAction::Resume(Some(lesson.clone())));
+        let restored = restored.after(ProgressAction::Resume(Some(lesson.clone())));
         assert!(reading(&restored).is_on_same_page(reading(&state)) && !restored.has_diverged());
         assert_eq!(reading(&restored).steps(), reading(&state).steps());
         assert_eq!(restored.seats().taken(), state.seats().taken());
@@ -173,7 +175,8 @@ fn progress_in_a_changed_lesson_keeps_its_run_and_answers_and_can_continue() {
     });
     for (nth, saved) in linked.chain(stored).enumerate() {
         let progress = saved.stored().lesson.expect("a lesson was open");
-        let state = saved.clone().after(LessonAction::Resume(catalog.get(&progress.slug).cloned()));
+        let state =
+            saved.clone().after(ProgressAction::Resume(catalog.get(&progress.slug).cloned()));
         assert_eq!(state.ui().notice(), None);
         assert!(saved.position() == 0 || state.cluster() == saved.cluster(), "{nth}");
         assert_eq!(Some(reading(&state).page()), progress.checkpoints.last().map(|it| it.page));

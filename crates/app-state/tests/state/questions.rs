@@ -4,7 +4,8 @@
 use std::rc::Rc;
 
 use app_state::{
-    AppState, ClockAction, ClusterAction, Forward, LessonAction, SeatAction, TravelAction,
+    AppState, ClockAction, ClusterAction, Forward, LessonAction, ProgressAction, SeatAction,
+    TravelAction,
 };
 use cluster::{Cluster, Settings};
 use lesson::{Curriculum, Lesson};
@@ -117,7 +118,7 @@ fn a_missed_question_is_repeated_with_its_cluster() {
     let back = [LessonAction::Backward, LessonAction::Backward, LessonAction::Backward];
     let back = back.into_iter().fold(over, AppState::after);
     assert!(visible_state(&back) == visible_state(&end));
-    let visited = last.after(LessonAction::Visit(Some(2)));
+    let visited = last.after(ProgressAction::Visit(Some(2)));
     assert!(visible_state(&visited) == visible_state(&end), "browser navigation ends the review");
 }
 
@@ -132,7 +133,7 @@ fn a_command_during_a_repeated_question_can_be_undone() {
 
 fn restored(state: &AppState) -> AppState {
     let (restored, _) = AppState::restored(&state.stored()).expect("the run can be replayed");
-    restored.after(ClockAction::Animate(false)).after(LessonAction::Resume(Some(lesson())))
+    restored.after(ClockAction::Animate(false)).after(ProgressAction::Resume(Some(lesson())))
 }
 
 #[test]
@@ -200,7 +201,7 @@ fn a_reload_during_a_repeated_question_stays_on_it() {
     }
     let (restored, skipped) = AppState::restored(&state.stored()).expect("the run can be replayed");
     let install = LessonAction::InstallCurriculum(Rc::default());
-    let restored = restored.after(install).after(LessonAction::Resume(Some(lesson())));
+    let restored = restored.after(install).after(ProgressAction::Resume(Some(lesson())));
     assert_eq!((skipped, restored.has_diverged()), (0, false));
     assert_eq!(restored.forward(), Some(Forward::Reveal));
     assert!(visible_state(&restored) == visible_state(&state));

@@ -4,8 +4,8 @@ use std::rc::Rc;
 
 use app_state::sync::{Conductor, RunMirror, RunWriter, most_advanced, next_side_group_action};
 use app_state::{
-    Action, AppState, ClockAction, ClusterAction, LessonAction, Panel, RunAction, SeatAction,
-    TravelAction, UiAction,
+    Action, AppState, ClockAction, ClusterAction, LessonAction, Panel, ProgressAction, RunAction,
+    SeatAction, TravelAction, UiAction,
 };
 use cluster::{Command, Settings};
 use lesson::Lesson;
@@ -587,7 +587,7 @@ fn a_presenter_who_reloads_mid_line_resumes_at_the_open_prompt() {
     let (restored, _) = AppState::restored(&room.app.0.stored()).expect("the run can be replayed");
     (room.app.0, room.conductor) = (restored, Conductor::new(0));
     room.settle();
-    room.app.apply(LessonAction::Resume(Some(lesson)));
+    room.app.apply(ProgressAction::Resume(Some(lesson)));
     room.settle();
     assert_eq!(room.room.groups[0].shown, published);
     room.submit_answer(1, true);

@@ -3,8 +3,8 @@
 use std::rc::Rc;
 
 use app_state::{
-    Action, AppState, ClockAction, ClusterAction, Forward, LessonAction, Panel, RunAction,
-    TravelAction, UiAction,
+    Action, AppState, ClockAction, ClusterAction, Forward, LessonAction, Panel, ProgressAction,
+    RunAction, TravelAction, UiAction,
 };
 use cluster::{Command, Settings};
 use lesson::Lesson;
@@ -150,7 +150,7 @@ fn going_back_pauses_the_story() {
     for page in 1..story("en").pages.len() {
         let state = story_at(page);
         assert_eq!(state.lessons().story_autoplays(), Some(true));
-        let visit = LessonAction::Visit(Some(page - 1));
+        let visit = ProgressAction::Visit(Some(page - 1));
         for back in [Action::from(LessonAction::Backward), TravelAction::Back.into(), visit.into()]
         {
             assert_eq!(state.clone().after(back).lessons().story_autoplays(), Some(false));

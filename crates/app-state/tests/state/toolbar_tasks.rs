@@ -3,7 +3,9 @@
 use std::rc::Rc;
 
 use app_state::sync::checksum;
-use app_state::{Action, AppState, ClockAction, ClusterAction, LessonAction, Reading};
+use app_state::{
+    Action, AppState, ClockAction, ClusterAction, LessonAction, ProgressAction, Reading,
+};
 use cluster::{Command, Settings};
 use lesson::{Control, Lesson, Target, Track};
 use raft::{ServerId, ServerSet};
@@ -84,7 +86,7 @@ fn a_task_names_the_current_leader_also_after_a_reload() {
 
         let (restored, _) = AppState::restored(&state.stored()).expect("the run replays");
         let restored =
-            restored.after(ClockAction::Animate(false)).after(LessonAction::Resume(Some(lesson)));
+            restored.after(ClockAction::Animate(false)).after(ProgressAction::Resume(Some(lesson)));
         assert_eq!(task(&restored).as_deref(), Some("crash leader"), "seed {seed}");
         let second = leader(&restored);
         let end = finished(restored.after(ClusterAction::CrashLeader));

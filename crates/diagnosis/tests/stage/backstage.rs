@@ -2,8 +2,8 @@
 //! their log columns.
 
 use app_state::{
-    Action, AppState, ClockAction, ClusterAction, Forward, LessonAction, Preset, RunAction,
-    TravelAction,
+    Action, AppState, ClockAction, ClusterAction, Forward, LessonAction, Preset, ProgressAction,
+    RunAction, TravelAction,
 };
 use cluster::{Cluster, Command, EventKind, Loss, NetworkEvent, Node, OperatorEvent, Settings};
 use diagnosis::Milestone;
@@ -57,7 +57,7 @@ fn later(cluster: &Cluster) -> Cluster {
 
 fn reloaded(state: &AppState) -> AppState {
     let (restored, _) = AppState::restored(&state.stored()).expect("the run replays");
-    let resume = LessonAction::Resume(Some(reading(state).lesson().clone()));
+    let resume = ProgressAction::Resume(Some(reading(state).lesson().clone()));
     restored.after(ClockAction::Animate(false)).after(resume)
 }
 
@@ -76,7 +76,7 @@ fn check_closing(state: &AppState) -> Result<(), String> {
     require(closed.clone().after(TravelAction::Undo).cluster() == state.cluster(), "Undo fails")?;
     let returned = reloaded(&closed).after(LessonAction::Return);
     require(returned.cluster() == state.cluster(), "returning leads elsewhere")?;
-    let end = returned.after(LessonAction::Visit(Some(reading(state).page() + 1)));
+    let end = returned.after(ProgressAction::Visit(Some(reading(state).page() + 1)));
     require(end.ui().notice().is_none() && !end.has_diverged(), "the lesson cannot continue")
 }
 

@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use std::rc::Rc;
 
 use app_state::attempts::Device;
-use app_state::{Action, AppState, ClockAction, Forward, LessonAction, Records};
+use app_state::{Action, AppState, ClockAction, Forward, LessonAction, ProgressAction, Records};
 use cluster::Settings;
 use exam::ExamPlan;
 use lesson::Lesson;
@@ -115,13 +115,13 @@ impl Tab {
         let lesson = self.state.lessons().reading().map(|reading| reading.lesson().clone());
         let (state, _) = AppState::restored(&self.state.stored()).expect("the run replays");
         *self = Self::load(self.shared.clone(), self.area.clone(), state);
-        self.act(LessonAction::Resume(lesson));
+        self.act(ProgressAction::Resume(lesson));
     }
 
     pub fn refresh(&mut self) {
         self.exam = self.work.exam(&plan());
         let device = Device { id: self.work.device_id(), now_ms: tick() };
-        self.act(LessonAction::LoadRecords(self.work.lessons().into(), device));
+        self.act(ProgressAction::LoadRecords(self.work.lessons().into(), device));
     }
 
     pub fn act(&mut self, action: impl Into<Action>) {

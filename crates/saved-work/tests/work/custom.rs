@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use app_state::{Action, AppState, LessonAction};
+use app_state::{Action, AppState, LessonAction, ProgressAction};
 use cluster::Settings;
 use lesson::{FROM_A_FILE, Lesson, MAX_LESSON_BYTES};
 use saved_work::custom_lessons::{find, name_of, remember};
@@ -39,7 +39,7 @@ pub fn open_link(tab: &mut Tab, saved: &Saved, built_in: Option<Rc<Lesson>>) {
     let opened = link::open(&link::to_fragment(saved).expect("it fits")).expect("the link opens");
     tab.act(Action::open(opened));
     let lesson = tab.state.lessons().source_to_resume().map(|source| parsed(source));
-    tab.act(LessonAction::Resume(lesson.or(built_in)));
+    tab.act(ProgressAction::Resume(lesson.or(built_in)));
 }
 
 fn student(shared: &Area, lesson: &Rc<Lesson>) -> Tab {

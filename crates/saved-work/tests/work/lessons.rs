@@ -1,6 +1,6 @@
 //! Tests a lesson's score across visits and tabs.
 
-use app_state::LessonAction;
+use app_state::{LessonAction, ProgressAction};
 
 use super::browser::{Area, Tab, next_visit, quiz};
 
@@ -38,7 +38,7 @@ fn the_missed_questions_of_a_score_can_be_repeated_during_a_new_attempt() {
     reading(&shared).study(TO_THE_END, WRONG);
     reading(&shared).study(2, RIGHT);
     let (before, mut review) = (next_visit(&shared).lessons(), Tab::open(&shared));
-    review.act(LessonAction::Review(quiz("one")));
+    review.act(ProgressAction::Review(quiz("one")));
     let asked = review.state.lessons().reading().filter(|reading| reading.has_open_question());
     assert_eq!(asked.map(|reading| reading.page()), Some(1));
     review.study(TO_THE_END, RIGHT);
@@ -86,12 +86,12 @@ fn only_a_question_that_was_retried_without_a_mistake_is_not_offered_again() {
     let shared = Area::default();
     reading(&shared).study(TO_THE_END, WRONG);
     let mut review = Tab::open(&shared);
-    review.act(LessonAction::Review(quiz("one")));
+    review.act(ProgressAction::Review(quiz("one")));
     review.study(2, RIGHT);
     review.act(LessonAction::Choose(WRONG));
     review.act(LessonAction::Choose(RIGHT));
     let mut later = Tab::open(&shared);
-    later.act(LessonAction::Review(quiz("one")));
+    later.act(ProgressAction::Review(quiz("one")));
     assert_eq!(later.state.lessons().reading().map(|reading| reading.page()), Some(2));
     assert_eq!(later.work.lessons().results(&quiz("one"))[0].to_retry, 2);
 }

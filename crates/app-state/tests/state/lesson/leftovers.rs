@@ -3,7 +3,8 @@
 use std::rc::Rc;
 
 use app_state::{
-    Action, AppState, ClockAction, LessonAction, Panel, Reading, SeatAction, TravelAction, UiAction,
+    Action, AppState, ClockAction, LessonAction, Panel, ProgressAction, Reading, SeatAction,
+    TravelAction, UiAction,
 };
 use lesson::Lesson;
 use lesson::seat::Turn;
@@ -33,9 +34,9 @@ fn random_action(state: &AppState, lesson: &Rc<Lesson>, (kind, argument): (u8, u
         0 | 1 => LessonAction::Backward.into(),
         2 => TravelAction::Undo.into(),
         3 => TravelAction::Redo.into(),
-        4 => LessonAction::Visit(Some(page)).into(),
+        4 => ProgressAction::Visit(Some(page)).into(),
         5 => LessonAction::Open(lesson.clone(), page).into(),
-        6 => LessonAction::Review(lesson.clone()).into(),
+        6 => ProgressAction::Review(lesson.clone()).into(),
         7 => LessonAction::Repeat.into(),
         8 => LessonAction::Choose(argument % 3).into(),
         9 => UiAction::Open(panels[argument % panels.len()]).into(),

@@ -6,8 +6,8 @@ mod leftovers;
 use std::rc::Rc;
 
 use app_state::{
-    Action, AppState, ClockAction, ClusterAction, Forward, LessonAction, Panel, RunAction,
-    SeatAction, TravelAction, UiAction,
+    Action, AppState, ClockAction, ClusterAction, Forward, LessonAction, Panel, ProgressAction,
+    RunAction, SeatAction, TravelAction, UiAction,
 };
 use cluster::{Command, Event, Settings};
 use lesson::Lesson;
@@ -241,7 +241,7 @@ fn a_lesson_can_open_at_a_page_and_resume_after_a_reload() {
     // A second reload before the lesson has loaded loses nothing.
     let (restored, _) = AppState::restored(&restored.stored()).expect("the run can be replayed");
     assert_eq!(restored.lessons().lesson_to_resume().map(|slug| &**slug), Some(&*lesson().slug));
-    let restored = restored.after(LessonAction::Resume(Some(lesson())));
+    let restored = restored.after(ProgressAction::Resume(Some(lesson())));
     assert_eq!(restored.lessons().lesson_to_resume(), None);
     assert_eq!(visible_state(&restored), visible_state(&state));
     let ends = [state, restored].map(|state| {
@@ -271,7 +271,7 @@ fn tasks_can_be_done_out_of_order_and_survive_a_reload() {
     assert_eq!((page(&done), done.has_diverged()), ((0, (3, 3)), false));
     // The out-of-order step stays in the run, and the lesson resumes just before it.
     let (restored, _) = AppState::restored(&later.stored()).expect("the run can be replayed");
-    let restored = restored.after(LessonAction::Resume(Some(lesson)));
+    let restored = restored.after(ProgressAction::Resume(Some(lesson)));
     assert_eq!(restored.cluster(), later.cluster());
     assert!(visible_state(&restored.after(LessonAction::Forward)) == visible_state(&at_task));
 }
@@ -488,7 +488,7 @@ fn the_score_counts_the_first_try_at_playing_a_server() {
     assert_eq!(score(&wrong), Some((0, 2)));
     let lesson = wrong.lessons().reading().map(|reading| reading.lesson().clone());
     let (restored, _) = AppState::restored(&wrong.stored()).expect("the run can be replayed");
-    assert_eq!(score(&restored.after(LessonAction::Resume(lesson))), Some((0, 2)));
+    assert_eq!(score(&restored.after(ProgressAction::Resume(lesson))), Some((0, 2)));
     let mut again = wrong.after(LessonAction::Backward);
     if again.playback().prompt().is_none() {
         again = again.after(LessonAction::Forward);
@@ -654,7 +654,7 @@ fn a_reload_restarts_an_interrupted_line() {
     let reading = state.lessons().reading().expect("the lesson is open");
     let lesson = reading.lesson().clone();
     let (restored, _) = AppState::restored(&state.stored()).expect("the run can be replayed");
-    let restored = restored.after(LessonAction::Resume(Some(lesson)));
+    let restored = restored.after(ProgressAction::Resume(Some(lesson)));
     assert!(visible_state(&restored) == visible_state(&before) && !restored.has_diverged());
     assert_eq!(restored.seats().taken(), before.seats().taken());
     let again = restored.after(ClockAction::Animate(false)).after(LessonAction::Forward);
@@ -741,14 +741,14 @@ fn a_revisited_page_is_as_it_was_left() {
     }
     let end = state.clone();
     for number in [1, 0] {
-        let back = end.clone().after(LessonAction::Visit(Some(number)));
+        let back = end.clone().after(ProgressAction::Visit(Some(number)));
         assert!(visible_state(&back) == visible_state(&left[number]), "{:?}", visible_state(&back));
         assert!(visible_state(&back.after(TravelAction::Undo)) == visible_state(&end));
     }
-    let first = end.after(LessonAction::Visit(Some(0)));
-    let second = first.clone().after(LessonAction::Visit(Some(1)));
+    let first = end.after(ProgressAction::Visit(Some(0)));
+    let second = first.clone().after(ProgressAction::Visit(Some(1)));
     assert!(visible_state(&second) == visible_state(&first.after(LessonAction::Forward)));
-    let third = second.after(LessonAction::Visit(Some(2)));
+    let third = second.after(ProgressAction::Visit(Some(2)));
     assert!(visible_state(&third) == visible_state(&left[1].clone().after(LessonAction::Forward)));
     assert_eq!(third.ui().notice(), None);
 }
@@ -760,12 +760,12 @@ fn leaving_the_lessons_restores_the_earlier_run() {
     let lesson = played.clone().after(LessonAction::Open(lesson(), 1));
     let another = lesson::read("u", TEXT).expect("the lesson is valid");
     let another = lesson.after(LessonAction::Open(another.into(), 0));
-    let back = another.clone().after(LessonAction::Visit(None));
+    let back = another.clone().after(ProgressAction::Visit(None));
     assert_eq!((back.cluster(), back.lessons().is_open()), (played.cluster(), false));
-    let again = back.after(LessonAction::Visit(Some(0)));
+    let again = back.after(ProgressAction::Visit(Some(0)));
     assert!(again.lessons().is_open() && visible_state(&again) == visible_state(&another));
     // A user who has left the path keeps the resulting run.
     let free = again.after(ClusterAction::Execute(Command::Crash(server(2))));
-    let left = free.clone().after(LessonAction::Visit(None));
+    let left = free.clone().after(ProgressAction::Visit(None));
     assert_eq!((left.cluster(), left.lessons().is_open()), (free.cluster(), false));
 }

@@ -7,7 +7,7 @@ mod recording;
 
 use std::rc::Rc;
 
-use app_state::{Action, AppState, ClockAction, FrameClock, LessonAction};
+use app_state::{Action, AppState, ClockAction, FrameClock, LessonAction, ProgressAction};
 use lesson::{Catalog, Curriculum, Plan};
 use share::{file, link, store};
 use test_support::lessons::lesson_file;
@@ -38,7 +38,7 @@ fn with_course(state: AppState) -> AppState {
     let awaited = state.lessons().lesson_to_resume().map(|id| catalog.get(id).cloned());
     let curriculum = Curriculum { catalog, plan: Plan::default() };
     let state = state.after(LessonAction::InstallCurriculum(curriculum.into()));
-    awaited.into_iter().map(LessonAction::Resume).fold(state, AppState::after)
+    awaited.into_iter().map(ProgressAction::Resume).fold(state, AppState::after)
 }
 
 fn opened_script(script: &str) -> TestApp {
