@@ -67,7 +67,7 @@ pub(super) fn FixedExam(props: &FixedExamProps) -> Html {
                 ("count", tasks.len().into()),
             ];
             let (reviewed, choice) = (reviewed.setter(), Some((finished_count, *id)));
-            html! { <Button name={shared.texts.with(key, &args)} pressed={nth == shown} onclick={move |_| reviewed.set(choice)} /> }
+            html! { <Button name={format!("{}. {}", nth + 1, shared.texts.with(key, &args))} pressed={nth == shown} onclick={move |_| reviewed.set(choice)} /> }
         };
         let attempts = html! {
             if listed.len() > 1 {

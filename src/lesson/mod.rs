@@ -99,8 +99,9 @@ pub struct LessonProps {
     /// The number of commands of each kind that the user has run while trying to reach the page's
     /// goal.
     pub commands_used: ActionCounts,
-    /// The number of pages that were correct on the first try, and the number of scored pages.
-    pub first_tries: (usize, usize),
+    /// The number of pages that were correct on the first try, and the number of scored pages, if there
+    /// is a score.
+    pub first_tries: Option<(usize, usize)>,
     /// The results of the other attempts at the lesson, starting with its score.
     #[prop_or_default]
     pub other_results: Vec<LessonResult>,
@@ -136,7 +137,7 @@ pub fn lesson_page(state: &AppState, poll: PollSlots) -> Html {
                 <Lesson reading={reading.clone()} forward={state.forward()} has_audience={lessons.has_audience()}
                     progress={state.plan_progress()} continues={state.continues_page()}
                     delay_ms={state.story_delay_ms()} {task} has_panel={state.ui().panel().is_some()}
-                    first_tries={lessons.first_tries()} is_first_try={lessons.is_first_try()}
+                    first_tries={lessons.has_score().then(|| lessons.first_tries())} is_first_try={lessons.is_first_try()}
                     other_results={if reading.page() == 0 || reading.is_over() { lessons.other_results() } else { Vec::new() }}
                     commands_used={reading.commands_used(state.timeline())} {poll}
                     settings={state.listed_lesson_settings()} />
@@ -297,18 +298,13 @@ fn status(texts: &Texts, props: &LessonProps) -> Option<String> {
         let steps = [("taken", taken.into()), ("enough", needed.min(taken).into())];
         return Some(texts.with(key!("lesson-goal-reached"), &steps));
     }
-    let (correct, count) = props.first_tries;
-    let score_args = [("right", correct.into()), ("count", count.into())];
-    // A presenter who only reveals the answers has no score.
-    let has_score = count > 0 && (!props.has_audience || reading.has_graded_answers());
-    let shows_score = has_score && reading.is_free_play();
-    let (score, others) = match &props.other_results[..] {
-        others if shows_score => (texts.with(key!("lesson-first-tries"), &score_args), others),
+    let (score, others) = match (props.first_tries, &props.other_results[..]) {
+        (Some((correct, count)), others) if reading.is_free_play() => {
+            let args = [("right", correct.into()), ("count", count.into())];
+            (texts.with(key!("lesson-first-tries"), &args), others)
+        }
         // The list of lessons has the score of a built-in one.
-        [last, others @ ..]
-            if last.is_finished
-                && reading.lesson().is_custom()
-                && !reading.has_graded_answers() =>
+        (None, [last, others @ ..]) if last.is_finished && reading.lesson().is_custom() =>
         {
             let args = [("right", last.correct.into()), ("count", last.count.into())];
             (texts.with(key!("lesson-last-score"), &args), others)
@@ -330,7 +326,8 @@ fn question_status(props: &LessonProps) -> Option<Key> {
     if !reading.has_open_question() || reading.answer().is_missed(reading.choices()) {
         None
     } else if reading.is_repeated() {
-        Some(key!("lesson-repeated"))
+        // A link can lead into someone else's retry.
+        (props.has_audience || !props.is_first_try).then_some(key!("lesson-repeated"))
     } else if !props.is_first_try && !props.has_audience {
         Some(key!("lesson-seen"))
     } else {

@@ -28,8 +28,8 @@ pub trait StoredAnswer: Clone + PartialEq {
     /// Returns the question's ID.
     fn question(&self) -> u64;
 
-    /// Adds another tab's copy. `is_final` means that this one is part of a finished attempt.
-    fn join(&mut self, other: &Self, is_final: bool);
+    /// Adds another tab's copy.
+    fn join(&mut self, other: &Self);
 
     /// Returns the stored form, which has no space and no semicolon.
     fn to_word(&self) -> String;
@@ -58,7 +58,7 @@ impl<A: StoredAnswer> Attempt<A> {
     pub fn new(id: AttemptId, is_finished: bool, answers: &[A]) -> Self {
         let mut attempt =
             Self { id, time_ms: 0, is_finished, continued: None, answers: Vec::new() };
-        attempt.add_answers(answers, false);
+        attempt.add_answers(answers);
         attempt
     }
 
@@ -88,10 +88,10 @@ impl<A: StoredAnswer> Attempt<A> {
         (self.time_ms, self.id.number, self.is_finished, self.answers.len())
     }
 
-    fn add_answers(&mut self, answers: &[A], is_final: bool) {
+    fn add_answers(&mut self, answers: &[A]) {
         for answer in answers {
             match self.answers.binary_search_by_key(&answer.question(), A::question) {
-                Ok(index) => self.answers[index].join(answer, is_final),
+                Ok(index) => self.answers[index].join(answer),
                 Err(index) => self.answers.insert(index, answer.clone()),
             }
         }
@@ -99,7 +99,7 @@ impl<A: StoredAnswer> Attempt<A> {
 
     /// Adds another copy of this attempt.
     fn join(&mut self, other: &Self) {
-        self.add_answers(&other.answers, self.is_finished);
+        self.add_answers(&other.answers);
         self.time_ms = self.time_ms.max(other.time_ms);
         self.is_finished |= other.is_finished;
         self.continued = self.continued.or(other.continued);

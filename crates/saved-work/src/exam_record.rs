@@ -108,7 +108,7 @@ impl StoredAnswer for Answer {
         self.question
     }
 
-    fn join(&mut self, other: &Self, _is_final: bool) {
+    fn join(&mut self, other: &Self) {
         if *other > *self {
             self.clone_from(other);
         }

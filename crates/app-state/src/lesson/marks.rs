@@ -60,9 +60,16 @@ impl ScoredPages {
         }
     }
 
-    /// Returns whether a record has any of these pages. Two custom lessons may share a title.
+    /// Returns whether a record is an attempt at this lesson. Two custom lessons may share a title and some pages,
+    /// so it must have one of the questions, or else no page of another lesson.
     pub(super) fn is_subject_of(&self, record: &Record) -> bool {
-        !self.lesson.is_custom() || self.ids.iter().any(|id| record.answer(*id).is_some())
+        let has_page = |page: &usize| record.answer(self.ids[*page]).is_some();
+        let is_scored = |page: &usize| self.mark(*page, 0) != Mark::Unscored;
+        let shared: Vec<usize> = (0..self.ids.len()).filter(has_page).collect();
+        let has_no_question = !(0..self.ids.len()).any(|page| is_scored(&page));
+        !self.lesson.is_custom()
+            || shared.len() == record.answers().len()
+            || shared.iter().any(|page| has_no_question || is_scored(page))
     }
 
     /// Returns a record's first tries, with the pages' current indexes.
@@ -99,6 +106,7 @@ impl ScoredPages {
                 record.and_then(|record| record.answer(*id)).copied().unwrap_or_default();
             match self.mark(page, first_try.graded) {
                 Mark::Missed if first_try.is_retried => Mark::Retried,
+                Mark::Correct if !first_try.is_final => Mark::Passing,
                 mark => mark,
             }
         };

@@ -46,12 +46,14 @@ impl Reading {
         self.current.answers.iter().any(|it| is_graded(it) || it.is_flawless(&[]) == Some(true))
     }
 
-    pub(super) fn has_wrong_choice(&self, page: usize) -> bool {
-        self.current.answers.get(page, false).is_missed(self.lesson.pages[page].choices())
+    /// Returns whether the class, or else the learner, has chosen wrongly on a page.
+    pub(super) fn has_wrong_choice(&self, page: usize, is_class: bool) -> bool {
+        let answer = self.current.answers.get(page, false);
+        (is_class || !answer.is_by_others) && answer.is_missed(self.lesson.pages[page].choices())
     }
 
-    pub(super) fn has_wrong_choices(&self) -> bool {
-        (0..self.lesson.pages.len()).any(|page| self.has_wrong_choice(page))
+    pub(super) fn has_wrong_choices(&self, is_class: bool) -> bool {
+        (0..self.lesson.pages.len()).any(|page| self.has_wrong_choice(page, is_class))
     }
 
     /// Returns whether the review has yet to settle a page's question, or to finish its exercises.

@@ -20,6 +20,8 @@ pub(super) struct FirstTry {
     pub(super) is_shown: bool,
     /// Whether the learner has missed the page, and has since repeated it without a mistake.
     pub(super) is_retried: bool,
+    /// Whether the result can no longer change. Until then, the learner can fail another exercise of the page.
+    pub(super) is_final: bool,
 }
 
 impl StoredAnswer for FirstTry {
@@ -27,16 +29,17 @@ impl StoredAnswer for FirstTry {
         self.page
     }
 
-    fn join(&mut self, other: &Self, is_final: bool) {
-        if !is_final || self.graded == 0 {
+    fn join(&mut self, other: &Self) {
+        if !self.is_final {
             self.graded |= other.graded;
             self.is_shown |= other.is_shown;
+            self.is_final = other.is_final;
         }
         self.is_retried |= other.is_retried;
     }
 
     fn to_word(&self) -> String {
-        let flags = u8::from(self.is_shown) | u8::from(self.is_retried) << 1;
+        let flags = u8::from(self.is_shown) | u8::from(self.is_retried) << 1 | u8::from(self.is_final) << 2;
         format!("{}:{}:{flags}", self.page, self.graded)
     }
 
@@ -48,7 +51,7 @@ impl StoredAnswer for FirstTry {
             "false" => 0,
             number => number.parse().ok()?,
         };
-        Some(Self { page, graded, is_shown: flags & 1 != 0, is_retried: flags & 2 != 0 })
+        Some(Self { page, graded, is_shown: flags & 1 != 0, is_retried: flags & 2 != 0, is_final: flags & 4 != 0 })
     }
 }
 
@@ -70,7 +73,10 @@ pub(super) fn from_earlier_release(nth: u64, line: &str) -> Option<(&str, Vec<Re
     let with_prefix = |prefix| words.clone().filter_map(move |word| word.strip_prefix(prefix));
     let restarts: u32 = with_prefix("attempt=").find_map(|word| word.parse().ok()).unwrap_or(0);
     let record = |prefix, number, is_finished, time_ms| {
-        let tries: Vec<_> = with_prefix(prefix).filter_map(FirstTry::from_word).collect();
+        let mut tries: Vec<_> = with_prefix(prefix).filter_map(FirstTry::from_word).collect();
+        for first_try in &mut tries {
+            first_try.is_final = first_try.graded != 0 && (is_finished || first_try.page < page);
+        }
         let mut record = Record::of_earlier_release(number, is_finished, &tries);
         record.time_ms = time_ms;
         if is_finished && tries.is_empty() { completion(time_ms) } else { record }

@@ -42,13 +42,12 @@ impl Score {
     /// Adopts the first tries in a reading that was restored.
     pub(super) fn restore(&mut self, reading: &Reading) {
         for page in 0..self.marks.len() {
-            if self.marks[page] == Mark::Untried {
-                let answer = self.counted(reading.current.answers.get(page, false));
-                self.marks[page] = self.pages.mark(page, answer.map_or(0, |answer| answer.graded));
-            }
-        }
-        if self.marks[reading.page()] == Mark::Correct && !self.was_completed {
-            self.marks[reading.page()] = Mark::Passing;
+            let graded = self.counted(reading.current.answers.get(page, false)).map_or(0, |answer| answer.graded);
+            self.marks[page] = match (self.marks[page], self.pages.mark(page, graded)) {
+                (Mark::Untried, Mark::Correct) if page == reading.page() => Mark::Passing,
+                (Mark::Untried, restored) => restored,
+                (recorded, _) => recorded,
+            };
         }
     }
 
@@ -97,17 +96,10 @@ impl Score {
         let recorded = self.pages.marks_in(known);
         let first_try = |nth: usize| {
             let (answer, is_implied) = self.first_try(nth)?;
-            let is_correct = |mark| matches!(mark, Mark::Passing | Mark::Correct);
-            let is_recorded = recorded[nth] != Mark::Untried
-                && is_correct(recorded[nth]) == is_correct(self.marks[nth]);
-            let PageAnswer { graded, is_shown, .. } = answer;
-            let page = self.pages.ids[nth];
-            (is_implied || !is_recorded).then_some(FirstTry {
-                page,
-                graded,
-                is_shown,
-                is_retried: false,
-            })
+            let (mark, PageAnswer { graded, is_shown, .. }) = (self.marks[nth], answer);
+            let is_recorded = recorded[nth] == mark || recorded[nth] == Mark::Retried;
+            let (page, is_final) = (self.pages.ids[nth], mark == Mark::Correct);
+            (is_implied || !is_recorded).then_some(FirstTry { page, graded, is_shown, is_final, is_retried: false })
         };
         let mut tries: Vec<_> = (0..self.marks.len()).filter_map(first_try).collect();
         if !known.is_some_and(|record| self.pages.is_finished_in(record)) {
@@ -146,6 +138,10 @@ impl Score {
 
     pub(super) fn first_tries(&self) -> (usize, usize) {
         first_tries(&self.marks)
+    }
+
+    pub(super) fn has_tries(&self) -> bool {
+        self.marks.iter().any(|mark| !matches!(mark, Mark::Unscored | Mark::Untried))
     }
 
     pub(super) fn is_untried(&self, page: usize) -> bool {

@@ -23,6 +23,14 @@ impl Lessons {
         self.score().map_or((0, 0), Score::first_tries)
     }
 
+    /// Returns whether the score is worth showing. A presenter who only reveals the answers has none, and neither
+    /// has a learner who has tried no page.
+    #[must_use]
+    pub fn has_score(&self) -> bool {
+        let has_graded = !self.is_presented || self.reading().is_some_and(Reading::has_graded_answers);
+        has_graded && self.score().is_some_and(Score::has_tries)
+    }
+
     /// Returns whether an answer to the question on screen would be the first try.
     #[must_use]
     pub fn is_first_try(&self) -> bool {
@@ -48,7 +56,7 @@ impl Lessons {
     /// Returns whether the forward key leads through the missed questions after the last page. It
     /// does after a wrong answer, but a user who only skipped questions has to ask for them.
     pub(crate) fn repeats_questions(&self) -> bool {
-        self.reading().is_some_and(|it| it.is_repeated() || it.has_wrong_choices())
+        self.reading().is_some_and(|it| it.is_repeated() || it.has_wrong_choices(self.is_presented))
             && self.next_missed_page().is_some()
     }
 
@@ -60,7 +68,7 @@ impl Lessons {
         let score = self.score().filter(|_| !self.has_audience());
         (0..reading.lesson().pages.len()).find(|&page| {
             let is_missed =
-                reading.has_wrong_choice(page) || score.is_some_and(|score| score.is_missed(page));
+                reading.has_wrong_choice(page, self.is_presented) || score.is_some_and(|score| score.is_missed(page));
             is_missed
                 && !score.is_some_and(|score| score.was_retried(page))
                 && reading.awaits_second_try(page)

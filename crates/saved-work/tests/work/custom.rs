@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use app_state::{Action, AppState, LessonAction, ProgressAction};
+use app_state::{Action, AppState, LessonAction, ProgressAction, SeatAction};
 use cluster::Settings;
 use lesson::{FROM_A_FILE, Lesson, MAX_LESSON_BYTES};
 use saved_work::custom_lessons::{find, name_of, remember};
@@ -77,20 +77,65 @@ fn lessons_that_share_a_title_have_their_own_scores() {
     let shared = Area::default();
     let [first, second] =
         ["One?", "Two?"].map(|question| custom("T", &["Start.", question, "End."]));
+    student(&shared, &first).study(9, 1);
     student(&shared, &first).study(9, 0);
     assert_eq!(
         (place(&shared, &second), next_visit(&shared).lessons().results(&second)),
         ((0, 0), Vec::new())
     );
     student(&shared, &second).study(9, 1);
-    for (lesson, correct) in [(first, 1), (second, 0)] {
+    for (lesson, expected) in [(first, &[(1, true), (0, true)][..]), (second, &[(0, true)])] {
         let results = next_visit(&shared).lessons().results(&lesson);
         let scores: Vec<_> = results
             .iter()
-            .map(|result| (result.correct, result.count, result.is_finished))
+            .map(|result| (result.correct, result.is_finished))
             .collect();
-        assert_eq!(scores, [(correct, 1, true)]);
+        assert_eq!(scores, expected);
     }
+}
+
+/// A page on which the learner plays S3, and must grant one vote and deny the next.
+const TWO_VOTES: &str = "Vote.\n\n```raft\ncluster 3\nhold\ntimeout S1\ntimeout S2\nask S3\ndeliver S1->S3\ndeliver S2->S3\n```";
+
+/// Goes on to the next prompt, and answers it correctly or has its answer revealed.
+fn play_turn(tab: &mut Tab, is_correct: bool) {
+    while tab.state.playback().prompt().is_none() {
+        tab.act(LessonAction::Forward);
+    }
+    let prompt = tab.state.playback().prompt().cloned().expect("a prompt is open");
+    for (nth, question) in prompt.turn.questions().iter().enumerate().filter(|_| is_correct) {
+        tab.act(SeatAction::Choose(nth, question.correct.clone()));
+    }
+    tab.act(if is_correct { SeatAction::Answer } else { SeatAction::Reveal });
+}
+
+#[test]
+fn a_second_exercise_on_a_page_counts_after_a_visit_and_in_a_finished_lesson() {
+    let lesson = custom("T", &["One?", TWO_VOTES, "End."]);
+    for was_finished in [false, true] {
+        let shared = Area::default();
+        let earlier = if was_finished { custom("T", &["One?", "End."]) } else { lesson.clone() };
+        student(&shared, &earlier).study(2, 0);
+        let mut tab = student(&shared, &lesson);
+        play_turn(&mut tab, true);
+        if !was_finished {
+            tab = student(&shared, &lesson);
+            play_turn(&mut tab, true);
+        }
+        assert_eq!(tab.state.lessons().first_tries(), (2, 2));
+        play_turn(&mut tab, false);
+        assert_eq!(next_visit(&shared).lessons().results(&lesson)[0].correct, 1);
+    }
+}
+
+#[test]
+fn a_link_to_a_teachers_end_gives_no_score_and_nothing_to_retry() {
+    let teacher = teacher_in(&custom("T", &["One?", "End."])).after(LessonAction::Choose(1));
+    let mut tab = Tab::open(&Area::default());
+    open_link(&mut tab, &teacher.after(LessonAction::Forward).linkable(), None);
+    let lessons = tab.state.lessons();
+    assert!(lessons.reading().is_some_and(|reading| reading.is_over()));
+    assert!(!lessons.has_score() && !lessons.can_repeat());
 }
 
 #[test]
