@@ -160,7 +160,15 @@ fn answers_that_do_not_fit_are_reported_survive_a_reload_and_move_by_file() {
     check_now(&page, "with unsaved progress");
     page.reload();
     wait_for_text(&page, second);
+    page.go_to("?trace");
+    page.until("the viewer is open", |page| page.count(".app[inert]") == 1);
     let file = download(&page, t!("progress-save"), "raft-progress.json");
+    let drop_twice = "const dataTransfer = new DataTransfer();
+        for (const name of ['a.json', 'b.json']) dataTransfer.items.add(new File([arguments[0]], name));
+        const drop = new DragEvent('drop', { dataTransfer, bubbles: true, cancelable: true });
+        document.querySelector('.trace').dispatchEvent(drop);";
+    page.script::<()>(drop_twice, &[file.as_str().into()]);
+    page.until("the page opens the file", |page| page.status() == t!("progress-opened"));
     drop(page);
 
     let other_device = Page::open("seed=1");
@@ -221,7 +229,8 @@ fn tabs_share_the_answers_that_do_not_fit_and_ask_before_they_close() {
     page.switch_to_window(&second);
     page.until("the other tab's answer is here", |page| page.button(t!("exam-no")).is_pressed());
     assert!(page.script::<bool>(CLOSE, &[]));
-    download(&page, t!("progress-save"), "raft-progress.json");
+    page.script::<()>("HTMLAnchorElement.prototype.click = () => {};", &[]);
+    page.click(t!("progress-save"));
     assert!(!page.script::<bool>(CLOSE, &[]));
 }
 

@@ -58,13 +58,14 @@ fn a_wrong_answer_allows_another_try() {
 }
 
 #[test]
-fn a_solo_reader_may_skip_a_question() {
+fn a_solo_reader_may_skip_a_question_unless_it_ends_the_lesson() {
     let mut state = lesson_state();
     while state.forward() != Some(Forward::End) {
-        assert_ne!(state.forward(), Some(Forward::Reveal));
+        assert_eq!(state.forward() == Some(Forward::Reveal), visible_state(&state).0 == 2);
         state = forward(&state);
     }
     assert_eq!((visible_state(&state).0, first_tries(&state)), (2, (0, 3)));
+    assert!(state.lessons().is_completed());
 }
 
 /// A presenter can always advance without choosing an answer, and a revealed answer earns no
