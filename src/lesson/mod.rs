@@ -304,8 +304,7 @@ fn status(texts: &Texts, props: &LessonProps) -> Option<String> {
             (texts.with(key!("lesson-first-tries"), &args), others)
         }
         // The list of lessons has the score of a built-in one.
-        (None, [last, others @ ..]) if last.is_finished && reading.lesson().is_custom() =>
-        {
+        (None, [last, others @ ..]) if last.is_finished && reading.lesson().is_custom() => {
             let args = [("right", last.correct.into()), ("count", last.count.into())];
             (texts.with(key!("lesson-last-score"), &args), others)
         }

@@ -32,6 +32,7 @@ use yew::prelude::*;
 use self::branches::{Branches, BranchesProps};
 use self::help::Help;
 use self::members::{MembersForm, MembersProps};
+pub(crate) use self::new_cluster::FromHere;
 use self::new_cluster::{NewCluster, NewClusterProps};
 use self::rules::{RuleList, RulesProps};
 use self::server::{ServerForm, ServerFormProps};

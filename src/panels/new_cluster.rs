@@ -3,7 +3,7 @@
 
 use std::rc::Rc;
 
-use app_state::{BranchAction, RunAction};
+use app_state::RunAction;
 use cluster::{Rejection, Settings, SettingsError};
 use raft::{ConfigError, MAX_SERVERS};
 use text::{Key, Texts, key};
@@ -33,10 +33,14 @@ pub(super) struct NewClusterProps {
 /// Renders the options to start from scratch or from the current state.
 #[component]
 pub(super) fn NewCluster(props: &NewClusterProps) -> Html {
+    let shared = use_shared();
     html! {
         <>
             <NewForm settings={props.settings} />
-            <FromHere reason={props.stop_reason} />
+            <div class="from-here">
+                <FromHere reason={props.stop_reason} />
+                <p class="panel-reason">{ shared.text(key!("new-from-here-help")) }</p>
+            </div>
         </>
     }
 }
@@ -212,23 +216,19 @@ fn parse_settings(
 }
 
 #[derive(Clone, PartialEq, Properties)]
-struct FromHereProps {
-    reason: Option<Rejection>,
+pub(crate) struct FromHereProps {
+    pub(crate) reason: Option<Rejection>,
 }
 
 /// Renders the button that starts a new run from the current state.
 #[component]
-fn FromHere(props: &FromHereProps) -> Html {
+pub(crate) fn FromHere(props: &FromHereProps) -> Html {
     let shared = use_shared();
     let reason = props.reason.as_ref();
     let reason =
         reason.map(|rejection| AttrValue::from(explain::rejection(&shared.texts, rejection)));
     html! {
-        <div class="from-here">
-            <Button name={shared.text(key!("new-from-here"))} {reason}
-                onclick={shared.callback(BranchAction::FromHere)} />
-            <p class="panel-reason">{ shared.text(key!("new-from-here-help")) }</p>
-        </div>
+        <Button name={shared.text(key!("new-from-here"))} {reason} onclick={shared.callback(RunAction::FromHere)} />
     }
 }
 

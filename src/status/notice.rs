@@ -1,16 +1,14 @@
 //! The notice: a line of feedback on the user's last action, sometimes with buttons for a follow-up
 //! action.
 
-use app_state::{
-    BranchAction, ClusterAction, Notice, RunLimit, StorageError, Unattainable, UrlParameterError,
-};
+use app_state::{ClusterAction, Notice, RunLimit, StorageError, Unattainable, UrlParameterError};
 use cluster::history::{Branch, MAX_COMMANDS, MAX_STEPS};
 use cluster::{Cluster, Rejection};
 use share::{MAX_NOTE_CHARS, MAX_SCENES};
 use text::{Texts, key};
 use yew::prelude::*;
 
-use crate::ui::button::Button;
+use crate::app::deferred::{Deferred, Part};
 use crate::ui::shared::use_shared;
 
 /// The DOM id of the notice. An input field with an invalid value uses it in `aria-describedby`.
@@ -33,16 +31,11 @@ pub struct NoticeProps {
 #[component]
 pub fn NoticeLine(props: &NoticeProps) -> Html {
     let shared = use_shared();
-    let reason = props.stop_reason.as_ref();
-    let reason = reason.map(|cause| AttrValue::from(explain::rejection(&shared.texts, cause)));
     let line = |notice: &Notice| {
         html! {
             <>
                 { notice_text(&shared.texts, notice) }
-                if notice.requires_new_run() {
-                    <Button name={shared.text(key!("new-from-here"))} {reason}
-                        onclick={shared.callback(BranchAction::FromHere)} />
-                }
+                if notice.requires_new_run() { <Deferred part={Part::FromHere(props.stop_reason)} /> }
             </>
         }
     };

@@ -203,14 +203,14 @@ fn a_failed_action_is_reported_in_the_status_line() {
 
 #[test]
 fn a_run_at_its_limit_offers_to_continue_in_a_new_cluster() {
-    let with_notice = |notice: Notice| render(&fresh(3).after(UiAction::Notify(notice)));
+    let with_notice = |notice: Notice| render::page(&fresh(3).after(UiAction::Notify(notice)));
     let commands = with_notice(Notice::LimitReached(RunLimit::Commands));
     let notice = en!("notice-full-actions", most = MAX_COMMANDS);
-    assert_eq!(commands.plain_text("[role=status]"), [notice, en!("new-from-here")].concat());
+    assert_eq!(commands.plain_text("#notice"), [notice, en!("new-from-here")].concat());
     assert_eq!(commands.reason(en!("new-from-here")), None);
     let events = with_notice(Notice::LimitReached(RunLimit::Steps));
     let notice = en!("notice-full-events", most = MAX_STEPS);
-    assert_eq!(events.plain_text("[role=status]"), [notice, en!("new-from-here")].concat());
+    assert_eq!(events.plain_text("#notice"), [notice, en!("new-from-here")].concat());
     assert_eq!(events.reason(en!("new-from-here")), None);
     let time = with_notice(Notice::Rejected(Rejection::TimeTooLong));
     assert_eq!(time.reason(en!("new-from-here")), None);

@@ -320,8 +320,6 @@ pub enum TravelAction {
 /// An action on a branch. Giving a branch an empty name clears its name.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum BranchAction {
-    /// Starts a new run whose initial state is the current cluster.
-    FromHere,
     /// Switches to the end of another branch.
     SwitchTo(BranchId),
     /// Renames a branch.
@@ -437,6 +435,8 @@ pub enum SeatAction {
 pub enum RunAction {
     /// Starts a new cluster.
     NewCluster(Settings),
+    /// Starts a new run whose initial state is the current cluster.
+    FromHere,
     /// Starts a new run from a script. A script with bookmarks replaces the talk instead.
     PlayScript(Program),
     /// Starts a new run from the setup lines of a script, and discards the other lines.

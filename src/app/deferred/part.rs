@@ -15,6 +15,7 @@ use crate::inspector::history::{History, HistoryProps};
 use crate::lesson::{
     LessonList, LessonListProps, UnsavedWarning, lesson_page, plan_overview, role_strip,
 };
+use crate::panels::FromHere;
 use crate::panels::panel;
 use crate::print::{PrintView, PrintViewProps};
 use crate::room::{
@@ -74,6 +75,8 @@ pub enum Part {
     Background(BackgroundProps),
     /// The warning that the browser cannot store the learner's progress.
     UnsavedWarning,
+    /// The button that starts a new run, with the reason why it is disabled.
+    FromHere(Option<cluster::Rejection>),
     /// The space-time diagram.
     Diagram(DiagramProps),
     /// The inspector's History tab.
@@ -133,6 +136,7 @@ impl Part {
             Self::Background(_) | Self::Participant(_) | Self::Lesson(_) | Self::Roles(_) => {
                 return self.render_for_participant();
             }
+            Self::FromHere(reason) => html! { <FromHere {reason} /> },
             Self::UnsavedWarning => html! { <UnsavedWarning /> },
             Self::Diagram(props) => html! { <Diagram ..props /> },
             Self::History(props) => html! { <History ..props /> },
@@ -172,6 +176,7 @@ impl Part {
             | Self::Participant(_)
             | Self::Background(_)
             | Self::UnsavedWarning
+            | Self::FromHere(_)
             | Self::Lesson(_)
             | Self::Roles(_)
             | Self::SeatBar(_)

@@ -39,7 +39,8 @@ impl StoredAnswer for FirstTry {
     }
 
     fn to_word(&self) -> String {
-        let flags = u8::from(self.is_shown) | u8::from(self.is_retried) << 1 | u8::from(self.is_final) << 2;
+        let flags =
+            u8::from(self.is_shown) | u8::from(self.is_retried) << 1 | u8::from(self.is_final) << 2;
         format!("{}:{}:{flags}", self.page, self.graded)
     }
 
@@ -51,7 +52,13 @@ impl StoredAnswer for FirstTry {
             "false" => 0,
             number => number.parse().ok()?,
         };
-        Some(Self { page, graded, is_shown: flags & 1 != 0, is_retried: flags & 2 != 0, is_final: flags & 4 != 0 })
+        Some(Self {
+            page,
+            graded,
+            is_shown: flags & 1 != 0,
+            is_retried: flags & 2 != 0,
+            is_final: flags & 4 != 0,
+        })
     }
 }
 

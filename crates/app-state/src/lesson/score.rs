@@ -42,7 +42,9 @@ impl Score {
     /// Adopts the first tries in a reading that was restored.
     pub(super) fn restore(&mut self, reading: &Reading) {
         for page in 0..self.marks.len() {
-            let graded = self.counted(reading.current.answers.get(page, false)).map_or(0, |answer| answer.graded);
+            let graded = self
+                .counted(reading.current.answers.get(page, false))
+                .map_or(0, |answer| answer.graded);
             self.marks[page] = match (self.marks[page], self.pages.mark(page, graded)) {
                 (Mark::Untried, Mark::Correct) if page == reading.page() => Mark::Passing,
                 (Mark::Untried, restored) => restored,
@@ -99,7 +101,13 @@ impl Score {
             let (mark, PageAnswer { graded, is_shown, .. }) = (self.marks[nth], answer);
             let is_recorded = recorded[nth] == mark || recorded[nth] == Mark::Retried;
             let (page, is_final) = (self.pages.ids[nth], mark == Mark::Correct);
-            (is_implied || !is_recorded).then_some(FirstTry { page, graded, is_shown, is_final, is_retried: false })
+            (is_implied || !is_recorded).then_some(FirstTry {
+                page,
+                graded,
+                is_shown,
+                is_final,
+                is_retried: false,
+            })
         };
         let mut tries: Vec<_> = (0..self.marks.len()).filter_map(first_try).collect();
         if !known.is_some_and(|record| self.pages.is_finished_in(record)) {

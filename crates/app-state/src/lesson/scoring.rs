@@ -27,7 +27,8 @@ impl Lessons {
     /// has a learner who has tried no page.
     #[must_use]
     pub fn has_score(&self) -> bool {
-        let has_graded = !self.is_presented || self.reading().is_some_and(Reading::has_graded_answers);
+        let has_graded =
+            !self.is_presented || self.reading().is_some_and(Reading::has_graded_answers);
         has_graded && self.score().is_some_and(Score::has_tries)
     }
 
@@ -67,8 +68,8 @@ impl Lessons {
         let reading = self.reading()?;
         let score = self.score().filter(|_| !self.has_audience());
         (0..reading.lesson().pages.len()).find(|&page| {
-            let is_missed =
-                reading.has_wrong_choice(page, self.is_presented) || score.is_some_and(|score| score.is_missed(page));
+            let is_missed = reading.has_wrong_choice(page, self.is_presented)
+                || score.is_some_and(|score| score.is_missed(page));
             is_missed
                 && !score.is_some_and(|score| score.was_retried(page))
                 && reading.awaits_second_try(page)

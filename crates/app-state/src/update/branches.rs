@@ -2,7 +2,7 @@
 
 use cluster::history::BranchId;
 
-use super::base::{Outcome, execute, reset, resume_if, seek};
+use super::base::{Outcome, seek};
 use super::step::finish_animation;
 use crate::action::BranchAction;
 use crate::history::clean_name;
@@ -13,7 +13,6 @@ use crate::undo_label::UndoLabel;
 
 pub(super) fn handle(state: &mut AppState, action: BranchAction) -> Outcome {
     match action {
-        BranchAction::FromHere => return start_from_here(state),
         BranchAction::SwitchTo(branch) => return switch_to(state, branch),
         BranchAction::Rename(branch, name) => rename(state, branch, &name),
         BranchAction::Delete(branch) => {
@@ -50,21 +49,4 @@ fn rename(state: &mut AppState, branch: BranchId, name: &str) {
     {
         state.undo.record(UndoLabel::RenamedBranch(name), Change::Rename(branch, old));
     }
-}
-
-/// Starts a new run from the current cluster. If the clock was running, it keeps running. The
-/// script, if any, is not carried over.
-fn start_from_here(state: &mut AppState) -> Outcome {
-    finish_animation(state);
-    let cursor = state.timeline.cursor();
-    let disk_commands: Vec<_> = state.cluster().disk_commands().collect();
-    let settings = state.timeline.start_run_from_here()?;
-    let resumes = state.is_playing();
-    reset(state, settings)?;
-    state.timeline.show_initial_state();
-    // A starting state does not include per-server disk latencies.
-    disk_commands.iter().try_for_each(|command| execute(state, command))?;
-    resume_if(state, resumes);
-    state.undo.record_move(cursor, UndoLabel::FromHere);
-    Ok(())
 }

@@ -3,7 +3,9 @@
 
 use share::{Saved, Shown};
 
-use super::base::{Outcome, cancel_animation, execute_all, reset, seek, start_run};
+use super::base::{
+    Outcome, cancel_animation, execute, execute_all, reset, resume_if, seek, start_run,
+};
 use super::step::finish_animation;
 use super::undo::swap_state;
 use super::{scenes, talk_script, walkthrough};
@@ -29,6 +31,7 @@ fn handle(state: &mut AppState, action: RunAction) -> Outcome {
             start_run(state, settings)?;
             state.undo.record_move(cursor, UndoLabel::NewCluster);
         }
+        RunAction::FromHere => start_from_here(state)?,
         RunAction::PlayScript(program) if program.has_bookmarks() => {
             talk_script::load(state, &program)?
         }
@@ -138,4 +141,21 @@ fn restore(state: &mut AppState, other: &AppState) -> Outcome {
     state.talk.number = previous.talk.number + 1;
     state.undo.record(UndoLabel::Restored, Change::Replace(previous));
     state.ui.take_notice().map_or(Ok(()), Err)
+}
+
+/// Starts a new run from the current cluster. If the clock was running, it keeps running. The
+/// script, if any, is not carried over.
+fn start_from_here(state: &mut AppState) -> Outcome {
+    finish_animation(state);
+    let cursor = state.timeline.cursor();
+    let disk_commands: Vec<_> = state.cluster().disk_commands().collect();
+    let settings = state.timeline.start_run_from_here()?;
+    let resumes = state.is_playing();
+    reset(state, settings)?;
+    state.timeline.show_initial_state();
+    // A starting state does not include per-server disk latencies.
+    disk_commands.iter().try_for_each(|command| execute(state, command))?;
+    resume_if(state, resumes);
+    state.undo.record_move(cursor, UndoLabel::FromHere);
+    Ok(())
 }

@@ -2,8 +2,8 @@
 //! everything that does not exceed it, and the user can start a new run from any point in it.
 
 use app_state::{
-    Action, AppState, BranchAction, ClockAction, ClusterAction, Notice, RunLimit, TravelAction,
-    UndoLabel,
+    Action, AppState, BranchAction, ClockAction, ClusterAction, Notice, RunAction, RunLimit,
+    TravelAction, UndoLabel,
 };
 use cluster::history::{MAX_COMMANDS, MAX_STEPS, Run, TimedCommand};
 use cluster::{Command, Settings};
@@ -140,7 +140,7 @@ fn a_new_run_from_here_keeps_the_whole_cluster_state() {
     let mut app = with_faults();
     let before = cluster_state(&app);
     let run = app.0.history().branch().id();
-    app.apply(BranchAction::FromHere);
+    app.apply(RunAction::FromHere);
     assert_eq!(cluster_state(&app), before);
     assert_eq!((app.0.position(), app.cluster().steps(), command_count(&app)), (0, 0, 0));
     assert!(app.0.history().branch().id() != run && app.0.history().branch().is_continuation());
@@ -160,7 +160,7 @@ fn a_new_run_from_a_full_one_has_capacity_again() {
     let mut app = with_commands(MAX_COMMANDS);
     app.try_apply(ClusterAction::Execute(Command::Crash(s(2))));
     assert!(app.0.ui().notice().is_some_and(Notice::requires_new_run));
-    app.apply(BranchAction::FromHere);
+    app.apply(RunAction::FromHere);
     app.apply(ClusterAction::Execute(Command::Crash(s(2))));
     assert_eq!(command_count(&app), 1);
 }
@@ -169,7 +169,7 @@ fn a_new_run_from_a_full_one_has_capacity_again() {
 fn undo_returns_from_a_new_run_to_its_origin() {
     let mut app = with_faults();
     let (before, position) = (app.0.clone(), app.0.position());
-    app.apply(BranchAction::FromHere);
+    app.apply(RunAction::FromHere);
     app.apply(ClockAction::Step);
     app.apply(TravelAction::Undo);
     assert_eq!(app.0.ui().notice(), Some(&Notice::Undone(UndoLabel::FromHere)));
@@ -181,7 +181,7 @@ fn undo_returns_from_a_new_run_to_its_origin() {
 #[test]
 fn a_run_from_here_survives_a_file_and_a_reload() {
     let mut app = with_faults();
-    app.apply(BranchAction::FromHere);
+    app.apply(RunAction::FromHere);
     app.apply(ClockAction::Step);
     let saved = app.0.saved();
     let file = share::file::to_json(&saved).expect("the run can be saved");
@@ -210,7 +210,7 @@ fn no_new_run_starts_after_a_violation() {
     }
     assert!(app.0.timeline().stop_reason().is_some(), "one term has two leaders");
     let history = app.0.history().clone();
-    app.try_apply(Action::from(BranchAction::FromHere));
+    app.try_apply(Action::from(RunAction::FromHere));
     assert_eq!(app.0.history(), &history);
 }
 

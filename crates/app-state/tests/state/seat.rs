@@ -3,8 +3,8 @@
 //! answers do not change the run unless the user makes the server *deviate* from Raft.
 
 use app_state::{
-    Action, AppState, BranchAction, ClockAction, ClusterAction, Panel, RunAction, SeatAction,
-    TravelAction, UiAction,
+    Action, AppState, ClockAction, ClusterAction, Panel, RunAction, SeatAction, TravelAction,
+    UiAction,
 };
 use cluster::{Command, Deviation, Mode};
 use lesson::seat::{Answer, SeatInput, SeatResponse, Topic};
@@ -597,7 +597,7 @@ fn a_new_run_from_here_keeps_the_deviation() {
     choose(&mut app, false);
     app.apply(SeatAction::Answer);
     app.apply(SeatAction::Deviate);
-    app.apply(BranchAction::FromHere);
+    app.apply(RunAction::FromHere);
     assert_eq!(app.0.position(), 0, "a new run has started");
     assert_eq!(app.cluster().deviators(), servers(&[3]));
     app.apply(ClusterAction::Execute(Command::Crash(s(3))));

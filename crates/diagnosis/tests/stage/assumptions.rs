@@ -3,7 +3,7 @@
 
 use std::collections::BTreeSet;
 
-use app_state::{Action, AppState, BranchAction, ClockAction, RunAction, TravelAction};
+use app_state::{Action, AppState, ClockAction, RunAction, TravelAction};
 use cluster::{Property, Settings};
 use diagnosis::BrokenAssumptions;
 use rand_pcg::Pcg32;
@@ -73,7 +73,7 @@ fn reasons(state: &AppState) -> Option<BrokenAssumptions> {
 
 fn play(state: AppState, lines: &str) -> AppState {
     lines.split(';').filter(|line| !line.is_empty()).fold(state, |state, line| match line {
-        "continue" => state.after(BranchAction::FromHere),
+        "continue" => state.after(RunAction::FromHere),
         _ => state.after(Action::play_lines(line)),
     })
 }

@@ -86,10 +86,8 @@ fn lessons_that_share_a_title_have_their_own_scores() {
     student(&shared, &second).study(9, 1);
     for (lesson, expected) in [(first, &[(1, true), (0, true)][..]), (second, &[(0, true)])] {
         let results = next_visit(&shared).lessons().results(&lesson);
-        let scores: Vec<_> = results
-            .iter()
-            .map(|result| (result.correct, result.is_finished))
-            .collect();
+        let scores: Vec<_> =
+            results.iter().map(|result| (result.correct, result.is_finished)).collect();
         assert_eq!(scores, expected);
     }
 }

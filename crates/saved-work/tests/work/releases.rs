@@ -35,8 +35,14 @@ fn assert_has_lines(records: &Records, stored: &str) {
         for answer in &words[3..] {
             let answer = answer.replace("true", "1").replace("false", "0");
             let (start, is_shown) = answer.rsplit_once(':').expect("it has three parts");
-            let flags = attempt.split(' ').find_map(|word| word.strip_prefix(&format!("{start}:"))?.parse::<u8>().ok());
-            assert_eq!(flags.map(|flags| (flags & 1).to_string()).as_deref(), Some(is_shown), "{answer} in {attempt}");
+            let flags = attempt
+                .split(' ')
+                .find_map(|word| word.strip_prefix(&format!("{start}:"))?.parse::<u8>().ok());
+            assert_eq!(
+                flags.map(|flags| (flags & 1).to_string()).as_deref(),
+                Some(is_shown),
+                "{answer} in {attempt}"
+            );
         }
     }
 }
