@@ -243,7 +243,7 @@ fn a_custom_lesson_continues_from_its_address_and_a_double_click_turns_one_page(
     page.button(t!("lesson-turn")).double_click();
     page.click("This");
     page.click(t!("lesson-turn"));
-    let address: String = page.wait("the address names the last page", |page| {
+    let address: String = page.wait("the address names the last page", |_| {
         Some(page.script::<String>("return location.search;", &[]))
             .filter(|query| query.contains("page=3"))
     });
