@@ -5,7 +5,10 @@ use std::rc::Rc;
 use lesson::Lesson;
 use raft::ServerSet;
 
-use super::base::{Outcome, cancel_animation, execute, resume_if, return_to, without_animation};
+use super::base::{
+    Outcome, abandon_line, cancel_animation, execute, resume_if, return_to, take_prompt,
+    without_animation,
+};
 use super::lesson_steps::{open_page, play_next, skip_to_page};
 use super::line::{self, prepare_for_user, set_seats};
 use super::seat;
@@ -21,6 +24,10 @@ use crate::undo_label::UndoLabel;
 /// are kept.
 pub(crate) fn open_lesson(state: &mut AppState, lesson: &Rc<Lesson>, page: usize) -> Outcome {
     finish_animation(state);
+    // A line that waits at a prompt must not resume in another lesson.
+    if let Some((prompt, _)) = take_prompt(state) {
+        abandon_line(state, prompt.line(), prompt.turn.before().mode());
+    }
     state.playback.pause();
     let page = state.lessons.start(lesson, page, &state.timeline);
     state

@@ -220,3 +220,17 @@ fn a_log_entry_gives_nothing_away_while_a_question_is_open() {
     assert_eq!(ask(state.clone()), None);
     assert!(ask(state.after(LessonAction::Leave)).is_some());
 }
+
+#[test]
+fn a_line_that_waits_at_a_prompt_does_not_resume_in_the_next_lesson() {
+    let read = |slug, page| {
+        Rc::new(lesson::read(slug, &test_support::lesson_file(&[page])).expect("it is valid"))
+    };
+    let exercise =
+        read("first", "Vote.\n\n```raft\ncluster 3\nhold\ntimeout S1\nask S3\ndeliver S1->S3\n```");
+    let asked = forward(&lesson_state().after(LessonAction::Open(exercise, 0)));
+    assert!(asked.playback().prompt().is_some());
+    let state = asked.clone().after(LessonAction::Open(read("second", "No commands."), 0));
+    assert_eq!(state.lessons().reading().map(|reading| reading.steps()), Some((0, 0)));
+    assert_eq!((state.playback().prompt(), state.position()), (None, asked.position()));
+}
