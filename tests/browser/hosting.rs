@@ -38,12 +38,31 @@ fn caddy_proxies_rooms() {
     check_forwarded_address(WebServer::caddy);
 }
 
+#[test]
+fn the_room_host_serves_every_file_of_the_built_page() {
+    let dist = std::path::PathBuf::from(required_env("RAFT_WORKSHOP_DIST"));
+    let site = Site::read(&dist).expect("the page is built");
+    let mut folders = vec![String::new()];
+    while let Some(folder) = folders.pop() {
+        for entry in
+            std::fs::read_dir(dist.join(&folder)).expect("the folder is readable").flatten()
+        {
+            let name = format!("{folder}{}", entry.file_name().to_string_lossy());
+            match entry.path().is_dir() {
+                _ if name.starts_with(['.', '_']) => {}
+                true => folders.push(name + "/"),
+                false => assert!(site.names().any(|served| served == name), "{name}"),
+            }
+        }
+    }
+}
+
 /// Checks that every file, in every encoding, has the same bytes and headers as with `raft-workshop
 /// serve`.
 fn check_static_files(start: Start) {
     let dist = required_env("RAFT_WORKSHOP_DIST");
     let server = start(("/srv/raft-workshop", &format!("{dist:?}")));
-    let site = Site::read(Path::new(&dist), |_| false).expect("the page is built");
+    let site = Site::read(Path::new(&dist)).expect("the page is built");
     let is_copy =
         |name: &&str| static_site::CODINGS.iter().any(|(_, suffix)| name.ends_with(suffix));
     let names: Vec<&str> = site.names().filter(|name| !is_copy(name)).chain([""]).collect();

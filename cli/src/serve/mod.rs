@@ -8,7 +8,6 @@ mod clock;
 mod host;
 mod net;
 mod rooms_file;
-mod secrets;
 mod store;
 
 use std::io::{self, ErrorKind, IsTerminal, Write};
@@ -26,7 +25,6 @@ use self::host::HostHandle;
 use self::net::files::{self, Files};
 use self::net::lan::{self, PublicAddress};
 use self::net::listener;
-use self::secrets::Secrets;
 use self::store::Store;
 
 /// Serve the web app and host rooms for an audience
@@ -92,7 +90,7 @@ const MAX_OPEN_FILES: u64 = 1 << 16;
 /// room store.
 pub fn run(arguments: &ServeArguments) -> Result<ExitCode> {
     let site = match &arguments.dir {
-        Some(directory) => read_site(directory, &secrets(arguments))?,
+        Some(directory) => read_site(directory)?,
         None => Site::new(EMBEDDED_APP.iter().map(|(name, file)| ((*name).to_owned(), *file))),
     };
     let _ = rlimit::increase_nofile_limit(MAX_OPEN_FILES);
@@ -100,18 +98,10 @@ pub fn run(arguments: &ServeArguments) -> Result<ExitCode> {
     runtime.context("failed to start the async runtime")?.block_on(serve(arguments, site))
 }
 
-/// Returns the files that must not be served. With `--nats` too, an earlier host may have left a store
-/// in the default place.
-fn secrets(arguments: &ServeArguments) -> Secrets {
-    let stores = arguments.rooms.iter().cloned().chain([rooms_file::FILE_NAME.into()]);
-    Secrets::new(stores.flat_map(|path| store::files(&path)).chain(arguments.key.clone()))
-}
-
-fn read_site(directory: &Path, secrets: &Secrets) -> Result<Site> {
+fn read_site(directory: &Path) -> Result<Site> {
     let name = directory.display();
     ensure!(directory.is_dir(), "cannot serve {name}: no such directory");
-    let site = Site::read(directory, |path| secrets.contains(path));
-    let site = site.with_context(|| format!("cannot read {name}"))?;
+    let site = Site::read(directory).with_context(|| format!("cannot read {name}"))?;
     ensure!(site.has_page(), "no index.html in {name}; build the web app with `cargo xtask dist`");
     Ok(site)
 }

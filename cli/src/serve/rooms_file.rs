@@ -6,7 +6,7 @@ use std::{env, fs, process};
 use anyhow::{Context, Result};
 
 /// The default name of the store file.
-pub const FILE_NAME: &str = "raft-workshop.rooms";
+const FILE_NAME: &str = "raft-workshop.rooms";
 
 /// Returns the default path of the store file. The file is in the current directory if it already
 /// exists there or can be created there. Otherwise it is in the user's data directory.

@@ -1,4 +1,4 @@
-//! Tests that `--dir` serves no room store and no private key.
+//! Tests that `--dir` serves only the built page.
 
 use std::fs;
 
@@ -7,24 +7,28 @@ use test_support::programs::TempDir;
 use crate::program::host::Host;
 
 #[test]
-fn no_store_or_key_in_the_served_directory_is_served() {
+fn nothing_else_in_the_served_directory_is_served_or_stops_the_host() {
     let dir = TempDir::new("secrets");
-    let root = dir.0.clone();
-    let write =
-        |name: &str, bytes: &[u8]| fs::write(root.join(name), bytes).expect("it is writable");
-    write("index.html", b"<p>hello</p>");
-    write("key.txt", b"A note.\n-----BEGIN PRIVATE KEY-----\nAAAA\n-----END PRIVATE KEY-----\n");
-    let mut host = Host::in_dir(dir, &["--dir", &root.to_string_lossy()]);
-    host.open_room();
-    host.kill();
-    write("backup.bin", &fs::read(host.store()).expect("the store is readable"));
-    write("rooms.rewrite", b"the part of a copy that was written before a crash");
+    let root = dir.0.join("site");
+    fs::create_dir(&root).expect("it is writable");
+    let others = ["rooms.gz", "key.p12", "id_ed25519", "notes.txt", "../outside.js"];
+    for name in others.into_iter().chain(["index.html", "page-1.js"]) {
+        fs::write(root.join(name), name).expect("it is writable");
+    }
+    let rules = ["page-1.js", "../outside.js", "pipe", "dangling", "loop"]
+        .map(|name| format!("/{name}\n  A: b\n"));
+    fs::write(root.join("_headers"), rules.concat()).expect("it is writable");
     #[cfg(unix)]
-    std::os::unix::fs::symlink(root.join("rooms.rewrite"), root.join("link"))
-        .expect("it is writable");
-    host.restart();
-    assert!(host.get("/").starts_with("HTTP/1.1 200"));
-    for name in ["rooms", "rooms.rewrite", "backup.bin", "link", "key.txt"] {
+    {
+        let made = std::process::Command::new("mkfifo").arg(root.join("pipe")).status();
+        assert!(made.expect("mkfifo runs").success());
+        for (target, name) in [("missing", "dangling"), (".", "loop")] {
+            std::os::unix::fs::symlink(target, root.join(name)).expect("it is writable");
+        }
+    }
+    let host = Host::in_dir(dir, &["--dir", &root.to_string_lossy()]);
+    assert!(host.get("/").ends_with("index.html") && host.get("/page-1.js").ends_with("page-1.js"));
+    for name in others.into_iter().chain(["pipe", "dangling", "loop", "_headers"]) {
         assert!(host.get(&format!("/{name}")).starts_with("HTTP/1.1 404"), "{name}");
     }
 }

@@ -36,9 +36,13 @@ impl Directory {
 fn file_name(path: &str) -> Option<String> {
     let index = if path.ends_with('/') { INDEX } else { "" };
     let name = format!("{}{index}", path.strip_prefix('/')?);
-    let is_safe =
-        |part: &str| !matches!(part, "" | "." | "..") && !part.contains(['\\', ':', '%', '\0']);
-    (name != HEADERS && name.split('/').all(is_safe)).then_some(name)
+    (name != HEADERS && is_inside_root(&name)).then_some(name)
+}
+
+/// Returns whether a relative file name stays inside the directory that it is joined to.
+pub(crate) fn is_inside_root(name: &str) -> bool {
+    name.split('/')
+        .all(|part| !matches!(part, "" | "." | "..") && !part.contains(['\\', ':', '%', '\0']))
 }
 
 #[cfg(test)]

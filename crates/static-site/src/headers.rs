@@ -31,6 +31,11 @@ impl SiteHeaders {
         Self(headers)
     }
 
+    /// Returns the names of the files that have a rule of their own.
+    pub(crate) fn files(&self) -> impl Iterator<Item = &str> {
+        self.0.keys().map(String::as_str).filter(|name| *name != "*")
+    }
+
     /// Returns the response headers for a file.
     pub(crate) fn for_file(&self, name: &str) -> Vec<(&str, &str)> {
         let configured = ["*", name].into_iter().filter_map(|name| self.0.get(name)).flatten();

@@ -5,8 +5,13 @@ use std::path::Path;
 use std::{fs, io};
 
 use crate::build::stamp;
+use crate::directory::is_inside_root;
 use crate::headers::{HEADERS, SiteHeaders};
-use crate::response::{INDEX, SiteFile, respond};
+use crate::response::{CODINGS, INDEX, SiteFile, respond};
+
+/// The files of a built page whose names have no hash. `_headers` names all the others.
+const FIXED_NAMES: [&str; 4] =
+    [INDEX, "manifest.webmanifest", "service-worker.js", "raft-workshop.html"];
 
 /// The files of a built page. They stay in memory until the process exits.
 #[derive(Debug, Default)]
@@ -25,25 +30,28 @@ impl Site {
         Self { headers: SiteHeaders::read(&headers), files }
     }
 
-    /// Loads the files under a directory, except those for which `is_secret` returns `true`.
+    /// Loads the built page from a directory: the files that its `_headers` names, those that every build
+    /// has, and their compressed copies. Whatever else is in the directory stays private.
     ///
     /// # Errors
-    /// Fails if a file or directory cannot be read.
-    pub fn read(dir: &Path, is_secret: impl Fn(&Path) -> bool) -> io::Result<Self> {
-        let mut files = Vec::new();
-        let mut dirs = vec![(dir.to_path_buf(), String::new())];
-        while let Some((dir, prefix)) = dirs.pop() {
-            for entry in fs::read_dir(&dir)? {
-                let entry = entry?;
-                let name = format!("{prefix}{}", entry.file_name().to_string_lossy());
-                if entry.file_type()?.is_dir() {
-                    dirs.push((entry.path(), format!("{name}/")));
-                } else if !is_secret(&entry.path()) {
-                    files.push((name, &*fs::read(entry.path())?.leak()));
-                }
+    /// Fails if one of those files exists and cannot be read.
+    pub fn read(dir: &Path) -> io::Result<Self> {
+        // Opening a FIFO would block.
+        let read = |name: &str| {
+            Some(dir.join(name)).filter(|path| path.is_file()).map(fs::read).transpose()
+        };
+        let headers =
+            SiteHeaders::read(&String::from_utf8_lossy(&read(HEADERS)?.unwrap_or_default()));
+        let mut files = BTreeMap::new();
+        for name in
+            FIXED_NAMES.into_iter().chain(headers.files()).filter(|name| is_inside_root(name))
+        {
+            for suffix in CODINGS.map(|(_, suffix)| suffix).into_iter().chain([""]) {
+                let name = format!("{name}{suffix}");
+                files.extend(read(&name)?.map(|content| (name, &*content.leak())));
             }
         }
-        Ok(Self::new(files))
+        Ok(Self { files, headers })
     }
 
     /// Returns the names of all files, including the precompressed copies.

@@ -152,16 +152,6 @@ impl FileStore {
     }
 }
 
-/// Returns the files that the store at `path` can have.
-pub fn files(path: &Path) -> [PathBuf; 2] {
-    let path = fs::canonicalize(path).unwrap_or_else(|_| path.to_owned());
-    [temporary_path(&path), path]
-}
-
-fn temporary_path(path: &Path) -> PathBuf {
-    path.with_added_extension("rewrite")
-}
-
 /// Converts a redb error. If it wraps an I/O error, we return the inner error so that callers can
 /// recognize a full disk.
 fn convert_error(error: impl Into<redb::Error>) -> anyhow::Error {
@@ -334,7 +324,7 @@ fn replace(
     path: &Path,
     fill: impl FnOnce(&Database) -> Result<(), redb::Error>,
 ) -> Result<Database> {
-    let temporary = temporary_path(path);
+    let temporary = path.with_added_extension("rewrite");
     match fs::remove_file(&temporary) {
         Err(error) if error.kind() != ErrorKind::NotFound => return Err(error.into()),
         _ => {}

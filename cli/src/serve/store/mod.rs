@@ -13,7 +13,6 @@ use room::{HostConfig, RoomHost, StoreOp};
 
 pub use self::failure::classify;
 use self::file::FileStore;
-pub use self::file::files;
 use self::nats::{Event, NatsStore};
 
 /// The room store of one host.
