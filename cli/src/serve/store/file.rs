@@ -190,8 +190,8 @@ fn open_database(path: &Path) -> Result<Database> {
 /// Replaces an empty file with a new store. redb takes several writes to create a database, and a
 /// crash between them would leave a file that looks damaged.
 ///
-/// Returns `None` if the caller must open the file as it is. That includes an empty file that cannot
-/// be replaced, such as one that is mounted into a container.
+/// An empty file that cannot be replaced, such as one that is mounted into a container, is filled in place.
+/// Returns `None` if the file is not empty.
 fn create_if_empty(file: File, path: &Path) -> Result<Option<Database>> {
     // The lock keeps a second host from replacing the new store. Some file systems have no locks.
     if matches!(file.try_lock(), Err(TryLockError::WouldBlock)) {
@@ -205,7 +205,19 @@ fn create_if_empty(file: File, path: &Path) -> Result<Option<Database>> {
         initialize(&transaction, false)?;
         commit(database, transaction)
     };
-    Ok(replace(path, create).ok())
+    if let Ok(database) = replace(path, create) {
+        return Ok(Some(database));
+    }
+    // redb takes its own lock.
+    let _ = file.unlock();
+    let database =
+        Database::builder().set_cache_size(CACHE_BYTES).create(path).map_err(redb::Error::from);
+    let created = database.and_then(|database| create(&database).map(|()| database));
+    if matches!(&created, Err(error) if !matches!(error, redb::Error::DatabaseAlreadyOpen)) {
+        // On a full disk, for example, the next start must not find half a store.
+        let _ = file.set_len(0);
+    }
+    created.map(Some).map_err(convert_error)
 }
 
 /// Commits a transaction so that it cannot be lost unnoticed.
