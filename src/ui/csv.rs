@@ -14,17 +14,24 @@ pub(crate) fn separator(texts: &Texts) -> char {
 pub(crate) fn from_text(rows: &[Vec<String>], separator: char) -> String {
     let mut csv = String::from('\u{FEFF}');
     for row in rows {
-        let cells: Vec<String> = row.iter().map(|cell| quote(cell)).collect();
+        let cells: Vec<String> = row.iter().map(|cell| quote(cell, separator)).collect();
         csv += &cells.join(separator.encode_utf8(&mut [0; 4]));
         csv += "\r\n";
     }
     csv
 }
 
-fn quote(cell: &str) -> String {
-    let is_formula = cell.trim_start().starts_with(['=', '+', '-', '@', '＝', '＋', '－', '＠']);
-    let guard = if is_formula { "'" } else { "" };
-    format!("\"{guard}{}\"", cell.replace('"', "\"\""))
+/// Quotes a cell. A spreadsheet that expects another separator ignores the quotes, and starts a cell after
+/// each of its own separators and line breaks.
+fn quote(cell: &str, separator: char) -> String {
+    let guarded = |part: &str| {
+        let start = part
+            .trim_start_matches(|character: char| character.is_whitespace() || character == '"');
+        let is_formula = start.starts_with(['=', '+', '-', '@', '＝', '＋', '－', '＠']);
+        format!("{}{}", if is_formula { "'" } else { "" }, part.replace('"', "\"\""))
+    };
+    let may_end_cell = |character| character != separator && ",;\t\r\n".contains(character);
+    format!("\"{}\"", cell.split_inclusive(may_end_cell).map(guarded).collect::<String>())
 }
 
 /// Converts comma-separated numbers for a locale. A locale that does not separate cells with commas
@@ -50,6 +57,20 @@ mod tests {
     fn formulas_and_quotes_are_escaped() {
         let rows = [["=1+1", " @x", "Аня, \"李\""].map(str::to_owned).to_vec()];
         assert_eq!(from_text(&rows, ','), "\u{FEFF}\"'=1+1\",\"' @x\",\"Аня, \"\"李\"\"\"\r\n");
+    }
+
+    #[test]
+    fn no_formula_appears_in_a_spreadsheet_that_expects_another_separator() {
+        let names = ["Cy;=1+1;x", "a,+1", "a;\"@b", "a\t-1", "a\n=1", "a; =1"];
+        let rows = names.map(|name| vec!["1".to_owned(), name.to_owned()]);
+        for (written, read) in [(',', ';'), (';', ','), (',', '\t')] {
+            for cell in from_text(&rows, written).split([read, '\n']) {
+                assert!(
+                    !cell.trim_start_matches([' ', '"']).starts_with(['=', '+', '-', '@']),
+                    "{cell}"
+                );
+            }
+        }
     }
 
     #[test]
