@@ -303,8 +303,9 @@ fn first_scores(shared: &Shared, client: &Client) -> Option<Html> {
     let text = match &room.correct {
         _ if scored.is_empty() => return None,
         Some(_) if scored == room.votes => return None,
-        Some(correct) => {
-            let right = scored.values().filter(|chosen| *chosen == correct).count();
+        Some(_) => {
+            let right =
+                scored.values().filter(|chosen| room.is_correct(chosen) == Some(true)).count();
             let counts = [("right", right.into()), ("answered", scored.len().into())];
             shared.texts.with(key!("room-first-scores"), &counts)
         }

@@ -86,7 +86,7 @@ fn VoteScreen(props: &VoteScreenProps) -> Html {
     let is_correct = room
         .client()
         .filter(|client| client.room().revealed)
-        .and_then(|client| Some(own_vote(&client)? == client.room().correct.as_ref()?));
+        .and_then(|client| client.room().is_correct(own_vote(&client)?));
     let is_sending = room.client().is_some_and(|client| client.pending_vote().is_some());
     let status = match is_correct {
         Some(true) => key!("seat-right"),

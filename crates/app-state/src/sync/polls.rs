@@ -118,7 +118,7 @@ fn reply_question(state: &AppState, reading: &Reading) -> Option<OpenQuestion> {
     let choices = vote.choices();
     let correct = choices.iter().position(|it| *it == question.correct)?;
     let poll = Poll { question: vote.into(), choices: choices.len() as u8, several: false };
-    Some(OpenQuestion { poll, correct: only(Some(correct)), is_shown })
+    Some(OpenQuestion { poll, correct: Some([correct as u8].into()), is_shown })
 }
 
 /// Returns the page's multiple-choice question or its challenge.
@@ -127,25 +127,21 @@ fn page_question(reading: &Reading) -> Option<OpenQuestion> {
     if reading.lesson().pages[reading.page()].goal().is_some() {
         return Some(OpenQuestion {
             poll: poll(1),
-            correct: only(Some(0)),
+            correct: Some([0].into()),
             is_shown: reading.steps().0 > 0,
         });
     }
     let choices = reading.choices();
     (!choices.is_empty()).then(|| OpenQuestion {
         poll: poll(choices.len().try_into().unwrap_or(u8::MAX)),
-        correct: correct_choice(choices),
+        correct: correct_choices(choices),
         is_shown: !reading.has_open_question(),
     })
 }
 
-/// Returns the choice that a vote on a page's question must have in order to score.
-pub(super) fn correct_choice(choices: &[PageChoice]) -> Option<BTreeSet<u8>> {
-    only(choices.iter().position(|choice| choice.is_correct))
-}
-
-fn only(choice: Option<usize>) -> Option<BTreeSet<u8>> {
-    Some([choice?.try_into().ok()?].into())
+/// Returns the choices with which a vote on a page's question scores.
+pub(super) fn correct_choices(choices: &[PageChoice]) -> Option<BTreeSet<u8>> {
+    Some((0..).zip(choices).filter(|(_, choice)| choice.is_correct).map(|(nth, _)| nth).collect())
 }
 
 /// Returns the identifier that the room uses for the question on the current lesson page.

@@ -9,7 +9,7 @@ use std::rc::Rc;
 use room::{Client, Poll, Room, RoomAction, RoomQuestion};
 
 use super::lesson_source::LessonSource;
-use super::polls::{OpenQuestion, asked, correct_choice};
+use super::polls::{OpenQuestion, asked, correct_choices};
 use crate::AppState;
 
 /// A question on the presenter's screen.
@@ -86,7 +86,7 @@ fn passed_question(state: &AppState, room: &Room) -> Option<Asked> {
         !choices.is_empty() && reading.to_stored().answers.get(*page, false).is_settled(choices);
     is_revealed.then(|| Asked {
         poll: poll.clone(),
-        correct: correct_choice(choices),
+        correct: correct_choices(choices),
         source: lesson.source.clone(),
     })
 }

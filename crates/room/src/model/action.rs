@@ -321,6 +321,18 @@ impl Poll {
         self.choices == 1
     }
 
+    /// Returns whether a vote scores. It needs one of the `correct` choices, or exactly those if it may
+    /// select several.
+    #[must_use]
+    pub fn is_correct(&self, chosen: &BTreeSet<u8>, correct: &BTreeSet<u8>) -> bool {
+        if self.several { chosen == correct } else { !chosen.is_disjoint(correct) }
+    }
+
+    /// Returns whether a reveal may name these correct choices.
+    pub(crate) fn may_reveal(&self, correct: &BTreeSet<u8>) -> bool {
+        correct.last().map_or(self.several, |last| *last < self.choices)
+    }
+
     /// Returns whether `chosen` is a well-formed vote, whether or not it is correct.
     pub(crate) fn accepts(&self, chosen: &BTreeSet<u8>) -> bool {
         let exists = chosen.last().is_none_or(|last| *last < self.choices);

@@ -183,8 +183,11 @@ impl Journal {
             }
             RoomAction::StartPoll(_) | RoomAction::DismissPoll => self.close_poll(room),
             RoomAction::Reveal { correct: Some(correct) } => {
-                let votes = room.votes.iter();
-                let answers = votes.map(|(id, chosen)| (*id, chosen.clone(), chosen == correct));
+                let is_correct = |chosen| {
+                    room.poll.as_ref().is_some_and(|poll| poll.is_correct(chosen, correct))
+                };
+                let answers =
+                    room.votes.iter().map(|(id, chosen)| (*id, chosen.clone(), is_correct(chosen)));
                 let question = room.poll.as_ref().map(|poll| poll.question.clone());
                 self.push_scored(question, correct.clone(), answers.collect());
             }

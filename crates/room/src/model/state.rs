@@ -153,8 +153,14 @@ impl Room {
     /// Returns the number of correct votes, once the answer is revealed.
     #[must_use]
     pub fn correct_votes(&self) -> Option<usize> {
-        let correct = self.correct.as_ref()?;
-        Some(self.votes.values().filter(|chosen| *chosen == correct).count())
+        self.correct.as_ref()?;
+        Some(self.votes.values().filter(|chosen| self.is_correct(chosen) == Some(true)).count())
+    }
+
+    /// Returns whether a vote in the poll is correct, once the answer is revealed.
+    #[must_use]
+    pub fn is_correct(&self, chosen: &BTreeSet<u8>) -> Option<bool> {
+        Some(self.poll.as_ref()?.is_correct(chosen, self.correct.as_ref()?))
     }
 
     /// Returns whether `member` is a presenter page.
@@ -222,7 +228,7 @@ impl Room {
             }
             RoomAction::Reveal { .. } if self.revealed => Err(RoomRejection::Revealed),
             RoomAction::Reveal { correct } => match &self.poll {
-                Some(poll) if correct.as_ref().is_none_or(|correct| poll.accepts(correct)) => {
+                Some(poll) if correct.as_ref().is_none_or(|correct| poll.may_reveal(correct)) => {
                     Ok(())
                 }
                 _ => Err(RoomRejection::NoSuchChoice),
@@ -454,11 +460,8 @@ impl Room {
 
     fn reveal(&mut self, correct: Option<&BTreeSet<u8>>) {
         (self.revealed, self.correct) = (true, correct.cloned());
-        let Some(correct) = correct else {
-            return;
-        };
         for (id, chosen) in self.votes.clone() {
-            self.score(id, chosen == *correct);
+            self.is_correct(&chosen).into_iter().for_each(|is_correct| self.score(id, is_correct));
         }
     }
 
