@@ -134,7 +134,8 @@ pub(super) fn ParticipantExam(props: &ParticipantExamProps) -> Html {
             state.ask(RoomAction::Vote { question: question.clone(), chosen });
         })
     };
-    let is_correct = chosen.as_ref().is_none_or(|chosen| *chosen == task.correct_choices());
+    let is_correct = chosen.as_ref().is_some_and(|chosen| *chosen == task.correct_choices());
+    let is_unanswered = revealed && chosen.is_none();
     let is_unsent = draft.is_some() && *draft != chosen && !revealed;
     let onselect = Callback::from(move |selected| draft.set(Some(selected)));
     let locked_reason = revealed.then(|| shared.text(key!("room-revealed")));
@@ -143,6 +144,7 @@ pub(super) fn ParticipantExam(props: &ParticipantExamProps) -> Html {
             <Answers task={task.clone()} {chosen} {locked_reason} {onanswer} {onselect} />
             <div role="status">
                 if is_unsent { <p>{ shared.text(key!("room-vote-unsent")) }</p> } else { <VoteReceipt /> }
+                if is_unanswered { <p>{ shared.text(key!("exam-unanswered")) }</p> }
                 if revealed { <Verdict task={task.clone()} {is_correct} /> }
                 <p>{ props.notice.clone() }</p>
             </div>

@@ -95,7 +95,10 @@ pub fn Lobby(props: &LobbyProps) -> Html {
         }
         _ => shared.callback(UiAction::Close),
     };
+    let is_ending =
+        room.is_disconnected() && room.session().is_some_and(|session| session.is_ending());
     let error = room.rejection().map(rejection_text).or_else(|| room.error().map(error_text));
+    let error = is_ending.then_some(key!("room-end-pending")).or(error);
     html! {
         <section class={classes!("lobby", "scrolls", error.is_some().then_some("has-error"))} aria-labelledby="lobby-title">
             <div class="panel-top">
@@ -145,7 +148,7 @@ fn results(shared: &Shared, room: &RoomState, screen: &UseStateHandle<Screen>) -
 /// Renders the question whether to end the room or, once it has ended, to discard its results.
 fn end_confirmation(shared: &Shared, room: &RoomState, screen: &UseStateHandle<Screen>) -> Html {
     let (question, action) = match room.is_over() {
-        true => (key!("room-results-close"), key!("room-leave")),
+        true => (key!("room-discard-question"), key!("room-leave")),
         false => (key!("room-end-question"), key!("room-end-confirm")),
     };
     let (room, screen) = (room.clone(), screen.setter());

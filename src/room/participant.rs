@@ -52,6 +52,12 @@ pub fn ParticipantView(props: &ParticipantViewProps) -> Html {
     let is_prompted =
         matches!(role, Some(RoomRole::Seat(_))) && state.playback().prompt().is_some();
     use_vibration(is_prompted.then(|| state.position()));
+    if room.activity().is_some()
+        && !room.is_disconnected()
+        && room.session().is_some_and(|session| session.is_joining())
+    {
+        return joining_screen(&shared);
+    }
     if let Some(screen) = full_screen(&room, state, is_prompted, onlanguage) {
         return screen;
     }

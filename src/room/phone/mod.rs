@@ -22,6 +22,7 @@ use self::game::GameScreen;
 use self::join::JoinScreen;
 use self::reply::reply_screen;
 use super::cluster_table::cluster_table;
+use super::confirm::ConfirmedButton;
 use super::controller::RoomState;
 use super::discussion::decisions;
 use super::game_labels::{tally_text, title};
@@ -30,7 +31,6 @@ use super::mistakes::{Mistake, missed_rules};
 use super::poll_labels::LessonTexts;
 use super::question::{SharedPage, own_vote};
 use crate::lesson::Library;
-use crate::ui::button::Button;
 use crate::ui::device::use_vibration;
 use crate::ui::shared::{Shared, use_shared};
 
@@ -170,9 +170,9 @@ fn ResultScreen() -> Html {
         games.chain(others).filter(|(_, tally)| tally.answered > 0).map(|(name, tally)| {
             html! { <li><b>{ name }</b><span>{ tally_text(&shared, tally) }</span></li> }
         });
-    let onclick = {
+    let onconfirm = {
         let room = room.clone();
-        Callback::from(move |_: MouseEvent| room.leave())
+        Callback::from(move |()| room.leave())
     };
     let missed =
         own_mistakes(&shared, LessonTexts { library: &library, room: &room }, &client, &play);
@@ -196,7 +196,10 @@ fn ResultScreen() -> Html {
                 <ol class="room-missed-rules">{ for missed }</ol>
             }
             if room.is_over() {
-                <Button class="room-without" name={shared.text(key!("room-results-close"))} {onclick} />
+                <div class="room-discard">
+                    <ConfirmedButton name={shared.text(key!("room-results-close"))} question={shared.text(key!("room-discard-question"))}
+                        action={shared.text(key!("room-leave"))} {onconfirm} />
+                </div>
             }
         </Frame>
     }

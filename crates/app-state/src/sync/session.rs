@@ -25,7 +25,9 @@ use super::key_guard::{Decision, KeyGuard};
 use super::polls::open_question;
 use super::presenting::{Now, Presenting};
 use super::reveals::Reveals;
-use crate::{Action, AppState, Forward, RoomKeys, RoomStep, RunAction, SeatAction, UiAction};
+use crate::{
+    Action, AppState, Forward, Panel, RoomKeys, RoomStep, RunAction, SeatAction, UiAction,
+};
 
 /// How long to show the warning that an action came too late, in milliseconds. The host rejects an
 /// action as too late if another of the presenter's tabs has become the conductor. The warning is
@@ -99,6 +101,8 @@ pub struct Session {
     custom_lessons: CustomLessons,
     /// Whether the presenter has asked to end the room.
     is_ending: bool,
+    /// Whether this tab has yet to catch up with the room for the first time.
+    is_joining: bool,
     /// Whether the host has rejected this participant's latest vote.
     is_vote_rejected: bool,
     /// Whether the room cannot carry the custom lesson that is open in this tab.
@@ -126,6 +130,7 @@ impl Session {
             reveals: Reveals::default(),
             custom_lessons: CustomLessons::default(),
             is_ending: false,
+            is_joining: true,
             is_vote_rejected: false,
             is_lesson_unsent: false,
             rejection: None,
@@ -168,8 +173,11 @@ impl Session {
             }
             Reception::Error(error) => return vec![Effect::Leave(RoomError::Host(error))],
         };
+        // Another of the presenter's devices may have ended the room.
+        let shows_results = self.client.room().has_ended && self.client.is_presenter();
         effect
             .into_iter()
+            .chain(shows_results.then(|| Effect::Dispatch(UiAction::Open(Panel::Room).into())))
             .chain(self.parse_new_lessons())
             .chain(self.send())
             .chain([Effect::Render])
@@ -293,7 +301,9 @@ impl Session {
         if (actions.is_empty() || state.room.keys.pressed.is_some()) && keys != state.room.keys {
             actions.push(UiAction::SetRoomKeys(keys).into());
         }
-        let has_changed = has_expired || before != (self.is_confirming(), self.is_lesson_unsent);
+        let has_joined = self.client.is_caught_up() && std::mem::take(&mut self.is_joining);
+        let has_changed =
+            has_expired || has_joined || before != (self.is_confirming(), self.is_lesson_unsent);
         let effects = actions.into_iter().map(Effect::Dispatch).chain(self.send());
         effects.chain(has_changed.then_some(Effect::Render)).collect()
     }
@@ -491,6 +501,18 @@ impl Session {
     /// Ends the room, which a later [`sync`](Self::sync) does once the results are complete.
     pub fn end_room(&mut self) {
         self.is_ending = true;
+    }
+
+    /// Returns whether the presenter has asked to end the room, and the host has yet to confirm it.
+    #[must_use]
+    pub fn is_ending(&self) -> bool {
+        !self.client.room().has_ended && (self.is_ending || self.client.is_queued(&RoomAction::End))
+    }
+
+    /// Returns whether this tab has never caught up with the room, so that its screen would be wrong.
+    #[must_use]
+    pub fn is_joining(&self) -> bool {
+        self.is_joining && !self.client.room().has_ended
     }
 
     /// Records that the player has left the opening screen of the current game.

@@ -167,6 +167,12 @@ impl Client {
         has_space
     }
 
+    /// Returns whether an action is waiting for the host's answer.
+    #[must_use]
+    pub fn is_queued(&self, action: &RoomAction) -> bool {
+        self.queue.contains(action)
+    }
+
     /// Returns the next message to send, if any. Only one action is in flight at a time.
     pub fn next_message(&mut self) -> Option<ToHost> {
         if !self.is_admitted || self.is_in_flight {
