@@ -243,10 +243,9 @@ fn a_custom_lesson_continues_from_its_address_and_a_double_click_turns_one_page(
     page.button(t!("lesson-turn")).double_click();
     page.click("This");
     page.click(t!("lesson-turn"));
-    let address: String = page.wait("the address names the last page", |_| {
-        Some(page.script::<String>("return location.search;", &[]))
-            .filter(|query| query.contains("page=3"))
-    });
+    let query = || page.script::<String>("return location.search;", &[]);
+    page.until("the address names the last page", |_| query().contains("page=3"));
+    let address = query();
     page.script::<()>("addEventListener('pagehide', () => sessionStorage.clear());", &[]);
     page.go_to(&address);
     wait_for_text(&page, t!("lesson-first-tries", right = 1, count = 1));

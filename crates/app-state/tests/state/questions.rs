@@ -224,7 +224,9 @@ fn a_log_entry_gives_nothing_away_while_a_question_is_open() {
 #[test]
 fn a_line_that_waits_at_a_prompt_does_not_resume_in_the_next_lesson() {
     let read = |slug, page| {
-        Rc::new(lesson::read(slug, &test_support::lesson_file(&[page])).expect("it is valid"))
+        Rc::new(
+            lesson::read(slug, &test_support::lessons::lesson_file(&[page])).expect("it is valid"),
+        )
     };
     let exercise =
         read("first", "Vote.\n\n```raft\ncluster 3\nhold\ntimeout S1\nask S3\ndeliver S1->S3\n```");
