@@ -244,8 +244,13 @@ fn add(state: &mut AppState, scene: Scene) -> Outcome {
 /// key makes one.
 fn rename(state: &mut AppState, index: usize, name: Rc<str>) {
     edit(state, TalkEdit::Rename(index), Rc::default(), |talk| {
-        if let Some(scene) = talk.scene_mut(index).filter(|_| !name.is_empty()) {
-            scene.name = name;
+        let Some(scene) = talk.scene_mut(index).filter(|_| !name.is_empty()) else { return };
+        scene.name = name.clone();
+        let is_current = talk.talk.current == Some(index);
+        if let Some(retake) =
+            talk.recording.as_mut().filter(|recording| recording.is_retake && is_current)
+        {
+            retake.name = name;
         }
     });
     state.undo.merge_repeated();

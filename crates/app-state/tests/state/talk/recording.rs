@@ -110,6 +110,9 @@ fn undo_returns_to_a_recording_that_another_scene_has_interrupted() {
 fn cancelling_a_retake_returns_to_the_old_take_and_can_be_undone() {
     let mut app = opened_script(EXAMPLE);
     app.apply(TalkAction::RecordAgain(2));
+    app.apply(TalkAction::Rename(2, "Renamed".to_owned()));
+    app.apply(TalkAction::Rename(1, "Another".to_owned()));
+    assert_eq!(app.0.recording().map(|recording| &*recording.name), Some("Renamed"));
     app.apply(ClusterAction::Request(None));
     let performed = app.cluster().clone();
     app.apply(TalkAction::Cancel);
