@@ -81,15 +81,22 @@ impl<A: StorageArea> Homework<A> {
         }
     }
 
-    /// Returns the keys and texts of the unsaved work.
+    /// Returns the keys and texts of the unsaved work. The ID of the device comes first, because it may not
+    /// have fit either.
     pub fn unsaved(&self) -> Vec<(String, String)> {
-        self.unsaved_keys().into_iter().map(|key| (key.clone(), self.text(&key))).collect()
+        let device =
+            self.has_unsaved().then(|| (DEVICE_KEY.to_owned(), self.device_id().to_string()));
+        let work = self.unsaved_keys().into_iter().map(|key| (key.clone(), self.text(&key)));
+        device.into_iter().chain(work).collect()
     }
 
     /// Adds an item of another tab's [unsaved work](Self::unsaved).
     pub fn receive(&mut self, key: &str, theirs: &str) {
         if let Some(kind) = Kind::of(key) {
             self.set(key, &kind.merge(theirs, &self.text(key)));
+        } else if let Ok(id) = theirs.parse::<u64>() {
+            // If two tabs have begun at once, both take the lower ID.
+            self.random_id = if self.has_unsaved() { id.min(self.random_id) } else { id };
         }
     }
 
@@ -140,7 +147,6 @@ impl<A: StorageArea> Homework<A> {
 
     fn set_attempts(&mut self, key: &str, text: &str) {
         self.set(key, text);
-        // If there is no room, each tab continues the others' attempts as another device would.
         if self.shared.get(DEVICE_KEY).is_none() {
             self.shared.set(DEVICE_KEY, &self.random_id.to_string());
         }

@@ -187,7 +187,7 @@ impl Records {
 }
 
 /// Returns whether the learner has done more than open the lesson.
-fn has_progress(record: &Record) -> bool {
+pub(super) fn has_progress(record: &Record) -> bool {
     match record.answers() {
         [] => false,
         [only] => record.is_finished || only.graded != 0,

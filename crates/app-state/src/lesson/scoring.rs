@@ -10,7 +10,7 @@ use super::Lessons;
 use super::marks::{LessonResult, ScoredPages};
 use super::reading::Reading;
 use super::record::Record;
-use super::records::Records;
+use super::records::{Records, has_progress};
 use super::score::Score;
 use crate::attempts::Device;
 
@@ -180,7 +180,8 @@ impl Lessons {
             let Some(id) = score.id else { continue };
             let known = self.records.at(&score.pages.lesson_id).get(id);
             // Until this device has the attempt, another tab can be the first to write it.
-            let may_follow = !score.was_completed && (known.is_none() || id.device != device.id);
+            let may_follow = !score.was_completed
+                && (!known.is_some_and(has_progress) || id.device != device.id);
             let is_sequel = |latest: &&Record| {
                 may_follow && latest.id.device == device.id && latest.id.number >= id.number
             };

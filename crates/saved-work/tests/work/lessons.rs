@@ -104,3 +104,36 @@ fn opening_a_lesson_on_a_new_device_does_not_hide_the_place_in_a_file() {
     tab.work.open_file(&next_visit(&home).to_file()).expect("the file opens");
     assert_eq!(tab.work.lessons().page_in(&quiz("one")), 2);
 }
+
+#[test]
+fn two_tabs_continue_one_attempt_although_nothing_can_be_stored() {
+    let shared = Area::default();
+    shared.leave_room(0);
+    let mut tabs = [reading(&shared), reading(&shared)];
+    for (active, presses) in [(0, 3), (1, 3), (0, 3)] {
+        for _ in 0..presses {
+            let is_new = tabs[active].state.lessons().is_first_try();
+            let is_asked = tabs[active]
+                .state
+                .lessons()
+                .reading()
+                .is_some_and(|reading| reading.has_open_question());
+            tabs[active].act(if is_new && is_asked {
+                LessonAction::Choose(RIGHT)
+            } else {
+                LessonAction::Forward
+            });
+            for (from, to) in [(active, 1 - active), (1 - active, active)] {
+                for (key, text) in tabs[from].work.unsaved() {
+                    tabs[to].work.receive(&key, &text);
+                }
+                tabs[to].refresh();
+            }
+        }
+    }
+    let results = tabs[0].work.lessons().results(&quiz("one"));
+    assert_eq!(
+        results.iter().map(|result| (result.correct, result.is_finished)).collect::<Vec<_>>(),
+        [(3, true)]
+    );
+}
