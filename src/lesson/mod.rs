@@ -105,6 +105,9 @@ pub struct LessonProps {
     /// The results of the other attempts at the lesson, starting with its score.
     #[prop_or_default]
     pub other_results: Vec<LessonResult>,
+    /// Whether the user had finished the lesson before it got a new question.
+    #[prop_or_default]
+    pub is_reopened: bool,
     /// Whether an answer to the page's question would be the first try.
     pub is_first_try: bool,
     /// The task to show.
@@ -137,7 +140,7 @@ pub fn lesson_page(state: &AppState, poll: PollSlots) -> Html {
                 <Lesson reading={reading.clone()} forward={state.forward()} has_audience={lessons.has_audience()}
                     progress={state.plan_progress()} continues={state.continues_page()}
                     delay_ms={state.story_delay_ms()} {task} has_panel={state.ui().panel().is_some()}
-                    first_tries={lessons.has_score().then(|| lessons.first_tries())} is_first_try={lessons.is_first_try()}
+                    first_tries={lessons.has_score().then(|| lessons.first_tries())} is_first_try={lessons.is_first_try()} is_reopened={lessons.is_reopened()}
                     other_results={if reading.page() == 0 || reading.is_over() { lessons.other_results() } else { Vec::new() }}
                     commands_used={reading.commands_used(state.timeline())} {poll}
                     settings={state.listed_lesson_settings()} />
@@ -303,6 +306,12 @@ fn status(texts: &Texts, props: &LessonProps) -> Option<String> {
             let args = [("right", correct.into()), ("count", count.into())];
             (texts.with(key!("lesson-first-tries"), &args), others)
         }
+        (Some((correct, count)), _) if props.is_reopened => {
+            return Some(texts.with(
+                key!("lesson-reopened"),
+                &[("right", correct.into()), ("count", count.into())],
+            ));
+        }
         // The list of lessons has the score of a built-in one.
         (None, [last, others @ ..]) if last.is_finished && reading.lesson().is_custom() => {
             let args = [("right", last.correct.into()), ("count", last.count.into())];
@@ -315,7 +324,7 @@ fn status(texts: &Texts, props: &LessonProps) -> Option<String> {
             .into_iter()
             .chain(results::other_attempts(texts, others))
             .collect::<Vec<_>>()
-            .join(" · "),
+            .join("\u{a0}· "),
     )
 }
 

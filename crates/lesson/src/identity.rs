@@ -25,7 +25,7 @@ impl Lesson {
     }
 
     /// Returns an ID for each page. In a built-in lesson it is the index, which all languages share. In a
-    /// custom lesson it depends on the text and the choices, and on the number of earlier pages that have
+    /// custom lesson it depends on the text, the choices and which of them are correct, and on the number of earlier pages that have
     /// the same ones.
     #[must_use]
     pub fn page_ids(&self) -> Vec<u64> {
@@ -34,7 +34,10 @@ impl Lesson {
             let mut id = index;
             if self.is_custom() {
                 id = hash_words(&plain_text(&page.visible_text(false).body));
-                id = mix(id ^ page.choices().len() as u64);
+                id = page
+                    .choices()
+                    .iter()
+                    .fold(id, |id, choice| mix(id ^ u64::from(choice.is_correct)));
             }
             while ids.contains(&id) {
                 id = mix(id);

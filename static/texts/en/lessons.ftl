@@ -120,6 +120,7 @@ lesson-repeat = Retry missed questions
 lesson-repeated = You missed this question earlier. Try it again.
 lesson-first-tries = { $right } of { $count } correct on the first try
 lesson-last-score = Your last score: { $right } of { $count } correct on the first try
+lesson-reopened = A question is new or has changed since you finished. Your other answers still count: { $right } of { $count } so far.
 attempt-others = Other attempts: { $results }
 attempt-finished = { $right } of { $count }
 attempt-unfinished = { $right } of { $count } (unfinished)

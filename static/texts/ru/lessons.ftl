@@ -113,6 +113,7 @@ lesson-repeat = Повторить вопросы
 lesson-repeated = Этот вопрос не засчитан. Попробуйте ещё раз.
 lesson-first-tries = С первой попытки верно: { $right } из { $count }
 lesson-last-score = Ваш прошлый результат: с первой попытки верно { $right } из { $count }
+lesson-reopened = После вашего прохождения в уроке появился или изменился вопрос. Остальные ответы засчитаны: пока { $right } из { $count }.
 attempt-others = Другие попытки: { $results }
 attempt-finished = { $right } из { $count }
 attempt-unfinished = { $right } из { $count } (не завершена)

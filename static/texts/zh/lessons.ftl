@@ -108,6 +108,7 @@ lesson-repeat = 重做错题
 lesson-repeated = 这道题你之前没有答对，再试一次。
 lesson-first-tries = 一次答对 { $right }/{ $count }
 lesson-last-score = 上次成绩：一次答对 { $right }/{ $count }
+lesson-reopened = 你完成之后有题目新增或改动。其余作答仍然有效：目前答对 { $right }/{ $count }。
 attempt-others = 其他作答记录：{ $results }
 attempt-finished = { $right }/{ $count }
 attempt-unfinished = { $right }/{ $count }（未完成）

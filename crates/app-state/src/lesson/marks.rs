@@ -72,6 +72,14 @@ impl ScoredPages {
             || shared.iter().any(|page| has_no_question || is_scored(page))
     }
 
+    /// Returns the ID of an entry that records in which version of a custom lesson the learner has answered.
+    pub(super) fn version(&self) -> Option<u64> {
+        let scored = (0..self.ids.len()).filter(|page| self.mark(*page, 0) != Mark::Unscored);
+        self.lesson
+            .is_custom()
+            .then(|| scored.fold(1, |sum: u64, page| sum.wrapping_add(self.ids[page])))
+    }
+
     /// Returns a record's first tries, with the pages' current indexes.
     pub(super) fn answers_in(&self, record: &Record) -> Answers {
         let answer = |(page, id): (usize, &u64)| {

@@ -86,6 +86,16 @@ impl Records {
     pub(super) fn attempts_at(&self, pages: &ScoredPages) -> Vec<&Record> {
         let mut attempts = self.at(&pages.lesson_id).distinct();
         attempts.retain(|record| record.id != AttemptId::default() && pages.is_subject_of(record));
+        // An attempt at other questions is continued only if the learner has never answered these.
+        let is_of_version =
+            |record: &Record| pages.version().is_some_and(|id| record.answer(id).is_some());
+        if attempts.iter().any(|record| is_of_version(record)) {
+            attempts.retain(|record| {
+                is_of_version(record)
+                    || pages.is_finished_in(record)
+                    || pages.result_of(record).is_none()
+            });
+        }
         let latest = attempts.iter().position(|record| has_progress(record));
         attempts.drain(..latest.unwrap_or(0));
         attempts

@@ -111,6 +111,8 @@ impl Score {
         };
         let mut tries: Vec<_> = (0..self.marks.len()).filter_map(first_try).collect();
         if !known.is_some_and(|record| self.pages.is_finished_in(record)) {
+            let version = self.pages.version().filter(|_| !tries.is_empty());
+            tries.extend(version.map(|page| FirstTry { page, ..FirstTry::default() }));
             // An attempt begins at the first page, but is saved only once the user has moved on.
             let seen = [page].into_iter().chain(known.is_none().then_some(0));
             tries.extend(

@@ -170,6 +170,15 @@ impl Lessons {
         results
     }
 
+    /// Returns whether the learner had finished the current attempt before the lesson got a new question.
+    #[must_use]
+    pub fn is_reopened(&self) -> bool {
+        self.score().filter(|score| !score.was_completed).is_some_and(|score| {
+            let record = score.id.and_then(|id| self.records.at(&score.pages.lesson_id).get(id));
+            record.is_some_and(|record| record.is_finished && !score.pages.is_finished_in(record))
+        })
+    }
+
     /// Adds the progress of earlier visits and other tabs.
     pub(crate) fn load_records(&mut self, stored: &Records, device: Device) {
         if *stored != *self.records {
@@ -232,7 +241,7 @@ impl Lessons {
             (None, Some(record)) => {
                 // A link to any other page asks that page's question again.
                 let continues = !is_finished && pages.place_in(record) == page;
-                let last = if continues { Some(page) } else { page.checked_sub(1) };
+                let last = if continues { Some(usize::MAX) } else { page.checked_sub(1) };
                 answers = last
                     .map(|last| pages.answers_in(record).up_to(last))
                     .unwrap_or_default()

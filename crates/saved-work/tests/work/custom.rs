@@ -92,6 +92,36 @@ fn lessons_that_share_a_title_have_their_own_scores() {
     }
 }
 
+#[test]
+fn an_attempt_at_a_lesson_with_the_same_title_and_question_does_not_reopen_a_finished_one() {
+    let shared = Area::default();
+    let [first, second] =
+        ["Two?", "Other?"].map(|question| custom("T", &["One?", question, "End."]));
+    student(&shared, &first).study(9, 0);
+    student(&shared, &second).study(9, 0);
+    student(&shared, &second).study(1, 1);
+    let tab = student(&shared, &first);
+    assert!(!tab.state.lessons().has_score());
+    assert_eq!(
+        tab.state.lessons().other_results().iter().map(|result| result.correct).collect::<Vec<_>>(),
+        [2]
+    );
+}
+
+#[test]
+fn correcting_the_key_asks_only_that_question_again() {
+    let (shared, wrong) = (Area::default(), custom("T", &["One?", "Two?", "End."]));
+    student(&shared, &wrong).study(9, 0);
+    let source = wrong.source.as_deref().expect("it has a source");
+    let mut tab = student(&shared, &parsed(&source.replacen("[ ]", "[x]", 1)));
+    assert!(tab.state.lessons().is_reopened() && tab.state.lessons().is_first_try());
+    tab.study(3, 1);
+    assert_eq!(
+        (tab.state.lessons().first_tries(), tab.state.lessons().is_completed()),
+        ((2, 2), true)
+    );
+}
+
 /// A page on which the learner plays S3, and must grant one vote and deny the next.
 const TWO_VOTES: &str = "Vote.\n\n```raft\ncluster 3\nhold\ntimeout S1\ntimeout S2\nask S3\ndeliver S1->S3\ndeliver S2->S3\n```";
 
