@@ -36,7 +36,7 @@ pub(super) fn FixedExam(props: &FixedExamProps) -> Html {
         plan.questions().into_iter().map(|(_, task)| Rc::new(task)).collect()
     });
     let record = use_record(&plan);
-    let (attempt, finished) = (record.open(), record.finished());
+    let (attempt, finished) = (record.open().answers, record.finished());
     let (finished_count, reviewed) = (finished.len(), use_state_eq(|| None));
     let first_open = (0..tasks.len()).find(|nth| attempt.answer(*nth).is_none());
     let first_open = first_open.unwrap_or(tasks.len());
@@ -50,7 +50,8 @@ pub(super) fn FixedExam(props: &FixedExamProps) -> Html {
         html! { <Button name={shared.text(name)} onclick={go_to.reform(move |_| position)} /> }
     };
     // The choice of an attempt to review lasts until another one is finished.
-    let listed = [finished, record.unfinished().into_iter().skip(1).collect()].concat();
+    let mut listed = [finished, record.unfinished()].concat();
+    listed.retain(|listed| listed.id != record.open().id);
     let chosen = reviewed.filter(|(count, _)| *count == finished_count).map(|(_, id)| id);
     let shown = listed.iter().position(|attempt| Some(attempt.id) == chosen).unwrap_or(0);
     if position.is_none() && finished_count > 0 {
@@ -67,7 +68,7 @@ pub(super) fn FixedExam(props: &FixedExamProps) -> Html {
                 ("count", tasks.len().into()),
             ];
             let (reviewed, choice) = (reviewed.setter(), Some((finished_count, *id)));
-            html! { <Button name={format!("{}. {}", nth + 1, shared.texts.with(key, &args))} pressed={nth == shown} onclick={move |_| reviewed.set(choice)} /> }
+            html! { <Button name={format!("#{} · {}", nth + 1, shared.texts.with(key, &args))} pressed={nth == shown} onclick={move |_| reviewed.set(choice)} /> }
         };
         let attempts = html! {
             if listed.len() > 1 {
@@ -122,7 +123,7 @@ impl QuestionsProps {
 fn Questions(props: &QuestionsProps) -> Html {
     let shared = use_shared();
     let (position, total, buttons) = (props.position, props.tasks.len(), props.buttons.clone());
-    let attempt = props.record.open();
+    let attempt = props.record.open().answers;
     let turn = |name: Key, to: usize| {
         html! { <Button name={shared.text(name)} onclick={props.go_to.reform(move |_| to)} /> }
     };

@@ -41,25 +41,33 @@ impl ExamRecord {
             .collect()
     }
 
-    /// Returns the unfinished attempts, starting with the one in progress: this device's, or else the latest.
+    /// Returns the unfinished attempts, the latest first.
     #[must_use]
     pub fn unfinished(&self) -> Vec<ExamAttempt> {
-        let unfinished =
-            self.attempts.distinct().into_iter().filter(|attempt| !attempt.is_finished);
-        let (own, others): (Vec<_>, Vec<_>) =
-            unfinished.partition(|attempt| attempt.id.device == self.device);
-        own.into_iter().chain(others).map(shown).collect()
+        self.attempts
+            .distinct()
+            .into_iter()
+            .filter(|attempt| !attempt.is_finished)
+            .map(shown)
+            .collect()
     }
 
-    /// Returns the attempt in progress, which has no answers until the learner gives one.
+    /// Returns the attempt in progress: this device's unfinished one, or else the latest attempt if it is
+    /// unfinished. Otherwise returns a new one.
     #[must_use]
-    pub fn open(&self) -> exam::Attempt {
-        self.unfinished().into_iter().next().map(|attempt| attempt.answers).unwrap_or_default()
+    pub fn open(&self) -> ExamAttempt {
+        let attempts = self.attempts.distinct();
+        let own = attempts
+            .iter()
+            .find(|attempt| !attempt.is_finished && attempt.id.device == self.device);
+        let id = self.attempts.next_id(Device { id: self.device, now_ms: 0 });
+        let open = own.or(attempts.first()).filter(|attempt| !attempt.is_finished);
+        open.map_or(ExamAttempt { id, answers: exam::Attempt::default() }, |attempt| shown(attempt))
     }
 
     /// Sets an answer of the attempt in progress.
     pub fn answer(&mut self, question: usize, choices: BTreeSet<u8>, now_ms: u64) {
-        let (id, question) = (self.open_id(), question as u64);
+        let (id, question) = (self.open().id, question as u64);
         let known = self.attempts.get(id).and_then(|attempt| attempt.answer(question));
         if known.map_or(!choices.is_empty(), |known| known.choices != choices) {
             let changes = known.map_or(0, |known| known.changes).saturating_add(1);
@@ -69,12 +77,7 @@ impl ExamRecord {
 
     /// Finishes the attempt in progress.
     pub fn finish(&mut self, now_ms: u64) {
-        self.save(&Attempt::new(self.open_id(), true, &[]), now_ms);
-    }
-
-    fn open_id(&self) -> AttemptId {
-        let new_id = || self.attempts.next_id(Device { id: self.device, now_ms: 0 });
-        self.unfinished().first().map_or_else(new_id, |attempt| attempt.id)
+        self.save(&Attempt::new(self.open().id, true, &[]), now_ms);
     }
 
     fn save(&mut self, change: &Attempt<Answer>, now_ms: u64) {
@@ -84,16 +87,18 @@ impl ExamRecord {
         }
     }
 
-    /// Parses the stored text, and merges the lines that are copies of one attempt. A damaged line loses
-    /// only its own attempt.
-    pub(crate) fn from_text(text: &str, device: u64) -> Self {
+    /// Parses and merges copies of the stored text. A damaged line loses only its own attempt.
+    pub(crate) fn from_texts(texts: &[&str], device: u64) -> Self {
         let mut attempts = Attempts::default();
-        for line in text.lines() {
-            let current = Attempt::from_line(line).map(|(attempt, _)| attempt);
-            current
-                .or_else(|| from_earlier_release(line))
-                .iter()
-                .for_each(|attempt| attempts.merge(attempt));
+        for text in texts {
+            let mut number = 1;
+            for line in text.lines() {
+                let current = Attempt::from_line(line).map(|(attempt, _)| attempt);
+                if let Some(attempt) = current.or_else(|| from_earlier_release(line, number)) {
+                    number = attempt.id.number.saturating_add(1);
+                    attempts.merge(&attempt);
+                }
+            }
         }
         Self { attempts, device }
     }
@@ -141,17 +146,16 @@ fn shown(attempt: &Attempt<Answer>) -> ExamAttempt {
 }
 
 /// Parses a line that release 0.2 or an earlier one stored, such as `finished@2 0,2 - 1` or `open 0 -@2 1@3`.
-/// The number after the first word counts the finished attempts. Each further word is one answer.
-fn from_earlier_release(line: &str) -> Option<Attempt<Answer>> {
+/// The number after the first word counts the finished attempts. Otherwise the attempt has `number`. Each further word is one
+/// answer.
+fn from_earlier_release(line: &str, number: u32) -> Option<Attempt<Answer>> {
     let mut words = line.split(' ');
     let state = words.next()?;
-    let (state, count) = state.split_once('@').unwrap_or((state, "1"));
+    let (state, number) = state
+        .split_once('@')
+        .map_or(Some((state, number)), |(state, count)| Some((state, count.parse().ok()?)))?;
     let is_finished = ["open", "finished"].iter().position(|known| *known == state)? == 1;
     let answers =
         (0..).zip(words).map(|(question, word)| Answer::from_word(&format!("{question}:{word}")));
-    Some(Attempt::of_earlier_release(
-        count.parse().ok()?,
-        is_finished,
-        &answers.collect::<Option<Vec<_>>>()?,
-    ))
+    Some(Attempt::of_earlier_release(number, is_finished, &answers.collect::<Option<Vec<_>>>()?))
 }

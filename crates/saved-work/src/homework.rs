@@ -154,7 +154,7 @@ impl<A: StorageArea> Homework<A> {
 
     /// Returns the attempts at an exam.
     pub fn exam(&self, plan: &ExamPlan) -> ExamRecord {
-        ExamRecord::from_text(&self.text(&exam_key(plan)), self.device_id())
+        ExamRecord::from_texts(&[&self.text(&exam_key(plan))], self.device_id())
     }
 
     /// Changes the attempt that is in progress in `shown`, the record on the screen. Does nothing
@@ -166,8 +166,8 @@ impl<A: StorageArea> Homework<A> {
         change: impl FnOnce(&mut ExamRecord),
     ) {
         let key = exam_key(plan);
-        let text = Kind::Exam.merge(&self.text(&key), &shown.to_text());
-        let mut record = ExamRecord::from_text(&text, self.device_id());
+        let mut record =
+            ExamRecord::from_texts(&[&self.text(&key), &shown.to_text()], self.device_id());
         if record.finished().len() == shown.finished().len() {
             change(&mut record);
             self.set_attempts(&key, &record.to_text());

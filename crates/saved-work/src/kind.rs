@@ -65,7 +65,7 @@ impl Kind {
     pub(crate) fn merge(self, ours: &str, theirs: &str) -> String {
         match self {
             Self::Lessons => Records::from_text(ours).merged(&Records::from_text(theirs)).to_text(),
-            Self::Exam => ExamRecord::from_text(&format!("{ours}\n{theirs}"), 0).to_text(),
+            Self::Exam => ExamRecord::from_texts(&[ours, theirs], 0).to_text(),
             Self::Practice => {
                 let answered =
                     |text: &str| text.parse().ok().map(|score: ExamScore| score.answered);

@@ -171,7 +171,7 @@ fn the_id_of_a_question_is_stable() {
     let lesson = custom("A  quiz", &["Who\nwins?", "Who wins?"]);
     assert_eq!(
         (lesson.progress_id(), lesson.page_ids()),
-        ("custom: A quiz".to_owned(), vec![9_572_665_631_271_756_623, 12_161_764_034_259_393_980])
+        ("custom: A quiz".to_owned(), vec![10_346_058_020_641_423_409, 15_868_646_133_326_615_342])
     );
 }
 

@@ -1,10 +1,10 @@
 //! Tests the progress file.
 
-use saved_work::{EXAM_FORM_KEY, StorageArea, is_progress_file};
+use saved_work::{EXAM_FORM_KEY, ExamRecord, StorageArea, is_progress_file};
 use script::Sentence;
 use text::key;
 
-use super::browser::{Area, next_visit};
+use super::browser::{Area, next_visit, plan};
 
 const FILE: &str = r#"{
   "format": "raft-workshop-progress",
@@ -76,4 +76,20 @@ fn work_stays_in_memory_if_neither_area_has_room() {
     work.retry();
     assert!(!work.has_unsaved());
     assert_eq!(next_visit(&shared).to_file(), FILE);
+}
+
+#[test]
+fn an_exam_that_another_device_abandoned_earlier_is_listed_but_not_continued() {
+    let [mut abandoned, mut finished] = [(); 2].map(|()| next_visit(&Area::default()));
+    abandoned
+        .update_exam(&plan(), &abandoned.exam(&plan()), |record| record.answer(0, [1].into(), 1));
+    finished.update_exam(&plan(), &finished.exam(&plan()), |record| record.finish(2));
+    finished.open_file(&abandoned.to_file()).expect("the file opens");
+    abandoned.open_file(&finished.to_file()).expect("the file opens");
+    let answered =
+        |record: ExamRecord| (record.open().answers.answered(), record.unfinished().len());
+    assert_eq!(
+        [answered(finished.exam(&plan())), answered(abandoned.exam(&plan()))],
+        [(0, 1), (1, 1)]
+    );
 }

@@ -205,15 +205,15 @@ impl Device {
             Step::Undo => tab.act(TravelAction::Undo),
             Step::Present(is_on) => tab.act(LessonAction::SetPresented(is_on)),
             Step::Answer(question, choice) => {
-                let mut expected = exam_answers(&tab.exam.open());
+                let mut expected = exam_answers(&tab.exam.open().answers);
                 expected[question] = Some(choice);
                 tab.work.update_exam(&plan(), &tab.exam, |record| {
                     record.answer(question, [choice].into(), tick())
                 });
-                assert_eq!(exam_answers(&tab.work.exam(&plan()).open()), expected);
+                assert_eq!(exam_answers(&tab.work.exam(&plan()).open().answers), expected);
             }
             Step::Finish => {
-                done.exams.insert((tick(), exam_answers(&tab.exam.open())));
+                done.exams.insert((tick(), exam_answers(&tab.exam.open().answers)));
                 tab.work.update_exam(&plan(), &tab.exam, |record| record.finish(tick()));
             }
             Step::Reload if tab.state.lessons().lesson_to_resume().is_none() => tab.reload(),

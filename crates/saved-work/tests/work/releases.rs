@@ -86,7 +86,7 @@ fn the_exams_and_the_plan_of_0_1_15_open() {
         assert_eq!(record.finished().len(), usize::from(is_finished));
         let expected = [[0, 2].into(), [].into(), [1].into()].into_iter().collect();
         assert_eq!(
-            record.finished().pop().map_or(record.open(), |attempt| attempt.answers),
+            record.finished().pop().map_or(record.open().answers, |attempt| attempt.answers),
             expected
         );
         assert_eq!((work.practice().number, work.practice().correct), (17, 9));

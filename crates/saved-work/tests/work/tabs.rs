@@ -142,7 +142,7 @@ proptest! {
             let stored = Seen::in_tab(&next_visit(&shared));
             stored.assert_follows(&before, true);
             assert_eq!(stored.finished_exams.len(), finished_count);
-            let open = next_visit(&shared).exam(&plan()).open();
+            let open = next_visit(&shared).exam(&plan()).open().answers;
             assert_eq!([0, 1, 2].map(|nth| open.answer(nth).cloned().unwrap_or_default()), answers);
             assert!(!tab.work.has_unsaved());
             assert_eq!(**tab.state.lessons().records(), stored.lessons);
@@ -164,7 +164,7 @@ proptest! {
             match step {
                 Step::Reopen => {}
                 Step::Answer(question, choice) if is_current => {
-                    assert_eq!(tab.exam.open().answer(question).and_then(BTreeSet::first), choice.as_ref());
+                    assert_eq!(tab.exam.open().answers.answer(question).and_then(BTreeSet::first), choice.as_ref());
                 }
                 Step::Reload => assert_eq!((&now_shown.finished_exams, &now_shown.open_exams), (&shown.finished_exams, &shown.open_exams)),
                 _ => now_shown.assert_follows(&shown, false),
