@@ -160,6 +160,9 @@ fn answers_that_do_not_fit_are_reported_survive_a_reload_and_move_by_file() {
     check_now(&page, "with unsaved progress");
     page.reload();
     wait_for_text(&page, second);
+    // The browser logs an error if it cannot ask before it unloads a page that nobody has used.
+    page.click(t!("exam-previous"));
+    page.click(t!("exam-forward"));
     page.go_to("?trace");
     page.until("the viewer is open", |page| page.count(".app[inert]") == 1);
     let file = download(&page, t!("progress-save"), "raft-progress.json");

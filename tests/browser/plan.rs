@@ -33,7 +33,7 @@ fn count_presses(catalog: Catalog, plan: &str) -> usize {
 }
 
 fn click_through(lang: &str, plan: &str) {
-    let (start, end) = (t!(lang => "plan-start"), t!(lang => "lesson-end"));
+    let (start, end) = (t!(lang => "plan-start"), t!(lang => "track-next"));
     let catalog = lesson_catalog(lang);
     let slugs: Vec<&str> = plan.split(',').collect();
     let last = catalog.get(slugs[slugs.len() - 1]).expect("the lesson exists");

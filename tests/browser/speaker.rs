@@ -62,12 +62,12 @@ fn a_link_opens_a_course_lesson_and_leaves_the_address_bar_when_it_is_outdated()
 #[test]
 fn a_lesson_that_is_too_long_for_a_link_is_saved_as_a_file() {
     let noise = (0..4_000_u64).map(|n| format!("{:x} ", n.wrapping_mul(0x9e37_79b9_7f4a_7c15)));
-    let notes: String = noise.collect();
+    let text: String = noise.collect();
     let page = Page::open("seed=42");
     drop_file(
         &page,
         &format!(
-            "---\ntitle: Long\nsummary: S\nminutes: 1\norder: 1\n---\n\nOne.\n\n???\n\n{notes}\n"
+            "---\ntitle: Long\nsummary: S\nminutes: 1\norder: 1\n---\n\nOne.\n\n---\n\n{text}\n"
         ),
     );
     page.find("heading", "Long");
