@@ -81,11 +81,17 @@ impl Records {
         }
     }
 
-    /// Returns the attempts that have any page of a lesson, starting with the one that continues. Merely
-    /// opening a lesson does not displace an attempt.
-    pub(super) fn attempts_at(&self, pages: &ScoredPages) -> Vec<&Record> {
+    /// Returns the learner's attempts at a lesson, the latest first.
+    fn attempts_about(&self, pages: &ScoredPages) -> Vec<&Record> {
         let mut attempts = self.at(&pages.lesson_id).distinct();
         attempts.retain(|record| record.id != AttemptId::default() && pages.is_subject_of(record));
+        attempts
+    }
+
+    /// Returns the attempts that a lesson may continue, starting with the one that it does. Merely opening a
+    /// lesson does not displace an attempt.
+    pub(super) fn attempts_at(&self, pages: &ScoredPages) -> Vec<&Record> {
+        let mut attempts = self.attempts_about(pages);
         // An attempt at other questions is continued only if the learner has never answered these.
         let is_of_version =
             |record: &Record| pages.version().is_some_and(|id| record.answer(id).is_some());
@@ -117,7 +123,8 @@ impl Records {
 
     pub(super) fn results_in(&self, pages: &ScoredPages) -> Vec<LessonResult> {
         let scored = self.scored_attempt(pages);
-        let others = self.attempts_at(pages).into_iter().filter(|record| Some(*record) != scored);
+        let others =
+            self.attempts_about(pages).into_iter().filter(|record| Some(*record) != scored);
         scored.into_iter().chain(others).filter_map(|record| pages.result_of(record)).collect()
     }
 

@@ -175,7 +175,9 @@ impl Lessons {
     pub fn is_reopened(&self) -> bool {
         self.score().filter(|score| !score.was_completed).is_some_and(|score| {
             let record = score.id.and_then(|id| self.records.at(&score.pages.lesson_id).get(id));
-            record.is_some_and(|record| record.is_finished && !score.pages.is_finished_in(record))
+            let is_finished = |record: &Record| score.pages.is_finished_in(record);
+            record.is_some_and(|record| record.is_finished)
+                && !self.records.scored_attempt(&score.pages).is_some_and(is_finished)
         })
     }
 
@@ -289,6 +291,9 @@ impl Lessons {
         let Some(reading) = self.reading_mut().filter(|_| !stored.answers.is_empty()) else {
             return;
         };
+        for earlier in Rc::make_mut(&mut reading.trail) {
+            earlier.answers = Rc::new(stored.answers.up_to(earlier.page));
+        }
         reading.current.answers = Rc::new(stored.answers.clone());
         let reading = reading.clone();
         self.replace_score(self.restored_score(&reading));

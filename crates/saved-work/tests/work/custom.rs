@@ -104,8 +104,58 @@ fn an_attempt_at_a_lesson_with_the_same_title_and_question_does_not_reopen_a_fin
     assert!(!tab.state.lessons().has_score());
     assert_eq!(
         tab.state.lessons().other_results().iter().map(|result| result.correct).collect::<Vec<_>>(),
-        [2]
+        [2, 0]
     );
+}
+
+#[test]
+fn a_corrected_question_hides_no_earlier_attempt() {
+    let shared = Area::default();
+    let [first, corrected] =
+        ["Tow?", "Two?"].map(|question| custom("T", &["One?", question, "End."]));
+    student(&shared, &first).study(9, 0);
+    student(&shared, &first).study(9, 1);
+    student(&shared, &corrected).study(9, 1);
+    let results = next_visit(&shared).lessons().results(&corrected);
+    assert_eq!(
+        results.iter().map(|result| (result.correct, result.is_finished)).collect::<Vec<_>>(),
+        [(0, true), (1, false)]
+    );
+}
+
+#[test]
+fn finishing_a_lesson_with_the_same_title_does_not_make_a_retake_look_edited() {
+    let shared = Area::default();
+    let [first, second] =
+        ["Two?", "Other?"].map(|question| custom("T", &["One?", question, "End."]));
+    student(&shared, &first).study(9, 0);
+    student(&shared, &first).study(1, 1);
+    student(&shared, &second).study(9, 0);
+    let tab = student(&shared, &first);
+    assert!(!tab.state.lessons().is_reopened());
+    assert_eq!(tab.work.lessons().results(&first)[0].correct, 2);
+}
+
+#[test]
+fn paging_through_a_teachers_link_answers_nothing() {
+    let lesson = custom("T", &["One?", "Two?", "End."]);
+    let answer =
+        |teacher: AppState, _| teacher.after(LessonAction::Choose(0)).after(LessonAction::Forward);
+    let mut saved = (0..2).fold(teacher_in(&lesson), answer).linkable();
+    // Progress that does not fit the run opens by its page alone.
+    let progress = saved.attachments.lesson.as_mut().and_then(|lesson| lesson.progress.as_mut());
+    progress.expect("it has progress").checkpoints[0].line = 9;
+    let mut tab = Tab::open(&Area::default());
+    open_link(&mut tab, &saved, None);
+    for action in [
+        LessonAction::Backward,
+        LessonAction::Backward,
+        LessonAction::Forward,
+        LessonAction::Forward,
+    ] {
+        tab.act(action);
+    }
+    assert_eq!(tab.work.lessons().results(&lesson), []);
 }
 
 #[test]
