@@ -300,6 +300,19 @@ fn add_device(host: &RoomHost, laptop: &Page) -> Page {
 }
 
 #[test]
+fn ending_the_room_on_a_second_device_shows_the_results_on_the_first() {
+    let host = RoomHost::start();
+    let (laptop, code) = open_room(&host, "servers=3&seed=7");
+    let tablet = add_device(&host, &laptop);
+    if !tablet.has("button", t!("room-end")) {
+        tablet.click(t!("room-badge", code = code));
+    }
+    tablet.click(t!("room-end"));
+    tablet.click(t!("room-end-confirm"));
+    laptop.find("heading", t!("room-results"));
+}
+
+#[test]
 fn a_presenter_uses_two_devices_and_continues_with_one() {
     let host = RoomHost::start();
     let (laptop, code) = open_room(&host, "servers=3&seed=7");

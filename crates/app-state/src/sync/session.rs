@@ -101,6 +101,8 @@ pub struct Session {
     custom_lessons: CustomLessons,
     /// Whether the presenter has asked to end the room.
     is_ending: bool,
+    /// Whether this is a presenter's tab that has yet to show the results of the room that has just ended.
+    opens_results: bool,
     /// Whether this tab has yet to catch up with the room for the first time.
     is_joining: bool,
     /// Whether the host has rejected this participant's latest vote.
@@ -130,6 +132,7 @@ impl Session {
             reveals: Reveals::default(),
             custom_lessons: CustomLessons::default(),
             is_ending: false,
+            opens_results: false,
             is_joining: true,
             is_vote_rejected: false,
             is_lesson_unsent: false,
@@ -174,10 +177,9 @@ impl Session {
             Reception::Error(error) => return vec![Effect::Leave(RoomError::Host(error))],
         };
         // Another of the presenter's devices may have ended the room.
-        let shows_results = self.client.room().has_ended && self.client.is_presenter();
+        self.opens_results = self.client.room().has_ended && self.client.is_presenter();
         effect
             .into_iter()
-            .chain(shows_results.then(|| Effect::Dispatch(UiAction::Open(Panel::Room).into())))
             .chain(self.parse_new_lessons())
             .chain(self.send())
             .chain([Effect::Render])
@@ -268,6 +270,9 @@ impl Session {
     /// changed copy, which would undo the others.
     pub fn sync(&mut self, state: &AppState, now: Now, is_reconnecting: bool) -> Vec<Effect> {
         if self.client.room().has_ended {
+            if std::mem::take(&mut self.opens_results) {
+                return vec![Effect::Dispatch(UiAction::Open(Panel::Room).into())];
+            }
             // The results may come from the browser's storage, without any message from the host.
             return [self.parse_new_lessons(), Self::sync_without_room(state)].concat();
         }
