@@ -89,21 +89,36 @@ fn explanations<'a>(mut notes: &[&'a str]) -> Vec<&'a str> {
     kept
 }
 
-/// Returns the number of lines in the block quote that `lines` starts with. A line without `>`
-/// continues a quoted paragraph, unless it starts a heading or a list.
+/// Returns the number of lines that certainly belong to the block quote that `lines` starts with. In Markdown, a
+/// line without `>` can continue a quoted paragraph. Unless the quote has only paragraphs, it counts as a note.
 fn quote_len(lines: &[&str]) -> usize {
-    let starts_block = |line: &str| {
-        let first_word = line.split_whitespace().next().unwrap_or_default();
-        matches!(first_word, "-" | "*" | "+" | "1." | "1)")
-            || first_word.trim_matches('#').is_empty()
+    let (mut has_only_paragraphs, mut is_in_paragraph) = (true, false);
+    let mut belongs = |line: &str| {
+        let text = quoted_text(line).unwrap_or(line);
+        has_only_paragraphs &= text.is_empty() || is_paragraph_text(text);
+        let continues = mem::replace(&mut is_in_paragraph, !text.is_empty()) && !text.is_empty();
+        quoted_text(line).is_some() || (continues && has_only_paragraphs)
     };
-    let continues = |pair: &&[&str]| {
-        quoted_text(pair[1]).is_some()
-            || (quoted_text(pair[0]) != Some("") && !starts_block(pair[1]))
-    };
-    1 + lines.windows(2).take_while(continues).count()
+    lines.iter().take_while(|line| belongs(line)).count()
 }
 
+/// Returns whether a line cannot be the start of any block but a paragraph.
+fn is_paragraph_text(line: &str) -> bool {
+    let first_word = line.split(' ').next().unwrap_or_default();
+    let after_marks = first_word.trim_start_matches(['*', '_', '`', '[', '!', '(', '"']);
+    let is_list_number =
+        first_word.strip_suffix(['.', ')']).is_some_and(|number| number.parse::<u64>().is_ok());
+    let is_word =
+        after_marks.starts_with(|letter: char| letter.is_alphanumeric() || !letter.is_ascii());
+    is_word
+        && !is_list_number
+        && !line.starts_with("```")
+        && !line.contains("]:")
+        && !line.contains('\t')
+}
+
+/// Returns the text after the `>` of a quote that is not inside a list or an indented code block.
 fn quoted_text(line: &str) -> Option<&str> {
-    line.trim_start().strip_prefix('>').map(str::trim_start)
+    let text = line.strip_prefix(' ').unwrap_or(line).strip_prefix('>')?;
+    Some(text.strip_prefix(' ').unwrap_or(text))
 }

@@ -11,7 +11,7 @@ pub(crate) const MARKER: &str = "[!EXPLANATION]";
 
 /// Returns whether a line of a block quote starts with the marker.
 pub(crate) fn is_marked(text: &str) -> bool {
-    text.get(..MARKER.len()).is_some_and(|start| start.eq_ignore_ascii_case(MARKER))
+    text.trim_start().get(..MARKER.len()).is_some_and(|start| start.eq_ignore_ascii_case(MARKER))
 }
 
 /// Removes the explanations from `body` and `notes`, and puts their content into one quote at the

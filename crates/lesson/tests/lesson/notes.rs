@@ -24,6 +24,31 @@ const NOTES: &[&str] = &[
     "> [!EXPLANATION]\n> Because.\n# SECRET",
 ];
 
+/// Lines that start each kind of Markdown block. `W` stands for a word that is different in each line.
+const STARTS: &[&str] = &[
+    "W",
+    "W",
+    "*W*",
+    "`W`",
+    "3 W",
+    "",
+    "## W",
+    "- W",
+    "2. W",
+    "1) W",
+    "```",
+    "```W",
+    "~~~",
+    "<!-- W -->",
+    "<div>",
+    "***",
+    "===",
+    "    W",
+    "\tW",
+    "[W]: x",
+    "[W]",
+];
+
 /// Returns what a reader can see or run on each page.
 fn for_readers(lesson: &Lesson) -> Vec<String> {
     let page = |page: &lesson::Page| {
@@ -55,6 +80,22 @@ proptest! {
         for page in &before.pages {
             assert!(!format!("{:?}", page.visible_text(true)).contains("SECRET"));
             assert!(!format!("{:?}", page.visible_text(false)).contains("Because"));
+        }
+    }
+
+    #[test]
+    fn no_line_after_an_explanation_reaches_a_reader_unless_the_page_shows_it(
+        lines in vec((select(&["> ", "> ", ">", "", "", "  ", "    > ", "> > "][..]), select(STARTS)), 1..6),
+    ) {
+        let line = |(nth, (quote, start)): (usize, &(&str, &str))| {
+            format!("{quote}{}\n", start.replace('W', &format!("word{nth}")))
+        };
+        let lines: String = lines.iter().enumerate().map(line).collect();
+        let text = format!("{FRONT}Page.\n???\n> [!EXPLANATION]\n> Why.\n{lines}");
+        let Ok(lesson) = read("a", &text) else { return Ok(()) };
+        let (notes, stripped) = (format!("{:?}", lesson.pages[0].speaker_notes()), without_speaker_notes(&text));
+        for word in (0..6).map(|nth| format!("word{nth}")) {
+            assert!(!(notes.contains(&word) && stripped.contains(&word)), "{word} in {text}");
         }
     }
 
