@@ -88,8 +88,8 @@ impl Records {
         attempts
     }
 
-    /// Returns the attempts that a lesson may continue, starting with the one that it does. Merely opening a
-    /// lesson does not displace an attempt.
+    /// Returns the attempts that a lesson may continue, starting with the one that it does. Merely opening or
+    /// paging through a lesson does not displace an attempt.
     pub(super) fn attempts_at(&self, pages: &ScoredPages) -> Vec<&Record> {
         let mut attempts = self.attempts_about(pages);
         // An attempt at other questions is continued only if the learner has never answered these.
@@ -103,7 +103,9 @@ impl Records {
             });
         }
         let latest = attempts.iter().position(|record| has_progress(record));
-        attempts.drain(..latest.unwrap_or(0));
+        let mut unfinished = attempts.iter().take_while(|record| !pages.is_finished_in(record));
+        let answered = unfinished.position(|record| pages.result_of(record).is_some());
+        attempts.drain(..answered.or(latest).unwrap_or(0));
         attempts
     }
 

@@ -194,7 +194,13 @@ impl Lessons {
             let may_follow = !score.was_completed
                 && (!known.is_some_and(has_progress) || id.device != device.id);
             let is_sequel = |latest: &&Record| {
-                may_follow && latest.id.device == device.id && latest.id.number >= id.number
+                // A learner who has answered nothing here continues the attempt in a file.
+                let is_begun =
+                    !score.pages.is_finished_in(latest) && score.pages.result_of(latest).is_some();
+                (is_begun && !score.has_tries())
+                    || (may_follow
+                        && latest.id.device == device.id
+                        && latest.id.number >= id.number)
             };
             let latest = self.records.attempts_at(&score.pages).first().copied();
             if let Some(record) = latest.filter(is_sequel).or(known) {

@@ -97,12 +97,23 @@ fn only_a_question_that_was_retried_without_a_mistake_is_not_offered_again() {
 }
 
 #[test]
-fn opening_a_lesson_on_a_new_device_does_not_hide_the_place_in_a_file() {
-    let (home, school) = (Area::default(), Area::default());
-    reading(&home).study(3, RIGHT);
-    let mut tab = reading(&school);
-    tab.work.open_file(&next_visit(&home).to_file()).expect("the file opens");
-    assert_eq!(tab.work.lessons().page_in(&quiz("one")), 2);
+fn a_lesson_that_is_open_on_a_new_device_continues_the_attempt_in_a_file() {
+    let home = Area::default();
+    reading(&home).study(5, RIGHT);
+    for pages_turned in [0, 1] {
+        let school = Area::default();
+        let mut tab = reading(&school);
+        tab.study(pages_turned, RIGHT);
+        tab.work.open_file(&next_visit(&home).to_file()).expect("the file opens");
+        tab.refresh();
+        assert_eq!(tab.work.lessons().page_in(&quiz("one")), 3);
+        (pages_turned..3).for_each(|_| tab.act(LessonAction::Forward));
+        tab.study(2, RIGHT);
+        assert_eq!(
+            (score(&school), tab.work.lessons().results(&quiz("one")).len()),
+            (Some((3, 3)), 1)
+        );
+    }
 }
 
 #[test]
