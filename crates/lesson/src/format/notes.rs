@@ -78,10 +78,16 @@ fn pages(text: &str) -> Vec<(Vec<Line<'_>>, Vec<Line<'_>>)> {
 fn explanations<'a>(mut notes: &[&'a str]) -> Vec<&'a str> {
     let mut kept = Vec::new();
     while let Some(start) = notes.iter().position(|line| quoted_text(line).is_some()) {
+        let texts = notes[start..].iter().map(|line| quoted_text(line).unwrap_or(line).trim_end());
         let quote;
         (quote, notes) = notes[start..].split_at(quote_len(&notes[start..]));
+        let mut first_block =
+            texts.skip_while(|text| text.is_empty()).take_while(|text| !text.is_empty());
+        // An underline makes the marker part of a heading.
+        let is_heading =
+            first_block.any(|text| text.trim_matches(['=', '-', '>', ' ', '\t']).is_empty());
         let first = quote.iter().filter_map(|line| quoted_text(line)).find(|text| !text.is_empty());
-        if first.is_some_and(is_marked) {
+        if first.is_some_and(is_marked) && !is_heading {
             kept.push(if kept.is_empty() { NOTES_SEPARATOR } else { "" });
             kept.extend(quote);
         }
