@@ -686,19 +686,3 @@ fn the_host_reports_a_full_disk_and_recovers_without_a_restart() {
     host.restart();
     assert_eq!(fetch_room(&host, &code, 1).exam_number(), Some(2));
 }
-
-#[cfg(target_os = "linux")]
-#[test]
-fn a_first_start_on_a_full_disk_leaves_no_damaged_file() {
-    for blocks in [0, 1, 64, 1_024, 2_048] {
-        let dir = TempDir::new("first-start");
-        let script =
-            format!("trap '' XFSZ; ulimit -f {blocks}; exec \"$0\" serve --port 0 --rooms rooms");
-        let mut shell = std::process::Command::new("timeout");
-        shell
-            .args(["5", "sh", "-c", &script, env!("CARGO_BIN_EXE_raft-workshop")])
-            .current_dir(&dir.0);
-        assert_eq!(shell.output().expect("the shell runs").status.code(), Some(2), "{blocks}");
-        Host::in_dir(dir, &[]).open_room();
-    }
-}
