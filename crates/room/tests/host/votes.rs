@@ -84,8 +84,8 @@ proptest! {
         let mut chosen = BTreeMap::new();
         let mut correct = None;
         for (by, choices) in ballots {
-            let is_valid =
-                choices.iter().all(|choice| *choice < CHOICES) && (multi_select || choices.len() == 1);
+            let has_valid_count = choices.len() == 1 || (by.is_none() && !choices.is_empty());
+            let is_valid = choices.iter().all(|choice| *choice < CHOICES) && (multi_select || has_valid_count);
             let (question, shown) = (QUESTION, Some(choices.clone()));
             let outcome = submit(&mut room, by, match by {
                 Some(_) => RoomAction::Vote { question, chosen: choices.clone() },
@@ -103,13 +103,16 @@ proptest! {
                 None => correct = Some(choices),
             }
         }
+        let scores = |vote: &BTreeSet<u8>, correct: &BTreeSet<u8>| {
+            if multi_select { vote == correct } else { vote.is_subset(correct) }
+        };
         for (id, participant) in &room.participants {
             let is_correct =
-                chosen.get(&id.0).zip(correct.as_ref()).map(|(chosen, correct)| chosen == correct);
+                chosen.get(&id.0).zip(correct.as_ref()).map(|(chosen, correct)| scores(chosen, correct));
             let score = (is_correct.map_or(0, u32::from), is_correct.map_or(0, |_| 1));
             prop_assert_eq!((participant.correct, participant.answered), score);
         }
-        let count = correct.map(|correct| chosen.values().filter(|vote| **vote == correct).count());
+        let count = correct.map(|correct| chosen.values().filter(|vote| scores(vote, &correct)).count());
         prop_assert_eq!(room.correct_votes(), count);
     }
 }

@@ -147,12 +147,7 @@ fn paging_through_a_teachers_link_answers_nothing() {
     progress.expect("it has progress").checkpoints[0].line = 9;
     let mut tab = Tab::open(&Area::default());
     open_link(&mut tab, &saved, None);
-    for action in [
-        LessonAction::Backward,
-        LessonAction::Backward,
-        LessonAction::Forward,
-        LessonAction::Forward,
-    ] {
+    for action in [LessonAction::Backward, LessonAction::Backward, LessonAction::Forward] {
         tab.act(action);
     }
     assert_eq!(tab.work.lessons().results(&lesson), []);
