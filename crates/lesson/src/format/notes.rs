@@ -80,7 +80,8 @@ fn explanations<'a>(mut notes: &[&'a str]) -> Vec<&'a str> {
     while let Some(start) = notes.iter().position(|line| quoted_text(line).is_some()) {
         let texts = notes[start..].iter().map(|line| quoted_text(line).unwrap_or(line).trim_end());
         let quote;
-        (quote, notes) = notes[start..].split_at(quote_len(&notes[start..]));
+        let len = notes[start..].iter().take_while(|line| quoted_text(line).is_some()).count();
+        (quote, notes) = notes[start..].split_at(len);
         let mut first_block =
             texts.skip_while(|text| text.is_empty()).take_while(|text| !text.is_empty());
         // An underline makes the marker part of a heading.
@@ -95,36 +96,8 @@ fn explanations<'a>(mut notes: &[&'a str]) -> Vec<&'a str> {
     kept
 }
 
-/// Returns the number of lines that certainly belong to the block quote that `lines` starts with. In Markdown, a
-/// line without `>` can continue a quoted paragraph. Unless the quote has only paragraphs, it counts as a note.
-fn quote_len(lines: &[&str]) -> usize {
-    let (mut has_only_paragraphs, mut is_in_paragraph) = (true, false);
-    let mut belongs = |line: &str| {
-        let text = quoted_text(line).unwrap_or(line);
-        has_only_paragraphs &= text.is_empty() || is_paragraph_text(text);
-        let continues = mem::replace(&mut is_in_paragraph, !text.is_empty()) && !text.is_empty();
-        quoted_text(line).is_some() || (continues && has_only_paragraphs)
-    };
-    lines.iter().take_while(|line| belongs(line)).count()
-}
-
-/// Returns whether a line cannot be the start of any block but a paragraph.
-fn is_paragraph_text(line: &str) -> bool {
-    let first_word = line.split(' ').next().unwrap_or_default();
-    let after_marks = first_word.trim_start_matches(['*', '_', '`', '[', '!', '(', '"']);
-    let is_list_number =
-        first_word.strip_suffix(['.', ')']).is_some_and(|number| number.parse::<u64>().is_ok());
-    let is_word =
-        after_marks.starts_with(|letter: char| letter.is_alphanumeric() || !letter.is_ascii());
-    is_word
-        && !is_list_number
-        && !line.starts_with("```")
-        && !line.contains("]:")
-        && !line.contains('\t')
-}
-
 /// Returns the text after the `>` of a quote that is not inside a list or an indented code block.
-fn quoted_text(line: &str) -> Option<&str> {
+pub(super) fn quoted_text(line: &str) -> Option<&str> {
     let text = line.strip_prefix(' ').unwrap_or(line).strip_prefix('>')?;
     Some(text.strip_prefix(' ').unwrap_or(text))
 }

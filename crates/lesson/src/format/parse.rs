@@ -2,6 +2,7 @@
 
 use script::{Instruction, Statement};
 
+use super::notes::quoted_text;
 use crate::error::{LessonError, LessonErrorKind};
 use crate::lesson::{LearnerQuestion, Lesson, Page};
 use crate::limits::{MAX_LESSON_BYTES, MAX_MINUTES, MAX_PAGES};
@@ -215,6 +216,18 @@ impl PageDraft {
         text.push('\n');
     }
 
+    /// Ends a quote in the notes unless `line` starts with `>`. Markdown would let the line continue the quote,
+    /// and a note would then become part of an explanation.
+    fn end_quote_before(&mut self, line: &str) {
+        if let Some((_, notes)) = &mut self.notes
+            && notes.lines().next_back().is_some_and(|last| last.trim_start().starts_with('>'))
+            && !line.is_empty()
+            && quoted_text(line).is_none()
+        {
+            notes.push('\n');
+        }
+    }
+
     fn into_page(self, reader: MarkdownParser<'_>) -> Result<Page, LessonError> {
         let (notes_first_line, notes) = self.notes.unwrap_or_default();
         let parse_text = |first_line: usize, text: &str| {
@@ -281,6 +294,7 @@ fn parse_pages<'a>(
                         kind: LessonErrorKind::CommandsInNotes,
                     });
                 }
+                page.end_quote_before(line);
                 page.add(if is_raft { "" } else { line });
             }
         }
