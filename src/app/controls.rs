@@ -9,6 +9,7 @@ use cluster::{Cluster, Command};
 use text::{Key, key};
 use yew::prelude::*;
 
+use super::deferred::{Deferred, Part};
 use super::request::{Field, Request};
 use crate::status::notice::{NoticeLine, notice_text, reason_to_disable};
 use crate::ui::button::Button;
@@ -21,7 +22,7 @@ pub fn action_bar(state: &AppState) -> Html {
     html! {
         <footer class="actions">
             <NoticeLine notice={state.ui().notice().cloned()}
-                stop_reason={state.timeline().stop_reason()} />
+                new_run={html! { <Deferred part={Part::FromHere(state.timeline().stop_reason())} /> }} />
             <ClockButtons ..ClockProps::of(state) />
             <ClusterButtons cluster={state.cluster().clone()}
                 split_open={state.ui().panel() == Some(Panel::Split)}
@@ -59,7 +60,7 @@ pub(crate) fn embedded_action_bar(state: &AppState) -> Html {
     html! {
         <>
             <NoticeLine class="embedded-notice" notice={state.ui().notice().cloned()}
-                stop_reason={state.timeline().stop_reason()} />
+                new_run={html! { <Deferred part={Part::FromHere(state.timeline().stop_reason())} /> }} />
             <EmbeddedClockButtons ..ClockProps::of(state) />
         </>
     }

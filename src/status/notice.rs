@@ -2,13 +2,12 @@
 //! action.
 
 use app_state::{ClusterAction, Notice, RunLimit, StorageError, Unattainable, UrlParameterError};
+use cluster::Cluster;
 use cluster::history::{Branch, MAX_COMMANDS, MAX_STEPS};
-use cluster::{Cluster, Rejection};
 use share::{MAX_NOTE_CHARS, MAX_SCENES};
 use text::{Texts, key};
 use yew::prelude::*;
 
-use crate::app::deferred::{Deferred, Part};
 use crate::ui::shared::use_shared;
 
 /// The DOM id of the notice. An input field with an invalid value uses it in `aria-describedby`.
@@ -19,8 +18,8 @@ pub(crate) const NOTICE: &str = "notice";
 pub struct NoticeProps {
     /// The notice to show, if any.
     pub notice: Option<Notice>,
-    /// The reason why a new run cannot start from the current state, if there is one.
-    pub stop_reason: Option<Rejection>,
+    /// The button that starts a new run, for a notice that requires one.
+    pub new_run: Html,
     /// Additional CSS classes.
     #[prop_or_default]
     pub class: Classes,
@@ -35,7 +34,7 @@ pub fn NoticeLine(props: &NoticeProps) -> Html {
         html! {
             <>
                 { notice_text(&shared.texts, notice) }
-                if notice.requires_new_run() { <Deferred part={Part::FromHere(props.stop_reason)} /> }
+                if notice.requires_new_run() { { props.new_run.clone() } }
             </>
         }
     };

@@ -1,21 +1,21 @@
 //! Recognizes trace files and loads the trace viewer. Only this module and `files` are compiled
 //! into the main WebAssembly bundle.
 
-use app_state::Action;
+use app_state::{Action, Notice, UiAction};
 use js_sys::{Function, Promise, Reflect, global};
 use lesson::is_lesson;
 use script::{Sentence, parse_line};
-use share::file::reason_to_reject;
+use share::file::{FileError, reason_to_reject};
 use text::key;
 use wasm_bindgen::prelude::Closure;
 use wasm_bindgen::{JsCast, JsValue};
-use wasm_bindgen_futures::JsFuture;
+use wasm_bindgen_futures::{JsFuture, spawn_local};
 use web_sys::File;
 
-use super::files::{PREFIX_BYTES, read_start};
-use crate::storage::files;
+use super::files::{PREFIX_BYTES, files_in, read_file, read_start};
 use crate::ui::entry;
 use crate::ui::shared::Shared;
+use crate::ui::storage::homework;
 
 /// The name of the global function that the viewer registers.
 pub(super) const FUNCTION: &str = "openTrace";
@@ -65,7 +65,7 @@ fn looks_like_log(text: &str) -> bool {
 }
 
 /// Loads the viewer and opens `source`, which is a list of files or the name of an exercise. If there is no
-/// such exercise, the viewer lists them. It hands back a script to run, or files that are not for it.
+/// such exercise, the viewer lists them. It hands back a script to run, or progress files.
 ///
 /// # Errors
 /// Fails if the viewer cannot be loaded.
@@ -73,7 +73,7 @@ pub(crate) async fn show(shared: &Shared, source: &JsValue) -> Result<(), Senten
     let shared = shared.clone();
     let play = Closure::<dyn Fn(JsValue)>::new(move |value: JsValue| match value.as_string() {
         Some(script) => shared.dispatch(Action::load_scenario(&script)),
-        None => files::open(&shared, &value),
+        None => spawn_local(open_progress(shared.clone(), files_in(&value))),
     });
     let play = play.into_js_value();
     let opening = async {
@@ -83,6 +83,18 @@ pub(crate) async fn show(shared: &Shared, source: &JsValue) -> Result<(), Senten
         JsFuture::from(promise).await
     };
     opening.await.map(drop).map_err(|_| Sentence::of(key!("deferred-missing")))
+}
+
+/// Opens the progress files that were dropped on the viewer, and reports the last error.
+async fn open_progress(shared: Shared, files: Vec<File>) {
+    let mut notice = Notice::ProgressOpened;
+    for file in files {
+        let text = read_file(&file).await.map_err(Sentence::of);
+        if let Err(message) = text.and_then(|text| homework::change(|work| work.open_file(&text))) {
+            notice = Notice::File(FileError { path: file.name(), message });
+        }
+    }
+    shared.dispatch(UiAction::Notify(notice));
 }
 
 #[cfg(test)]

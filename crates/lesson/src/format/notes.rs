@@ -5,7 +5,7 @@
 use std::mem;
 
 use super::parse::{Fence, NOTES_SEPARATOR, PAGE_SEPARATOR, numbered_lines};
-use crate::markdown::explanation::{MARKER, is_marked};
+use crate::markdown::explanation::{MARKER, is_marked, quoted_text};
 
 /// Returns a lesson file without its speaker notes. An explanation among them stays.
 #[must_use]
@@ -94,10 +94,4 @@ fn explanations<'a>(mut notes: &[&'a str]) -> Vec<&'a str> {
         }
     }
     kept
-}
-
-/// Returns the text after the `>` of a quote that is not inside a list or an indented code block.
-pub(super) fn quoted_text(line: &str) -> Option<&str> {
-    let text = line.strip_prefix(' ').unwrap_or(line).strip_prefix('>')?;
-    Some(text.strip_prefix(' ').unwrap_or(text))
 }

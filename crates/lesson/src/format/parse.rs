@@ -2,10 +2,10 @@
 
 use script::{Instruction, Statement};
 
-use super::notes::quoted_text;
 use crate::error::{LessonError, LessonErrorKind};
 use crate::lesson::{LearnerQuestion, Lesson, Page};
 use crate::limits::{MAX_LESSON_BYTES, MAX_MINUTES, MAX_PAGES};
+use crate::markdown::explanation::quoted_text;
 use crate::markdown::{self, Block, MarkdownError};
 
 /// The line that separates pages and delimits the front matter.

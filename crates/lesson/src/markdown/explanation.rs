@@ -9,6 +9,12 @@ use super::tree::{Block, Inline};
 /// The first line of an explanation.
 pub(crate) const MARKER: &str = "[!EXPLANATION]";
 
+/// Returns the text after the `>` of a quote that is not inside a list or an indented code block.
+pub(crate) fn quoted_text(line: &str) -> Option<&str> {
+    let text = line.strip_prefix(' ').unwrap_or(line).strip_prefix('>')?;
+    Some(text.strip_prefix(' ').unwrap_or(text))
+}
+
 /// Returns whether a line of a block quote starts with the marker.
 pub(crate) fn is_marked(text: &str) -> bool {
     text.trim_start().get(..MARKER.len()).is_some_and(|start| start.eq_ignore_ascii_case(MARKER))
