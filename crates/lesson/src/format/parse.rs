@@ -224,7 +224,8 @@ impl PageDraft {
             && !line.is_empty()
             && quoted_text(line).is_none()
         {
-            notes.push('\n');
+            // This blank line ends with a carriage return, which line numbers do not count.
+            notes.push('\r');
         }
     }
 
