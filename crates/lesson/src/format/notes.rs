@@ -18,22 +18,38 @@ pub fn without_speaker_notes(text: &str) -> String {
     kept.iter().flat_map(|line| [line, "\n"]).collect()
 }
 
-/// Returns a lesson file in which each page's speaker notes have become its explanation, or `None` if it has
-/// no notes or any explanation. Up to release 0.2, a link had the notes of such a lesson for its readers.
+/// Returns a link's lesson with everything that release 0.2 showed to its readers marked as an explanation.
+/// That is all notes of a lesson without an explanation, and otherwise each line that continues a quote.
+/// Returns `None` if there is nothing to mark.
 #[must_use]
 pub fn notes_as_explanations(text: &str) -> Option<String> {
-    let (pages, mut rewritten) = (pages(text), String::new());
+    let (pages, mut rewritten, mut is_changed) = (pages(text), String::new(), false);
+    let lines = pages.iter().flat_map(|(body, notes)| body.iter().chain(notes));
+    let has_explanation = lines.filter_map(|line| quoted_text(line.prose())).any(is_marked);
     for (body, notes) in &pages {
-        if body.iter().chain(notes).filter_map(|line| quoted_text(line.prose())).any(is_marked) {
-            return None;
-        }
         rewritten.extend(body.iter().flat_map(|line| [line.text, "\n"]));
-        if !notes.is_empty() {
-            rewritten.extend([NOTES_SEPARATOR, "\n> ", MARKER, "\n>\n"]);
-            rewritten.extend(notes.iter().flat_map(|line| ["> ", line.text, "\n"]));
+        match notes[..] {
+            [] => {}
+            _ if has_explanation => rewritten.extend([NOTES_SEPARATOR, "\n"]),
+            _ => rewritten.extend([NOTES_SEPARATOR, "\n> ", MARKER, "\n>\n"]),
+        }
+        let mut is_in_paragraph = false;
+        for line in notes {
+            let quoted = quoted_text(line.prose());
+            let continues = is_in_paragraph && quoted.is_none() && !starts_block(line.prose());
+            is_in_paragraph = continues || quoted.is_some_and(|text| !text.trim().is_empty());
+            let needs_quote = continues || !has_explanation;
+            is_changed |= needs_quote;
+            rewritten.extend([if needs_quote { "> " } else { "" }, line.text, "\n"]);
         }
     }
-    pages.iter().any(|(_, notes)| !notes.is_empty()).then_some(rewritten)
+    is_changed.then_some(rewritten)
+}
+
+/// Returns whether a line is blank, or starts a heading or a list.
+fn starts_block(line: &str) -> bool {
+    let first_word = line.split_whitespace().next().unwrap_or_default();
+    matches!(first_word, "-" | "*" | "+" | "1." | "1)") || first_word.trim_matches('#').is_empty()
 }
 
 struct Line<'a> {

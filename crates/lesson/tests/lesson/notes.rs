@@ -132,3 +132,22 @@ fn a_lesson_without_front_matter_gets_the_lines_to_add() {
     let repaired = lines[1..lines.len() - 1].join("\n") + "\n" + body;
     assert!(read("a", &repaired).is_ok(), "{message}");
 }
+
+#[test]
+fn an_earlier_link_keeps_the_unquoted_lines_of_an_explanation() {
+    let text = format!("{FRONT}Page.\n???\n> [!EXPLANATION]\n> One\ntwo\nthree.\n- SECRET\n");
+    let rewritten = notes_as_explanations(&text).expect("two lines need a quote");
+    let shown = format!("{:?}", for_readers(&read("a", &rewritten).expect("it is valid")));
+    assert!(
+        shown.contains("two") && shown.contains("three") && !shown.contains("SECRET"),
+        "{shown}"
+    );
+}
+
+#[test]
+fn an_error_in_the_notes_has_its_own_line_number() {
+    for before in ["One\nTwo", "> One\nTwo", "> [!EXPLANATION]\nTwo"] {
+        let text = format!("{FRONT}Page.\n???\n{before}\n\n[x](#no-such-target)\n");
+        assert_eq!(read("a", &text).expect_err("the target is unknown").line, 12, "{before}");
+    }
+}
