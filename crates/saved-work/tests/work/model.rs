@@ -8,22 +8,28 @@ use app_state::{Forward, LessonAction, TravelAction};
 use lesson::{Catalog, Curriculum, Lesson, Plan};
 use proptest::collection::vec;
 use proptest::prelude::*;
+use proptest::sample::subsequence;
 use serde_json::Value;
 use test_support::cases::cases;
 
 use super::browser::{Area, Tab, plan, quiz, tick};
 use super::custom::{custom, open_link, teacher_in};
 
-/// Returns two built-in lessons, a custom one in three versions, and another one with its title.
-fn lessons() -> Vec<Rc<Lesson>> {
-    vec![
-        quiz("one"),
-        quiz("two"),
-        custom("Mine", &["Strat.", "A?", "B?", "End."]),
-        custom("Mine", &["Start.", "New.", "A?", "B?", "End."]),
-        custom("Mine", &["Start.", "A?", "C?"]),
-        custom("Mine", &["D?", "E?", "End."]),
-    ]
+/// The questions of the custom lessons, and the IDs that every release must store them under.
+const QUESTIONS: [(&str, &str); 5] = [
+    ("A?", "4443683629955083621"),
+    ("B?", "6408389794883570009"),
+    ("C?", "17535575127989888743"),
+    ("D?", "10568309201291797684"),
+    ("E?", "7476263631345175700"),
+];
+
+/// Generates the title and the pages of a custom lesson. Most have one title and share some questions, like
+/// the versions of an edited lesson.
+fn custom_lesson() -> impl Strategy<Value = (&'static str, Vec<&'static str>)> {
+    let pages = ["Start.", "Strat.", "End."].into_iter().chain(QUESTIONS.map(|(text, _)| text));
+    let title = prop_oneof![4 => Just("Mine"), 1 => Just("Yours")];
+    (title, subsequence(pages.collect::<Vec<_>>(), 2..6).prop_shuffle())
 }
 
 #[derive(Clone, Copy, Debug)]
@@ -72,7 +78,7 @@ struct Done {
     first_tries: BTreeSet<Answer>,
     /// All answers, including the skipped questions.
     answers: BTreeSet<Answer>,
-    /// Each finished lesson, and the number of correct answers on the screen.
+    /// Each finished lesson with a question, and the number of correct answers on the screen.
     scores: Vec<(Rc<Lesson>, usize)>,
     /// The time and the answers of each finished exam.
     exams: BTreeSet<(u64, Vec<Option<u8>>)>,
@@ -87,8 +93,6 @@ fn question(lesson: &Lesson, page: usize) -> (String, String) {
 
 /// Reads the answers in a progress file. Bit 1 is the wrong choice, and bit 7 is any other miss.
 fn answers_in(file: &str) -> BTreeSet<Answer> {
-    let names = ["A?", "B?", "C?", "D?", "E?"]
-        .map(|text| (custom("Any", &[text]).page_ids()[0].to_string(), text));
     let file: Value = serde_json::from_str(file).expect("the file is JSON");
     let mut answers = BTreeSet::new();
     for line in
@@ -103,7 +107,7 @@ fn answers_in(file: &str) -> BTreeSet<Answer> {
             .map(|word| word.split(':').collect::<Vec<_>>())
         {
             let page =
-                names.iter().find(|(id, _)| id == parts[0]).map_or(parts[0], |(_, name)| name);
+                QUESTIONS.iter().find(|(_, id)| *id == parts[0]).map_or(parts[0], |(text, _)| text);
             let graded: u8 = parts[1].parse().expect("it is a number");
             answers.extend(
                 (graded != 0)
@@ -131,6 +135,7 @@ fn act_in_lesson(tab: &mut Tab, done: &mut Done, choice: Option<usize>) {
     let now = tab.state.lessons();
     if now.is_completed()
         && !lessons.is_completed()
+        && reading.lesson().pages.iter().any(|page| !page.choices().is_empty())
         && now.reading().is_some_and(|now| now.lesson() == reading.lesson())
     {
         done.scores.push((reading.lesson().clone(), now.first_tries().0));
@@ -299,8 +304,13 @@ proptest! {
     #![proptest_config(cases(200))]
 
     #[test]
-    fn no_answer_is_lost_and_none_is_invented(steps in vec((proptest::bool::weighted(0.3), prop_oneof![3 => Just(0), 1 => Just(1)], step()), 0..50)) {
-        let (lessons, mut home, mut school) = (lessons(), Device::new(), Device::new());
+    fn no_answer_is_lost_and_none_is_invented(
+        own in vec(custom_lesson(), 4),
+        steps in vec((proptest::bool::weighted(0.3), prop_oneof![3 => Just(0), 1 => Just(1)], step()), 0..50),
+    ) {
+        let own = own.iter().map(|(title, pages)| custom(title, pages));
+        let lessons: Vec<_> = [quiz("one"), quiz("two")].into_iter().chain(own).collect();
+        let (mut home, mut school) = (Device::new(), Device::new());
         for (is_at_school, tab, step) in steps {
             let (device, other) = if is_at_school { (&mut school, &mut home) } else { (&mut home, &mut school) };
             device.perform(tab, step, other, &lessons);
