@@ -6,14 +6,14 @@ use std::cell::RefCell;
 use app_state::{Notice, UiAction};
 use saved_work::Homework;
 use script::Sentence;
-use share::file::{FileError, MAX_FILE_BYTES};
+use share::file::FileError;
 use text::key;
 use wasm_bindgen_futures::spawn_local;
-use web_sys::{File, HtmlInputElement};
+use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
 use crate::status::notice::notice_text;
-use crate::trace_viewer::files::{chosen_files, read_file};
+use crate::trace_viewer::files::{chosen_files, open_progress};
 use crate::ui::button::Button;
 use crate::ui::close_warning::use_close_warning;
 use crate::ui::download;
@@ -44,11 +44,7 @@ pub(super) fn ProgressFile() -> Html {
             // Clear the value, so that the same file can be chosen again.
             event.target_unchecked_into::<HtmlInputElement>().set_value("");
             let outcome = outcome.clone();
-            spawn_local(async move {
-                let failure = |message| Notice::File(FileError { path: file.name(), message });
-                outcome
-                    .set(Some(open(&file).await.map_or_else(failure, |()| Notice::ProgressOpened)));
-            });
+            spawn_local(async move { outcome.set(Some(open_progress(&file).await)) });
         }
     };
     html! {
@@ -60,14 +56,6 @@ pub(super) fn ProgressFile() -> Html {
             if let Some(notice) = &*outcome { <p role="alert"><b>{ notice_text(&shared.texts, notice) }</b></p> }
         </div>
     }
-}
-
-async fn open(file: &File) -> Result<(), Sentence> {
-    if file.size() > MAX_FILE_BYTES as f64 {
-        return Err(Sentence::of(key!("progress-other-file")));
-    }
-    let text = read_file(file).await.map_err(Sentence::of)?;
-    homework::change(|work| work.open_file(&text))
 }
 
 fn save_button(shared: &Shared) -> Html {

@@ -3,19 +3,16 @@
 use app_state::{Action, Notice, ProgressAction, UiAction};
 use js_sys::Array;
 use lesson::{LessonError, LessonErrorKind};
-use saved_work::is_progress_file;
 use script::Sentence;
-use share::file::{FileError, MAX_FILE_BYTES, reason_to_reject};
-use text::key;
+use share::file::{FileError, reason_to_reject};
 use wasm_bindgen::JsValue;
 use wasm_bindgen_futures::spawn_local;
 use web_sys::File;
 
 use crate::lesson::custom;
-use crate::trace_viewer::files::{files_in, holds_progress, read_file};
+use crate::trace_viewer::files::{files_in, holds_progress, open_progress, read_limited};
 use crate::trace_viewer::open as trace;
 use crate::ui::shared::Shared;
-use crate::ui::storage::homework;
 
 /// Opens a list of files, each a saved run, a script, a lesson, a progress file or a trace. Apart from the
 /// progress files, several files are opened together as one trace.
@@ -29,9 +26,9 @@ pub fn open(shared: &Shared, list: &JsValue) {
                 others.push(file);
                 continue;
             }
-            match read(&file).await {
-                Ok(action) => shared.dispatch(action),
-                Err(error) => failures.push(failure(&file, error)),
+            match open_progress(&file).await {
+                failure @ Notice::File(_) => failures.push(UiAction::Notify(failure)),
+                opened => shared.dispatch(UiAction::Notify(opened)),
             }
         }
         if let Some(file) = others.first() {
@@ -70,23 +67,12 @@ fn is_markdown(file_name: &str) -> bool {
 
 /// Returns the action that opens a file, or an error that says what is wrong and where in the file.
 async fn read(file: &File) -> Result<Action, ReadError> {
-    if file.size() > MAX_FILE_BYTES as f64 {
-        let limit = (MAX_FILE_BYTES >> 20).into();
-        return Err((
-            String::new(),
-            Sentence::with(key!("file-too-many-megabytes"), [("most", limit)]),
-        ));
-    }
-    let text = read_file(file).await.map_err(|key| (String::new(), Sentence::of(key)))?;
+    let text = read_limited(file).await.map_err(|error| (String::new(), error))?;
     if let Some(reason) = reason_to_reject(&text) {
         return Err((String::new(), reason));
     }
     if lesson::is_lesson(&text) {
         return Ok(open_lesson(file.name(), &text).await);
-    }
-    if is_progress_file(&text) {
-        homework::change(|work| work.open_file(&text)).map_err(|error| (String::new(), error))?;
-        return Ok(UiAction::Notify(Notice::ProgressOpened).into());
     }
     if !text.trim_start().starts_with('{') {
         return Ok(match Action::play_script(&text) {

@@ -1,7 +1,10 @@
 //! Collects the files of a trace from drag and drop or from a file input, and reads text files.
 
+use app_state::Notice;
 use js_sys::{Array, Uint8Array};
 use saved_work::is_progress_file;
+use script::Sentence;
+use share::file::{FileError, MAX_FILE_BYTES};
 use text::{Key, key};
 use wasm_bindgen::{JsCast, JsValue};
 use wasm_bindgen_futures::JsFuture;
@@ -9,6 +12,7 @@ use web_sys::{Blob, File, FileList, HtmlInputElement};
 use yew::prelude::*;
 
 use crate::ui::file_drop::{DropHandlers, use_drop_handlers};
+use crate::ui::storage::homework;
 
 /// The number of bytes that are read from the start of a file to decide what it is.
 pub(crate) const PREFIX_BYTES: usize = 1 << 16;
@@ -33,6 +37,18 @@ pub(crate) async fn read_file(file: &Blob) -> Result<String, Key> {
     trace_check::decode_text(&read_bytes(file).await?)
 }
 
+/// Reads a file other than a trace.
+///
+/// # Errors
+/// Fails if the file has more than [`MAX_FILE_BYTES`], or cannot be read or decoded.
+pub(crate) async fn read_limited(file: &Blob) -> Result<String, Sentence> {
+    if file.size() > MAX_FILE_BYTES as f64 {
+        let limit = (MAX_FILE_BYTES >> 20).into();
+        return Err(Sentence::with(key!("file-too-many-megabytes"), [("most", limit)]));
+    }
+    read_file(file).await.map_err(Sentence::of)
+}
+
 /// Reads up to `max_bytes` of a file and decodes them with [`trace_check::decode_lossy`].
 ///
 /// # Errors
@@ -50,6 +66,15 @@ async fn read_bytes(file: &Blob) -> Result<Vec<u8>, Key> {
 /// Returns whether a file starts like a progress file.
 pub(crate) async fn holds_progress(file: &Blob) -> bool {
     read_start(file, PREFIX_BYTES).await.is_ok_and(|start| is_progress_file(&start))
+}
+
+/// Adds a progress file to this browser's progress, and returns the notice that reports the outcome.
+pub(crate) async fn open_progress(file: &File) -> Notice {
+    let text = read_limited(file).await;
+    match text.and_then(|text| homework::change(|work| work.open_file(&text))) {
+        Ok(()) => Notice::ProgressOpened,
+        Err(message) => Notice::File(FileError { path: file.name(), message }),
+    }
 }
 
 /// Returns the files chosen in the input that fired this event.

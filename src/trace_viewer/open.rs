@@ -5,17 +5,16 @@ use app_state::{Action, Notice, UiAction};
 use js_sys::{Function, Promise, Reflect, global};
 use lesson::is_lesson;
 use script::{Sentence, parse_line};
-use share::file::{FileError, reason_to_reject};
+use share::file::reason_to_reject;
 use text::key;
 use wasm_bindgen::prelude::Closure;
 use wasm_bindgen::{JsCast, JsValue};
 use wasm_bindgen_futures::{JsFuture, spawn_local};
 use web_sys::File;
 
-use super::files::{PREFIX_BYTES, files_in, read_file, read_start};
+use super::files::{PREFIX_BYTES, files_in, open_progress, read_start};
 use crate::ui::entry;
 use crate::ui::shared::Shared;
-use crate::ui::storage::homework;
 
 /// The name of the global function that the viewer registers.
 pub(super) const FUNCTION: &str = "openTrace";
@@ -73,7 +72,7 @@ pub(crate) async fn show(shared: &Shared, source: &JsValue) -> Result<(), Senten
     let shared = shared.clone();
     let play = Closure::<dyn Fn(JsValue)>::new(move |value: JsValue| match value.as_string() {
         Some(script) => shared.dispatch(Action::load_scenario(&script)),
-        None => spawn_local(open_progress(shared.clone(), files_in(&value))),
+        None => spawn_local(open_dropped(shared.clone(), files_in(&value))),
     });
     let play = play.into_js_value();
     let opening = async {
@@ -86,15 +85,14 @@ pub(crate) async fn show(shared: &Shared, source: &JsValue) -> Result<(), Senten
 }
 
 /// Opens the progress files that were dropped on the viewer, and reports the last error.
-async fn open_progress(shared: Shared, files: Vec<File>) {
-    let mut notice = Notice::ProgressOpened;
+async fn open_dropped(shared: Shared, files: Vec<File>) {
+    let mut shown = Notice::ProgressOpened;
     for file in files {
-        let text = read_file(&file).await.map_err(Sentence::of);
-        if let Err(message) = text.and_then(|text| homework::change(|work| work.open_file(&text))) {
-            notice = Notice::File(FileError { path: file.name(), message });
+        if let failure @ Notice::File(_) = open_progress(&file).await {
+            shown = failure;
         }
     }
-    shared.dispatch(UiAction::Notify(notice));
+    shared.dispatch(UiAction::Notify(shown));
 }
 
 #[cfg(test)]
