@@ -33,11 +33,14 @@ pub fn notes_as_explanations(text: &str) -> Option<String> {
             _ if has_explanation => rewritten.extend([NOTES_SEPARATOR, "\n"]),
             _ => rewritten.extend([NOTES_SEPARATOR, "\n> ", MARKER, "\n>\n"]),
         }
-        let mut is_in_paragraph = false;
+        let (mut is_in_paragraph, mut fence) = (false, None);
         for line in notes {
             let quoted = quoted_text(line.prose());
-            let continues = is_in_paragraph && quoted.is_none() && !starts_block(line.prose());
-            is_in_paragraph = continues || quoted.is_some_and(|text| !text.trim().is_empty());
+            let continues = is_in_paragraph && quoted.is_none() && is_paragraph(line.prose());
+            let was_in_fence = fence.is_some();
+            fence = quoted.and_then(|text| fence_after(fence.take(), text));
+            is_in_paragraph = continues
+                || (!was_in_fence && quoted.is_some_and(|text| is_paragraph(without_bullet(text))));
             let needs_quote = continues || !has_explanation;
             is_changed |= needs_quote;
             rewritten.extend([if needs_quote { "> " } else { "" }, line.text, "\n"]);
@@ -46,10 +49,32 @@ pub fn notes_as_explanations(text: &str) -> Option<String> {
     is_changed.then_some(rewritten)
 }
 
-/// Returns whether a line is blank, or starts a heading or a list.
-fn starts_block(line: &str) -> bool {
+/// Returns whether a line is certain to be the text of a paragraph.
+fn is_paragraph(line: &str) -> bool {
     let first_word = line.split_whitespace().next().unwrap_or_default();
-    matches!(first_word, "-" | "*" | "+" | "1." | "1)") || first_word.trim_matches('#').is_empty()
+    line.contains(char::is_alphanumeric)
+        && !first_word.trim_matches('#').is_empty()
+        && !line.starts_with("    ")
+        && !line.trim_start_matches(' ').starts_with(['<', '>', '\t'])
+        && Fence::opened_by(0, line).is_none()
+        && without_bullet(line) == line
+}
+
+/// Returns a line without the marker of a list item.
+fn without_bullet(line: &str) -> &str {
+    let (marker, text) =
+        line.trim_start().split_once([' ', '\t']).unwrap_or((line.trim_start(), ""));
+    let is_number =
+        marker.strip_suffix(['.', ')']).is_some_and(|number| number.parse::<u32>().is_ok());
+    if is_number || matches!(marker, "-" | "*" | "+") { text } else { line }
+}
+
+/// Returns the fence that is open after a line.
+fn fence_after<'a>(fence: Option<Fence<'a>>, line: &'a str) -> Option<Fence<'a>> {
+    match fence {
+        Some(open) => Some(open).filter(|open| !open.is_closed_by(line)),
+        None => Fence::opened_by(0, line),
+    }
 }
 
 struct Line<'a> {
@@ -69,12 +94,9 @@ impl<'a> Line<'a> {
 fn pages(text: &str) -> Vec<(Vec<Line<'_>>, Vec<Line<'_>>)> {
     let (mut pages, mut body, mut notes) = (Vec::new(), Vec::new(), Vec::new());
     let (mut fence, mut is_in_notes) = (None::<Fence<'_>>, false);
-    for (number, text) in numbered_lines(text) {
+    for (_, text) in numbered_lines(text) {
         let was_in_fence = fence.is_some();
-        fence = match fence {
-            Some(open) => Some(open).filter(|open| !open.is_closed_by(text)),
-            None => Fence::opened_by(number, text),
-        };
+        fence = fence_after(fence, text);
         let line = Line { text, is_code: was_in_fence || fence.is_some() };
         match line.prose() {
             PAGE_SEPARATOR => {

@@ -216,17 +216,18 @@ impl PageDraft {
         text.push('\n');
     }
 
-    /// Ends a quote in the notes unless `line` starts with `>`. Markdown would let the line continue the quote,
-    /// and a note would then become part of an explanation.
-    fn end_quote_before(&mut self, line: &str) {
-        if let Some((_, notes)) = &mut self.notes
-            && notes.lines().next_back().is_some_and(|last| last.trim_start().starts_with('>'))
-            && !line.is_empty()
-            && quoted_text(line).is_none()
-        {
+    /// Adds a line that is not code. In the notes, a quote consists of exactly the lines that start with `>`.
+    /// Markdown would let another line continue it, and a note would then become part of an explanation.
+    fn add_prose(&mut self, line: &str) {
+        let Some((_, notes)) = &mut self.notes else { return self.add(line) };
+        if quoted_text(line).is_some() {
+            return self.add(line.trim_start());
+        }
+        if !line.is_empty() && notes.lines().next_back().is_some_and(|last| last.starts_with('>')) {
             // This blank line ends with a carriage return, which line numbers do not count.
             notes.push('\r');
         }
+        self.add(line);
     }
 
     fn into_page(self, reader: MarkdownParser<'_>) -> Result<Page, LessonError> {
@@ -295,8 +296,7 @@ fn parse_pages<'a>(
                         kind: LessonErrorKind::CommandsInNotes,
                     });
                 }
-                page.end_quote_before(line);
-                page.add(if is_raft { "" } else { line });
+                page.add_prose(if is_raft { "" } else { line });
             }
         }
     }

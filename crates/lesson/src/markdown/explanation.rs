@@ -9,9 +9,10 @@ use super::tree::{Block, Inline};
 /// The first line of an explanation.
 pub(crate) const MARKER: &str = "[!EXPLANATION]";
 
-/// Returns the text after the `>` of a quote that is not inside a list or an indented code block.
+/// Returns the text after a quote's `>`, which at most three spaces may precede.
 pub(crate) fn quoted_text(line: &str) -> Option<&str> {
-    let text = line.strip_prefix(' ').unwrap_or(line).strip_prefix('>')?;
+    let text =
+        line.trim_start_matches(' ').strip_prefix('>').filter(|_| !line.starts_with("    "))?;
     Some(text.strip_prefix(' ').unwrap_or(text))
 }
 

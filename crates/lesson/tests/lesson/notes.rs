@@ -100,6 +100,24 @@ proptest! {
         }
     }
 
+    /// Release 0.2 read a quote among the notes by the rules of Markdown, which still apply to a page's body.
+    #[test]
+    fn an_earlier_link_shows_the_lines_that_continued_an_explanation_and_no_others(
+        lines in vec((any::<bool>(), select(&["w", "w", "**w**", "`w`", "## w", "- w", "2. w", "1) w", "", "~~~"][..])), 1..6),
+    ) {
+        let line = |(nth, (is_quoted, text)): (usize, &(bool, &str))| {
+            let text = text.replace('w', &format!("word{nth}"));
+            if *is_quoted || text == "~~~" { format!("> {text}\n") } else { format!("{text}\n") }
+        };
+        let quote = "> [!EXPLANATION]\n>\n".to_owned() + &lines.iter().enumerate().map(line).collect::<String>();
+        let link = format!("{FRONT}Page.\n???\n{quote}");
+        let [expected, shown] = [format!("{FRONT}Page.\n\n{quote}"), notes_as_explanations(&link).unwrap_or(link)]
+            .map(|text| format!("{:?}", read("a", &text).expect("it is valid").pages[0].explanation()));
+        for word in (0..6).map(|nth| format!("word{nth}")) {
+            assert_eq!(shown.contains(&word), expected.contains(&word), "{word} in {quote}");
+        }
+    }
+
     #[test]
     fn the_notes_of_a_lesson_without_explanations_can_become_explanations(
         pages in vec(vec(select(&["One\ntwo.", "- a\n- b", "> Quote", "```text\n---\n???\n```"][..]), 0..3), 1..4),
@@ -134,14 +152,16 @@ fn a_lesson_without_front_matter_gets_the_lines_to_add() {
 }
 
 #[test]
-fn an_earlier_link_keeps_the_unquoted_lines_of_an_explanation() {
-    let text = format!("{FRONT}Page.\n???\n> [!EXPLANATION]\n> One\ntwo\nthree.\n- SECRET\n");
-    let rewritten = notes_as_explanations(&text).expect("two lines need a quote");
-    let shown = format!("{:?}", for_readers(&read("a", &rewritten).expect("it is valid")));
-    assert!(
-        shown.contains("two") && shown.contains("three") && !shown.contains("SECRET"),
-        "{shown}"
-    );
+fn an_indented_explanation_among_the_notes_reaches_the_readers() {
+    for indent in ["", " ", "  ", "   "] {
+        let text = format!(
+            "{FRONT}Page.\n???\n- SECRET\n{indent}> [!EXPLANATION]\n{indent}> Because.\nSECRET\n"
+        );
+        for text in [without_speaker_notes(&text), text] {
+            let shown = format!("{:?}", for_readers(&read("a", &text).expect("it is valid")));
+            assert!(shown.contains("Because") && !shown.contains("SECRET"), "{shown}");
+        }
+    }
 }
 
 #[test]
