@@ -250,7 +250,11 @@ async fn measure_votes(server: &Server, participants: usize) -> BenchResult<()> 
         let poll = Poll { question: question.clone(), choices: 2, several: false };
         bytes += submit(&mut presenter, 2 * number, RoomAction::StartPoll(poll)).await?;
         for phone in &mut phones {
-            let vote = RoomAction::Vote { question: question.clone(), chosen: [1].into() };
+            let vote = RoomAction::Vote {
+                question: question.clone(),
+                chosen: [1].into(),
+                tapped_ms: None,
+            };
             bytes += submit(phone, number, vote).await?;
         }
         let reveal = RoomAction::Reveal { correct: Some([1].into()) };

@@ -42,14 +42,18 @@ pub async fn read(source: Rc<str>) -> Result<Rc<Lesson>, LessonError> {
     // A program that writes a run file may embed a lesson file with its byte order mark. From there,
     // the source reaches links, browser storage and rooms.
     let text = source.trim_start_matches('\u{feff}');
-    let mut lesson = reader::read(FROM_A_FILE, text).await?;
+    let lesson = with_link_hosts(reader::read(FROM_A_FILE, text).await?);
+    Ok(Rc::new(Lesson { source: Some(source), ..lesson }))
+}
+
+/// Makes each web link of an untrusted lesson show where it leads.
+pub(crate) fn with_link_hosts(mut lesson: Lesson) -> Lesson {
     let host_of = |address: &str| Url::new(address).ok().map(|url| url.host());
     for page in &mut lesson.pages {
         label_blocks(&mut page.body, &host_of);
         label_blocks(&mut page.notes, &host_of);
     }
-    lesson.source = Some(source);
-    Ok(Rc::new(lesson))
+    lesson
 }
 
 /// Opens an untrusted lesson at the page with this zero-based index, or shows why it is invalid.
@@ -119,13 +123,14 @@ pub(super) fn use_is_own(reading: &Reading) -> bool {
 /// storage with other frames.
 #[hook]
 pub(super) fn use_remembered(reading: Option<&Reading>) {
-    let lesson = reading.map(|reading| reading.lesson().clone());
-    use_effect_with(lesson.as_ref().and_then(|lesson| lesson.source.clone()), move |source| {
-        if let Some((lesson, source)) = lesson.zip(source.as_ref()).filter(|_| !is_embedded()) {
-            PACKED.set(&lesson::pack([&*lesson]));
-            SOURCE.set(source);
-            custom_lessons::remember(&Area::Shared, source);
-        }
+    let lesson =
+        reading.map(|reading| reading.lesson().clone()).filter(|lesson| lesson.is_custom());
+    use_effect_with(lesson, |lesson| {
+        let Some(lesson) = lesson.as_ref().filter(|_| !is_embedded()) else { return };
+        PACKED.set(&lesson::pack([&**lesson]));
+        // A challenge from a room has no source.
+        SOURCE.set(lesson.source.as_deref().unwrap_or_default());
+        lesson.source.iter().for_each(|source| custom_lessons::remember(&Area::Shared, source));
     });
 }
 
@@ -148,7 +153,7 @@ pub(super) fn source_at(id: &str) -> Option<Rc<str>> {
 /// Returns the tab's latest custom lesson. It has no source if an earlier release saved it.
 pub(super) fn latest() -> Option<Rc<Lesson>> {
     let mut lesson = lesson::unpack(&latest_packed()?).ok()?.into_iter().next()?;
-    lesson.source = SOURCE.get().map(Rc::from);
+    lesson.source = SOURCE.get().filter(|source| !source.is_empty()).map(Rc::from);
     Some(Rc::new(lesson))
 }
 
@@ -186,7 +191,9 @@ fn label_links(text: &mut [Inline], host_of: HostOf<'_>) {
                 {
                     let host = host_of(to).unwrap_or_else(|| "?".to_owned());
                     // The isolate keeps a direction override in the text from reversing the host.
-                    inner.push(Inline::Text(format!(" \u{2066}({host})\u{2069}")));
+                    let label = Inline::Text(format!(" \u{2066}({host})\u{2069}"));
+                    // A page from a room has its labels already, unless its sender is dishonest.
+                    inner.extend((inner.last() != Some(&label)).then_some(label));
                 }
             }
             Inline::Strong(inner) | Inline::Emphasis(inner) => label_links(inner, host_of),

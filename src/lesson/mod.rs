@@ -268,12 +268,13 @@ fn status_line(texts: &Texts, props: &LessonProps, detour_hint: Option<Key>) -> 
         Some(_) => "lesson-away",
         None => "lesson-cleared",
     };
+    let has_solution = !props.reading.lesson().pages[props.reading.page()].withholds_solution();
     let help =
         if detour_hint.is_some() { key!("lesson-trying-again") } else { key!("lesson-goal-shown") };
     html! {
         <p {class} role="status">
             { detour_hint.map(|key| texts.get(key)).or_else(|| status(texts, props)) }
-            if has_open_goal { <span class="lesson-help">{ " " }{ texts.get(help) }</span> }
+            if has_open_goal && (has_solution || detour_hint.is_some()) { <span class="lesson-help">{ " " }{ texts.get(help) }</span> }
         </p>
     }
 }

@@ -6,7 +6,7 @@ use std::rc::Rc;
 
 use gloo_events::EventListener;
 use gloo_timers::callback::{Interval, Timeout};
-use room::{HEARTBEAT_QUERY, JOURNAL_QUERY, Outage, ToHost, Watchdog};
+use room::{Outage, ToHost, Watchdog};
 use text::{Key, key};
 use wasm_bindgen::JsCast;
 use web_sys::{Event, MessageEvent, Url, WebSocket};
@@ -175,11 +175,7 @@ pub(super) fn now_ms() -> u64 {
 
 /// Returns the URL of the host's WebSocket, or `None` if the page was opened from a file.
 fn socket_url() -> Option<String> {
-    let url = Url::new_with_base(
-        &format!("{PATH}?{HEARTBEAT_QUERY}&{JOURNAL_QUERY}"),
-        &browser::address(),
-    )
-    .ok()?;
+    let url = Url::new_with_base(PATH, &browser::address()).ok()?;
     let scheme = match url.protocol().as_str() {
         "http:" => "ws:",
         "https:" => "wss:",

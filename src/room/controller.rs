@@ -4,14 +4,16 @@ use std::cell::Ref;
 use std::collections::BTreeSet;
 use std::rc::Rc;
 
-use app_state::sync::{Activity, Divergence, Effect, RoomError, Session, is_attempting_challenge};
+use app_state::sync::{Activity, Divergence, Effect, RoomError, Session};
 use app_state::{AppState, RoomStep};
 use cluster::Cluster;
 use gloo_events::EventListener;
 use gloo_timers::callback::Interval;
+use lesson::Lesson;
 use role_play::{RolePlay, Round};
-use room::{Client, HostError, RoomAction, RoomRejection, RoomSeat};
+use room::{Client, HostError, LessonPage, RoomAction, RoomRejection, RoomSeat};
 use text::{Key, key};
+use wasm_bindgen_futures::spawn_local;
 use yew::prelude::*;
 
 use super::connection::{ConnectionEvent, now_ms};
@@ -22,6 +24,7 @@ use super::membership::{
 };
 use super::tab::{Tab, random_token};
 use super::watch::Watch;
+use crate::lesson::{Library, custom};
 use crate::ui::browser::set_query_param;
 use crate::ui::shared::Shared;
 
@@ -102,12 +105,12 @@ impl RoomState {
     pub(super) fn lesson_order(&self) -> Option<Rc<str>> {
         let session =
             self.session().filter(|it| self.is_presented() && it.client().is_caught_up())?;
-        Some(session.lesson_order().cloned().unwrap_or_default())
+        Some(session.client().room().order.as_deref().map(Rc::from).unwrap_or_default())
     }
 
     /// Stores the order of the lessons in the room.
     pub(super) fn store_lesson_order(&self, order: &str) {
-        self.tab.update(|session| session.store_lesson_order(order));
+        self.ask(RoomAction::Order(order.to_owned()));
     }
 
     /// Returns the room's code, or `None` if this tab has not joined a room.
@@ -213,6 +216,21 @@ impl RoomState {
         self.client().is_some_and(|client| client.room().has_ended)
     }
 
+    /// Returns a lesson that has a page of the room, and the page's index in it. The lesson is part of the
+    /// course, or else a copy of that one page of a custom lesson.
+    pub(super) fn lesson_with(
+        &self,
+        library: &Library,
+        id: &LessonPage,
+    ) -> Option<(Rc<Lesson>, usize)> {
+        if let Some(copy) = self.session()?.custom_page(id) {
+            return Some((Rc::new(custom::with_link_hosts(Lesson::clone(&copy))), 0));
+        }
+        let (lesson, index) =
+            (library.catalog.as_ref()?.get(&id.lesson)?, usize::try_from(id.page).ok()?);
+        (index < lesson.pages.len()).then(|| (lesson.clone(), index))
+    }
+
     /// Returns the room's role-play games.
     pub(super) fn play(&self) -> RolePlay {
         self.session().map(|session| session.play().clone()).unwrap_or_default()
@@ -257,7 +275,7 @@ impl RoomState {
     /// Rejoins the [resumable](Self::resumable) room as its presenter.
     pub(super) fn resume(&self) {
         match stored_presenter() {
-            Some(client) => self.tab.enter(Session::new(client, None)),
+            Some(client) => self.tab.enter(client, None),
             None => self.forget_resumable(),
         }
     }
@@ -343,7 +361,7 @@ impl RoomState {
     /// Returns whether a participant is attempting the room's challenge on their own.
     #[must_use]
     pub fn is_attempting_challenge(&self, state: &AppState) -> bool {
-        self.is_guest() && self.client().is_some_and(|it| is_attempting_challenge(it.room(), state))
+        self.session().is_some_and(|session| session.is_attempting_challenge(state))
     }
 
     /// Returns whether this participant's tab cannot replay the presenter's simulation.
@@ -372,7 +390,7 @@ impl RoomState {
 
     /// Opens a room with this tab as its presenter.
     pub fn open(&self) {
-        self.tab.enter(Session::new(Client::presenter(random_token()), Some(0)));
+        self.tab.enter(Client::presenter(random_token()), Some(0));
     }
 
     /// Shows the form for joining a room.
@@ -399,13 +417,13 @@ impl RoomState {
         if client.is_member() && !client.is_presenter() && !name.is_empty() {
             client.submit(RoomAction::Rename { name: name.to_owned() });
         }
-        self.tab.enter(Session::new(client, None));
+        self.tab.enter(client, None);
         self.tab.get_mut().invited = Some(code);
     }
 
     /// Submits an action to the room.
     pub fn ask(&self, action: RoomAction) {
-        self.tab.update(|session| session.ask(action));
+        self.tab.update(|session| session.ask(action, now_ms()));
     }
 
     /// Submits an action that only the conductor may take. If this tab is not the conductor, it
@@ -444,7 +462,7 @@ pub fn use_room(shared: &Shared, current: &Callback<(), AppState>, embedded: boo
         use_effect_with((), move |()| {
             tab.subscribe(changed);
             if !embedded {
-                tab.restore();
+                spawn_local(Tab::clone(&tab).restore());
             }
             let on_event = tab.on_event();
             withdraw_offer();

@@ -1,6 +1,6 @@
 //! The discussion that follows a game: how the groups did, and the rules that players got wrong.
 
-use role_play::results::Tally;
+use role_play::results::{Tally, decisions};
 use role_play::{Decision, Outcome, Round};
 use text::key;
 use yew::prelude::*;
@@ -18,11 +18,6 @@ use crate::ui::shared::Shared;
 /// The maximum number of questions to discuss.
 const MAX_TOPICS: usize = 3;
 
-/// Returns every decision that was made in a round.
-pub(super) fn decisions(round: &Round) -> impl Iterator<Item = &Decision> + Clone {
-    round.groups.iter().flat_map(|group| group.decisions())
-}
-
 /// Renders the servers of one group as the game left them. A group that reached the goal is preferred.
 fn final_logs(shared: &Shared, round: &Round) -> Html {
     let reached = round.groups.iter().position(|it| it.outcome() == Some(Outcome::Reached));
@@ -37,6 +32,7 @@ fn final_logs(shared: &Shared, round: &Round) -> Html {
 
 /// Renders the discussion of a round for the projector.
 pub(super) fn discussion(shared: &Shared, room: &RoomState, round: &Round) -> Html {
+    let Some(client) = room.client() else { return html! {} };
     let replay = |nth| {
         html! {
             <Button name={group_name(shared, nth)} icon={Icon::Play} onclick={watch(shared, room, round, nth)} />
@@ -46,14 +42,14 @@ pub(super) fn discussion(shared: &Shared, room: &RoomState, round: &Round) -> Ht
         <div class="room-discussion">
             <p>
                 { groups_done(shared, round) }{ " · " }
-                { tally_text(shared, Tally::of(decisions(round))) }
+                { tally_text(shared, Tally::of(decisions(client.room(), round))) }
             </p>
             if let Some(button) = resume_button(shared, room) { <div class="panel-row">{ button }</div> }
-            if decisions(round).all(Decision::is_correct) {
+            if decisions(client.room(), round).all(Decision::is_correct) {
                 { final_logs(shared, round) }
             } else {
                 <h3>{ shared.text(key!("room-missed")) }</h3>
-                <ol class="room-missed-rules">{ for missed_rules(shared, decisions(round)).into_iter().take(MAX_TOPICS) }</ol>
+                <ol class="room-missed-rules">{ for missed_rules(shared, decisions(client.room(), round)).into_iter().take(MAX_TOPICS) }</ol>
             }
             <h3>{ shared.text(key!("game-replay")) }</h3>
             <div class="panel-row">{ for (0..round.groups.len()).map(replay) }</div>

@@ -48,7 +48,10 @@ fn PresentedExam(props: &PresentedExamProps) -> Html {
     let state = use_context::<RoomState>().unwrap_or_default();
     let (knows_room, asked, revealed) = state.client().map_or_else(Default::default, |client| {
         let room = client.room();
-        (client.is_caught_up(), room.exam_number(), room.revealed)
+        // The answer appears at once, even without a connection.
+        let is_shown =
+            room.poll.as_ref().is_some_and(|poll| client.shown_answers().contains(&&poll.question));
+        (client.is_caught_up(), room.exam_number(), is_shown)
     });
     let task = use_memo(asked, |asked| exam::task((*asked)?).map(Rc::new));
     let has_asked = use_mut_ref(|| false);
@@ -127,11 +130,11 @@ pub(super) fn ParticipantExam(props: &ParticipantExamProps) -> Html {
     let (Some(client), Some(task)) = (state.client(), &*task) else {
         return html! {};
     };
-    let (chosen, revealed) = (own_vote(&client).cloned(), client.room().revealed);
+    let (chosen, revealed) = (own_vote(&client).cloned(), client.room().is_revealed());
     let onanswer = {
         let (state, question) = (state.clone(), RoomQuestion::Exam(props.number));
         Callback::from(move |chosen| {
-            state.ask(RoomAction::Vote { question: question.clone(), chosen });
+            state.ask(RoomAction::Vote { question: question.clone(), chosen, tapped_ms: None });
         })
     };
     let is_correct = chosen.as_ref().is_some_and(|chosen| *chosen == task.correct_choices());

@@ -1,4 +1,4 @@
-//! The room's results as a CSV file, with one row per person and question.
+//! The room's results as a CSV file, with one row per answer.
 
 use app_state::sync::review::answered_questions;
 use role_play::RolePlay;
@@ -11,6 +11,9 @@ use super::poll_labels::{LessonTexts, PollLabels};
 use crate::ui::csv;
 use crate::ui::shared::Shared;
 
+/// A participant, the cells that describe their answer, whether it is correct, and whether it arrived late.
+type Answer = (ParticipantId, [String; 6], Option<bool>, bool);
+
 /// Returns the results as CSV. Participants who have left the room are omitted.
 pub(super) fn results_csv(
     shared: &Shared,
@@ -19,7 +22,7 @@ pub(super) fn results_csv(
     play: &RolePlay,
 ) -> String {
     let texts = &shared.texts;
-    let mut answers: Vec<(ParticipantId, [String; 6], Option<bool>)> = Vec::new();
+    let mut answers: Vec<Answer> = Vec::new();
     for round in play.rounds() {
         for (group, decision) in (1..).zip(&round.groups).flat_map(|(number, group): (usize, _)| {
             group.decisions().iter().map(move |decision| (number, decision))
@@ -33,33 +36,33 @@ pub(super) fn results_csv(
                 choice_text(shared, topic, &decision.given),
                 choice_text(shared, topic, &decision.question.correct),
             ];
-            answers.push((decision.player, cells, Some(decision.is_correct())));
+            answers.push((decision.player, cells, Some(decision.is_correct()), false));
         }
     }
-    for (number, asked) in (1_usize..).zip(answered_questions(client)) {
-        let labels = match &asked.question {
-            Some(question) => PollLabels::new(shared, lessons, question, asked.lesson_version),
+    for (number, asked) in (1_usize..).zip(answered_questions(client.room())) {
+        let labels = match asked.question {
+            Some(question) => PollLabels::new(shared, lessons, question),
             None => PollLabels::at_seat(shared, number),
         };
-        for answer in &asked.answers {
+        for (participant, answer) in &asked.answers {
             let (activity, question) = (labels.activity.clone(), labels.question.clone());
             let [given, correct] =
-                [&answer.chosen, &asked.correct].map(|choices| labels.answer(choices));
+                [answer.chosen, asked.correct].map(|choices| labels.answer(choices));
             let cells = [activity, String::new(), String::new(), question, given, correct];
-            answers.push((answer.participant, cells, answer.is_correct));
+            answers.push((*participant, cells, answer.is_correct, answer.is_late));
         }
     }
     answers.retain(|(player, ..)| client.room().participants.contains_key(player));
     answers.sort_by_key(|(player, ..)| *player);
-    let row =
-        |(player, cells, is_correct): (ParticipantId, [String; 6], Option<bool>)| -> Vec<String> {
-            let person = [player.0.to_string(), name_by_id(shared, client.room(), player)];
-            let points = match is_correct {
-                Some(is_correct) => u8::from(is_correct).to_string(),
-                None => texts.get(key!("room-csv-unscored")),
-            };
-            person.into_iter().chain(cells).chain([points]).collect()
+    let row = |(player, cells, is_correct, is_late): Answer| -> Vec<String> {
+        let person = [player.0.to_string(), name_by_id(shared, client.room(), player)];
+        let points = match is_correct {
+            Some(is_correct) => u8::from(is_correct).to_string(),
+            None => texts.get(key!("room-csv-unscored")),
         };
+        let remark = if is_late { texts.get(key!("room-csv-late")) } else { String::new() };
+        person.into_iter().chain(cells).chain([points, remark]).collect()
+    };
     let rows: Vec<_> = [header(shared)].into_iter().chain(answers.into_iter().map(row)).collect();
     csv::from_text(&rows, csv::separator(texts))
 }
@@ -75,6 +78,7 @@ fn header(shared: &Shared) -> Vec<String> {
         key!("room-csv-answer"),
         key!("room-csv-solution"),
         key!("room-csv-points"),
+        key!("room-csv-remark"),
     ];
     columns.map(|column| shared.texts.get(column)).into()
 }

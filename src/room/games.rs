@@ -64,7 +64,7 @@ pub(super) fn GameBoard() -> Html {
                 if enlarged.is_some() { <Button name={shared.text(key!("game-all-groups"))} onclick={enlarge(None)} /> }
                 <Invitation />
             </div>
-            if client.journal().is_round_flooded() {
+            if client.room().journal.is_round_flooded() {
                 <p class="mistake" role="alert">{ shared.text(key!("game-flooded")) }</p>
             }
             <ul class="game-groups" style={format!("--columns: {columns}")}>{ for shown.map(card) }</ul>

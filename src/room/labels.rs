@@ -7,16 +7,12 @@ use text::{Key, key};
 use crate::ui::shared::Shared;
 
 /// Returns the name of a participant, who may have left the room. A participant without a name gets
-/// a numbered placeholder, and a name that an earlier participant has gets a number.
+/// a numbered placeholder.
 pub(super) fn name_by_id(shared: &Shared, room: &Room, id: ParticipantId) -> String {
-    let name = room.participants.get(&id).map_or("", |it| it.name.as_str());
-    if name.is_empty() {
-        return shared.texts.with(key!("room-guest"), &[("number", u64::from(id.0).into())]);
-    }
-    match room.participants.range(..id).filter(|(_, other)| other.name == name).count() {
-        0 => name.to_owned(),
-        earlier => format!("{name} ({})", earlier + 1),
-    }
+    let name = room.participants.get(&id).map(|participant| participant.name.clone());
+    let placeholder =
+        || shared.texts.with(key!("room-guest"), &[("number", u64::from(id.0).into())]);
+    name.filter(|name| !name.is_empty()).unwrap_or_else(placeholder)
 }
 
 /// Returns a participant's name. In the presenter's browser tabs, the name is marked as offline if
@@ -82,7 +78,6 @@ pub(super) fn rejection_text(reason: RoomRejection) -> Key {
         RoomRejection::Name => key!("room-bad-name"),
         RoomRejection::TooLate => key!("room-too-late"),
         RoomRejection::NoSuchChoice => key!("room-no-choice"),
-        RoomRejection::Revealed => key!("room-revealed"),
         RoomRejection::Full => key!("room-full"),
         RoomRejection::TooLong => key!("room-too-long"),
         RoomRejection::TooFast => key!("room-too-fast"),

@@ -26,8 +26,8 @@ impl Mistake {
         let texts = &shared.texts;
         match subject {
             Subject::Rule(topic) => Self::of_rule(shared, *topic),
-            Subject::Poll { question, lesson_version, correct } => {
-                let labels = PollLabels::new(shared, lessons, question, *lesson_version);
+            Subject::Poll { question, correct } => {
+                let labels = PollLabels::new(shared, lessons, question);
                 let answer = [("answer", labels.answer(correct).into())];
                 Self {
                     solution: texts.with(key!("room-missed-answer"), &answer),

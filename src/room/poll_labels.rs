@@ -2,12 +2,11 @@
 //! choices, so the text comes from the lesson or the exam.
 
 use std::collections::BTreeSet;
-use std::rc::Rc;
 
-use app_state::sync::{Question, ReplyVote};
+use app_state::sync::ReplyVote;
 use lesson::seat::{Answer, SeatResponse};
-use lesson::{Block, FROM_A_FILE, Inline, Lesson};
-use room::RoomQuestion;
+use lesson::{Block, Inline, Page};
+use room::{LessonPage, RoomQuestion};
 use text::{Texts, key};
 
 use super::controller::RoomState;
@@ -20,15 +19,6 @@ use crate::ui::shared::Shared;
 pub(super) struct LessonTexts<'a> {
     pub(super) library: &'a Library,
     pub(super) room: &'a RoomState,
-}
-
-impl LessonTexts<'_> {
-    fn find(self, slug: &str, version: Option<usize>) -> Option<Rc<Lesson>> {
-        match slug {
-            FROM_A_FILE => self.room.session()?.custom_lesson_at(version).cloned(),
-            _ => self.library.catalog.as_ref()?.get(slug).cloned(),
-        }
-    }
 }
 
 /// The description of a poll.
@@ -46,24 +36,19 @@ pub(super) struct PollLabels {
 }
 
 impl PollLabels {
-    /// Describes a question. If it is from a custom lesson, `version` selects the lesson's version.
-    pub(super) fn new(
-        shared: &Shared,
-        lessons: LessonTexts<'_>,
-        question: &RoomQuestion,
-        version: Option<usize>,
-    ) -> Self {
+    /// Describes a question.
+    pub(super) fn new(shared: &Shared, lessons: LessonTexts<'_>, question: &RoomQuestion) -> Self {
         let texts = &shared.texts;
-        let find = |slug: &str| lessons.find(slug, version);
-        let locate = |slug: &str, page: usize| {
-            let title = find(slug).map_or_else(|| slug.to_owned(), |lesson| lesson.title.clone());
-            (
-                title,
-                texts.with(key!("room-page-number"), &[("number", page.saturating_add(1).into())]),
-            )
+        let found = question.page().and_then(|id| lessons.room.lesson_with(lessons.library, id));
+        let locate = |id: &LessonPage| {
+            let title = found.as_ref().map_or(&id.lesson, |(lesson, _)| &lesson.title).clone();
+            let custom =
+                lessons.room.client().and_then(|client| Some(client.room().page(id)?.index as u64));
+            let number = custom.unwrap_or(id.page).saturating_add(1);
+            (title, texts.with(key!("room-page-number"), &[("number", number.into())]))
         };
-        let ((activity, location), wording, reason) = match Question::from(question) {
-            Question::Exam(number) => {
+        let ((activity, location), wording, reason) = match question {
+            &RoomQuestion::Exam(number) => {
                 let wording = exam::task(number).map(|task| {
                     let choices = task.choices().into_iter().map(|it| name(shared, it));
                     (question_text(shared, &task), choices.collect())
@@ -72,16 +57,20 @@ impl PollLabels {
                 let location = texts.with(key!("room-question-number"), &number);
                 ((texts.get(key!("room-exam")), location), wording, None)
             }
-            Question::Reply(vote) => {
-                (locate(&vote.lesson, vote.page), Some(reply_wording(texts, &vote)), None)
-            }
-            Question::Page { lesson, page } => {
-                let found = find(&lesson);
-                let wording = found.as_ref().and_then(|found| page_wording(found, page));
-                let choices =
-                    found.as_ref().and_then(|found| Some(found.pages.get(page)?.choices()));
-                let correct = choices.unwrap_or_default().iter().find(|choice| choice.is_correct);
-                (locate(&lesson, page), wording, correct.map(|it| plain_text(&it.feedback)))
+            RoomQuestion::Reply(reply) => (
+                locate(&reply.page),
+                ReplyVote::of(question).map(|vote| reply_wording(texts, &vote)),
+                None,
+            ),
+            RoomQuestion::Page(id) => {
+                let page = found.as_ref().map(|(lesson, index)| &lesson.pages[*index]);
+                let correct =
+                    page.and_then(|page| page.choices().iter().find(|choice| choice.is_correct));
+                (
+                    locate(id),
+                    page.and_then(page_wording),
+                    correct.map(|choice| plain_text(&choice.feedback)),
+                )
             }
         };
         let (question, wording, choices) = match wording {
@@ -122,8 +111,7 @@ pub(super) fn reply_wording(texts: &Texts, vote: &ReplyVote) -> (String, Vec<Str
 
 /// Returns the question on a lesson page, which is the last paragraph or heading before the choices, and the
 /// text of each choice.
-fn page_wording(lesson: &Lesson, page: usize) -> Option<(String, Vec<String>)> {
-    let page = lesson.pages.get(page)?;
+fn page_wording(page: &Page) -> Option<(String, Vec<String>)> {
     let intro = page.body.iter().take_while(|block| !matches!(block, Block::Choices(_)));
     let lines = intro.filter_map(|block| match block {
         Block::Paragraph(line) | Block::Heading(line) => Some(line),

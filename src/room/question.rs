@@ -8,9 +8,9 @@ use std::collections::BTreeSet;
 use std::rc::Rc;
 
 use app_state::LessonAction;
-use app_state::sync::{Question, ReplyVote};
+use app_state::sync::ReplyVote;
 use lesson::{Block, Lesson, PageChoice, choice_order};
-use room::{Client, Poll, Room, RoomAction, RoomQuestion, ShownLesson};
+use room::{Client, Poll, Room, RoomAction, RoomQuestion};
 use text::key;
 use yew::prelude::*;
 
@@ -21,27 +21,12 @@ use crate::lesson::{Library, PollSlots, custom, markdown};
 use crate::ui::button::Button;
 use crate::ui::shared::{Shared, use_shared};
 
-/// Returns the lesson that a question refers to, and the index of its page. The lesson is either
-/// part of the course or the room's custom lesson.
-fn find(
-    library: &Library,
-    room: &RoomState,
-    question: &RoomQuestion,
-) -> Option<(Rc<Lesson>, usize)> {
-    let RoomQuestion::Page { lesson: slug, page } = question else {
-        return None;
-    };
-    let custom = room.session()?.custom_lesson().filter(|it| it.slug == *slug).cloned();
-    let lesson = custom.or_else(|| library.catalog.as_ref()?.get(slug).cloned())?;
-    (*page < lesson.pages.len()).then_some((lesson, *page))
-}
-
-/// Returns a poll's choices in display order. Each item is a pair: the number shown on screen, and
-/// the index that identifies the choice in a vote.
-fn display_order(poll: Option<&Poll>) -> impl Iterator<Item = (usize, u8)> {
-    let order = poll.map(|poll| match Question::from(&poll.question) {
-        Question::Page { lesson, page } => choice_order(&lesson, page, poll.choices.into()),
-        Question::Reply(_) | Question::Exam(_) => (0..poll.choices.into()).collect(),
+/// Returns the choices of the room's poll in display order. Each item is a pair: the number shown on screen,
+/// and the index that identifies the choice in a vote.
+fn display_order(room: &Room) -> impl Iterator<Item = (usize, u8)> {
+    let order = room.poll.as_ref().map(|poll| match &poll.question {
+        RoomQuestion::Page(id) => choice_order(&id.lesson, id.page as usize, poll.choices.into()),
+        _ => (0..poll.choices.into()).collect(),
     });
     (1..).zip(order.into_iter().flatten().map(|nth| nth as u8))
 }
@@ -53,10 +38,10 @@ pub(super) fn reply_vote(client: &Client) -> Option<ReplyVote> {
 
 /// Returns the vote that this participant has cast in the poll, even if it is still being sent.
 pub(super) fn own_vote(client: &Client) -> Option<&BTreeSet<u8>> {
-    client.pending_vote().or_else(|| client.room().votes.get(&client.participant_id()?))
+    client.pending_vote().or_else(|| client.room().asked()?.latest_vote(client.participant_id()?))
 }
 
-/// Renders whether the host has received this participant's vote. If the question has been reopened,
+/// Renders whether the host has received this participant's vote. If they have seen the answer,
 /// it also says which of their votes was scored.
 #[component]
 pub(super) fn VoteReceipt() -> Html {
@@ -65,21 +50,18 @@ pub(super) fn VoteReceipt() -> Html {
     let library = use_context::<Library>().unwrap_or_default();
     let Some(client) = state.client() else { return html! {} };
     let (room, vote) = (client.room(), own_vote(&client));
-    let Some(Poll { question, .. }) = &room.poll else { return html! {} };
-    let scored = client
-        .participant_id()
-        .and_then(|you| client.journal().scored_votes(question).remove(&you));
-    let receipt = match scored {
+    let (Some(asked), Some(you)) = (room.asked(), client.participant_id()) else { return html! {} };
+    let receipt = match room.scored_votes().remove(&you) {
         _ if client.pending_vote().is_some() => shared.texts.get(key!("room-vote-pending")),
-        Some(scored) if !room.revealed || vote != Some(&scored) => {
+        Some(scored) if !room.is_revealed() || vote != Some(scored) => {
             let lessons = LessonTexts { library: &library, room: &state };
-            let labels =
-                PollLabels::new(&shared, lessons, question, client.journal().version_of(question));
-            shared
-                .texts
-                .with(key!("room-vote-scored"), &[("answer", labels.answer(&scored).into())])
+            let answer = PollLabels::new(&shared, lessons, &asked.poll.question).answer(scored);
+            shared.texts.with(key!("room-vote-scored"), &[("answer", answer.into())])
         }
-        None if vote.is_some() && !room.revealed => shared.texts.get(key!("room-voted")),
+        None if room.has_seen_answer(asked, you) && (vote.is_some() || !room.is_revealed()) => {
+            shared.texts.get(key!("room-vote-unscored"))
+        }
+        None if vote.is_some() => shared.texts.get(key!("room-voted")),
         _ => return html! {},
     };
     html! { <p>{ receipt }</p> }
@@ -100,9 +82,13 @@ pub(super) fn SharedPage() -> Html {
         return html! {};
     }
     let shown = room.groups.get(usize::from(room.stage)).and_then(|it| it.shown.lesson.as_deref());
-    let page_question = shown.map(ShownLesson::question);
-    let question = room.poll.as_ref().map(|poll| poll.question.clone()).or(page_question);
-    let Some((lesson, index)) = question.as_ref().and_then(|it| find(&library, &state, it)) else {
+    let id = room
+        .poll
+        .as_ref()
+        .and_then(|poll| poll.question.page())
+        .or(shown.and_then(|shown| shown.id.as_ref()));
+    let shown = shown.filter(|shown| shown.id.as_ref() == id);
+    let Some((lesson, index)) = id.and_then(|id| state.lesson_with(&library, id)) else {
         // This browser does not have the lesson yet, so show the choices as numbers without text.
         return html! {
             if room.poll.is_some() {
@@ -112,12 +98,8 @@ pub(super) fn SharedPage() -> Html {
         };
     };
     let (title, page) = (&lesson.title, &lesson.pages[index]);
-    let is_explained = |shown: &ShownLesson| {
-        Some(shown.question()) == question
-            && shown.line >= page.lines.len()
-            && (page.choices().is_empty() || shown.is_answered)
-    };
-    let explanation = if shown.is_some_and(is_explained) { page.explanation() } else { &[] };
+    let explanation =
+        if shown.is_some_and(|shown| shown.is_explained) { page.explanation() } else { &[] };
     // The instructions on a lesson page are meant for the presenter or for one particular server.
     // They would mislead the other players, so players see the page's body only during a poll.
     let is_seated = matches!(state.role(), Some(RoomRole::Seat(_)));
@@ -130,7 +112,7 @@ pub(super) fn SharedPage() -> Html {
     if body.is_empty() && explanation.is_empty() {
         return html! {};
     }
-    let challenge = room.poll.as_ref().filter(|poll| poll.is_challenge() && !room.revealed);
+    let challenge = room.poll.as_ref().filter(|poll| poll.is_challenge() && !room.is_revealed());
     let challenge = challenge.map(|_| challenge_button(&shared, &client, &lesson, index));
     let block = |block: &Block| match block {
         Block::Choices(all) if room.poll.is_some() => choices(&state, &client, all),
@@ -143,7 +125,7 @@ pub(super) fn SharedPage() -> Html {
             <h2 id="lesson-title">{ title }</h2>
             { custom::label(&shared.texts, &lesson.slug) }
             <div class="lesson-text">
-                if page.has_task() && room.poll.is_none() && !body.is_empty() {
+                if shown.is_some_and(|shown| shown.has_task) && room.poll.is_none() && !body.is_empty() {
                     <p class="phone-label">{ shared.text(key!("room-presenter-task")) }</p>
                 }
                 { for body.iter().map(block) }
@@ -172,11 +154,15 @@ fn choices(state: &RoomState, client: &Client, texts: &[PageChoice]) -> Html {
     let user_vote = own_vote(client);
     let choice = |(number, nth): (usize, u8)| {
         let text = texts.get(usize::from(nth));
-        let revealed = text.filter(|_| room.revealed);
-        let class = revealed.map(|choice| if choice.is_correct { "right" } else { "wrong" });
-        let open = room.poll.as_ref().filter(|_| !room.revealed);
-        let vote = open
-            .map(|poll| RoomAction::Vote { question: poll.question.clone(), chosen: [nth].into() });
+        let revealed = text.filter(|_| room.is_revealed());
+        let class =
+            room.correct().map(|correct| if correct.contains(&nth) { "right" } else { "wrong" });
+        let open = room.poll.as_ref().filter(|_| !room.is_revealed());
+        let vote = open.map(|poll| RoomAction::Vote {
+            question: poll.question.clone(),
+            chosen: [nth].into(),
+            tapped_ms: None,
+        });
         let state = state.clone();
         let onclick = Callback::from(move |_: MouseEvent| {
             vote.iter().for_each(|vote| state.ask(vote.clone()));
@@ -185,7 +171,7 @@ fn choices(state: &RoomState, client: &Client, texts: &[PageChoice]) -> Html {
             <li {class}>
                 <button type="button" class="choice"
                     aria-pressed={user_vote.is_some_and(|it| it.contains(&nth)).to_string()}
-                    aria-disabled={room.revealed.then_some("true")} {onclick}>
+                    aria-disabled={room.is_revealed().then_some("true")} {onclick}>
                     <b aria-hidden="true">{ number }</b>
                     <span>{ text.map(|choice| markdown::line(&choice.answer)) }</span>
                 </button>
@@ -195,7 +181,7 @@ fn choices(state: &RoomState, client: &Client, texts: &[PageChoice]) -> Html {
     };
     html! {
         <>
-            <ol class={classes!("choices", if room.revealed { "settled" } else { "unsettled" })}>{ for display_order(room.poll.as_ref()).map(choice) }</ol>
+            <ol class={classes!("choices", if room.is_revealed() { "settled" } else { "unsettled" })}>{ for display_order(room).map(choice) }</ol>
             <div role="status"><VoteReceipt /></div>
         </>
     }
@@ -263,13 +249,14 @@ pub(super) fn RoomAnswers(props: &RoomAnswersProps) -> Html {
         return html! {};
     };
     let room = client.room();
-    let answered = room.votes.len();
+    let votes = room.votes();
+    let answered = votes.len();
     let is_challenge = room.poll.as_ref().is_some_and(Poll::is_challenge);
     let status = poll_status(&shared, room);
     let bar = |(number, nth): (usize, u8)| {
-        let chosen = room.votes.values().filter(|chosen| chosen.contains(&nth)).count();
+        let chosen = votes.values().filter(|chosen| chosen.contains(&nth)).count();
         let share = 100 * chosen / answered.max(1);
-        let is_correct = room.correct.as_ref().is_some_and(|correct| correct.contains(&nth));
+        let is_correct = room.correct().is_some_and(|correct| correct.contains(&nth));
         let name = props.names.get(usize::from(nth)).cloned();
         html! {
             <li class={is_correct.then_some("right")}>
@@ -280,7 +267,7 @@ pub(super) fn RoomAnswers(props: &RoomAnswersProps) -> Html {
         }
     };
     let missing =
-        room.participants.keys().filter(|id| !room.revealed && !room.votes.contains_key(id));
+        room.participants.keys().filter(|id| !room.is_revealed() && !votes.contains_key(id));
     let missing: Vec<String> = missing
         .filter(|id| client.connected().contains(id))
         .map(|id| name_by_id(&shared, room, *id))
@@ -290,7 +277,7 @@ pub(super) fn RoomAnswers(props: &RoomAnswersProps) -> Html {
             <p role="status">{ status }</p>
             { first_scores(&shared, &client) }
             if !missing.is_empty() { <small>{ waiting_for(&shared, &missing) }</small> }
-            if room.revealed && !is_challenge { <ol>{ for display_order(room.poll.as_ref()).map(bar) }</ol> }
+            if room.is_revealed() && !is_challenge { <ol>{ for display_order(room).map(bar) }</ol> }
         </div>
     }
 }
@@ -298,11 +285,11 @@ pub(super) fn RoomAnswers(props: &RoomAnswersProps) -> Html {
 /// Renders the scores of a reopened question, unless its bars show the same votes.
 fn first_scores(shared: &Shared, client: &Client) -> Option<Html> {
     let room = client.room();
-    let mut scored = client.journal().scored_votes(&room.poll.as_ref()?.question);
-    scored.retain(|id, _| room.participants.contains_key(id));
-    let text = match &room.correct {
-        _ if scored.is_empty() => return None,
-        Some(_) if scored == room.votes => return None,
+    let scored = room.scored_votes();
+    let has_seen = |asked| room.participants.keys().any(|id| room.has_seen_answer(asked, *id));
+    let text = match room.correct() {
+        None if !room.asked().is_some_and(has_seen) => return None,
+        Some(_) if scored == room.votes() => return None,
         Some(_) => {
             let right =
                 scored.values().filter(|chosen| room.is_correct(chosen) == Some(true)).count();
@@ -316,9 +303,11 @@ fn first_scores(shared: &Shared, client: &Client) -> Option<Html> {
 
 /// Describes how many participants have answered or, after the reveal, how many were correct.
 pub(super) fn poll_status(shared: &Shared, room: &Room) -> String {
-    let answered = room.votes.len();
+    let votes = room.votes();
+    let answered = votes.len();
     let is_challenge = room.poll.as_ref().is_some_and(Poll::is_challenge);
-    match room.correct_votes().filter(|_| answered > 0 && !is_challenge) {
+    let correct = votes.values().filter(|chosen| room.is_correct(chosen) == Some(true));
+    match room.correct().map(|_| correct.count()).filter(|_| answered > 0 && !is_challenge) {
         None => {
             let parts = [("answered", answered.into()), ("people", room.participants.len().into())];
             let key = if is_challenge { key!("room-reached") } else { key!("room-answered") };

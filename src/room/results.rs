@@ -2,13 +2,12 @@
 
 use app_state::sync::review;
 use role_play::Round;
-use role_play::results::{Standing, Subject, Tally, ranking};
+use role_play::results::{Standing, Subject, Tally, decisions, ranking};
 use room::{Client, Room};
 use text::key;
 use yew::prelude::*;
 
 use super::controller::RoomState;
-use super::discussion::decisions;
 use super::export::results_csv;
 use super::game_labels::{groups_done, tally_text, title};
 use super::labels::name_by_id;
@@ -56,7 +55,7 @@ pub(super) fn Results(props: &ResultsProps) -> Html {
         })
     };
     let (standings, missed) =
-        (ranking(client.room(), &play), review::of_class(client.journal(), &play));
+        (ranking(client.room(), &play), review::mistakes(client.room(), &play, None));
     let mistake = |(subject, tally): &(Subject, Tally)| {
         Mistake::new(&shared, LessonTexts { library: &library, room: &room }, subject)
             .with_tally(&shared, *tally)
@@ -75,7 +74,7 @@ pub(super) fn Results(props: &ResultsProps) -> Html {
                 if !play.rounds().is_empty() {
                     <section>
                         <h3>{ shared.text(key!("game-games")) }</h3>
-                        <ul>{ for play.rounds().iter().map(|round| game(&shared, round)) }</ul>
+                        <ul>{ for play.rounds().iter().map(|round| game(&shared, client.room(), round)) }</ul>
                     </section>
                 }
                 if !missed.is_empty() {
@@ -100,8 +99,9 @@ pub(super) fn Results(props: &ResultsProps) -> Html {
 
 /// Renders the number of votes that only the CSV has, or else says that there are no answers.
 fn remark(shared: &Shared, client: &Client, has_no_scores: bool) -> Html {
-    let answers = review::answered_questions(client).into_iter().flat_map(|asked| asked.answers);
-    let unscored = answers.filter(|answer| answer.is_correct.is_none()).count();
+    let answers =
+        review::answered_questions(client.room()).into_iter().flat_map(|asked| asked.answers);
+    let unscored = answers.filter(|(_, answer)| answer.is_correct.is_none()).count();
     html! {
         if unscored > 0 {
             <p>{ shared.texts.with(key!("room-results-unscored"), &[("count", unscored.into())]) }</p>
@@ -124,12 +124,12 @@ fn ranking_row(shared: &Shared, room: &Room, standing: &Standing) -> Html {
 }
 
 /// Renders a round's result.
-fn game(shared: &Shared, round: &Round) -> Html {
+fn game(shared: &Shared, room: &Room, round: &Round) -> Html {
     html! {
         <li>
             <b>{ title(shared, round.game) }</b>
             <p>{ groups_done(shared, round) }</p>
-            <p>{ tally_text(shared, Tally::of(decisions(round))) }</p>
+            <p>{ tally_text(shared, Tally::of(decisions(room, round))) }</p>
         </li>
     }
 }

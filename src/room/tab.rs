@@ -13,12 +13,12 @@ use wasm_bindgen_futures::spawn_local;
 use yew::prelude::*;
 
 use super::connection::{Connection, ConnectionEvent, now_ms};
-use super::ended;
 use super::membership::{
     ROOM_PARAM, client_from_presenter_link, forget_presenter, offer_membership, requested_code,
     save_membership, saved_membership, stored_presenter,
 };
 use super::watch::Watch;
+use super::{ended, outbox};
 use crate::lesson::custom;
 use crate::lesson::library::RETRY_MS;
 use crate::storage::{autosave, links};
@@ -90,12 +90,17 @@ impl Tab {
                 connection.mark_recovered();
                 save_membership(session.as_ref().map(|it| (it.client(), it.conducted())));
             }
+            Effect::StoreOutbox(waiting) => self
+                .get()
+                .session
+                .iter()
+                .for_each(|session| outbox::store(session.client(), &waiting)),
             Effect::Ended => {
                 let TabState { session, connection, is_unsaved, .. } = &mut *self.get_mut();
                 let client = session.as_ref().map(Session::client);
                 save_membership(None);
                 *is_unsaved = client.and_then(ended::save).is_none();
-                client.into_iter().for_each(|it| forget_presenter(Some(it.token())));
+                client.into_iter().for_each(forget_member);
                 // The presenter stays connected so that the host keeps the room. That way, phones
                 // that wake up later can still fetch the results.
                 if !client.is_some_and(Client::is_presenter) {
@@ -107,6 +112,7 @@ impl Tab {
                 if let Some(results) = self.last_results() =>
             {
                 save_membership(None);
+                outbox::discard(&results);
                 self.show_results(results);
             }
             Effect::Leave(error) => self.leave(Some(error)),
@@ -155,8 +161,10 @@ impl Tab {
         self.render();
     }
 
-    /// Connects to the host to join or open a room.
-    pub(super) fn enter(&self, session: Session) {
+    /// Connects to the host to join or open a room. `conducted` is as for [`Session::new`].
+    pub(super) fn enter(&self, mut client: Client, conducted: Option<usize>) {
+        outbox::restore(&mut client);
+        let session = Session::new(client, conducted);
         ended::close();
         self.get_mut().connection.close();
         let TabState { changed, version, .. } = self.0.take();
@@ -178,7 +186,7 @@ impl Tab {
             None | Some(RoomError::Host(HostError::NoSuchRoom | HostError::Rejected(_)))
         );
         if let Some(session) = self.get().session.as_ref().filter(|_| is_gone) {
-            forget_presenter(Some(session.client().token()));
+            forget_member(session.client());
         }
         self.get_mut().leave(error);
         self.get_mut().ended = ended::presented();
@@ -227,15 +235,16 @@ impl Tab {
     }
 
     /// Rejoins the room that is named in the URL or saved in the tab's storage, if any.
-    pub(super) fn restore(&self) {
+    pub(super) async fn restore(self) {
+        ended::upgrade().await;
         if let Some(client) = client_from_presenter_link(random_token()) {
-            self.enter(Session::new(client, None));
+            self.enter(client, None);
         } else if let Some(client) =
             ended::shown().or_else(|| ended::stored(&requested_code()?, false))
         {
             self.show_results(client);
         } else if let Some((client, group)) = saved_membership() {
-            self.enter(Session::new(client, group.filter(|_| has_own_run())));
+            self.enter(client, group.filter(|_| has_own_run()));
         } else {
             self.get_mut().ended = ended::presented();
             self.get_mut().resumable = stored_presenter().map(|it| it.code().to_owned());
@@ -276,6 +285,12 @@ impl TabState {
         let now = Now { ms: now_ms(), virtual_time: shared.now(), random: fresh_seed() as u32 };
         session.sync(state, now, self.connection.is_reconnecting())
     }
+}
+
+/// Deletes what the browser has stored for a member to return with.
+fn forget_member(client: &Client) {
+    forget_presenter(Some(client.token()));
+    outbox::discard(client);
 }
 
 /// Returns whether the tab was reloaded, or its URL names a run or a lesson. Otherwise it starts

@@ -18,7 +18,7 @@ fn mirrored(presenter: &AppState) -> AppState {
     let mut room = Room::default();
     let step = Conductor::new(0).next(presenter, &room, &[], presenter.cluster().now(), 1_000);
     let action = step.and_then(|step| step.room_action).expect("the run is published");
-    room.apply(&RoomEntry { number: 1, at_ms: 0, by: None, action });
+    room.apply(&RoomEntry { number: 1, at_ms: 0, by: None, action, names: Vec::new() });
     RunMirror::default().follow(&fresh(3), &room.groups[0], None).expect("the run replays")
 }
 

@@ -102,11 +102,11 @@ impl HostHandle {
 
     /// Registers a new connection. Returns its ID and its queue of outgoing messages. The host
     /// closes the queue when it wants the connection closed.
-    pub async fn connect(&self, wants_journal: bool) -> (PageId, mpsc::Receiver<Arc<str>>) {
+    pub async fn connect(&self) -> (PageId, mpsc::Receiver<Arc<str>>) {
         static NEXT_PAGE: AtomicU64 = AtomicU64::new(0);
         let page = PageId(NEXT_PAGE.fetch_add(1, Ordering::Relaxed));
         let (sender, receiver) = mpsc::channel(PAGE_QUEUE_CAPACITY);
-        self.send(Input::Connected(page, Queue { sender, wants_journal })).await;
+        self.send(Input::Connected(page, sender)).await;
         (page, receiver)
     }
 
@@ -278,30 +278,21 @@ fn apply(input: &Input, host: &mut RoomHost, queues: &mut Queues) {
 struct Queues(HashMap<PageId, Queue>);
 
 /// The outgoing queue of one page.
-#[derive(Clone)]
-struct Queue {
-    sender: mpsc::Sender<Arc<str>>,
-    wants_journal: bool,
-}
+type Queue = mpsc::Sender<Arc<str>>;
 
 impl PageQueues for Queues {
     fn space(&self, page: PageId) -> usize {
-        let sender = self.0.get(&page).map(|queue| &queue.sender);
-        sender.filter(|sender| !sender.is_closed()).map_or(0, mpsc::Sender::capacity)
+        self.0.get(&page).filter(|sender| !sender.is_closed()).map_or(0, mpsc::Sender::capacity)
     }
 
     fn push(&mut self, page: PageId, text: Arc<str>) {
         if let Some(queue) = self.0.get(&page) {
             // The host has checked for space, so this fails only if the page has disconnected.
-            let _ = queue.sender.try_send(text);
+            let _ = queue.try_send(text);
         }
     }
 
     fn close(&mut self, page: PageId) {
         self.0.remove(&page);
-    }
-
-    fn wants_journal(&self, page: PageId) -> bool {
-        self.0.get(&page).is_some_and(|queue| queue.wants_journal)
     }
 }

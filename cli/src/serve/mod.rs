@@ -122,7 +122,11 @@ async fn serve(arguments: &ServeArguments, site: Site) -> Result<ExitCode> {
     let address = link_url.clone().unwrap_or_default();
     let host = HostHandle::start(
         store,
-        HostConfig { address, retention_hours: arguments.retention_hours },
+        HostConfig {
+            address,
+            retention_hours: arguments.retention_hours,
+            read_page: Some(read_page),
+        },
     )
     .await?;
     let local_url = format!("{scheme}://127.0.0.1:{port}/");
@@ -189,4 +193,10 @@ fn banner(
         (None, false) => lines.push("Add --lan to let other devices connect.".into()),
     }
     lines
+}
+
+/// Reads a page of a custom lesson in a room of an earlier release.
+fn read_page(source: &str, index: usize, is_answered: bool) -> Option<(String, u64, String)> {
+    let lesson = lesson::read(lesson::FROM_A_FILE, source.trim_start_matches('\u{feff}')).ok()?;
+    lesson.page_with_ids(index, is_answered)
 }

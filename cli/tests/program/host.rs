@@ -140,7 +140,7 @@ impl Host {
     }
 
     pub fn connect(&self) -> Page {
-        Page::connect(&self.address, "")
+        Page::connect(&self.address)
     }
 
     /// Opens a room as the presenter with token 1. Returns the page and the room's code.
@@ -206,11 +206,10 @@ pub struct Page {
 }
 
 impl Page {
-    /// Connects to a host. `query` is empty or starts with `?`.
-    pub fn connect(address: &str, query: &str) -> Self {
+    pub fn connect(address: &str) -> Self {
         let stream = TcpStream::connect(address).expect("the host is listening");
         stream.set_read_timeout(Some(TIMEOUT)).expect("the timeout is valid");
-        let handshake = tungstenite::client(format!("ws://{address}/room{query}"), stream);
+        let handshake = tungstenite::client(format!("ws://{address}/room"), stream);
         Self { socket: handshake.expect("the handshake succeeds").0, close_code: None }
     }
 
@@ -220,15 +219,14 @@ impl Page {
         let _ = self.socket.send(Message::text(text));
     }
 
-    /// Returns the next message, or `None` once the host has closed the connection. Like an old
-    /// page that supports no protocol extensions, this panics on any unknown message.
+    /// Returns the next message, or `None` once the host has closed the connection. It skips heartbeats.
     pub fn receive(&mut self) -> Option<FromHost> {
         let start = Instant::now();
         loop {
             let message = read_message(&mut self.socket);
             assert!(start.elapsed() < TIMEOUT, "the host sent nothing and did not disconnect");
             match message.ok()? {
-                Message::Text(text) => {
+                Message::Text(text) if text != room::HEARTBEAT => {
                     return Some(serde_json::from_str(&text).expect("the message is known"));
                 }
                 Message::Close(frame) => {

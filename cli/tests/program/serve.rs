@@ -55,7 +55,7 @@ fn malformed_input_gets_an_error_and_has_no_effect() {
     let deep = "[".repeat(10_000);
     let come = r#"{"do":{"id":1,"act":{"come":{"name":"a"}}}}"#;
     let texts =
-        ["", "{}", "null", "{\"do\":{}}", "{\"open\":{\"version\":1,\"token\":\"0\"}}", come];
+        ["", "{}", "null", "{\"do\":{}}", "{\"open\":{\"version\":2,\"token\":\"0\"}}", come];
     let texts = texts.into_iter().chain([&*deep]).map(Message::text);
     let bytes = [0, 1, 255].map(|byte| Message::binary(vec![byte; 100]));
     for input in texts.chain(bytes) {

@@ -63,7 +63,7 @@ impl Member {
         let start = Instant::now();
         loop {
             let page = self.page.get_or_insert_with(|| {
-                let mut page = Page::connect(&self.address, "");
+                let mut page = Page::connect(&self.address);
                 page.send(&self.client.greeting());
                 page
             });

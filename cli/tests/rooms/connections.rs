@@ -10,17 +10,18 @@ use tungstenite::Message;
 use crate::program::host::{Host, Page, TIMEOUT, ask, enter, read_message};
 
 #[test]
-fn only_pages_that_ask_for_heartbeats_get_them() {
+fn a_page_gets_heartbeats_and_one_of_version_1_gets_an_error() {
     let host = Host::start("heartbeat", &[]);
-    let (mut old_page, code) = host.open_room();
-    let mut page = Page::connect(&host.address, "?heartbeat=1");
+    let (_presenter, code) = host.open_room();
+    let mut page = Page::connect(&host.address);
     page.send(&enter(&code, 2));
     let messages =
         std::iter::repeat_with(|| read_message(&mut page.socket).expect("the connection is open"));
     let heartbeat = Message::text(r#"{"heartbeat":{}}"#);
-    assert_eq!(messages.take(8).filter(|message| *message == heartbeat).take(3).count(), 3);
-    // This reads everything sent in the meantime, and fails on any unknown message.
-    assert_eq!(old_page.submit(1, ask(1)), 2);
+    assert_eq!(messages.take(8).filter(|message| *message == heartbeat).take(2).count(), 2);
+    let mut old_page = host.connect();
+    old_page.send(&room::ToHost::Open { version: 1, token: crate::program::host::token(3) });
+    assert_eq!(old_page.receive(), Some(room::FromHost::Error(room::HostError::Version)));
 }
 
 #[test]

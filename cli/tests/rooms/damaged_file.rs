@@ -35,7 +35,7 @@ fn with_page_filled(store: &[u8], page: usize, byte: u8) -> Vec<u8> {
 /// Opens a room, which writes to the store. Returns whether the host confirms it.
 fn opens_a_room(host: &Host) -> bool {
     let mut presenter = host.connect();
-    presenter.send(&ToHost::Open { version: 1, token: token(9) });
+    presenter.send(&ToHost::Open { version: room::PROTOCOL, token: token(9) });
     std::iter::from_fn(|| presenter.receive())
         .any(|reply| matches!(reply, FromHost::Welcome { .. }))
 }

@@ -8,16 +8,14 @@ use expect_test::expect;
 use redb::{Database, Key, ReadableDatabase, ReadableTable, TableDefinition, Value};
 use role_play::{Fault, Group, Move, Outcome, Question, RolePlay, results};
 use room::{
-    FromHost, HostError, JOURNAL_QUERY, Journal, Poll, Room, RoomAction, RoomQuestion, RoomToken,
+    FromHost, HostError, Journal, LessonPage, Poll, Room, RoomAction, RoomQuestion, RoomToken,
     ToHost,
 };
 use test_support::programs::TempDir;
 
 #[cfg(unix)]
 use crate::program::host::fetch_room;
-use crate::program::host::{
-    Host, ask, enter, enter_as, eventually, read_message, startup_error, token,
-};
+use crate::program::host::{Host, ask, enter, enter_as, eventually, startup_error, token};
 
 /// A store written by a format 1 host. It has one room with five participants and 819 entries.
 const FORMAT_1: &[u8] = include_bytes!("fixtures/format-1.rooms");
@@ -66,7 +64,7 @@ fn assert_private(path: &Path) {
 #[cfg(unix)]
 pub(super) fn end_room_with_guest(host: &Host, name: &str) {
     let mut presenter = host.connect();
-    presenter.send(&ToHost::Open { version: 1, token: token(50) });
+    presenter.send(&ToHost::Open { version: room::PROTOCOL, token: token(50) });
     let mut guest = host.connect();
     guest.send(&enter_as(&presenter.code(), token(51), name));
     guest.code();
@@ -81,19 +79,21 @@ pub(super) fn end_room_with_guest(host: &Host, name: &str) {
 fn a_format_1_store_is_migrated() {
     let mut host = host_with_store(FORMAT_1);
     let presenter = RoomToken::try_from(FORMAT_1_PRESENTER.to_owned()).expect("the token is valid");
-    let expected: Room = serde_json::from_str(FORMAT_1_ROOM).expect("the room parses");
-    assert_eq!((expected.number, expected.participants.len()), (819, 5));
     let rejoin = |host: &Host| {
         let mut page = host.connect();
         page.send(&enter_as(FORMAT_1_CODE, presenter, ""));
         (page.snapshot(), page)
     };
-    let (room, mut page) = rejoin(&host);
-    assert_eq!(room, expected);
+    let (expected, mut page) = rejoin(&host);
+    assert_eq!((expected.number, expected.participants.len()), (819, 5));
+    assert_same_as_format_1(
+        &expected,
+        &serde_json::from_str(FORMAT_1_ROOM).expect("the snapshot is JSON"),
+    );
     assert_eq!(page.submit(10_000, RoomAction::Lock(true)), 820);
     assert_private(&host.store());
     host.kill();
-    assert_eq!(format_of(&host.store()).expect("the store is readable"), Some(2));
+    assert_eq!(format_of(&host.store()).expect("the store is readable"), Some(3));
     host.restart();
     let actions = expected.action_count + 1;
     assert_eq!(
@@ -102,7 +102,30 @@ fn a_format_1_store_is_migrated() {
     );
 }
 
-fn host_with_store(store: &[u8]) -> Host {
+/// Returns the code of each room in a store, with its snapshot and its entries.
+pub(super) fn records_of(store: &[u8]) -> Vec<(String, Vec<String>)> {
+    let dir = TempDir::new("records");
+    fs::write(dir.0.join("rooms"), store).expect("the folder is writable");
+    let read = || -> Result<_, redb::Error> {
+        let database = Database::open(dir.0.join("rooms"))?;
+        let (transaction, mut rooms) = (database.begin_read()?, Vec::new());
+        for room in transaction.open_table(TableDefinition::<&str, &str>::new("rooms"))?.iter()? {
+            let (code, snapshot) = room?;
+            let mut records = vec![snapshot.value().to_owned()];
+            for entry in transaction
+                .open_table(ENTRIES)?
+                .range((code.value(), 0)..=(code.value(), u64::MAX))?
+            {
+                records.push(entry?.1.value().to_owned());
+            }
+            rooms.push((code.value().to_owned(), records));
+        }
+        Ok(rooms)
+    };
+    read().expect("the store is readable")
+}
+
+pub(super) fn host_with_store(store: &[u8]) -> Host {
     let dir = TempDir::new("stored");
     fs::write(dir.0.join("rooms"), store).expect("the folder is writable");
     Host::in_dir(dir, &[])
@@ -118,39 +141,126 @@ fn totals(room: &Room, play: &RolePlay) -> Vec<(u32, usize, usize, usize)> {
 }
 
 /// Enters a stored room with its presenter's token, and returns what the host sends.
-fn room_and_journal(host: &Host, code: &str, presenter: &str) -> (Room, Journal) {
+pub(super) fn room_and_journal(host: &Host, code: &str, presenter: &str) -> (Room, Journal) {
     let presenter = RoomToken::try_from(presenter.to_owned()).expect("the token is valid");
-    let entry = enter_as(code, presenter, "");
-    let url = format!("ws://{}/room?{JOURNAL_QUERY}", host.address);
-    let (mut socket, _) = tungstenite::connect(url).expect("the host is listening");
-    let entry = serde_json::to_string(&entry).expect("the message serializes");
-    socket.send(entry.into()).expect("the host is listening");
-    let mut messages =
-        std::iter::repeat_with(|| read_message(&mut socket).expect("the host replies")).take(5);
-    let snapshot = messages.find_map(|message| {
-        let json: serde_json::Value = serde_json::from_slice(&message.into_data()).ok()?;
-        json.get("journal").is_some().then_some(json)
-    });
-    let mut snapshot = snapshot.expect("the host sends a snapshot");
-    let room: Room = serde_json::from_value(snapshot["short"].take()).expect("the room parses");
-    let journal: Journal = serde_json::from_value(snapshot["journal"].take()).expect("it parses");
+    let mut page = host.connect();
+    page.send(&enter_as(code, presenter, ""));
+    let room = page.snapshot();
+    let journal = room.journal.clone();
     (room, journal)
+}
+
+/// Returns each question that has scores, its correct choices and the scored choices.
+fn scored(room: &Room) -> Vec<(RoomQuestion, Vec<u8>, Vec<u8>)> {
+    let question = |asked: &std::sync::Arc<room::AskedQuestion>| {
+        let votes = asked.voters().flat_map(|id| room.graded_votes(asked, id));
+        let chosen: Vec<u8> = votes
+            .filter(|vote| vote.is_correct.is_some())
+            .flat_map(|vote| vote.chosen.clone())
+            .collect();
+        let correct = asked.correct.iter().flatten().copied().collect();
+        (!chosen.is_empty()).then(|| (asked.poll.question.clone(), correct, chosen))
+    };
+    room.journal.questions.iter().filter_map(question).collect()
+}
+
+/// Returns the number of moves, and the number of scored questions, including the prompts of seats.
+fn counts(room: &Room) -> (usize, usize) {
+    (room.journal.moves.len(), scored(room).len() + room.journal.seat_answers.len())
+}
+
+fn page(lesson: &str, page: u64) -> RoomQuestion {
+    RoomQuestion::Page(LessonPage { lesson: lesson.to_owned(), page })
+}
+
+/// Returns the first question of game 0, which is about a server's reply.
+fn first_reply() -> RoomQuestion {
+    let page = LessonPage { lesson: "game-0".to_owned(), page: 1 };
+    RoomQuestion::Reply(room::ReplyQuestion {
+        page,
+        server: 3,
+        kind: "RequestVote".to_owned(),
+        message: 2,
+        position: 1,
+    })
+}
+
+/// Checks a migrated room against the snapshot that a host of format 1 has served for it.
+pub(super) fn assert_same_as_format_1(room: &Room, served: &serde_json::Value) {
+    let migrated = serde_json::to_value(room).expect("the room serializes");
+    for (field, expected) in served.as_object().expect("the snapshot is an object") {
+        let actual = match field.as_str() {
+            "votes" => serde_json::json!(room.votes()),
+            "revealed" => room.is_revealed().into(),
+            "right" => serde_json::json!(room.correct()),
+            field => migrated[field].clone(),
+        };
+        assert!(includes(&actual, expected), "{field}: {actual} lacks {expected}");
+    }
+}
+
+/// Returns whether two values are equal, apart from fields that only the first has.
+fn includes(value: &serde_json::Value, part: &serde_json::Value) -> bool {
+    match (value, part) {
+        (serde_json::Value::Object(_), serde_json::Value::Object(fields)) => {
+            fields.iter().all(|(name, field)| includes(&value[name], field))
+        }
+        (serde_json::Value::Array(items), serde_json::Value::Array(parts)) => {
+            items.len() == parts.len()
+                && items.iter().zip(parts).all(|(item, part)| includes(item, part))
+        }
+        _ => value == part,
+    }
+}
+
+#[test]
+fn every_stored_room_keeps_all_of_its_moves_in_order() {
+    let mut count = 0;
+    for file in fs::read_dir("tests/rooms/fixtures").expect("the fixtures exist").flatten() {
+        if file.path().extension().is_none_or(|extension| extension != "rooms") {
+            continue;
+        }
+        for (code, records) in records_of(&fs::read(file.path()).expect("the store is readable")) {
+            let json: Vec<serde_json::Value> =
+                records.iter().flat_map(|text| serde_json::from_str(text)).collect();
+            let in_snapshot = json[0]["journal"]["posts"]
+                .as_array()
+                .into_iter()
+                .flatten()
+                .map(|post| &post["text"]);
+            let answers = json.iter().map(|record| &record["entry"]["act"]["answer"]);
+            let in_entries = answers
+                .filter(|answer| answer["place"] == u32::MAX)
+                .map(|answer| &answer["answers"]);
+            let posts = in_snapshot.chain(in_entries).filter_map(|text| text.as_str());
+            let moves = posts.filter(|text| !text.starts_with(r#"{"cue":"#));
+            let expected: Vec<Move> =
+                moves.map(|text| serde_json::from_str(text).expect("the move is valid")).collect();
+            let mut host = room::RoomHost::default();
+            host.restore(0, &code, &records[0], records[1..].iter().map(String::as_str))
+                .expect("the room opens");
+            let moves = &host.room(&code).expect("the room is open").journal.moves;
+            assert!(moves.iter().map(|(_, next)| next).eq(&expected), "{code}");
+            count += expected.len();
+        }
+    }
+    assert!(count > 100, "{count}");
 }
 
 #[test]
 fn a_format_2_store_keeps_a_game_in_progress_and_an_open_vote() {
     let host = host_with_store(include_bytes!("fixtures/format-2-in-progress.rooms"));
-    let (game, journal) = room_and_journal(&host, "PPNKK2", "e008dfc7fb6bfd4f0cb65b8968ceb988");
+    let (game, _) = room_and_journal(&host, "PPNKK2", "e008dfc7fb6bfd4f0cb65b8968ceb988");
     let scores: Vec<_> = game.participants.values().map(|it| (&*it.name, it.correct)).collect();
     assert_eq!(scores, [("Player 1", 0), ("Игрок, \"2\"", 1), ("=1+1", 0)]);
     assert_eq!((game.number, game.locked, game.has_ended), (29, false, false));
-    assert_eq!((journal.posts().len(), journal.scored().len()), (14, 1));
+    assert_eq!(counts(&game), (13, 1));
 
     let (vote, journal) = room_and_journal(&host, "68KNX8", "8a7079489d096fd0be2136f85b3a8ef6");
     let scores: Vec<_> = vote.participants.values().map(|it| (&*it.name, it.correct)).collect();
     assert_eq!(scores, [("Player 1", 1), ("Player 2", 1)]);
-    assert_eq!((vote.number, vote.poll.is_some(), vote.revealed), (22, true, false));
-    assert_eq!((vote.votes.len(), journal.posts().len()), (1, 1));
+    assert_eq!((vote.number, vote.poll.is_some(), vote.is_revealed()), (22, true, false));
+    assert_eq!((vote.votes().len(), journal.moves.len()), (1, 0));
 }
 
 /// The store has one room with a finished game and two polls.
@@ -160,8 +270,11 @@ fn a_format_2_store_keeps_its_room_and_journal() {
     let (room, journal) = room_and_journal(&host, "PRJ7DD", "9d5365220d9976e43a7aca7739cabfa9");
     let scores: Vec<_> = room.participants.values().map(|it| (&*it.name, it.correct)).collect();
     assert_eq!(scores, [("Anna", 2), ("Борис, \"Б\"", 1), ("=1+1", 1)]);
-    assert_eq!((room.number, room.locked, room.has_ended, room.revealed), (42, false, false, true));
-    assert_eq!((room.votes.len(), journal.posts().len(), journal.scored().len()), (3, 24, 2));
+    assert_eq!(
+        (room.number, room.locked, room.has_ended, room.is_revealed()),
+        (42, false, false, true)
+    );
+    assert_eq!((room.votes().len(), journal.moves.len(), scored(&room).len()), (3, 24, 2));
 }
 
 /// A store with two scored votes, a vote on a question that is off the screen, and game 4, which was
@@ -177,20 +290,12 @@ fn a_format_2_store_keeps_its_scored_and_unscored_votes() {
     let scores: Vec<_> =
         room.participants.values().map(|it| (&*it.name, it.correct, it.answered)).collect();
     assert_eq!(scores, [("Player 1", 1, 2), ("Игрок, \"2\"", 1, 2), ("=1+1", 1, 2)]);
-    assert_eq!((room.number, &room.poll, journal.posts().len()), (57, &None, 8));
+    assert_eq!((room.number, &room.poll, journal.moves.len()), (57, &None, 6));
     let (run, shown) = (&room.groups[0].run, &room.groups[0].shown);
     assert_eq!((run.commands.len(), shown.position, &*shown.checksum), (4, 1, "e111e111b2bd8923"));
-    let page = |lesson: &str, page| RoomQuestion::Page { lesson: lesson.to_owned(), page };
-    let scored = journal.scored().iter().map(|it| {
-        let chosen = it.answers.iter().flat_map(|(_, chosen, _)| chosen.clone());
-        (it.question.clone(), it.correct.clone(), chosen.collect())
-    });
     assert_eq!(
-        scored.collect::<Vec<_>>(),
-        [
-            (Some(page("game-0#3/RequestVote/2/1", 1)), [0].into(), vec![0, 1, 0]),
-            (Some(page("your-sheet", 0)), [2].into(), vec![0, 2, 1]),
-        ]
+        scored(&room),
+        [(first_reply(), vec![0], vec![0, 1, 0]), (page("your-sheet", 0), vec![2], vec![0, 2, 1])]
     );
 
     let token = RoomToken::try_from(KEPT_VOTES_PRESENTER.to_owned()).expect("the token is valid");
@@ -199,7 +304,10 @@ fn a_format_2_store_keeps_its_scored_and_unscored_votes() {
     let poll = Poll { question: page("your-sheet", 1), choices: 3, several: false };
     presenter.submit(10_000, RoomAction::StartPoll(poll));
     let (room, _) = room_and_journal(&host, KEPT_VOTES_CODE, KEPT_VOTES_PRESENTER);
-    assert_eq!((room.votes.keys().map(|id| id.0).collect(), room.revealed), (vec![1], false));
+    assert_eq!(
+        (room.votes().keys().map(|id| id.0).collect(), room.is_revealed()),
+        (vec![1], false)
+    );
 }
 
 fn terms_and_logs(group: &Group) -> Vec<String> {
@@ -256,15 +364,15 @@ fn a_format_2_store_keeps_its_revealed_vote() {
         scores,
         [("Player 1", 1), ("Игрок, \"2\"", 0), ("=1+1", 1), ("<b>x</b>", 0), ("", 1)]
     );
-    assert_eq!((room.number, room.revealed, room.locked, room.has_ended), (49, true, false, false));
+    assert_eq!(
+        (room.number, room.is_revealed(), room.locked, room.has_ended),
+        (49, true, false, false)
+    );
     let (run, shown) = (&room.groups[0].run, &room.groups[0].shown);
     assert_eq!((run.commands.len(), shown.position, &*shown.checksum), (3, 2, "8ab7d2a00c14d039"));
-    let question = RoomQuestion::Page { lesson: "game-0#3/RequestVote/2/1".to_owned(), page: 1 };
-    assert_eq!(room.poll.map(|poll| poll.question), Some(question.clone()));
-    let [scored] = journal.scored() else { panic!("the vote was scored once") };
-    let chosen: Vec<u8> = scored.answers.iter().flat_map(|(_, chosen, _)| chosen.clone()).collect();
-    assert_eq!((&scored.question, &scored.correct), (&Some(question), &[0].into()));
-    assert_eq!((chosen, journal.posts().len()), (vec![0, 1, 0, 2, 0], 11));
+    assert_eq!(room.poll.as_ref().map(|poll| &poll.question), Some(&first_reply()));
+    assert_eq!(scored(&room), [(first_reply(), vec![0], vec![0, 1, 0, 2, 0])]);
+    assert_eq!(journal.moves.len(), 9);
 }
 
 #[test]
@@ -315,7 +423,7 @@ fn a_stored_game_with_a_held_timer_continues_and_reaches_its_goal() {
     let scores: Vec<_> = room.participants.values().map(|one| (&*one.name, one.correct)).collect();
     assert_eq!(scores, [("Player 1", 2), ("Игрок, \"2\"", 1), ("=1+1", 1), ("", 0)]);
     assert_eq!((room.number, &room.poll, room.locked, room.has_ended), (282, &None, false, false));
-    assert_eq!((journal.posts().len(), journal.scored().len()), (11, 2));
+    assert_eq!(counts(&room), (9, 2));
     let (run, shown) = (&room.groups[0].run, &room.groups[0].shown);
     assert_eq!((run.commands.len(), shown.position, &*shown.checksum), (3, 0, "8be9c6f559b2a317"));
 
@@ -342,7 +450,7 @@ fn a_stored_locked_room_keeps_its_scores_and_its_stopped_game() {
     let scores: Vec<_> = room.participants.values().map(|one| (&*one.name, one.correct)).collect();
     assert_eq!(scores, [("<b>x</b>", 2), ("=1+1", 2)]);
     assert_eq!((room.number, &room.poll, room.locked, room.has_ended), (411, &None, true, false));
-    assert_eq!((journal.posts().len(), journal.scored().len()), (33, 5));
+    assert_eq!(counts(&room), (29, 5));
     let (run, shown) = (&room.groups[0].run, &room.groups[0].shown);
     assert_eq!(
         (run.commands.len(), shown.position, &*shown.checksum),
@@ -366,7 +474,7 @@ fn a_stored_blocked_game_reaches_its_goal_after_the_repair() {
     let scores: Vec<_> = room.participants.values().map(|one| (&*one.name, one.correct)).collect();
     assert_eq!(scores, [("Player 1", 1), ("Игрок 2", 2)]);
     assert_eq!((room.number, &room.poll, room.locked), (254, &None, false));
-    assert_eq!((journal.posts().len(), journal.scored().len()), (48, 3));
+    assert_eq!(counts(&room), (45, 3));
     let (run, shown) = (&room.groups[0].run, &room.groups[0].shown);
     assert_eq!((run.commands.len(), shown.position, &*shown.checksum), (5, 1, "e111e111b2bd8923"));
 
@@ -388,18 +496,13 @@ fn a_stored_room_keeps_its_votes_and_its_stage_after_a_lesson() {
     let scores: Vec<_> = room.participants.values().map(|one| (&*one.name, one.correct)).collect();
     assert_eq!(scores, [("Player 1", 1), ("Игрок 2", 2)]);
     assert_eq!((room.number, &room.poll, room.locked), (49, &None, false));
-    assert_eq!(journal.posts().len(), 3);
+    assert_eq!(journal.moves.len(), 0);
     let (run, shown) = (&room.groups[0].run, &room.groups[0].shown);
     assert_eq!((run.commands.len(), shown.position, &*shown.checksum), (7, 43, "feb595832076ed80"));
 
-    let page = |page| Some(RoomQuestion::Page { lesson: "redirect".to_owned(), page });
-    let votes = journal.scored().iter().map(|vote| {
-        let chosen = vote.answers.iter().flat_map(|(_, chosen, _)| chosen.clone());
-        (vote.question.clone(), vote.correct.clone(), chosen.collect())
-    });
     assert_eq!(
-        votes.collect::<Vec<_>>(),
-        [(page(1), [1].into(), vec![1, 1]), (page(4), [1].into(), vec![0, 1])]
+        scored(&room),
+        [(page("redirect", 1), vec![1], vec![1, 1]), (page("redirect", 4), vec![1], vec![0, 1])]
     );
     let mut play = RolePlay::default();
     play.catch_up(&journal);
@@ -414,7 +517,7 @@ fn a_stored_room_keeps_its_typed_values_and_its_seats_answers() {
     let scores: Vec<_> = room.participants.values().map(|one| (&*one.name, one.correct)).collect();
     assert_eq!(scores, [("Player 1", 2), ("玩家 2", 1)]);
     assert_eq!((room.number, &room.poll, room.locked), (337, &None, false));
-    assert_eq!((journal.posts().len(), journal.scored().len()), (5, 3));
+    assert_eq!(counts(&room), (0, 3));
     let (run, shown) = (&room.groups[0].run, &room.groups[0].shown);
     assert_eq!(
         (run.commands.len(), shown.position, &*shown.checksum),
@@ -437,7 +540,7 @@ fn a_stored_room_keeps_the_values_that_follow_a_request_task() {
     let names: Vec<_> = room.participants.values().map(|one| &*one.name).collect();
     assert_eq!(names, ["Player 1", "Игрок 2"]);
     assert_eq!((room.number, &room.poll, room.locked), (28, &None, false));
-    assert_eq!((journal.posts().len(), journal.scored().len()), (3, 2));
+    assert_eq!(counts(&room), (0, 2));
     let (run, shown) = (&room.groups[0].run, &room.groups[0].shown);
     assert_eq!(
         (run.commands.len(), shown.position, &*shown.checksum),
@@ -459,7 +562,7 @@ fn a_stored_room_keeps_the_work_of_reloaded_tabs() {
     let names: Vec<_> = room.participants.values().map(|one| &*one.name).collect();
     assert_eq!(names, ["Player 1", "玩家 2"]);
     assert_eq!((room.number, &room.poll, room.locked), (20, &None, false));
-    assert_eq!((journal.posts().len(), journal.scored().len()), (3, 1));
+    assert_eq!(counts(&room), (0, 1));
     let (run, shown) = (&room.groups[0].run, &room.groups[0].shown);
     assert_eq!(
         (run.commands.len(), shown.position, &*shown.checksum),
@@ -481,7 +584,7 @@ fn a_stored_room_keeps_its_time_between_two_events() {
     let names: Vec<_> = room.participants.values().map(|one| &*one.name).collect();
     assert_eq!(names, ["Player 1", "Игрок 2"]);
     assert_eq!((room.number, &room.poll, room.locked), (26, &None, false));
-    assert_eq!((journal.posts().len(), journal.scored().len()), (1, 1));
+    assert_eq!(counts(&room), (0, 1));
     let (run, shown) = (&room.groups[0].run, &room.groups[0].shown);
     assert_eq!(
         (run.commands.len(), shown.position, &*shown.checksum),
@@ -504,7 +607,7 @@ fn a_stored_room_keeps_playing_from_its_own_time() {
     let names: Vec<_> = room.participants.values().map(|one| &*one.name).collect();
     assert_eq!(names, ["Player 1", "Игрок 2"]);
     assert_eq!((room.number, &room.poll, room.locked), (112, &None, false));
-    assert_eq!((journal.posts().len(), journal.scored().len()), (1, 1));
+    assert_eq!(counts(&room), (0, 1));
     let (run, shown) = (&room.groups[0].run, &room.groups[0].shown);
     assert_eq!(
         (run.commands.len(), shown.position, &*shown.checksum),
@@ -527,7 +630,7 @@ fn a_stored_room_keeps_holding_its_messages() {
     let names: Vec<_> = room.participants.values().map(|one| &*one.name).collect();
     assert_eq!(names, ["Player 1", "Игрок 2"]);
     assert_eq!((room.number, &room.poll, room.locked), (27, &None, false));
-    assert_eq!((journal.posts().len(), journal.scored().len()), (1, 1));
+    assert_eq!(counts(&room), (0, 1));
     let (run, shown) = (&room.groups[0].run, &room.groups[0].shown);
     assert_eq!((run.commands.len(), shown.position, &*shown.checksum), (9, 9, "edd75f24a6113236"));
     assert_eq!((shown.at_us, shown.holds), (10_210, true));
@@ -547,7 +650,7 @@ fn a_stored_room_keeps_a_removal_followed_by_a_write() {
     let names: Vec<_> = room.participants.values().map(|one| &*one.name).collect();
     assert_eq!(names, ["Player 1", "Игрок 2"]);
     assert_eq!((room.number, &room.poll, room.locked), (86, &None, false));
-    assert_eq!((journal.posts().len(), journal.scored().len()), (1, 1));
+    assert_eq!(counts(&room), (0, 1));
     let (run, shown) = (&room.groups[0].run, &room.groups[0].shown);
     assert_eq!((run.commands.len(), shown.position, &*shown.checksum), (8, 30, "9d7292bc16fa2aeb"));
     assert_eq!((shown.at_us, shown.holds), (168_362, false));
@@ -567,7 +670,7 @@ fn a_rewritten_store_keeps_a_room_with_a_retried_write() {
     let names: Vec<_> = room.participants.values().map(|one| &*one.name).collect();
     assert_eq!(names, ["Player 1", "Игрок 2"]);
     assert_eq!((room.number, &room.poll, room.locked), (71, &None, false));
-    assert_eq!((journal.posts().len(), journal.scored().len()), (1, 1));
+    assert_eq!(counts(&room), (0, 1));
     let (run, shown) = (&room.groups[0].run, &room.groups[0].shown);
     assert_eq!((run.commands.len(), shown.position, &*shown.checksum), (4, 19, "67fc9b07dc4f697f"));
     assert_eq!((shown.at_us, shown.holds), (255_220, false));
@@ -587,33 +690,74 @@ fn the_store_of_0_2_0_keeps_its_private_votes() {
     let names: Vec<_> = room.participants.values().map(|one| &*one.name).collect();
     assert_eq!(names, ["Player 1", "Игрок 2"]);
     assert_eq!(&*room.groups[0].shown.checksum, "b789995d46cddf69");
-    assert_eq!((room.poll.is_some(), room.votes.len()), (true, 1));
+    assert_eq!((room.poll.is_some(), room.votes().len()), (true, 1));
     let mut play = RolePlay::default();
     play.catch_up(&journal);
     assert_eq!(totals(&room, &play), [(1, 1, 1, 1), (2, 2, 0, 1)]);
 }
 
+/// The store has a custom lesson with one revealed vote and one open vote.
+#[test]
+fn the_open_vote_of_a_stored_custom_lesson_is_scored_and_its_phones_get_only_the_pages() {
+    let mut host = host_with_store(include_bytes!("fixtures/format-2-custom-lesson.rooms"));
+    let (code, token) = ("VJW8D8", "7470ca1cccf1127397b19f1c7cea12f9");
+    let (phone, _) = room_and_journal(&host, code, "bfc5d8d26f3611d84b6367fad4eabba7");
+    assert_eq!((phone.pages.len(), phone.lesson.get(), phone.votes().len()), (2, None, 1));
+    assert!(!format!("{phone:?}").contains("Speaker note"));
+    let (room, _) = room_and_journal(&host, code, token);
+    let source = room.lesson.get().expect("the presenter gets the source");
+    let lesson = lesson::read(lesson::FROM_A_FILE, source).expect("the lesson is valid");
+    let mut presenter = host.connect();
+    presenter.send(&enter_as(
+        code,
+        RoomToken::try_from(token.to_owned()).expect("the token is valid"),
+        "",
+    ));
+    let key = presenter.wait_for(|message| match message {
+        FromHost::Welcome { page_key, .. } => *page_key,
+        _ => None,
+    });
+    let [first, second] =
+        [1, 2].map(|index| page(&lesson.progress_id(), key.disguise(lesson.page_ids()[index])));
+    assert_eq!(room.poll.map(|poll| poll.question), Some(second.clone()));
+    for (id, question, correct) in [(10_000, &second, 2), (10_001, &first, 1)] {
+        presenter.submit(
+            id,
+            RoomAction::Reveal {
+                question: question.clone(),
+                correct: Some([correct].into()),
+                tapped_ms: None,
+            },
+        );
+    }
+    host.restart();
+    let (room, _) = room_and_journal(&host, code, token);
+    assert_eq!(scored(&room), [(first, vec![1], vec![1, 0]), (second, vec![2], vec![1, 2])]);
+    assert_eq!(totals(&room, &RolePlay::default()), [(1, 1, 1, 2), (2, 1, 1, 2)]);
+}
+
 #[test]
 fn a_store_in_a_newer_format_is_rejected_and_left_alone() {
-    let dir = TempDir::new("format-3");
+    let dir = TempDir::new("format-4");
     let path = dir.0.join("rooms");
-    insert(&path, META, "format", 3).expect("the store is writable");
+    insert(&path, META, "format", 4).expect("the store is writable");
     let name = path.to_string_lossy();
     expect![[r#"
-        error: cannot open FILE: it has format 3, but this version supports only up to 2; upgrade raft-workshop or choose another file with --rooms
+        error: cannot open FILE: it has format 4, but this version supports only up to 3; upgrade raft-workshop or choose another file with --rooms
     "#]].assert_eq(&startup_error(&["--rooms", &name]).replace(&*name, "FILE"));
-    assert_eq!(format_of(&path).expect("the store is readable"), Some(3));
+    assert_eq!(format_of(&path).expect("the store is readable"), Some(4));
 }
 
 #[test]
 fn an_unreadable_room_is_set_aside_and_the_others_keep_working() {
-    let unknown_field = r#"{"entry":{"number":1,"at_ms":0,"act":"put-away"},"id":1,"marker":1}"#;
-    let after_a_gap = r#"{"entry":{"number":5,"at_ms":0,"act":"put-away"},"id":1}"#;
+    let unknown_field =
+        r#"{"format":3,"entry":{"number":1,"at_ms":0,"act":"put-away"},"id":1,"marker":1}"#;
+    let after_a_gap = r#"{"format":3,"entry":{"number":5,"at_ms":0,"act":"put-away"},"id":1}"#;
     for (number, entry) in [(1, unknown_field), (5, after_a_gap)] {
         let mut host = Host::start("damaged", &[]);
         let (_, healthy) = host.open_room();
         let mut victim = host.connect();
-        victim.send(&ToHost::Open { version: 1, token: token(9) });
+        victim.send(&ToHost::Open { version: room::PROTOCOL, token: token(9) });
         let damaged = victim.code();
         host.kill();
         insert(&host.store(), ENTRIES, (&damaged, number), entry).expect("the store is writable");

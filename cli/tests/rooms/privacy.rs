@@ -1,15 +1,12 @@
 //! Tests everything that a host sends to the phones in a random session: live, after a reconnection
 //! and in snapshots.
 
-use std::collections::BTreeSet;
-
 use room::{
-    Client, GroupView, JOURNAL_QUERY, ParticipantId, Poll, Reception, RoomAction, RoomQuestion,
-    RoomSeat,
+    Client, GroupView, HEARTBEAT, ParticipantId, Poll, Ranks, Reception, RoomAction, RoomQuestion,
+    RoomSeat, TextPart,
 };
-use serde_json::{Value, json};
+use serde_json::Value;
 use test_support::cases::seeds;
-use test_support::lessons::lesson_file;
 use tungstenite::Message;
 
 use super::nats_servers::Server;
@@ -29,7 +26,7 @@ struct Tab {
 impl Tab {
     fn connect(host: &Host, mut client: Client) -> Self {
         client.mark_disconnected();
-        let mut page = Page::connect(&host.address, &format!("?{JOURNAL_QUERY}"));
+        let mut page = Page::connect(&host.address);
         page.send(&client.greeting());
         let mut tab = Self { client, page, received: Vec::new() };
         tab.read_until(Client::is_caught_up);
@@ -40,7 +37,10 @@ impl Tab {
         while !is_done(&self.client) {
             let message = read_message(&mut self.page.socket).expect("the connection is open");
             let Message::Text(text) = message else { continue };
-            let reception = self.client.receive(&text);
+            if text == HEARTBEAT {
+                continue;
+            }
+            let reception = self.client.receive(&text, 0);
             assert!(matches!(reception, Reception::Updated | Reception::Rejected(..)), "{text}");
             self.received.push(text.to_string());
         }
@@ -51,10 +51,6 @@ impl Tab {
         self.page.send(&self.client.next_message().expect("no other action is in flight"));
         self.read_until(Client::is_idle);
     }
-
-    fn cue(&mut self, cue: &Value) {
-        self.submit(RoomAction::Post(json!({ "cue": cue }).to_string()));
-    }
 }
 
 /// A room in which phone `n` is participant `n + 1`.
@@ -62,64 +58,48 @@ struct Session<'a> {
     host: &'a mut Host,
     presenter: Tab,
     phones: Vec<Tab>,
-    version: usize,
-    /// The versions and pages of the lesson whose answers have been revealed.
-    revealed: BTreeSet<(usize, usize)>,
-}
-
-/// Returns the word that only the answer on one page of one version of the lesson contains.
-fn answer_word(version: usize, page: usize) -> String {
-    format!("Answer{version}x{page}x")
 }
 
 impl Session<'_> {
-    fn send_lesson(&mut self) {
-        self.version += 1;
-        let pages: [String; QUESTIONS] = std::array::from_fn(|page| {
-            let word = answer_word(self.version, page);
-            format!(
-                "Who leads?\n\n- [x] Nobody\n  {word}\n- [ ] S1\n  {word}\n\n```raft\nhold # Secret\n```\n\n\
-                 > [!EXPLANATION]\n> {word}\n\n???\n\nSecret\n"
-            )
-        });
-        let source = lesson_file(&pages.each_ref().map(String::as_str));
-        self.presenter.submit(RoomAction::DismissPoll);
-        for (offset, text) in [(0, &source[..300]), (300, &source[300..])] {
-            self.presenter
-                .cue(&json!({"lesson": {"offset": offset, "total": source.len(), "text": text}}));
-        }
-    }
-
     fn act(&mut self, random: usize) {
         let (phone, choice) = (random / 16 % self.phones.len(), random / 64 % QUESTIONS);
         let room = self.presenter.client.room().clone();
         let everyone = || (1..=PHONES).map(ParticipantId);
-        match (random % 16, room.poll) {
-            (0, _) => self.send_lesson(),
+        match (random % 16, room.poll.clone()) {
+            (0, _) => self.presenter.submit(RoomAction::Lesson(TextPart {
+                offset: 0,
+                total: 6,
+                text: "Secret".to_owned(),
+            })),
             (1, _) => {
                 self.presenter.submit(RoomAction::Score(everyone().map(|id| (id, true)).collect()))
             }
             (2, _) => {
-                let places: Vec<_> = everyone().zip(1..).collect();
-                self.presenter.cue(&json!({"ranks": {"of": PHONES, "places": places}}));
+                let ranks = everyone().zip(1..).collect();
+                self.presenter.submit(RoomAction::Ranks(Ranks { count: PHONES as usize, ranks }));
             }
             (3, _) => {
                 self.phones[phone].submit(RoomAction::Answer { position: 0, answers: "yes".into() })
             }
             (4, _) => self.reconnect(phone, choice < 2),
             (5, _) if choice == 0 => self.restart_host(),
-            (6 | 7, Some(Poll { question: RoomQuestion::Page { page, .. }, .. }))
-                if !room.revealed =>
-            {
-                self.revealed.insert((self.version, page));
-                self.presenter.submit(RoomAction::Reveal { correct: Some([0].into()) });
+            (6 | 7, Some(Poll { question, .. })) => {
+                self.presenter.submit(match room.is_revealed() {
+                    true => RoomAction::Conceal { question, tapped_ms: None },
+                    false => {
+                        RoomAction::Reveal { question, correct: Some([0].into()), tapped_ms: None }
+                    }
+                })
             }
-            (9.., Some(Poll { question, .. })) if !room.revealed => {
-                self.phones[phone]
-                    .submit(RoomAction::Vote { question, chosen: [choice as u8 % 2].into() });
+            (9.., Some(Poll { question, .. })) => {
+                self.phones[phone].submit(RoomAction::Vote {
+                    question,
+                    chosen: [choice as u8 % 2].into(),
+                    tapped_ms: None,
+                });
             }
             _ => {
-                let question = RoomQuestion::Page { lesson: "from-a-file".into(), page: choice };
+                let question = RoomQuestion::Exam(choice as u64);
                 self.presenter.submit(RoomAction::StartPoll(Poll {
                     question,
                     choices: 2,
@@ -145,23 +125,11 @@ impl Session<'_> {
 
     /// Checks that no phone has received too much.
     fn check_messages(&mut self) {
-        let pages =
-            (1..=self.version).flat_map(|version| (0..QUESTIONS).map(move |page| (version, page)));
-        let hidden = pages.filter(|page| !self.revealed.contains(page));
-        let mut secrets: Vec<_> =
-            hidden.map(|(version, page)| answer_word(version, page)).collect();
-        secrets.push("Secret".to_owned());
         for (you, phone) in (1..).zip(&mut self.phones) {
             for text in phone.received.drain(..) {
-                assert!(secrets.iter().all(|secret| !text.contains(secret)), "{text}");
+                assert!(!text.contains("Secret") && !text.contains("page_key"), "{text}");
                 let message = serde_json::from_str(&text).expect("the message is JSON");
                 assert!(owners(&message).iter().all(|owner| *owner == you), "{you} got {text}");
-                let wrong_choices = text.matches("[ ]").count();
-                let explanations = text.matches("[!EXPLANATION]").count();
-                assert_eq!(
-                    wrong_choices, explanations,
-                    "only a revealed page marks a choice: {text}"
-                );
             }
         }
     }
@@ -169,24 +137,11 @@ impl Session<'_> {
     /// Checks that every phone has all that is its own.
     fn check_states(&mut self) {
         self.presenter.submit(RoomAction::Lock(false));
-        let (room, journal) = (self.presenter.client.room(), self.presenter.client.journal());
+        let room = self.presenter.client.room();
         for (you, phone) in (1..).map(ParticipantId).zip(&mut self.phones) {
             phone.read_until(|client| client.room().number == room.number);
-            assert_eq!(phone.client.room().seen_by(you), room.seen_by(you));
-            let own = phone.client.journal();
-            for page in 0..QUESTIONS {
-                let question = RoomQuestion::Page { lesson: "from-a-file".into(), page };
-                let latest = own.latest_votes(phone.client.room(), &question);
-                assert_eq!(latest.get(&you), journal.latest_votes(room, &question).get(&you));
-                assert_eq!(
-                    own.scored_votes(&question).get(&you),
-                    journal.scored_votes(&question).get(&you)
-                );
-            }
-            let has_word = |word: String| own.posts().iter().any(|post| post.text.contains(&word));
-            assert!(
-                self.revealed.iter().all(|(version, page)| has_word(answer_word(*version, *page)))
-            );
+            let view = |room: &room::Room| room::Room { joined_count: 0, ..room.seen_by(you) };
+            assert_eq!(view(phone.client.room()), view(room));
         }
     }
 }
@@ -198,9 +153,12 @@ fn owners(value: &Value) -> Vec<u64> {
     if is_answer || value["act"].get("vote").is_some() {
         found.push(value["by"].as_u64());
     }
-    for list in ["score", "answers", "places"] {
+    for list in ["score", "places"] {
         found.extend(value[list].as_array().into_iter().flatten().map(|row| row[0].as_u64()));
     }
+    let seat_answers =
+        value["seat_answers"].as_array().into_iter().flatten().filter_map(Value::as_array);
+    found.extend(seat_answers.flatten().map(|row| row[0].as_u64()));
     found.extend(value["votes"].as_object().into_iter().flatten().map(|(id, _)| id.parse().ok()));
     for (id, participant) in value["participants"].as_object().into_iter().flatten() {
         if ["right", "answered", "acts"].iter().any(|count| participant[count] != 0) {
@@ -210,7 +168,6 @@ fn owners(value: &Value) -> Vec<u64> {
     let nested: Vec<u64> = match value {
         Value::Object(fields) => fields.values().flat_map(owners).collect(),
         Value::Array(items) => items.iter().flat_map(owners).collect(),
-        Value::String(post) => serde_json::from_str(post).map_or(Vec::new(), |cue| owners(&cue)),
         _ => Vec::new(),
     };
     found.into_iter().map(|id| id.expect("each has an owner")).chain(nested).collect()
@@ -223,16 +180,13 @@ fn check_sessions(mut host: Host) {
         let join = |nth| Tab::connect(&host, Client::newcomer(token(nth as u8), &code, ""));
         let phones = (1..=PHONES).map(join).collect();
         let seat = Some(RoomSeat { group: 0, server: 1 });
-        presenter.cue(&json!("keep-votes"));
         presenter
             .submit(RoomAction::Seat((1..=PHONES).map(|id| (ParticipantId(id), seat)).collect()));
         presenter.submit(RoomAction::Show(GroupView {
             pending_question: "S1 step".into(),
             ..GroupView::default()
         }));
-        let mut session =
-            Session { host: &mut host, presenter, phones, version: 0, revealed: BTreeSet::new() };
-        session.send_lesson();
+        let mut session = Session { host: &mut host, presenter, phones };
         let mut random = seed;
         for step in 1..=80 {
             random = random

@@ -2,7 +2,7 @@
 //! records.
 
 use expect_test::expect;
-use room::{FromHost, HostError, Room, RoomAction, ToHost};
+use room::{FromHost, HostError, RoomAction, ToHost};
 use serde_json::Value;
 
 use super::client::{Member, large_edit};
@@ -66,18 +66,20 @@ fn a_format_1_stream_is_migrated() {
         );
     }
     let code = text(&fixture["code"]);
-    let stored: Room = serde_json::from_value(fixture["room"].clone()).expect("the room parses");
+    let mut served = fixture["room"].clone();
     // The host revokes the room's pending invitation when its presenter returns.
-    let expected =
-        Room { number: stored.number + 1, action_count: stored.action_count + 1, ..stored };
+    for count in ["number", "acts"] {
+        served[count] = (served[count].as_u64().expect("it is a count") + 1).into();
+    }
 
     let mut host = Host::on_nats(&server.url());
-    assert_eq!(fetch_room(&host, &code, 1), expected);
-    eventually("the room is rewritten in format 2", || {
-        admin.payloads(&code).iter().all(|it| it.starts_with("raft-workshop/2 ")).then_some(())
+    let expected = fetch_room(&host, &code, 1);
+    super::file_store::assert_same_as_format_1(&expected, &served);
+    eventually("the room is rewritten in format 3", || {
+        admin.payloads(&code).iter().all(|it| it.starts_with("raft-workshop/3 ")).then_some(())
     });
     let config = admin.info().config;
-    assert_eq!(config.description.as_deref(), Some("Raft Workshop rooms, format 2"));
+    assert_eq!(config.description.as_deref(), Some("Raft Workshop rooms, format 3"));
     assert!(config.max_bytes > 0 && !config.max_age.is_zero(), "{config:?}");
 
     host.restart();
@@ -88,13 +90,52 @@ fn a_format_1_stream_is_migrated() {
 
 #[test]
 #[ignore = "needs the NATS server"]
+fn a_format_2_stream_with_interleaved_rooms_is_migrated() {
+    let server = Server::start("");
+    let admin = Admin::connect(&server);
+    admin.create_format_1_stream();
+    admin.update(|config| config.description = Some("Raft Workshop rooms, format 2".to_owned()));
+    let rooms =
+        super::file_store::records_of(include_bytes!("fixtures/format-2-in-progress.rooms"));
+    let (mut bases, mut sequence) = (vec![0; rooms.len()], 0);
+    for nth in 0..rooms.iter().map(|(_, records)| records.len()).max().unwrap_or(0) {
+        for ((code, records), base) in rooms.iter().zip(&mut bases) {
+            let Some(record) = records.get(nth) else { continue };
+            let kind = if nth == 0 { "snapshot" } else { "entries" };
+            admin.publish(code, &format!("raft-workshop/2 {kind} {base}\n{record}"), false);
+            sequence += 1;
+            *base = sequence;
+        }
+    }
+    let in_file =
+        super::file_store::host_with_store(include_bytes!("fixtures/format-2-in-progress.rooms"));
+    let mut host = Host::on_nats(&server.url());
+    for _ in 0..2 {
+        for (code, token) in [
+            ("PPNKK2", "e008dfc7fb6bfd4f0cb65b8968ceb988"),
+            ("68KNX8", "8a7079489d096fd0be2136f85b3a8ef6"),
+        ] {
+            let [migrated, expected] = [&host, &in_file]
+                .map(|host| super::file_store::room_and_journal(host, code, token));
+            assert_eq!(migrated, expected);
+            let is_rewritten = || {
+                admin.payloads(code).iter().all(|payload| payload.starts_with("raft-workshop/3 "))
+            };
+            eventually("the room is rewritten", || is_rewritten().then_some(()));
+        }
+        host.restart();
+    }
+}
+
+#[test]
+#[ignore = "needs the NATS server"]
 fn a_stream_in_a_newer_format_is_rejected() {
     let server = Server::start("");
     let admin = Admin::connect(&server);
     admin.create_format_1_stream();
-    admin.update(|config| config.description = Some("Raft Workshop rooms, format 3".to_owned()));
+    admin.update(|config| config.description = Some("Raft Workshop rooms, format 4".to_owned()));
     expect![[r#"
-        error: the NATS stream raft-workshop has format 3, but this version supports only up to 2; upgrade raft-workshop
+        error: the NATS stream raft-workshop has format 4, but this version supports only up to 3; upgrade raft-workshop
     "#]].assert_eq(&startup_error(&["--nats", &server.url()]));
 }
 
@@ -105,10 +146,11 @@ fn an_unreadable_room_is_set_aside_and_the_others_keep_working() {
     let mut host = Host::on_nats(&server.url());
     let (mut presenter, healthy) = host.open_room();
     let mut victim = host.connect();
-    victim.send(&ToHost::Open { version: 1, token: token(9) });
+    victim.send(&ToHost::Open { version: room::PROTOCOL, token: token(9) });
     let damaged = victim.code();
     let admin = Admin::connect(&server);
-    let entry = r#"{"entry":{"number":1,"at_ms":0,"act":{"lock":true}},"id":1,"unknown":true}"#;
+    let entry =
+        r#"{"format":3,"entry":{"number":1,"at_ms":0,"act":{"lock":true}},"id":1,"unknown":true}"#;
     admin.publish(&damaged, entry, false);
     victim.wait_for(|message| (*message == FromHost::Error(HostError::NoSuchRoom)).then_some(()));
     assert_eq!(presenter.submit(1, ask(1)), 1);

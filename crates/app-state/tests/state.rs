@@ -32,6 +32,7 @@ mod state {
     mod random;
     mod requests;
     mod room;
+    mod room_lessons;
     mod script;
     mod script_playback;
     mod seat;

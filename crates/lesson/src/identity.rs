@@ -2,7 +2,7 @@
 
 use crate::lesson::Lesson;
 use crate::markdown::plain_text;
-use crate::shuffle::{FROM_A_FILE, mix};
+use crate::shuffle::{CUSTOM_PREFIX, FROM_A_FILE, mix};
 
 /// The number of characters of a title that identify a custom lesson.
 const MAX_TITLE_CHARS: usize = 200;
@@ -21,7 +21,7 @@ impl Lesson {
             return self.slug.clone();
         }
         let title: String = self.title.chars().take(MAX_TITLE_CHARS).collect();
-        format!("custom: {}", title.split_whitespace().collect::<Vec<_>>().join(" "))
+        format!("{CUSTOM_PREFIX}{}", title.split_whitespace().collect::<Vec<_>>().join(" "))
     }
 
     /// Returns an ID for each page. In a built-in lesson it is the index, which all languages share. In a
@@ -33,7 +33,7 @@ impl Lesson {
         for (index, page) in (0..).zip(&self.pages) {
             let mut id = index;
             if self.is_custom() {
-                id = hash_words(&plain_text(&page.visible_text(false).body));
+                id = hash_words(&without_host_labels(&plain_text(&page.visible_text(false).body)));
                 id = page
                     .choices()
                     .iter()
@@ -46,6 +46,13 @@ impl Lesson {
         }
         ids
     }
+}
+
+/// Removes the hosts that the web app appends to links, each inside a bidirectional isolate.
+fn without_host_labels(text: &str) -> String {
+    text.split(" \u{2066}")
+        .map(|part| part.split_once('\u{2069}').map_or(part, |(_, rest)| rest))
+        .collect()
 }
 
 /// Hashes a text, regardless of the spaces and line breaks between its words.

@@ -13,7 +13,7 @@ use super::shuffle::choice_order;
 use super::target::Target;
 
 /// A lesson: a sequence of pages with text and script commands.
-#[derive(Clone, PartialEq, Eq, Debug)]
+#[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub struct Lesson {
     /// The ID that identifies the lesson in links and URLs, such as `split-vote`. It is the file
     /// name without the extension.
@@ -166,7 +166,7 @@ impl Page {
         }
         let start = runner.cluster().steps();
         let succeeds = solution.iter().all(|line| runner.run_line(line, &mut Vec::new()).is_ok());
-        succeeds.then(|| runner.cluster().steps() - start)
+        (succeeds && !self.withholds_solution()).then(|| runner.cluster().steps() - start)
     }
 
     /// Returns the limits on the actions that the reader may use to reach the goal.

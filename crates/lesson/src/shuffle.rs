@@ -6,6 +6,9 @@
 /// The slug of a lesson that the user opened from a file.
 pub const FROM_A_FILE: &str = "from-a-file";
 
+/// The start of a custom lesson's [ID](crate::Lesson::progress_id), which goes on with its title.
+pub(crate) const CUSTOM_PREFIX: &str = "custom: ";
+
 /// Returns the indices of a question's `count` choices in display order. The order depends only on
 /// the arguments, so it is the same in every language and for every participant in a workshop.
 ///
@@ -13,7 +16,7 @@ pub const FROM_A_FILE: &str = "from-a-file";
 #[must_use]
 pub fn choice_order(slug: &str, page: usize, count: usize) -> Vec<usize> {
     let mut order: Vec<usize> = (0..count).collect();
-    if slug == FROM_A_FILE {
+    if slug == FROM_A_FILE || slug.starts_with(CUSTOM_PREFIX) {
         return order;
     }
     let mut state = slug.bytes().fold(mix(page as u64), |state, byte| mix(state ^ u64::from(byte)));

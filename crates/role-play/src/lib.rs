@@ -2,7 +2,7 @@
 //! as one Raft server.
 //!
 //! The state of the games is computed deterministically from the room's [`Journal`](room::Journal),
-//! a replicated list of text posts. Each post is a [`Move`], and every member's browser applies the
+//! which lists each [`Move`]. Every member's browser applies the
 //! moves in order to its own [`RolePlay`]. The browsers ignore any move that is invalid or out of
 //! date, so the room's host does not need to know the rules. Stored rooms must replay to the same
 //! state in every release, so the [`Rules`] are versioned.
@@ -17,7 +17,6 @@
 mod game;
 mod group;
 mod inputs;
-mod moves;
 mod question;
 pub mod results;
 mod round;
@@ -26,7 +25,7 @@ mod rules;
 pub use game::Game;
 pub use group::{Feedback, Group, Outcome, Seat, Task};
 pub use inputs::Input;
-pub use moves::{Fault, Move};
 pub use question::{Choice, Decision, Question, Topic};
+pub use room::{Fault, Move};
 pub use round::{MAX_GROUPS, RolePlay, Round};
 pub use rules::Rules;

@@ -3,10 +3,10 @@
 use std::cmp::{Ordering, Reverse};
 use std::collections::{BTreeMap, BTreeSet};
 
-use room::{ParticipantId, Room, RoomQuestion};
+use room::{ParticipantId, Ranks, Room, RoomQuestion};
 
 use crate::question::{Decision, Topic};
-use crate::round::RolePlay;
+use crate::round::{RolePlay, Round};
 
 /// The number of answers that is always enough to be ranked by accuracy.
 const ENOUGH_ANSWERS: usize = 10;
@@ -66,9 +66,13 @@ pub struct Standing {
     pub missed_minimum: Option<usize>,
 }
 
-/// Iterates over the answers in all games.
-pub fn decisions(play: &RolePlay) -> impl Iterator<Item = &Decision> {
-    play.rounds().iter().flat_map(|round| &round.groups).flat_map(|group| group.decisions())
+/// Iterates over a round's answers by the participants who are still in the room.
+pub fn decisions<'a>(
+    room: &'a Room,
+    round: &'a Round,
+) -> impl Iterator<Item = &'a Decision> + Clone {
+    let all = round.groups.iter().flat_map(|group| group.decisions());
+    all.filter(|decision| room.participants.contains_key(&decision.player))
 }
 
 /// Ranks the participants by their proportion of correct answers. Ranking them by the number of
@@ -83,7 +87,7 @@ pub fn ranking(room: &Room, play: &RolePlay) -> Vec<Standing> {
     for (id, it) in &room.participants {
         tallies.insert(*id, Tally { correct: it.correct as usize, answered: it.answered as usize });
     }
-    for decision in decisions(play) {
+    for decision in play.rounds().iter().flat_map(|round| decisions(room, round)) {
         tallies.entry(decision.player).and_modify(|tally| tally.add(decision.is_correct()));
     }
     let mut tallies: Vec<_> = tallies.into_iter().filter(|(_, it)| it.answered > 0).collect();
@@ -104,6 +108,14 @@ pub fn ranking(room: &Room, play: &RolePlay) -> Vec<Standing> {
     tallies.iter().map(standing).collect()
 }
 
+/// Returns the [`ranking`] in the form that a room carries to the phones.
+#[must_use]
+pub fn ranks(room: &Room, play: &RolePlay) -> Ranks {
+    let ranks: Vec<_> =
+        ranking(room, play).iter().map(|standing| (standing.player, standing.rank)).collect();
+    Ranks { count: ranks.len(), ranks }
+}
+
 /// What a question tests.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum Subject {
@@ -113,8 +125,6 @@ pub enum Subject {
     Poll {
         /// The question's id.
         question: RoomQuestion,
-        /// The version of the custom lesson that has the question.
-        lesson_version: Option<usize>,
         /// The correct choices.
         correct: BTreeSet<u8>,
     },

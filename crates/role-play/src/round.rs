@@ -1,18 +1,21 @@
 //! The rounds of role-play in a room. They are computed from the room's journal, the replicated
-//! list of posts that holds every move.
+//! list of the moves.
 
 use std::rc::Rc;
 
 use raft::ServerId;
 use rand_pcg::Pcg32;
 use rand_pcg::rand_core::Rng;
-use room::limits::MAX_PARTICIPANTS;
+use room::limits::{MAX_PARTICIPANTS, MAX_ROUNDS};
 use room::{Journal, ParticipantId};
+use serde::Serialize;
+use serde::de::DeserializeOwned;
+use serde::de::value::StrDeserializer;
 
 use crate::game::{Game, first_server};
 use crate::group::{Group, Seat};
-use crate::moves::Move;
 use crate::rules::Rules;
+use room::Move;
 
 /// The maximum number of groups that play at a time. In a larger class, several players share each
 /// server.
@@ -21,14 +24,11 @@ pub const MAX_GROUPS: usize = 20;
 /// The maximum number of groups in a round, including those that have finished.
 const MAX_GROUPS_PER_ROUND: usize = 2 * MAX_GROUPS;
 
-/// The maximum number of rounds in a room.
-const MAX_ROUNDS: usize = 100;
-
 /// All the games played in a room. Cloning it is cheap.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub struct RolePlay {
     rounds: Vec<Rc<Round>>,
-    /// The number of posts applied so far.
+    /// The number of moves applied so far.
     applied: usize,
 }
 
@@ -54,13 +54,40 @@ pub struct Round {
     idlest_first: Vec<usize>,
 }
 
+impl Game {
+    /// Returns the move that starts a round of this game.
+    #[must_use]
+    pub fn start(
+        self,
+        rules: Rules,
+        seed: u32,
+        players: Vec<ParticipantId>,
+        uncorrected: bool,
+    ) -> Move {
+        Move::Start {
+            game: name_of(self).unwrap_or_default(),
+            seed,
+            players,
+            uncorrected,
+            rules: name_of(rules),
+        }
+    }
+}
+
+/// Returns the name under which a room stores a game or a version of the rules.
+fn name_of(value: impl Serialize) -> Option<String> {
+    serde_json::from_str(&serde_json::to_string(&value).ok()?).ok()
+}
+
+fn named<T: DeserializeOwned>(name: &str) -> Option<T> {
+    T::deserialize(StrDeserializer::<serde_json::Error>::new(name)).ok()
+}
+
 impl RolePlay {
-    /// Applies the journal's new posts, ignoring any that are not valid moves.
+    /// Applies the journal's new moves.
     pub fn catch_up(&mut self, journal: &Journal) {
-        for post in journal.posts().iter().skip(self.applied) {
-            if let Ok(next) = serde_json::from_str(&post.text) {
-                self.apply(post.by, next);
-            }
+        for (by, next) in journal.moves.iter().skip(self.applied) {
+            self.apply(*by, next.clone());
             self.applied += 1;
         }
     }
@@ -68,9 +95,13 @@ impl RolePlay {
     /// Applies a move. `by` is the participant who made it, or `None` for the presenter.
     pub fn apply(&mut self, by: Option<ParticipantId>, next: Move) {
         if let (None, Move::Start { game, seed, players, uncorrected, rules }) = (by, &next) {
-            if self.can_start() && (1..=MAX_PARTICIPANTS).contains(&players.len()) {
+            if self.can_start()
+                && (1..=MAX_PARTICIPANTS).contains(&players.len())
+                && let Some(game) = named(game)
+                && let Some(rules) = rules.as_deref().map_or(Some(Rules::V1), named)
+            {
                 let round =
-                    Round::new(self.rounds.len(), *game, *rules, *seed, players, *uncorrected);
+                    Round::new(self.rounds.len(), game, rules, *seed, players, *uncorrected);
                 self.rounds.push(Rc::new(round));
             }
         } else if let Some(round) = self.rounds.last_mut()
@@ -153,7 +184,7 @@ impl Round {
         (0..self.groups.len()).filter(|nth| self.groups[*nth].outcome().is_none())
     }
 
-    /// Returns whether a phone must post [`Move::Expire`] before it asks about an election timeout.
+    /// Returns whether a phone must send [`Move::Expire`] before it asks about an election timeout.
     #[must_use]
     pub fn reports_timeouts(&self) -> bool {
         self.rules >= Rules::V4

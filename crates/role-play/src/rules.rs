@@ -5,11 +5,10 @@ use serde::{Deserialize, Serialize};
 /// A version of the games' rules. A room stores only the moves, so any change to what a move does,
 /// or to the questions of a task, needs a new version. A round keeps the version that it started
 /// with.
-#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug, Default, Serialize, Deserialize)]
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
 pub enum Rules {
     /// The rules of a round whose `start` move names no version.
-    #[default]
     V1,
     /// Games 4 and 5 start with logs that force rejections, every rejection and every important
     /// count is a question, and extra players sit where they are needed most.

@@ -19,8 +19,8 @@
 //! - A *group* is a set of participants with its own cluster and run. The wire name is `table`.
 //! - A *seat* is the server that a participant plays. A seated participant's [`SeatRequest`]s are
 //!   queued in the room until the conductor executes them.
-//! - The [`Journal`] stores the participants' answers and the *posts*, which are short
-//!   strings such as the moves in the role-play games.
+//! - The [`Journal`] stores the votes, the answers on behalf of servers and the moves in the role-play games.
+//! - *Room time* is the number of milliseconds since the room was opened, by the host's clock.
 
 mod client;
 mod host;
@@ -29,20 +29,23 @@ mod model;
 mod protocol;
 
 pub use client::watchdog::Watchdog;
-pub use client::{Client, Reception};
+pub use client::{Client, Outbox, Reception};
+pub use host::migration::{PageReader, is_outdated, upgrade_room};
 pub use host::{HostConfig, PageId, PageMessage, PageQueues, RoomHost, StoreOp};
 pub use model::action::{
-    Answering, GroupView, ParticipantId, Poll, RoomAction, RoomEntry, RoomQuestion, RoomSeat,
-    SharedSeatRule, ShownLesson,
+    Answering, GroupView, Ranks, RoomAction, RoomEntry, RoomSeat, Screen, SharedSeatRule,
+    ShownLesson,
 };
-pub use model::cue::{LessonPart, Ranks};
-pub use model::journal::{Journal, ScoredQuestion, UnscoredQuestion, Votes};
-pub use model::post::Post;
+pub use model::custom_lesson::{PagePart, SharedPage, SharedText, TextPart};
+pub use model::journal::Journal;
+pub use model::member::ParticipantId;
+pub use model::moves::{Fault, Move};
+pub use model::question::{LessonPage, Poll, ReplyQuestion, RoomQuestion};
 pub use model::rejection::RoomRejection;
 pub use model::run_text::{RunEdit, RunText};
 pub use model::state::{Participant, Room, RoomGroup, SeatRequest};
 pub use model::token::RoomToken;
+pub use model::votes::{AskedQuestion, GradedVote, Votes};
 pub use protocol::{
-    FromHost, HEARTBEAT, HEARTBEAT_INTERVAL_MS, HEARTBEAT_QUERY, HostError, JOURNAL_QUERY, Outage,
-    PROTOCOL, ToHost,
+    FromHost, HEARTBEAT, HEARTBEAT_INTERVAL_MS, HostError, Outage, PROTOCOL, ToHost,
 };

@@ -64,25 +64,29 @@ pub const MAX_SEAT_REQUESTS_PER_PARTICIPANT: usize = 20;
 /// The maximum number of choices in a poll.
 pub const MAX_CHOICES: u8 = 16;
 
-/// The maximum size of a participant's post.
-pub const MAX_POST_BYTES: usize = 100;
+/// The maximum size of a lesson's ID, or of the order of the lessons.
+pub const MAX_ID_BYTES: usize = 4 << 10;
 
-/// The maximum size of a presenter's post. Such a post may need to list every participant.
-pub const MAX_PRESENTER_POST_BYTES: usize = 24 << 10;
+/// The maximum size of the source of a custom lesson.
+pub const MAX_SOURCE_BYTES: usize = 256 << 10;
 
-/// The limit on the total size of a room's posts. Participants cannot add a post that would exceed
-/// it. Each of the first rounds of a game raises the limit by the most that one round can use.
-pub const MAX_JOURNAL_BYTES: usize = 2 << 20;
+/// The maximum total size of the pages of custom lessons in a room.
+pub const MAX_PAGES_BYTES: usize = 2 << 20;
 
-/// The slightly higher limit that applies instead of [`MAX_JOURNAL_BYTES`] when the presenter
-/// posts.
-pub(crate) const MAX_PRESENTER_JOURNAL_BYTES: usize = MAX_JOURNAL_BYTES + (256 << 10);
+/// The maximum number of rounds of the games in a room.
+pub const MAX_ROUNDS: usize = 100;
 
-/// The maximum total size of the participants' posts in one round of a game.
-pub(crate) const MAX_ROUND_BYTES: usize = 1 << 20;
+/// The maximum number of the participants' moves in one round.
+pub const MAX_ROUND_MOVES: usize = 16_000;
 
-/// The number of rounds that raise [`MAX_JOURNAL_BYTES`] by [`MAX_ROUND_BYTES`].
-pub(crate) const MAX_RESERVED_ROUNDS: usize = 8;
+/// The maximum number of the participants' moves in a room.
+pub const MAX_MOVES: usize = 10 * MAX_ROUND_MOVES;
+
+/// The number of moves that the presenter may add beyond [`MAX_MOVES`], in order to stop a game.
+pub(crate) const RESERVED_PRESENTER_MOVES: usize = 4_000;
+
+/// The maximum number of questions in a room, and of the times that one answer appears or disappears.
+pub(crate) const MAX_QUESTIONS: usize = 10_000;
 
 /// The maximum number of answers that a journal keeps. A vote that does not fit is rejected. An
 /// answer on behalf of a server that does not fit still counts toward the participant's score.

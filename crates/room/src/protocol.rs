@@ -3,42 +3,20 @@
 use serde::{Deserialize, Serialize};
 
 use crate::limits::MAX_MESSAGE_BYTES;
-use crate::model::action::{ParticipantId, RoomAction, RoomEntry};
-use crate::model::journal::Journal;
+use crate::model::action::{RoomAction, RoomEntry};
+use crate::model::member::ParticipantId;
 use crate::model::rejection::RoomRejection;
 use crate::model::state::Room;
 use crate::model::token::RoomToken;
 
 /// The protocol version. The host rejects any other version with [`HostError::Version`].
-pub const PROTOCOL: u32 = 1;
-
-/// The query parameter that a page adds to the WebSocket URL to ask for heartbeats. Heartbeats are
-/// opt-in because older pages fail on unknown messages.
-pub const HEARTBEAT_QUERY: &str = "heartbeat=1";
-
-/// The query parameter that a page adds to the WebSocket URL to get snapshots that include the
-/// room's [`Journal`]. It is opt-in for the same reason as [`HEARTBEAT_QUERY`].
-pub const JOURNAL_QUERY: &str = "journal=1";
-
-/// A snapshot for a page that has asked for the journal. The host sends it instead of
-/// [`FromHost::Snapshot`].
-#[derive(Serialize, Deserialize)]
-pub(crate) struct FullSnapshot {
-    pub journal: Journal,
-    #[serde(rename = "short")]
-    pub room: Room,
-}
-
-impl FullSnapshot {
-    /// The start of the serialized message, which distinguishes it from a [`FromHost`].
-    pub(crate) const PREFIX: &str = r#"{"journal":"#;
-}
+pub const PROTOCOL: u32 = 2;
 
 /// The heartbeat message. Browsers hide WebSocket pings from scripts, so a page needs a text
 /// message to distinguish a quiet room from a dead connection.
 pub const HEARTBEAT: &str = r#"{"heartbeat":{}}"#;
 
-/// The time between heartbeats. The first heartbeat is sent as soon as the connection opens.
+/// The time between heartbeats.
 pub const HEARTBEAT_INTERVAL_MS: u64 = 2_500;
 
 /// A temporary failure of the host's store. The host reports it as a WebSocket close code, so a
@@ -160,6 +138,11 @@ pub enum FromHost {
         last_id: u64,
         /// The number that the page will have reached once it has those entries.
         number: u64,
+        /// The room time.
+        at_ms: u64,
+        /// The secret with which presenter pages [disguise](RoomToken::disguise) the pages of a custom lesson.
+        #[serde(default, skip_serializing_if = "Option::is_none")]
+        page_key: Option<RoomToken>,
         /// The host's public URL, such as `http://192.168.0.7:8080/`. If the string is empty, the
         /// page should use its own URL instead.
         #[serde(default, skip_serializing_if = "String::is_empty")]

@@ -11,7 +11,7 @@ mod task;
 use app_state::AppState;
 use app_state::sync::{Activity, review};
 use role_play::RolePlay;
-use role_play::results::{Tally, ranking};
+use role_play::results::{Tally, decisions, ranking};
 use room::Client;
 use text::{Locale, key};
 use yew::prelude::*;
@@ -24,9 +24,7 @@ use self::reply::reply_screen;
 use super::cluster_table::cluster_table;
 use super::confirm::ConfirmedButton;
 use super::controller::RoomState;
-use super::discussion::decisions;
 use super::game_labels::{tally_text, title};
-use super::missed_votes;
 use super::mistakes::{Mistake, missed_rules};
 use super::poll_labels::LessonTexts;
 use super::question::{SharedPage, own_vote};
@@ -81,12 +79,13 @@ struct VoteScreenProps {
 fn VoteScreen(props: &VoteScreenProps) -> Html {
     let shared = use_shared();
     let room = use_context::<RoomState>().unwrap_or_default();
-    let is_turn = room.client().is_some_and(|it| own_vote(&it).is_none() && !it.room().revealed);
+    let is_turn =
+        room.client().is_some_and(|it| own_vote(&it).is_none() && !it.room().is_revealed());
     use_vibration(is_turn.then_some(0));
-    let is_correct = room
-        .client()
-        .filter(|client| client.room().revealed)
-        .and_then(|client| client.room().is_correct(own_vote(&client)?));
+    let is_correct = room.client().and_then(|client| {
+        let scored = client.room().scored_votes().remove(&client.participant_id()?)?;
+        client.room().is_correct(scored).filter(|_| own_vote(&client) == Some(scored))
+    });
     let is_sending = room.client().is_some_and(|client| client.pending_vote().is_some());
     let status = match is_correct {
         Some(true) => key!("seat-right"),
@@ -113,11 +112,12 @@ fn VoteScreen(props: &VoteScreenProps) -> Html {
 fn DiscussionScreen() -> Html {
     let shared = use_shared();
     let room = use_context::<RoomState>().unwrap_or_default();
-    let (you, play) = (room.client().and_then(|client| client.participant_id()), room.play());
-    let Some(round) = play.rounds().last() else {
+    let play = room.play();
+    let (Some(client), Some(round)) = (room.client(), play.rounds().last()) else {
         return html! {};
     };
-    let own = decisions(round).filter(|it| Some(it.player) == you);
+    let own = decisions(client.room(), round)
+        .filter(|decision| Some(decision.player) == client.participant_id());
     let tally = Tally::of(own.clone());
     html! {
         <Frame screen="discussion" status={shared.text(key!("room-follow-discussion"))}>
@@ -141,10 +141,10 @@ fn own_mistakes(
     client: &Client,
     play: &RolePlay,
 ) -> Vec<Html> {
-    let Some(you) = client.participant_id() else { return Vec::new() };
-    let item = |(subject, count)| Mistake::new(shared, lessons, &subject).for_review(shared, count);
-    let stored = missed_votes::stored(client).unwrap_or_default();
-    review::of_participant(you, client.journal(), play, &stored).into_iter().map(item).collect()
+    let item = |(subject, tally): (_, Tally)| {
+        Mistake::new(shared, lessons, &subject).for_review(shared, tally.wrong())
+    };
+    review::mistakes(client.room(), play, client.participant_id()).into_iter().map(item).collect()
 }
 
 /// Renders the participant's own result, in the summary and after the room has ended.
@@ -159,7 +159,8 @@ fn ResultScreen() -> Html {
     let standings = ranking(client.room(), &play);
     let standing = standings.iter().find(|it| Some(it.player) == client.participant_id());
     let games = play.rounds().iter().map(|round| {
-        let own = decisions(round).filter(|it| Some(it.player) == client.participant_id());
+        let own =
+            decisions(client.room(), round).filter(|it| Some(it.player) == client.participant_id());
         (title(&shared, round.game), Tally::of(own))
     });
     let others = standing.and_then(|it| client.room().participants.get(&it.player)).map(|it| {

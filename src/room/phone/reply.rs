@@ -29,11 +29,14 @@ pub(super) fn reply_screen(
     let client = room.client()?;
     let (vote, poll) = (reply_vote(&client)?, client.room().poll.as_ref()?);
     let (question, names) = reply_wording(&shared.texts, &vote);
-    let (chosen, is_revealed) = (own_vote(&client), client.room().revealed);
-    let correct =
-        client.room().correct.as_ref().and_then(|it| names.get(usize::from(*it.first()?)));
+    let (chosen, is_revealed) = (own_vote(&client), client.room().is_revealed());
+    let correct = client.room().correct().and_then(|it| names.get(usize::from(*it.first()?)));
     let choice = |(nth, name): (u8, &String)| {
-        let vote = RoomAction::Vote { question: poll.question.clone(), chosen: [nth].into() };
+        let vote = RoomAction::Vote {
+            question: poll.question.clone(),
+            chosen: [nth].into(),
+            tapped_ms: None,
+        };
         html! {
             <Button name={name.clone()} pressed={chosen.is_some_and(|it| it.contains(&nth))} onclick={room.submit(vote)} />
         }

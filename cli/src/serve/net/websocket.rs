@@ -15,8 +15,7 @@ use hyper::{HeaderMap, Request, Response, StatusCode};
 use hyper_util::rt::TokioIo;
 use room::limits::MAX_MESSAGE_BYTES;
 use room::{
-    FromHost, HEARTBEAT, HEARTBEAT_INTERVAL_MS, HEARTBEAT_QUERY, HostError, JOURNAL_QUERY, Outage,
-    PageId, RoomRejection, ToHost,
+    FromHost, HEARTBEAT, HEARTBEAT_INTERVAL_MS, HostError, Outage, PageId, RoomRejection, ToHost,
 };
 use tokio::io::{self, AsyncWriteExt};
 use tokio::sync::mpsc;
@@ -60,10 +59,6 @@ pub fn upgrade(mut request: Request<Incoming>, peer: IpAddr, host: &HostHandle) 
         return error_response(StatusCode::FORBIDDEN, "Cross-origin connections are not allowed.");
     }
     let client_ip = client_address(peer, host.is_shared(), request.headers());
-    let query = request.uri().query().unwrap_or_default();
-    let has_parameter = |wanted: &str| query.split('&').any(|parameter| parameter == wanted);
-    let (sends_heartbeats, wants_journal) =
-        (has_parameter(HEARTBEAT_QUERY), has_parameter(JOURNAL_QUERY));
     let (upgraded, host) = (hyper::upgrade::on(&mut request), host.clone());
     tokio::spawn(async move {
         let Ok(stream) = upgraded.await else { return };
@@ -74,8 +69,8 @@ pub fn upgrade(mut request: Request<Incoming>, peer: IpAddr, host: &HostHandle) 
             .max_frame_size(Some(MAX_MESSAGE_BYTES));
         let stream = TokioIo::new(stream);
         let socket = WebSocketStream::from_raw_socket(stream, Role::Server, Some(config)).await;
-        let (page, outgoing) = host.connect(wants_journal).await;
-        Connection { socket, host, page, client_ip, sends_heartbeats }.run(outgoing).await;
+        let (page, outgoing) = host.connect().await;
+        Connection { socket, host, page, client_ip }.run(outgoing).await;
     });
     response
 }
@@ -111,7 +106,6 @@ struct Connection {
     host: HostHandle,
     page: PageId,
     client_ip: IpAddr,
-    sends_heartbeats: bool,
 }
 
 impl Connection {
@@ -129,7 +123,8 @@ impl Connection {
         mut outgoing: mpsc::Receiver<Arc<str>>,
     ) -> anyhow::Result<Option<CloseFrame>> {
         let mut pings = time::interval(PING_INTERVAL);
-        let mut heartbeats = time::interval(Duration::from_millis(HEARTBEAT_INTERVAL_MS));
+        let period = Duration::from_millis(HEARTBEAT_INTERVAL_MS);
+        let mut heartbeats = time::interval_at(time::Instant::now() + period, period);
         pings.set_missed_tick_behavior(MissedTickBehavior::Delay);
         heartbeats.set_missed_tick_behavior(MissedTickBehavior::Delay);
         let mut deadline = std::pin::pin!(time::sleep(GREETING_TIMEOUT));
@@ -139,7 +134,7 @@ impl Connection {
                 // Poll the branches from top to bottom, so that we read any pending message before
                 // we check the deadline.
                 biased;
-                _ = heartbeats.tick(), if self.sends_heartbeats => self.send_text(HEARTBEAT).await?,
+                _ = heartbeats.tick() => self.send_text(HEARTBEAT).await?,
                 _ = pings.tick() => self.send(Message::Ping(Bytes::new())).await?,
                 message = self.socket.next() => {
                     let message = match message {

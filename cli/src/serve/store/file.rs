@@ -14,8 +14,9 @@ use super::failure::set_aside;
 use crate::output::print_diagnostic;
 use crate::serve::clock::now_ms;
 
-/// The current file format. Format 1 has the same room tables but no [`META`] table.
-const FORMAT: u64 = 2;
+/// The current file format. Format 1 has the same room tables but no [`META`] table. The host migrates
+/// the records of formats 1 and 2 as it reads them.
+const FORMAT: u64 = 3;
 
 /// Each room's latest snapshot, keyed by room code.
 const ROOMS: TableDefinition<&str, &str> = TableDefinition::new("rooms");
@@ -239,11 +240,17 @@ fn migrate(database: &Database, path: &Path) -> Result<bool> {
     let format = read_meta(&transaction, FORMAT_KEY).map_err(convert_error)?;
     if let Some(format) = format {
         ensure!(
-            format == FORMAT,
+            format <= FORMAT,
             "it has format {format}, but this version supports only up to {FORMAT}; upgrade \
              raft-workshop or choose another file with --rooms"
         );
-        return Ok(read_meta(&transaction, NEEDS_ERASE_KEY).map_err(convert_error)?.is_some());
+        let needs_erase =
+            read_meta(&transaction, NEEDS_ERASE_KEY).map_err(convert_error)?.is_some();
+        if format < FORMAT {
+            initialize(&transaction, needs_erase).map_err(convert_error)?;
+            commit(database, transaction).map_err(convert_error)?;
+        }
+        return Ok(needs_erase);
     }
     // A format 1 file may still contain data from deleted rooms, and it was created world-readable.
     initialize(&transaction, has_tables).map_err(convert_error)?;

@@ -5,7 +5,7 @@
 //! per kind of object: `KIND PATH=TYPE…`, where `?` marks an optional field. After a release, run
 //! this test with `PIN_RELEASE=1` to add its new fields.
 //!
-//! A client of the room protocol is stricter: it also fails on a new field, except in the journal.
+//! A client of the room protocol is stricter: it also fails on a new field.
 
 mod room_session;
 
@@ -138,8 +138,7 @@ fn read(shapes: &Shapes, kind: &str, line: &Value) -> Result<(), String> {
         if fields.get(&path).is_some_and(|field| !field.types.contains(type_of(value))) {
             return Err(format!("{kind}{path} has the new type {}", type_of(value)));
         }
-        let is_closed =
-            kind.starts_with("room/") && !path.is_empty() && !path.starts_with(".journal");
+        let is_closed = kind.starts_with("room/") && !path.is_empty();
         if is_closed && !fields.contains_key(&path) {
             return Err(format!("{kind}{path} is a new field"));
         }

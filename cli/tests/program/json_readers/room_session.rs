@@ -1,4 +1,4 @@
-//! A session in a room, driven by the messages that a protocol 1 client sends.
+//! A session in a room, driven by the messages that a protocol 2 client sends.
 
 use std::net::Ipv4Addr;
 use std::sync::Arc;
@@ -10,7 +10,7 @@ const PRESENTER: u64 = 0;
 const ANNA: u64 = 1;
 const BORIS: u64 = 2;
 const TABLET: u64 = 3;
-/// The only page that asks for the journal. It is the presenter's, after a reload.
+/// The presenter's page after a reload.
 const RELOADED: u64 = 4;
 const OUTSIDER: u64 = 5;
 
@@ -28,10 +28,6 @@ impl PageQueues for Sent {
     }
 
     fn close(&mut self, _: PageId) {}
-
-    fn wants_journal(&self, page: PageId) -> bool {
-        page.0 == RELOADED
-    }
 }
 
 struct Session {
@@ -54,7 +50,7 @@ impl Session {
     fn enter(&mut self, page: u64, member: u64, invitation: Option<String>) {
         let room = &self.sent.0[0]["welcome"]["room"];
         let enter =
-            json!({ "version": 1, "room": room, "token": token(member), "invitation": invitation });
+            json!({ "version": 2, "room": room, "token": token(member), "invitation": invitation });
         self.send(page, &json!({ "enter": enter }));
     }
 
@@ -82,20 +78,29 @@ fn token(number: u64) -> String {
 
 /// Returns actions that leave every part of the room's state in use.
 fn workshop() -> Vec<(u64, Value)> {
-    let lesson =
-        json!({ "name": "terms", "page": 2, "line": 0, "place": 0, "at_us": 0, "holds": true });
+    let lesson = json!({ "name": "terms", "page": 2, "line": 0, "place": 0, "at_us": 0, "holds": true, "id": { "lesson": "terms", "page": 2 } });
     let edit = json!({ "beginning": "r1", "keep": 0, "acts": ["0 0 hold"], "moments": 1 });
     let show = json!({
         "table": 0, "edit": edit, "place": 1, "at_us": 0, "lesson": lesson,
         "waits": "S1 timeout S1", "checksum": "0",
     });
-    let start = r#"{"start":{"game":"election","seed":1,"players":[1,2],"uncorrected":false}}"#;
-    let post = |text| json!({ "answer": { "place": u32::MAX, "answers": text } });
+    let start = json!({ "game": "election", "seed": 1, "players": [1, 2], "uncorrected": false, "rules": "v6" });
+    let (page, part) =
+        (json!({ "lesson": "terms", "page": 2 }), json!({ "offset": 0, "total": 1, "text": "a" }));
     let question = json!({ "page": { "lesson": "terms", "page": 2 } });
     vec![
-        (PRESENTER, post(start)),
-        (ANNA, post(r#"{"play":{"round":0,"task":1,"answers":[0]}}"#)),
-        (PRESENTER, post(r#""stop""#)),
+        (PRESENTER, json!({ "move": { "start": start } })),
+        (ANNA, json!({ "move": { "play": { "round": 0, "task": 1, "answers": [0] } } })),
+        (PRESENTER, json!({ "move": "stop" })),
+        (PRESENTER, json!({ "screen": { "screen": "discussion", "rounds": 1 } })),
+        (PRESENTER, json!({ "order": "track=15" })),
+        (PRESENTER, json!({ "left": page })),
+        (PRESENTER, json!({ "lesson": part })),
+        (
+            PRESENTER,
+            json!({ "page": { "id": page, "index": 0, "is_answered": false, "content": part } }),
+        ),
+        (PRESENTER, json!({ "ranks": { "of": 1, "places": [[1, 1]] } })),
         (ANNA, json!({ "rename": { "name": "Anna" } })),
         (PRESENTER, json!({ "show": show })),
         (PRESENTER, json!({ "stage": 0 })),
@@ -112,17 +117,25 @@ fn workshop() -> Vec<(u64, Value)> {
         (PRESENTER, json!({ "ask": { "question": { "exam": 4 }, "choices": 5, "several": true } })),
         (PRESENTER, json!("put-away")),
         (PRESENTER, json!({ "ask": { "question": question, "choices": 3 } })),
-        (ANNA, json!({ "vote": { "question": question, "chosen": [2] } })),
-        (PRESENTER, json!({ "reveal": { "right": [2] } })),
+        (ANNA, json!({ "vote": { "question": question, "chosen": [2], "tapped_ms": 1 } })),
+        (
+            PRESENTER,
+            json!({ "reveal": { "question": question, "right": [2], "tapped_ms": 99_000 } }),
+        ),
+        (PRESENTER, json!({ "conceal": { "question": question, "tapped_ms": 99_000 } })),
         (PRESENTER, json!({ "invite": token(9) })),
     ]
 }
 
 /// Returns every message that the host sends during a session with every kind of action.
 pub fn host_messages() -> Vec<Value> {
-    let host = RoomHost::new(HostConfig { address: "http://laptop/".into(), retention_hours: 24 });
+    let host = RoomHost::new(HostConfig {
+        address: "http://laptop/".into(),
+        retention_hours: 24,
+        read_page: None,
+    });
     let mut session = Session { host, sent: Sent::default(), now_ms: 0 };
-    session.send(PRESENTER, &json!({ "open": { "version": 1, "token": token(PRESENTER) } }));
+    session.send(PRESENTER, &json!({ "open": { "version": 2, "token": token(PRESENTER) } }));
     session.enter(ANNA, ANNA, None);
     session.enter(BORIS, BORIS, None);
     session.perform(workshop());

@@ -34,7 +34,7 @@ use share::store::{StoredCheckpoint, StoredLesson};
 pub use self::marks::LessonResult;
 pub use self::reading::Reading;
 use self::reading::is_translation;
-pub(crate) use self::reading::{LessonPosition, Replay, strip_you_prefix};
+pub(crate) use self::reading::{LessonPosition, Replay};
 pub use self::records::Records;
 use self::score::Score;
 use crate::attempts::Device;
@@ -298,6 +298,8 @@ impl Lessons {
         let slug = &reading.lesson().slug;
         if self.must_reveal_answer() {
             Forward::Reveal
+        } else if reading.current_page().withholds_solution() {
+            Forward::End
         } else if reading.next_line().is_some() {
             Forward::Step
         } else if !reading.is_over() {

@@ -25,6 +25,9 @@ impl Reading {
         timeline: &Timeline,
         commands_start: Option<u64>,
     ) -> Option<PageProgress> {
+        if self.current_page().withholds_solution() {
+            return self.progress_at_goal(timeline);
+        }
         self.progress_after_next_line(timeline.cluster())
             .or_else(|| self.progress_at_goal(timeline))
             .or_else(|| self.progress_after_commands(timeline, commands_start?))

@@ -3,16 +3,16 @@
 
 use std::rc::Rc;
 
-use cluster::Mode;
 use cluster::history::BranchId;
+use cluster::{Command, Mode};
 use lesson::{Answers, Lesson, MAX_PAGES, PageAnswer};
 use room::ShownLesson;
 use script::{Instruction, Runner};
 use share::store::{StoredCheckpoint, StoredLesson};
 
-use super::reading::{Checkpoint, Reading};
+use super::reading::{Checkpoint, Reading, strip_you_prefix};
 use crate::history::Cursor;
-use crate::script_line::PageProgress;
+use crate::script_line::{PageProgress, is_step};
 
 /// The number that is added to the page of a stored checkpoint if that page is being repeated. The
 /// format has no field for this. No lesson has such a page, so if the progress no longer fits, the
@@ -62,7 +62,25 @@ impl Reading {
             holds: cursor.mode == Mode::Hold,
             is_answered: self.answer().is_settled(self.choices()),
             has_diverged,
+            id: None,
+            has_task: self.lesson.pages[self.current.page].has_task(),
+            is_explained: self.is_explained(),
+            is_story: self.lesson.is_story,
+            is_at_setup: self.is_at_setup(),
         }
+    }
+
+    /// Returns whether nothing has happened on the page since its setup.
+    fn is_at_setup(&self) -> bool {
+        let page = &self.lesson.pages[self.current.page];
+        // Holding or releasing the messages is a step without an event.
+        let switches_mode = |nth: usize| {
+            let instruction = strip_you_prefix(&page.lines[nth].command);
+            matches!(instruction, Instruction::Apply { commands, .. } if matches!(commands[..], [Command::Hold | Command::Flow]))
+        };
+        let done = page.setup_len()..self.current.progress.next().min(page.lines.len());
+        self.current.cursor.position == 0
+            || done.filter(|nth| is_step(&page.lines, *nth)).all(switches_mode)
     }
 
     /// Builds a [`Reading`] from the progress that another client sent. `checkpoints` supplies the

@@ -1,9 +1,8 @@
 //! A room's current activity, from which the projector and every phone derive their screens.
 
 use role_play::RolePlay;
-use room::{Room, RoomQuestion};
+use room::{Room, RoomQuestion, Screen};
 
-use super::cue::{Cues, Screen};
 use crate::AppState;
 use crate::ui::Panel;
 
@@ -31,7 +30,7 @@ pub enum Activity {
 impl Activity {
     /// Returns a room's activity. A switch takes several log entries, so a room can briefly hold
     /// both a game and a poll, for example. The order of the cases decides which one counts.
-    pub(super) fn of(room: &Room, play: &RolePlay, cues: &Cues) -> Self {
+    pub(super) fn of(room: &Room, play: &RolePlay) -> Self {
         if room.has_ended {
             return Self::Summary;
         }
@@ -41,11 +40,11 @@ impl Activity {
         if let Some(poll) = &room.poll {
             return match poll.question {
                 RoomQuestion::Exam(number) => Self::Exam(number),
-                RoomQuestion::Page { .. } if poll.is_challenge() => Self::Challenge,
-                RoomQuestion::Page { .. } => Self::Vote,
+                RoomQuestion::Page(_) if poll.is_challenge() => Self::Challenge,
+                RoomQuestion::Page(_) | RoomQuestion::Reply(_) => Self::Vote,
             };
         }
-        match (cues.screen(play.rounds().len()), play.rounds().last()) {
+        match (screen(room, play), play.rounds().last()) {
             (Screen::Discussion, Some(round)) => Self::Discussion(round.index),
             (Screen::Summary, _) => Self::Summary,
             _ => Self::Stage,
@@ -66,6 +65,12 @@ impl Activity {
     pub(super) fn replaces_stage(self) -> bool {
         self.panel() == Some(Panel::Room)
     }
+}
+
+/// Returns the screen that the presenter has chosen since the latest game began.
+pub(super) fn screen(room: &Room, play: &RolePlay) -> Screen {
+    let (screen, rounds) = room.screen;
+    if rounds == play.rounds().len() { screen } else { Screen::Stage }
 }
 
 impl AppState {

@@ -7,11 +7,12 @@ use cluster::{Command, EnvelopeId};
 use lesson::seat::Answer;
 use raft::{Micros, ServerSet};
 use room::{
-    GroupView, ParticipantId, Room, RoomAction, RoomGroup, RoomSeat, SeatRequest, SharedSeatRule,
+    GroupView, ParticipantId, Room, RoomAction, RoomGroup, RoomSeat, RoomToken, SeatRequest,
+    SharedSeatRule, ShownLesson,
 };
 
 use super::follower::seats_at;
-use super::writer::{PublishError, RunWriter, published_lesson};
+use super::writer::{PublishError, RunWriter};
 use crate::{
     Action, AppState, ClockAction, ClusterAction, LessonAction, Prompt, Reading, RunAction,
     SeatAction,
@@ -75,6 +76,11 @@ impl Conductor {
     #[must_use]
     pub fn new(group: u8) -> Self {
         Self { group, ..Self::default() }
+    }
+
+    /// Sets the secret with which the pages of a custom lesson get their IDs.
+    pub(super) fn set_page_key(&mut self, key: Option<RoomToken>) {
+        self.writer.page_key = key;
     }
 
     /// Returns the reason why the run cannot be published, if there is one. Until that is resolved,
@@ -289,8 +295,23 @@ fn caught_up_with(state: &AppState, published: &GroupView) -> Option<AppState> {
     let states = std::iter::successors(Some(unanimated), |candidate| {
         Some(candidate.clone().after(LessonAction::Forward))
     });
-    let within_line =
-        states.take_while(|candidate| published_lesson(candidate).as_ref() == Some(lesson));
+    let line_of = |shown: &ShownLesson| {
+        (
+            shown.name.clone(),
+            shown.page,
+            shown.line,
+            shown.position,
+            shown.is_answered,
+            shown.has_diverged,
+        )
+    };
+    let within_line = states.take_while(|candidate| {
+        let shown = candidate
+            .lessons
+            .open_reading()
+            .map(|reading| reading.to_remote(candidate.has_diverged()));
+        shown.as_ref().map(line_of) == Some(line_of(lesson))
+    });
     let candidate = within_line
         .take(MAX_FORWARDS_PER_LINE)
         .find(|candidate| !is_behind(candidate, published))?;

@@ -2,11 +2,10 @@
 //! one.
 
 use role_play::{Game, Move, RolePlay, Rules};
-use room::{Client, ParticipantId, Room, RoomAction, ShownLesson};
+use room::{Client, ParticipantId, Room, RoomAction, Screen, ShownLesson};
 
-use super::activity::Activity;
+use super::activity::{self, Activity};
 use super::clicker::{self, is_playing};
-use super::cue::{Cue, Cues, Screen};
 use crate::{Action, AppState, LessonAction, Panel, RoomKeys, RoomStep, UiAction};
 
 /// What the director reads in order to decide.
@@ -14,7 +13,6 @@ use crate::{Action, AppState, LessonAction, Panel, RoomKeys, RoomStep, UiAction}
 pub(super) struct Scene<'a> {
     pub(super) state: &'a AppState,
     pub(super) play: &'a RolePlay,
-    pub(super) cues: &'a Cues,
     /// Whether the presenter has opened a lesson page that the room does not know about yet.
     pub(super) has_new_page: bool,
     /// The seed for a game that starts now.
@@ -89,8 +87,8 @@ impl Director {
     /// Reacts to a change of activity, or to the presenter. Returns the actions to apply to the
     /// state. The client must be idle, so that this tab's own switches are complete.
     pub(super) fn sync(&mut self, client: &mut Client, scene: Scene<'_>) -> Vec<Action> {
-        let Scene { state, play, cues, .. } = scene;
-        let (activity, panel) = (Activity::of(client.room(), play, cues), state.ui.panel());
+        let Scene { state, play, .. } = scene;
+        let (activity, panel) = (Activity::of(client.room(), play), state.ui.panel());
         self.forward_while_switching = None;
         let previous_panel = std::mem::replace(&mut self.panel, panel);
         let previous = self.shown.replace(activity);
@@ -131,10 +129,10 @@ impl Director {
         if step.is_none()
             && client.is_conductor()
             && !activity.replaces_stage()
-            && cues.screen(rounds) != Screen::Stage
+            && activity::screen(client.room(), play) != Screen::Stage
         {
             // A poll has replaced the discussion or the summary, which must not return after it.
-            client.submit(Cue::Show { screen: Screen::Stage, rounds }.into());
+            client.submit(RoomAction::Screen { screen: Screen::Stage, rounds });
         }
         step.map(|step| self.take(step, client, scene)).unwrap_or_default()
     }
@@ -188,13 +186,13 @@ impl Director {
             RoomStep::Exam => (Screen::Stage, Some(Panel::Exam)),
             _ => (Screen::Stage, None),
         };
-        // The cue comes first. It has no effect until the rest has ended, so no phone shows a
+        // The screen comes first. It has no effect until the rest has ended, so no phone shows a
         // screen in between.
         let rounds = play.rounds().len();
-        let cue =
-            (scene.cues.screen(rounds) != screen).then(|| Cue::Show { screen, rounds }.into());
+        let switch = (activity::screen(client.room(), play) != screen)
+            .then_some(RoomAction::Screen { screen, rounds });
         let withdraw = withdraw_poll(client).filter(|_| step != RoomStep::Exam);
-        submit(client, [cue, withdraw, play.current().map(|_| Move::Stop.into())]);
+        submit(client, [switch, withdraw, play.current().map(|_| Move::Stop.into())]);
         if panel == Some(Panel::Room) {
             return self.open_room_panel(state, step);
         }
@@ -237,13 +235,7 @@ fn start(client: &Client, game: Game, seed: u32) -> Move {
     let (connected, offline): (Vec<_>, Vec<_>) =
         everyone.partition(|id| client.connected().contains(id));
     let players = if connected.is_empty() { offline } else { connected };
-    Move::Start {
-        game,
-        seed,
-        players,
-        uncorrected: client.room().answering.applies_wrong_answers,
-        rules: Rules::LATEST,
-    }
+    game.start(Rules::LATEST, seed, players, client.room().answering.applies_wrong_answers)
 }
 
 fn withdraw_poll(client: &Client) -> Option<RoomAction> {

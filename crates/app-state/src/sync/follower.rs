@@ -261,7 +261,7 @@ mod tests {
         let published = RunWriter::default().update(&state, 0, 0, &RoomGroup::default(), 0);
         let action = RoomAction::Show(published.ok().flatten().expect("there is an update"));
         let mut room = Room::default();
-        room.apply(&RoomEntry { number: 1, at_ms: 0, by: None, action });
+        room.apply(&RoomEntry { number: 1, at_ms: 0, by: None, action, names: Vec::new() });
         room.groups.remove(0)
     }
 

@@ -6,22 +6,19 @@
 
 use std::rc::Rc;
 
-use lesson::Lesson;
 use raft::ServerId;
-use room::{Client, ParticipantId, Room, RoomAction, RoomSeat};
+use room::{Client, RoomAction, RoomSeat};
 
 use super::follower::{Divergence, MirrorError, RunMirror};
 use super::mirror::mirror_captions;
-use super::polls::question_id;
 use crate::{Action, AppState, LessonAction, Reading, RunAction, Verdict};
 
 /// The participant's synchronization state.
 #[derive(Default)]
 pub(super) struct Following {
     follower: RunMirror,
-    /// The sequence number of the last update that was mirrored, the participant's seat at that
-    /// time, and whether the presenter's lesson had loaded.
-    mirrored: Option<(u64, Option<RoomSeat>, bool)>,
+    /// The sequence number of the last update that was mirrored, and the participant's seat at that time.
+    mirrored: Option<(u64, Option<RoomSeat>)>,
     /// The participant's graded answers that were most recently sent to the room.
     sent: Option<Rc<Verdict>>,
     /// Whether the participant is attempting the room's challenge.
@@ -54,21 +51,19 @@ impl Following {
     }
 
     /// Submits the participant's new answer if there is one, and otherwise mirrors the latest
-    /// update. Returns the action to apply to `state`. `custom` is the room's custom lesson.
+    /// update. Returns the action to apply to `state`.
     pub(super) fn sync(
         &mut self,
         client: &mut Client,
         state: &AppState,
-        custom: Option<&Rc<Lesson>>,
+        is_attempting: bool,
     ) -> Option<Action> {
         let (you, room) = (client.participant_id()?, client.room());
-        let is_attempting = is_attempting_challenge(room, state);
         if std::mem::replace(&mut self.is_attempting_challenge, is_attempting) && !is_attempting {
             self.go_live();
             return Some(LessonAction::Leave.into());
         }
         if is_attempting {
-            client.submit(solved_vote(room, you, state).filter(|_| client.is_idle())?);
             return None;
         }
         let seat = room.seat_of(you);
@@ -85,11 +80,7 @@ impl Following {
             client.submit(RoomAction::Answer { position, answers: serialize_answers(verdict) });
             return None;
         }
-        let lesson = group.shown.lesson.as_ref().and_then(|shown| {
-            let custom = custom.filter(|lesson| lesson.slug == shown.name);
-            custom.or_else(|| state.lessons.curriculum().catalog.get(&shown.name))
-        });
-        let update = Some((group.number, seat, lesson.is_some()));
+        let update = Some((group.number, seat));
         let has_followed = self.mirrored.is_some() && self.error.is_none();
         let is_exploring = has_followed && state.room().presenter_time().is_none();
         // A vote in a lesson shows the servers of the presenter's run.
@@ -104,7 +95,7 @@ impl Following {
         let had_diverged = self.divergence().is_some();
         let mut mirrored = self.follower.follow(state, group, server);
         if let Ok(mirrored) = &mut mirrored {
-            mirror_captions(mirrored, &group.shown, lesson.map(Rc::as_ref));
+            mirror_captions(mirrored, &group.shown);
         }
         self.error = mirrored.as_ref().err().cloned();
         if self.divergence().is_some() && !had_diverged {
@@ -114,22 +105,18 @@ impl Following {
     }
 }
 
-/// Returns whether the participant is attempting the room's challenge. That is the case if they
-/// have the challenge's lesson page open and the presenter has not revealed the solution.
-#[must_use]
-pub fn is_attempting_challenge(room: &Room, state: &AppState) -> bool {
-    let asked = room.poll.as_ref().filter(|poll| poll.is_challenge() && !room.revealed);
-    let open_question = state.lessons().open_reading().map(question_id);
-    asked.is_some_and(|poll| Some(&poll.question) == open_question.as_ref())
-}
-
-/// Returns the vote that reports that the participant solved the challenge without help.
+/// Returns the vote that reports that the participant solved the room's challenge without help.
 /// Returns `None` if they have not solved it that way, or if they have already voted.
-fn solved_vote(room: &Room, you: ParticipantId, state: &AppState) -> Option<RoomAction> {
-    let question = room.poll.as_ref()?.question.clone();
+pub(super) fn solved_vote(client: &Client, state: &AppState) -> Option<RoomAction> {
+    let asked = client.room().asked()?;
+    let has_voted = client.pending_vote().or(asked.latest_vote(client.participant_id()?)).is_some();
     let is_solved = state.lessons().reading().is_some_and(Reading::is_solved_unaided);
-    let is_new = is_solved && !room.votes.contains_key(&you);
-    is_new.then(|| RoomAction::Vote { question, chosen: [0].into() })
+    let vote = RoomAction::Vote {
+        question: asked.poll.question.clone(),
+        chosen: [0].into(),
+        tapped_ms: None,
+    };
+    (is_solved && !has_voted).then_some(vote)
 }
 
 /// Serializes the answers. The result is empty if the user asked to see the solution instead of

@@ -8,11 +8,9 @@ use cluster::{Command, Mode};
 use lesson::Lesson;
 use raft::{Micros, ServerSet};
 use room::{GroupView, ShownLesson};
-use script::Instruction;
 
-use crate::lesson::{Reading, strip_you_prefix};
+use crate::lesson::Reading;
 use crate::room::Uncaptioned;
-use crate::script_line::is_step;
 use crate::state::AppState;
 use crate::update::{
     cancel_prompt, finish_animation, open_lesson, prompt_before, reset, seek, set_seats,
@@ -138,42 +136,22 @@ pub(super) fn mirror_seats(state: &mut AppState, seats: ServerSet, pending: Opti
     }
 }
 
-/// Withholds the captions that the presenter's `lesson` withholds, in a tab that does not open it. The
+/// Withholds the captions that the presenter's lesson withholds, in a tab that does not open it. The
 /// caller must mirror the run first.
-pub(super) fn mirror_captions(
-    state: &mut AppState,
-    published: &GroupView,
-    lesson: Option<&Lesson>,
-) {
+pub(super) fn mirror_captions(state: &mut AppState, published: &GroupView) {
     let is_behind = state.position() < published.position;
-    state.room.uncaptioned = match (lesson, published.lesson.as_deref()) {
-        (Some(lesson), _) if lesson.is_story => Uncaptioned::Story,
-        (Some(lesson), Some(progress)) if is_at_setup(lesson, progress, published) => {
+    state.room.uncaptioned = match published.lesson.as_deref() {
+        Some(lesson) if lesson.is_story => Uncaptioned::Story,
+        // The presenter is at an earlier position while the setup is replayed.
+        Some(lesson) if lesson.is_at_setup && published.position >= lesson.position => {
             Uncaptioned::Setup(published.position)
         }
         // The page's first step is still being animated, so the latest one is that of the setup.
-        (Some(_), _)
-            if is_behind && state.room.uncaptioned == Uncaptioned::Setup(state.position()) =>
-        {
+        Some(_) if is_behind && state.room.uncaptioned == Uncaptioned::Setup(state.position()) => {
             state.room.uncaptioned
         }
         _ => Uncaptioned::Nothing,
     };
-}
-
-/// Returns whether the presenter's page is set up, and nothing has happened on it since.
-fn is_at_setup(lesson: &Lesson, progress: &ShownLesson, published: &GroupView) -> bool {
-    let Some(page) = lesson.pages.get(progress.page) else { return false };
-    // Holding or releasing the messages is a step without an event.
-    let switches_mode = |nth: usize| {
-        let instruction = strip_you_prefix(&page.lines[nth].command);
-        matches!(instruction, Instruction::Apply { commands, .. } if matches!(commands[..], [Command::Hold | Command::Flow]))
-    };
-    let done = page.setup_len()..progress.line.min(page.lines.len());
-    let mut steps = done.filter(|nth| is_step(&page.lines, *nth));
-    let has_no_event = progress.position == 0 || steps.all(switches_mode);
-    // The presenter is at an earlier position while the setup is replayed.
-    has_no_event && published.position >= progress.position
 }
 
 /// Opens, advances or closes the lesson to match the presenter's tab. The caller must mirror the

@@ -1,29 +1,64 @@
-//! Keeps the room's poll on the question that the presenter's screen shows. The host keeps the votes
-//! of a poll that is withdrawn, and returns them when its question is asked again.
-//!
-//! The presenter's screen alone decides whether the answer is revealed. The room follows it in both
-//! directions.
+//! Keeps the room's poll on the question that the presenter's screen shows, and records when that screen
+//! shows an answer. The scores follow from that record.
 
 use std::collections::BTreeSet;
 
-use lesson::PageChoice;
 use lesson::seat::Topic;
-use room::{Client, Poll, Room, RoomAction, RoomQuestion};
+use room::{Client, LessonPage, Poll, RoomAction, RoomQuestion};
 
 use super::activity::Activity;
+use super::custom_lesson::page_id;
 use super::question::ReplyVote;
 use crate::{AppState, Reading};
 
 /// The question on the presenter's screen.
-pub(super) struct OpenQuestion {
-    pub(super) poll: Poll,
+struct OpenQuestion {
+    poll: Poll,
     /// The correct choices.
-    pub(super) correct: Option<BTreeSet<u8>>,
+    correct: BTreeSet<u8>,
     /// Whether the answer is revealed.
-    pub(super) is_shown: bool,
+    is_shown: bool,
 }
 
-/// Returns the action, if any, that opens, reveals or withdraws the room's poll to match `state`.
+/// Returns the actions that record which answer has appeared on the screen, and which have left it. They need
+/// no connection.
+pub(super) fn answer_actions(
+    state: &AppState,
+    client: &Client,
+    activity: Activity,
+) -> Vec<RoomAction> {
+    // While a lesson is being restored after a reload, no lesson is open.
+    if state.lessons().lesson_to_resume().is_some() {
+        return Vec::new();
+    }
+    let (room, recorded) = (client.room(), client.shown_answers());
+    // The screen takes an exam question from the room.
+    let is_from_room = room.exam_number().is_some() || shows_reply(state, client);
+    let kept = room.poll.as_ref().filter(|_| is_from_room).map(|poll| &poll.question);
+    let shown = asked(state, client)
+        .filter(|open| open.is_shown && !is_from_room && !activity.replaces_stage());
+    let on_screen = shown.as_ref().map(|open| &open.poll.question).or(kept);
+    let gone = recorded.iter().filter(|question| Some(**question) != on_screen);
+    let mut actions: Vec<_> = gone.copied().map(conceal).collect();
+    if let Some(OpenQuestion { poll, correct, .. }) =
+        shown.filter(|open| !recorded.contains(&&open.poll.question))
+    {
+        actions.push(RoomAction::Reveal {
+            question: poll.question,
+            correct: Some(correct),
+            tapped_ms: None,
+        });
+    }
+    // Whatever the host would reject would otherwise be sent without end.
+    actions.retain(|action| room.check(None, action).is_ok());
+    actions
+}
+
+pub(super) fn conceal(question: &RoomQuestion) -> RoomAction {
+    RoomAction::Conceal { question: question.clone(), tapped_ms: None }
+}
+
+/// Returns the action, if any, that opens or withdraws the room's poll to match `state`.
 pub(super) fn poll_action(
     state: &AppState,
     client: &Client,
@@ -34,80 +69,79 @@ pub(super) fn poll_action(
     if activity.replaces_stage() {
         return withdraw;
     }
-    // An exam takes precedence over a lesson. While a lesson is being restored after a reload, no
-    // lesson is open, so we would withdraw its poll by mistake.
+    // An exam takes precedence over a lesson, and a lesson that is being restored keeps its poll.
     if room.exam_number().is_some()
         || state.lessons().lesson_to_resume().is_some()
-        || shows_reply(state, room)
+        || shows_reply(state, client)
     {
         return None;
     }
-    let Some(OpenQuestion { poll, correct, is_shown }) = asked(state, room) else {
+    let Some(OpenQuestion { poll, is_shown, .. }) =
+        asked(state, client).filter(|open| !is_over(state, open))
+    else {
         return withdraw;
     };
-    if room.poll.as_ref() != Some(&poll) || (room.revealed && !is_shown) {
-        let has_votes_to_show =
-            !is_shown || !client.journal().scored_votes(&poll.question).is_empty();
-        return if has_votes_to_show && !is_over(state, &poll) {
-            Some(RoomAction::StartPoll(poll))
-        } else {
-            withdraw
-        };
+    if room.poll.as_ref() == Some(&poll) {
+        return None;
     }
-    if !room.revealed {
-        return is_shown.then_some(RoomAction::Reveal { correct });
-    }
-    withdraw.filter(|_| is_over(state, &poll))
+    let has_votes =
+        room.journal.asked(&poll.question).is_some_and(|asked| asked.voters().next().is_some());
+    if has_votes || !is_shown { Some(RoomAction::StartPoll(poll)) } else { withdraw }
 }
 
 /// Returns whether a page has started to play its answer, which the phones should follow on the
 /// stage.
-fn is_over(state: &AppState, poll: &Poll) -> bool {
-    let is_playing_answer = |it: &Reading| {
-        question_id(it) == poll.question && !it.has_open_question() && it.steps().0 > 0
-    };
-    !poll.is_challenge() && state.lessons().open_reading().is_some_and(is_playing_answer)
+fn is_over(state: &AppState, open: &OpenQuestion) -> bool {
+    let is_own = matches!(open.poll.question, RoomQuestion::Page(_)) && !open.poll.is_challenge();
+    is_own
+        && open.is_shown
+        && state.lessons().open_reading().is_some_and(|reading| reading.steps().0 > 0)
 }
 
 /// Returns whether the room has revealed a server's reply, and the stage still shows that reply. This
 /// does not depend on the verdict, which a tab loses when it reloads or takes over.
-fn shows_reply(state: &AppState, room: &Room) -> bool {
-    let vote = ReplyVote::asked_in(room);
+fn shows_reply(state: &AppState, client: &Client) -> bool {
     let is_shown = |(vote, reading): (ReplyVote, &Reading)| {
-        (vote.lesson.as_str(), vote.page) == (reading.lesson().slug.as_str(), reading.page())
+        Some(vote.page) == page_id(reading, client.page_key())
             && state.position().checked_sub(1) == Some(vote.position)
     };
-    room.revealed
+    client.room().is_revealed()
         && state.playback().prompt().is_none()
-        && vote.zip(state.lessons().open_reading()).is_some_and(is_shown)
+        && ReplyVote::asked_in(client.room())
+            .zip(state.lessons().open_reading())
+            .is_some_and(is_shown)
 }
 
 /// Returns the question on the presenter's screen if its answer is still hidden.
-pub(super) fn open_question(state: &AppState, room: &Room) -> Option<RoomQuestion> {
-    if let Some(number) = room.exam_number() {
-        return (!room.revealed).then_some(RoomQuestion::Exam(number));
+pub(super) fn open_question(state: &AppState, client: &Client) -> Option<RoomQuestion> {
+    if let Some(number) = client.room().exam_number() {
+        return Some(RoomQuestion::Exam(number))
+            .filter(|exam| !client.shown_answers().contains(&exam));
     }
-    asked(state, room).filter(|it| !it.is_shown).map(|it| it.poll.question)
+    asked(state, client).filter(|open| !open.is_shown).map(|open| open.poll.question)
 }
 
 /// Returns the question of the open lesson's page, if it has one.
-pub(super) fn asked(state: &AppState, room: &Room) -> Option<OpenQuestion> {
+fn asked(state: &AppState, client: &Client) -> Option<OpenQuestion> {
     let reading = state.lessons().open_reading()?;
+    let page = page_id(reading, client.page_key())?;
     // Participants who have seats answer for their own servers instead.
-    let has_seats = room.participants.values().any(|it| it.seat.is_some());
-    reply_question(state, reading).filter(|_| !has_seats).or_else(|| page_question(reading))
+    let has_seats =
+        client.room().participants.values().any(|participant| participant.seat.is_some());
+    reply_question(state, page.clone())
+        .filter(|_| !has_seats)
+        .or_else(|| page_question(reading, page))
 }
 
 /// Returns the question of how a server replies, if the open prompt or its verdict has it.
-fn reply_question(state: &AppState, reading: &Reading) -> Option<OpenQuestion> {
+fn reply_question(state: &AppState, page: LessonPage) -> Option<OpenQuestion> {
     let (turn, is_shown) = match state.playback().prompt() {
         Some(prompt) => (&prompt.turn, false),
         None => (&state.seats().verdict().filter(|it| it.is_current(state.timeline()))?.turn, true),
     };
     let envelope = turn.message()?;
     let vote = ReplyVote {
-        lesson: reading.lesson().slug.clone(),
-        page: reading.page(),
+        page,
         server: turn.server(),
         kind: envelope.message.kind(),
         message: envelope.id,
@@ -118,33 +152,27 @@ fn reply_question(state: &AppState, reading: &Reading) -> Option<OpenQuestion> {
     let choices = vote.choices();
     let correct = choices.iter().position(|it| *it == question.correct)?;
     let poll = Poll { question: vote.into(), choices: choices.len() as u8, several: false };
-    Some(OpenQuestion { poll, correct: Some([correct as u8].into()), is_shown })
+    Some(OpenQuestion { poll, correct: [correct as u8].into(), is_shown })
 }
 
 /// Returns the page's multiple-choice question or its challenge.
-fn page_question(reading: &Reading) -> Option<OpenQuestion> {
-    let poll = |choices| Poll { question: question_id(reading), choices, several: false };
+fn page_question(reading: &Reading, page: LessonPage) -> Option<OpenQuestion> {
+    let poll = |choices| Poll { question: RoomQuestion::Page(page), choices, several: false };
     if reading.lesson().pages[reading.page()].goal().is_some() {
         return Some(OpenQuestion {
             poll: poll(1),
-            correct: Some([0].into()),
+            correct: [0].into(),
             is_shown: reading.steps().0 > 0,
         });
     }
     let choices = reading.choices();
     (!choices.is_empty()).then(|| OpenQuestion {
         poll: poll(choices.len().try_into().unwrap_or(u8::MAX)),
-        correct: correct_choices(choices),
+        correct: (0..)
+            .zip(choices)
+            .filter(|(_, choice)| choice.is_correct)
+            .map(|(nth, _)| nth)
+            .collect(),
         is_shown: !reading.has_open_question(),
     })
-}
-
-/// Returns the choices with which a vote on a page's question scores.
-pub(super) fn correct_choices(choices: &[PageChoice]) -> Option<BTreeSet<u8>> {
-    Some((0..).zip(choices).filter(|(_, choice)| choice.is_correct).map(|(nth, _)| nth).collect())
-}
-
-/// Returns the identifier that the room uses for the question on the current lesson page.
-pub(super) fn question_id(reading: &Reading) -> RoomQuestion {
-    RoomQuestion::Page { lesson: reading.lesson().slug.clone(), page: reading.page() }
 }

@@ -10,9 +10,9 @@ use room::{Client, Room, RoomAction};
 
 use super::activity::Activity;
 use super::conductor::Conductor;
-use super::custom_lessons::CustomLesson;
+use super::custom_lesson::CustomLesson;
 use super::follower::{Divergence, RunMirror};
-use super::polls::{poll_action, question_id};
+use super::polls::poll_action;
 use super::side_groups::next_side_group_action;
 use crate::{
     Action, AppState, ClockAction, Notice, Panel, Reading, RunAction, SeatAction, UiAction,
@@ -115,10 +115,6 @@ impl Presenting {
         self.conducts().then_some(self.shown)
     }
 
-    pub(super) fn custom_lesson(&self) -> &CustomLesson {
-        &self.custom_lesson
-    }
-
     pub(super) fn set_custom_lesson(&mut self, lesson: CustomLesson) {
         if self.custom_lesson != lesson {
             self.custom_lesson = lesson;
@@ -135,7 +131,9 @@ impl Presenting {
     /// not know about yet.
     pub(super) fn has_unpublished_page(&self, client: &Client, state: &AppState) -> bool {
         let shown = client.room().groups.get(self.shown).and_then(|it| it.shown.lesson.as_ref());
-        let is_new = |it: &Reading| shown.is_none_or(|shown| shown.question() != question_id(it));
+        let is_new = |it: &Reading| {
+            shown.is_none_or(|shown| (&shown.name, shown.page) != (&it.lesson().slug, it.page()))
+        };
         self.conducts()
             && client.is_conductor()
             && !self.has_sync_error()
@@ -208,6 +206,7 @@ impl Presenting {
         }
         let (mut actions, mut room_actions) = (Vec::new(), Vec::new());
         for group in &mut self.groups {
+            group.conductor.set_page_key(client.page_key());
             let step = match &mut group.hidden {
                 None => group.conductor.next(state, room, connected, now.virtual_time, now_ms),
                 Some(hidden) => {

@@ -1,37 +1,16 @@
-//! The kinds of question that a room votes on, and their ids in the room's log.
+//! The vote on how a server handles a message.
 
 use cluster::EnvelopeId;
 use lesson::seat::{Answer, SeatResponse};
 use raft::{MessageKind, RoleKind, ServerId};
 use role_play::Topic;
-use room::{Room, RoomQuestion};
-
-/// The question of a poll.
-///
-/// The protocol has no variant for a reply, so its id is that of the lesson page with the other
-/// fields appended: `game-1#2/AppendEntries/9/12`. Only the conversions in this file know that.
-#[derive(Clone, PartialEq, Eq, Debug)]
-pub enum Question {
-    /// A lesson page's multiple-choice question or challenge.
-    Page {
-        /// The lesson's id.
-        lesson: String,
-        /// The index of the lesson page.
-        page: usize,
-    },
-    /// How a server handles a message.
-    Reply(ReplyVote),
-    /// The exam question with this number.
-    Exam(u64),
-}
+use room::{LessonPage, ReplyQuestion, Room, RoomQuestion};
 
 /// The question of how a server handles a message, on a lesson page where the class plays that server.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct ReplyVote {
-    /// The lesson's id.
-    pub lesson: String,
-    /// The index of the lesson page.
-    pub page: usize,
+    /// The page.
+    pub page: LessonPage,
     /// The server that replies.
     pub server: ServerId,
     /// The message's kind.
@@ -74,41 +53,26 @@ impl ReplyVote {
     /// Returns the question of the room's poll, if it is of this kind.
     #[must_use]
     pub fn asked_in(room: &Room) -> Option<Self> {
-        match Question::from(&room.poll.as_ref()?.question) {
-            Question::Reply(vote) => Some(vote),
-            Question::Page { .. } | Question::Exam(_) => None,
-        }
+        Self::of(&room.poll.as_ref()?.question)
     }
 
-    fn parse(id: &str, page: usize) -> Option<Self> {
-        let (lesson, fields) = id.split_once('#')?;
-        let [server, kind, message, position] = fields.split('/').collect::<Vec<_>>()[..] else {
-            return None;
-        };
+    /// Returns a question, if it is of this kind.
+    #[must_use]
+    pub fn of(question: &RoomQuestion) -> Option<Self> {
+        let RoomQuestion::Reply(reply) = question else { return None };
         Some(Self {
-            lesson: lesson.to_owned(),
-            page,
-            server: ServerId::new(server.parse().ok()?)?,
-            kind: MessageKind::ALL.into_iter().find(|it| it.name() == kind)?,
-            message: EnvelopeId(message.parse().ok()?),
-            position: position.parse().ok()?,
+            page: reply.page.clone(),
+            server: ServerId::new(reply.server.into())?,
+            kind: MessageKind::ALL.into_iter().find(|kind| kind.name() == reply.kind)?,
+            message: EnvelopeId(reply.message),
+            position: reply.position,
         })
     }
 }
 
-impl From<&RoomQuestion> for Question {
-    fn from(id: &RoomQuestion) -> Self {
-        match *id {
-            RoomQuestion::Exam(number) => Self::Exam(number),
-            RoomQuestion::Page { ref lesson, page } => ReplyVote::parse(lesson, page)
-                .map_or_else(|| Self::Page { lesson: lesson.clone(), page }, Self::Reply),
-        }
-    }
-}
-
 impl From<ReplyVote> for RoomQuestion {
-    fn from(ReplyVote { lesson, page, server, kind, message, position }: ReplyVote) -> Self {
-        let (server, kind, message) = (server.number(), kind.name(), message.0);
-        Self::Page { lesson: format!("{lesson}#{server}/{kind}/{message}/{position}"), page }
+    fn from(ReplyVote { page, server, kind, message, position }: ReplyVote) -> Self {
+        let (server, kind) = (server.number() as u8, kind.name().to_owned());
+        Self::Reply(ReplyQuestion { page, server, kind, message: message.0, position })
     }
 }

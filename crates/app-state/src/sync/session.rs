@@ -5,26 +5,27 @@
 
 use std::collections::BTreeSet;
 use std::rc::Rc;
+use std::sync::Arc;
 
 use cluster::Cluster;
-use lesson::{FROM_A_FILE, Lesson};
+use lesson::{Catalog, Lesson};
 use role_play::RolePlay;
-use role_play::results::ranking;
+use role_play::results::{ranking, ranks};
 use room::{
-    Client, FromHost, HostError, ParticipantId, Ranks, Reception, RoomAction, RoomRejection, ToHost,
+    Client, FromHost, HostError, LessonPage, Outbox, ParticipantId, Ranks, Reception, RoomAction,
+    RoomQuestion, RoomRejection, ToHost,
 };
 
 use super::absence::Absences;
 use super::activity::Activity;
-use super::cue::{Cue, Cues};
-use super::custom_lessons::{CustomLesson, CustomLessons};
+use super::custom_lesson::{CustomLesson, Pages, next_page_part, next_source_part};
 use super::director::{Director, Scene, submit};
 use super::follower::{Divergence, MirrorError};
-use super::following::Following;
+use super::following::{Following, solved_vote};
 use super::key_guard::{Decision, KeyGuard};
-use super::polls::open_question;
+use super::polls::{answer_actions, conceal, open_question};
 use super::presenting::{Now, Presenting};
-use super::reveals::Reveals;
+use crate::room::LeftPage;
 use crate::{
     Action, AppState, Forward, Panel, RoomKeys, RoomStep, RunAction, SeatAction, UiAction,
 };
@@ -40,6 +41,10 @@ const UNTIL_NEXT_ACTIVITY: u64 = u64::MAX;
 /// The number of participants to remove at a time, and the pause between two such batches in
 /// milliseconds. Together they stay below the host's rate limit.
 const REMOVALS: (usize, u64) = (15, 200);
+
+/// How long after an outage a room stays open at least, in milliseconds. The phones reconnect sooner, and may
+/// have votes to send.
+const RECONNECT_MS: u64 = 5_000;
 
 /// An event on the connection to the host.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -66,6 +71,8 @@ pub enum Effect {
     RetryLater,
     /// Records that the connection works, and saves the membership for a reload.
     Admitted,
+    /// Stores the outbox, which the same member's next tab must [restore](Client::restore).
+    StoreOutbox(Outbox),
     /// Saves the results of the room, which has ended.
     Ended,
     /// Parses the source of the room's custom lesson as untrusted input. The tab must pass the
@@ -92,13 +99,17 @@ pub struct Session {
     /// The role-play games, computed from the client's journal.
     play: RolePlay,
     absences: Absences,
-    cues: Cues,
     guard: KeyGuard,
     director: Director,
     presenting: Presenting,
     following: Following,
-    reveals: Reveals,
-    custom_lessons: CustomLessons,
+    /// The source of the custom lesson that this tab was last asked to parse.
+    source: Option<Arc<str>>,
+    pages: Pages,
+    /// The outbox as this tab last stored it.
+    stored_outbox: Outbox,
+    /// The time at which this tab was last without a connection, in milliseconds.
+    last_outage_ms: Option<u64>,
     /// Whether the presenter has asked to end the room.
     is_ending: bool,
     /// Whether this is a presenter's tab that has yet to show the results of the room that has just ended.
@@ -121,16 +132,17 @@ impl Session {
     #[must_use]
     pub fn new(client: Client, conducted: Option<usize>) -> Self {
         let mut session = Self {
+            stored_outbox: client.outbox(),
             client,
             play: RolePlay::default(),
             absences: Absences::default(),
-            cues: Cues::default(),
             guard: KeyGuard::default(),
             director: Director::default(),
             presenting: conducted.map(Presenting::conducting).unwrap_or_default(),
             following: Following::default(),
-            reveals: Reveals::default(),
-            custom_lessons: CustomLessons::default(),
+            source: None,
+            pages: Pages::default(),
+            last_outage_ms: None,
             is_ending: false,
             opens_results: false,
             is_joining: true,
@@ -139,7 +151,7 @@ impl Session {
             rejection: None,
             removals: (Vec::new(), 0),
         };
-        session.read_journal();
+        session.play.catch_up(&session.client.room().journal);
         session
     }
 
@@ -151,7 +163,7 @@ impl Session {
         let before = (self.activity(), self.client.room().poll.clone());
         let reception = match event {
             SessionEvent::Open => return vec![Effect::Send(self.client.greeting())],
-            SessionEvent::Message(text) => self.client.receive(text),
+            SessionEvent::Message(text) => self.client.receive(text, now_ms),
             SessionEvent::Closed { is_outage: false }
                 if !self.client.is_member() && self.client.code().is_empty() =>
             {
@@ -159,7 +171,7 @@ impl Session {
             }
             SessionEvent::Closed { .. } => Reception::Gap,
         };
-        self.read_journal();
+        self.play.catch_up(&self.client.room().journal);
         if before != (self.activity(), self.client.room().poll.clone()) {
             self.rejection.take_if(|(_, until_ms)| *until_ms == UNTIL_NEXT_ACTIVITY);
         }
@@ -172,6 +184,7 @@ impl Session {
             }
             Reception::Gap => {
                 self.client.mark_disconnected();
+                self.last_outage_ms = Some(now_ms);
                 Some(Effect::RetryLater)
             }
             Reception::Error(error) => return vec![Effect::Leave(RoomError::Host(error))],
@@ -180,56 +193,71 @@ impl Session {
         self.opens_results = self.client.room().has_ended && self.client.is_presenter();
         effect
             .into_iter()
-            .chain(self.parse_new_lessons())
+            .chain(self.parse_new_lesson())
             .chain(self.send())
             .chain([Effect::Render])
             .collect()
     }
 
-    fn read_journal(&mut self) {
-        self.play.catch_up(self.client.journal());
-        self.cues.catch_up(self.client.journal());
-    }
-
-    /// Returns the effects that parse the custom lessons which this tab lacks.
-    fn parse_new_lessons(&mut self) -> Vec<Effect> {
-        let sources = self.custom_lessons.request_new(&self.cues.lesson, &self.client);
-        self.adopt_custom_lesson();
-        sources.into_iter().map(Effect::ParseLesson).collect()
+    /// Returns the effect that parses the room's custom lesson, if it has changed.
+    fn parse_new_lesson(&mut self) -> Option<Effect> {
+        let source = self.client.room().lesson.get();
+        if source == self.source.as_ref() {
+            return None;
+        }
+        self.source = source.cloned();
+        self.presenting
+            .set_custom_lesson(source.map_or(CustomLesson::None, |_| CustomLesson::Pending));
+        Some(Effect::ParseLesson(Rc::from(&**source?)))
     }
 
     /// Completes an [`Effect::ParseLesson`]. `lesson` is `None` if the source is invalid.
-    pub fn set_parsed_lesson(&mut self, source: &Rc<str>, lesson: Option<Rc<Lesson>>) {
-        self.custom_lessons.set_parsed(source, lesson);
-        self.adopt_custom_lesson();
+    pub fn set_parsed_lesson(&mut self, source: &str, lesson: Option<Rc<Lesson>>) {
+        if self.source.as_deref() == Some(source) {
+            self.presenting
+                .set_custom_lesson(lesson.map_or(CustomLesson::None, CustomLesson::Parsed));
+        }
     }
 
-    fn adopt_custom_lesson(&mut self) {
-        let current = self.custom_lessons.get(self.cues.lesson.current());
-        self.presenting.set_custom_lesson(current.cloned().unwrap_or_default());
-    }
-
-    /// Sends the next part of the custom lesson that the conductor has open, if the room lacks it.
+    /// Sends the next part that the room lacks of the custom lesson that the conductor has open.
     fn send_lesson(&mut self, state: &AppState) {
         self.is_lesson_unsent = false;
-        let lesson = state.lessons.open_reading().map(|reading| reading.lesson());
-        let Some(lesson) = lesson.filter(|lesson| lesson.slug == FROM_A_FILE && self.conducts())
+        let reading = state
+            .lessons
+            .open_reading()
+            .filter(|reading| reading.lesson().is_custom() && self.conducts());
+        let (Some(reading), Some(key), room) =
+            (reading, self.client.page_key(), self.client.room())
         else {
             return;
         };
-        let (stored, source) = (&self.cues.lesson, lesson.source.as_ref());
-        // If the journal is full, retrying would only flood the host.
-        let Some(part) =
-            stored.next_part(source).filter(|_| self.rejection() != Some(RoomRejection::Full))
-        else {
-            self.is_lesson_unsent = source.is_none_or(|source| !stored.holds(source));
-            return;
-        };
-        // The votes so far were for the previous lesson's question, which has the same ID.
-        if matches!(self.activity(), Activity::Vote | Activity::Challenge) {
-            self.client.submit(RoomAction::DismissPoll);
+        if let Some(part) =
+            next_source_part(reading, room).or_else(|| next_page_part(reading, room, key))
+        {
+            self.is_lesson_unsent = room.check(room.conductor, &part).is_err();
+            if !self.is_lesson_unsent {
+                self.client.submit(part);
+            }
         }
-        self.client.submit(Cue::Lesson(part).into());
+    }
+
+    /// Records what this tab's screen shows of an answer, or that its participant has solved a challenge.
+    /// This also happens without a connection.
+    fn record_taps(&mut self, state: &AppState, now_ms: u64) {
+        // After a reload during an outage, the tab does not know yet who the conductor is.
+        let is_new = self.client.room().number == 0;
+        let actions = if self.presenting.conducts() && (self.client.is_conductor() || is_new) {
+            answer_actions(state, &self.client, self.activity())
+        } else if is_new {
+            // The answers in the outbox left the screen when their tab was closed.
+            self.client.shown_answers().into_iter().map(conceal).collect()
+        } else {
+            let is_attempting = self.is_attempting_challenge(state) && !self.is_vote_rejected;
+            solved_vote(&self.client, state).filter(|_| is_attempting).into_iter().collect()
+        };
+        for action in actions {
+            self.client.submit_at(action, now_ms);
+        }
     }
 
     /// Returns whether the room takes its runs and polls from this tab.
@@ -259,8 +287,12 @@ impl Session {
         }
     }
 
-    fn send(&mut self) -> Option<Effect> {
-        self.client.next_message().map(Effect::Send)
+    /// Returns the effects that store the outbox and send the next message.
+    fn send(&mut self) -> Vec<Effect> {
+        let outbox = self.client.outbox();
+        let has_changed = std::mem::replace(&mut self.stored_outbox, outbox.clone()) != outbox;
+        let store = has_changed.then_some(Effect::StoreOutbox(outbox));
+        store.into_iter().chain(self.client.next_message().map(Effect::Send)).collect()
     }
 
     /// Synchronizes the app state and the room in both directions. `is_reconnecting` is `true` if
@@ -273,13 +305,12 @@ impl Session {
             if std::mem::take(&mut self.opens_results) {
                 return vec![Effect::Dispatch(UiAction::Open(Panel::Room).into())];
             }
-            // The results may come from the browser's storage, without any message from the host.
-            return [self.parse_new_lessons(), Self::sync_without_room(state)].concat();
+            return Self::sync_without_room(state);
         }
         self.presenting.finish_takeover();
-        match self.conducts() {
-            true => self.reveals.observe(state, &self.client),
-            false => self.reveals = Reveals::default(),
+        self.record_taps(state, now.ms);
+        if !self.client.is_connected() && self.last_outage_ms.is_some() {
+            self.last_outage_ms = Some(now.ms);
         }
         self.guard.observe(self.decision(state), now.ms);
         let before = (self.is_confirming(), self.is_lesson_unsent);
@@ -292,8 +323,8 @@ impl Session {
             (true, true) => self.present(state, now),
             (true, false) if self.activity().replaces_stage() => Vec::new(),
             (true, false) => {
-                let custom = self.presenting.custom_lesson().get();
-                self.following.sync(&mut self.client, state, custom).into_iter().collect()
+                let is_attempting = self.is_attempting_challenge(state);
+                self.following.sync(&mut self.client, state, is_attempting).into_iter().collect()
             }
         };
         self.replace_absent(now.ms);
@@ -301,7 +332,7 @@ impl Session {
         let keys = self.director.keys(&self.client, state, &self.play);
         let is_presenter = self.client.is_presenter();
         let has_voters = is_presenter && !self.client.room().participants.is_empty();
-        let left_page = self.cues.left_page(&state.lessons.curriculum().catalog);
+        let left_page = self.left_page(&state.lessons.curriculum().catalog);
         let keys = RoomKeys { is_presenter, has_voters, left_page, ..keys };
         if (actions.is_empty() || state.room.keys.pressed.is_some()) && keys != state.room.keys {
             actions.push(UiAction::SetRoomKeys(keys).into());
@@ -331,7 +362,7 @@ impl Session {
             return Some(Decision::Confirmation);
         }
         let leave = Some(self.activity()).filter(|it| it.replaces_stage()).map(Decision::Leave);
-        leave.or_else(|| open_question(state, self.client.room()).map(Decision::Vote))
+        leave.or_else(|| open_question(state, &self.client).map(Decision::Vote))
     }
 
     /// Handles the key that the presenter has pressed, unless the press is a slip.
@@ -388,19 +419,14 @@ impl Session {
         {
             return actions;
         }
-        if self.client.is_idle() {
-            // Anything else might withdraw the poll or replace its lesson.
-            self.keep_votes();
-            self.publish_reveals();
-        }
-        if self.client.is_idle() && std::mem::take(&mut self.is_ending) {
+        let awaits_phones = self.last_outage_ms.is_some_and(|ms| now.ms < ms + RECONNECT_MS);
+        if self.client.is_idle() && !awaits_phones && std::mem::take(&mut self.is_ending) {
             self.publish_ranks();
             self.client.submit(RoomAction::End);
         }
         if self.client.is_idle() {
             let has_new_page = self.presenting.has_unpublished_page(&self.client, state);
-            let (play, cues) = (&self.play, &self.cues);
-            let scene = Scene { state, play, cues, has_new_page, seed: now.random };
+            let scene = Scene { state, play: &self.play, has_new_page, seed: now.random };
             let actions = self.director.sync(&mut self.client, scene);
             if !actions.is_empty() {
                 return actions;
@@ -416,47 +442,32 @@ impl Session {
         self.presenting.sync(&mut self.client, activity, state, now)
     }
 
-    /// Scores the votes on a question whose answer the screen has revealed.
-    fn publish_reveals(&mut self) {
-        // Another activity must not be interrupted by a poll, unless it is about to end anyway.
-        if self.activity().panel().is_none() || self.is_ending {
-            for action in self.reveals.next(&self.client, &self.cues.lesson) {
-                self.client.submit(action);
-            }
-        }
-    }
-
-    fn ranks(&self) -> Ranks {
-        let standings = ranking(self.client.room(), &self.play);
-        let ranks = standings.iter().map(|standing| (standing.player, standing.rank));
-        Ranks { count: standings.len(), ranks: ranks.collect() }
-    }
-
     /// Gives the phones their ranks, unless the presenter hides the scores.
     fn publish_ranks(&mut self) {
-        let ranks = self.ranks();
-        if ranks != self.cues.ranks && !self.client.room().answering.hides_scores {
-            self.client.submit(Cue::Ranks(ranks).into());
-        }
-    }
-
-    /// Asks the host to keep the votes, once the room has had a poll that the presenter can return to.
-    fn keep_votes(&mut self) {
-        let has_space = self.rejection() != Some(RoomRejection::Full);
-        if !self.cues.keeps_votes && self.client.room().poll.is_some() && has_space {
-            self.client.submit(Cue::KeepVotes.into());
+        let ranks = ranks(self.client.room(), &self.play);
+        if ranks != self.client.room().ranks && !self.client.room().answering.hides_scores {
+            self.client.submit(RoomAction::Ranks(ranks));
         }
     }
 
     /// Stores the page at which the presenter has left the plan, so that a new tab can continue there.
     fn keep_left_page(&mut self, state: &AppState) {
-        if self.client.is_conductor()
-            && !matches!(self.rejection(), Some(RoomRejection::Full | RoomRejection::QuotaExceeded))
-            && let Some(reading) = state.lessons.planned_reading()
-            && let Some(cue) = self.cues.cue_for_leaving(reading)
-        {
-            self.client.submit(cue.into());
+        let Some(reading) = state.lessons.planned_reading().filter(|reading| reading.is_closed())
+        else {
+            return;
+        };
+        let left =
+            LessonPage { lesson: reading.lesson().slug.clone(), page: reading.page() as u64 };
+        if self.client.is_conductor() && self.client.room().left.as_ref() != Some(&left) {
+            self.client.submit(RoomAction::Left(left));
         }
+    }
+
+    /// Returns the page at which the presenter last left the plan, if the catalog has its lesson.
+    fn left_page(&self, catalog: &Catalog) -> Option<LeftPage> {
+        let left = self.client.room().left.as_ref()?;
+        let lesson = catalog.lessons().iter().position(|lesson| lesson.slug == left.lesson)?;
+        Some(LeftPage { lesson, page: left.page as usize })
     }
 
     fn remove_next(&mut self, now_ms: u64) {
@@ -469,11 +480,12 @@ impl Session {
         }
     }
 
-    /// Submits an action. During a long disconnection, the queue can fill up. Further actions are
-    /// then dropped.
-    pub fn ask(&mut self, action: RoomAction) -> Vec<Effect> {
-        (self.rejection, self.is_vote_rejected) = (None, false);
-        self.client.submit(action);
+    /// Submits an action that the user has taken at `now_ms`. During a long disconnection, the queue can
+    /// fill up. Further actions are then dropped.
+    pub fn ask(&mut self, action: RoomAction, now_ms: u64) -> Vec<Effect> {
+        let is_vote = matches!(action, RoomAction::Vote { .. });
+        self.is_vote_rejected = !self.client.submit_at(action, now_ms) && is_vote;
+        self.rejection = None;
         self.send().into_iter().chain([Effect::Render]).collect()
     }
 
@@ -486,15 +498,12 @@ impl Session {
 
     /// Reveals the answer to the exam question, unless that question has only just appeared.
     pub fn reveal_exam(&mut self, correct: BTreeSet<u8>, now_ms: u64) -> Vec<Effect> {
-        if !self.guard.admits(now_ms) {
+        let Some(number) = self.client.room().exam_number().filter(|_| self.guard.admits(now_ms))
+        else {
             return Vec::new();
-        }
-        self.conduct(RoomAction::Reveal { correct: Some(correct) })
-    }
-
-    /// Stores the order of the lessons in the room, for the presenter's other tabs.
-    pub fn store_lesson_order(&mut self, order: &str) -> Vec<Effect> {
-        self.ask(Cue::Order(order.to_owned()).into())
+        };
+        let question = RoomQuestion::Exam(number);
+        self.ask(RoomAction::Reveal { question, correct: Some(correct), tapped_ms: None }, now_ms)
     }
 
     /// Requests a step, which a later [`sync`](Self::sync) takes.
@@ -536,11 +545,14 @@ impl Session {
     /// action.
     #[must_use]
     pub fn is_vote_lost(&self) -> bool {
-        let (room, journal) = (self.client.room(), self.client.journal());
+        let room = self.client.room();
         let unanswered = self.client.queued_votes().next_back().filter(|_| room.has_ended);
-        let is_missing = unanswered.is_some_and(|(question, chosen)| {
-            journal.latest_votes(room, question).values().all(|recorded| recorded != chosen)
-        });
+        let is_missing = unanswered.zip(self.client.participant_id()).is_some_and(
+            |((question, chosen), you)| {
+                room.journal.asked(question).and_then(|asked| asked.latest_vote(you))
+                    != Some(chosen)
+            },
+        );
         self.is_vote_rejected || is_missing
     }
 
@@ -549,10 +561,8 @@ impl Session {
     pub fn own_rank(&self) -> Option<(usize, usize)> {
         let you =
             self.client.participant_id().filter(|_| !self.client.room().answering.hides_scores)?;
-        // The results that an earlier release stored on a phone have everyone's scores instead.
-        let Ranks { count, ranks } =
-            if self.client.journal().is_partial() { self.cues.ranks.clone() } else { self.ranks() };
-        ranks.into_iter().find(|(id, _)| *id == you).map(|(_, rank)| (rank, count))
+        let Ranks { count, ranks } = &self.client.room().ranks;
+        ranks.iter().find(|(id, _)| *id == you).map(|(_, rank)| (*rank, *count))
     }
 
     /// Starts to remove all participants who are disconnected.
@@ -606,13 +616,7 @@ impl Session {
     /// Returns the room's current activity.
     #[must_use]
     pub fn activity(&self) -> Activity {
-        Activity::of(self.client.room(), &self.play, &self.cues)
-    }
-
-    /// Returns the order of the lessons that is stored in the room.
-    #[must_use]
-    pub fn lesson_order(&self) -> Option<&Rc<str>> {
-        self.cues.order.as_ref()
+        Activity::of(self.client.room(), &self.play)
     }
 
     /// Returns whether this tab needs the lessons: to show one, to start or continue the plan, or to
@@ -621,24 +625,39 @@ impl Session {
     pub fn needs_lessons(&self) -> bool {
         let (room, is_presenter) = (self.client.room(), self.client.is_presenter());
         let has_lesson = room.groups.iter().any(|group| group.shown.lesson.is_some());
-        let has_scores = room.participants.values().any(|participant| participant.answered > 0);
-        let has_votes = has_scores || !self.client.journal().unscored(room).is_empty();
+        let has_votes = room.journal.questions.iter().any(|asked| asked.voters().next().is_some());
         let has_results = has_votes && (is_presenter || self.activity() == Activity::Summary);
-        has_lesson || has_results || (is_presenter && self.cues.has_plan())
+        let has_plan =
+            room.left.is_some() || room.order.as_ref().is_some_and(|order| !order.is_empty());
+        has_lesson || has_results || has_plan
     }
 
-    /// Returns the room's custom lesson, once this tab has parsed it.
+    /// Returns a lesson that has only this page of a custom lesson, as far as it has been shown.
     #[must_use]
-    pub fn custom_lesson(&self) -> Option<&Rc<Lesson>> {
-        self.presenting.custom_lesson().get()
+    pub fn custom_page(&self, id: &LessonPage) -> Option<Rc<Lesson>> {
+        self.pages.get(self.client.room(), id)
     }
 
-    /// Returns the version of the custom lesson that a vote belongs to, once this tab has parsed it.
-    /// A vote from an earlier release has no version, which is no loss if the room had only one.
+    /// Returns whether the participant is attempting the room's challenge. That is the case if they
+    /// have the challenge's lesson page open and the presenter has not revealed the solution.
     #[must_use]
-    pub fn custom_lesson_at(&self, version: Option<usize>) -> Option<&Rc<Lesson>> {
-        let only = self.cues.lesson.current().filter(|_| self.cues.lesson.versions().len() == 1);
-        self.custom_lessons.get(version.or(only)).and_then(CustomLesson::get)
+    pub fn is_attempting_challenge(&self, state: &AppState) -> bool {
+        let room = self.client.room();
+        let poll = room.poll.as_ref().filter(|poll| {
+            poll.is_challenge() && !room.is_revealed() && !self.client.is_presenter()
+        });
+        let (Some(id), Some(reading)) =
+            (poll.and_then(|poll| poll.question.page()), state.lessons.open_reading())
+        else {
+            return false;
+        };
+        match self.custom_page(id) {
+            Some(page) => {
+                reading.lesson().is_custom()
+                    && page.pages[0].lines == reading.lesson().pages[reading.page()].lines
+            }
+            None => (&id.lesson, id.page) == (&reading.lesson().slug, reading.page() as u64),
+        }
     }
 
     /// Returns whether the room cannot carry the custom lesson that the presenter has open.

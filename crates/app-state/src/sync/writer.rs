@@ -1,12 +1,15 @@
 //! Serializes a group's run for the other browser tabs in a room. They receive it as lines of text,
 //! along with the position that the presenter is viewing.
 
-use cluster::history::{Branch, Run, TimedCommand};
+use std::rc::Rc;
+
+use cluster::history::{Branch, History, Run, TimedCommand};
 use cluster::{Cluster, Command};
 use raft::Micros;
-use room::{GroupView, RoomGroup, RunEdit, RunText, ShownLesson};
+use room::{GroupView, RoomGroup, RoomToken, RunEdit, RunText, ShownLesson};
 use share::lines::{CommandLines, write_header};
 
+use super::custom_lesson::page_id;
 use crate::state::AppState;
 
 /// The maximum total size of the commands in one update to the room, in bytes. Commands that do not
@@ -24,6 +27,8 @@ pub struct RunWriter {
     commands: Vec<TimedCommand>,
     /// The serialized form of `commands`.
     lines: Vec<String>,
+    /// The presenter's secret, without which the pages of a custom lesson have no IDs.
+    pub(super) page_key: Option<RoomToken>,
 }
 
 /// The reason why a run cannot be published.
@@ -41,12 +46,33 @@ pub fn checksum(cluster: &Cluster) -> String {
     format!("{:016x}", cluster.checksum())
 }
 
-/// Returns the progress of the open lesson, in the format that we send to the other tabs.
-pub(super) fn published_lesson(state: &AppState) -> Option<ShownLesson> {
-    state.lessons.open_reading().map(|reading| reading.to_remote(state.has_diverged()))
+/// Returns the history as far as the screen has shown it. A teacher who has rehearsed a custom lesson has the
+/// commands of its later pages in the run already.
+fn shown_history(state: &AppState) -> Rc<History> {
+    let history = state.audience_history();
+    let custom = state.lessons.reading().filter(|reading| reading.lesson().is_custom());
+    // The presenter is at an earlier position than the page while its setup is replayed.
+    let setup = custom
+        .filter(|reading| reading.is_replaying())
+        .map_or(0, |reading| reading.to_remote(false).position);
+    let shown = state.position().max(setup);
+    if custom.is_some() && shown < history.branch().len() {
+        history.until(shown).into()
+    } else {
+        history
+    }
 }
 
 impl RunWriter {
+    /// Returns the progress of the open lesson, in the format that we send to the other tabs.
+    fn published_lesson(&self, state: &AppState) -> Option<ShownLesson> {
+        let reading = state.lessons.open_reading()?;
+        Some(ShownLesson {
+            id: page_id(reading, self.page_key),
+            ..reading.to_remote(state.has_diverged())
+        })
+    }
+
     /// Returns the update for group `number`, or `None` if the room is up to date. `now` is the
     /// group's virtual time, and `room_copy` is the room's copy of the group. `last_handled` is the
     /// ID of the last participant request that was processed.
@@ -61,7 +87,7 @@ impl RunWriter {
         room_copy: &RoomGroup,
         last_handled: u64,
     ) -> Result<Option<GroupView>, PublishError> {
-        let history = state.audience_history();
+        let history = shown_history(state);
         let branch = history.branch();
         self.serialize(branch)?;
         let edit = self.diff(&room_copy.run, branch.len());
@@ -80,7 +106,7 @@ impl RunWriter {
             slowdown,
             holds: state.timeline.is_holding(),
             resumes: state.playback.resumes(),
-            lesson: published_lesson(state).map(Box::new),
+            lesson: self.published_lesson(state).map(Box::new),
             pending_question: self.serialize_prompt(state, branch),
             checksum: if state.position() <= steps {
                 checksum(state.timeline.recorded_cluster())

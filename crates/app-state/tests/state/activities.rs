@@ -4,7 +4,7 @@ use app_state::sync::{Activity, ReplyVote};
 use app_state::{Forward, LessonAction, Panel, RoomStep, SeatAction, TravelAction, UiAction};
 use lesson::Track;
 use role_play::Game;
-use room::{ParticipantId, Room, RoomRejection};
+use room::{ParticipantId, Room};
 
 use super::class::{Class, lesson};
 
@@ -133,7 +133,10 @@ fn a_vote_is_pending_until_the_host_has_it() {
     class.apply(0, LessonAction::Open(lesson("game-2"), 1));
     let votes = |class: &Class| {
         let client = class.tabs[1].session.client();
-        (client.pending_vote().cloned(), client.room().votes.get(&ParticipantId(1)).cloned())
+        (
+            client.pending_vote().cloned(),
+            client.room().votes().get(&ParticipantId(1)).copied().cloned(),
+        )
     };
     class.disconnect(1);
     for choice in [0, 1] {
@@ -186,7 +189,7 @@ fn the_plan_continues_at_the_page_where_the_presenter_left_it() {
 #[test]
 fn a_resumed_room_fetches_the_lessons_for_its_plan_and_its_results() {
     let choose_plan = |class: &mut Class| {
-        class.with_session(0, |session| session.store_lesson_order("track=workshop"));
+        class.ask(0, room::RoomAction::Order("track=workshop".to_owned()));
     };
     let leave_plan = |class: &mut Class| class.apply(0, LessonAction::Open(lesson("game-2"), 1));
     // This lesson is not in the plan, so the room stores only the vote.
@@ -270,7 +273,7 @@ fn a_held_key_never_ends_a_game() {
 fn advance_to_vote(class: &mut Class, is_about_reply: bool) {
     let is_found = (0..100).any(|_| {
         class.apply(0, LessonAction::Forward);
-        let poll = room(class).poll.as_ref().filter(|_| !room(class).revealed);
+        let poll = room(class).poll.as_ref().filter(|_| !room(class).is_revealed());
         poll.is_some() && ReplyVote::asked_in(room(class)).is_some() == is_about_reply
     });
     assert!(is_found, "the lesson has no such vote");
@@ -283,31 +286,31 @@ fn a_question_reopens_with_its_votes_and_scores_each_participant_once() {
         class.apply(0, LessonAction::Open(lesson("game-1"), 0));
         advance_to_vote(&mut class, is_about_reply);
         class.vote(1);
-        let (poll, votes) = (room(&class).poll.clone(), room(&class).votes.clone());
+        let poll = room(&class).poll.clone();
+        let status = |class: &Class| (room(class).votes().len(), room(class).is_revealed());
         class.apply(0, TravelAction::Undo);
         assert_ne!(room(&class).poll, poll);
         class.restart_host();
         class.apply(0, LessonAction::Forward);
         class.resume(0);
-        assert_eq!((&room(&class).poll, &room(&class).votes), (&poll, &votes));
+        assert_eq!((&room(&class).poll, status(&class)), (&poll, (1, false)));
 
         class.apply(0, LessonAction::Forward);
-        class.vote(2);
-        assert_eq!(class.tabs[2].session.rejection(), Some(RoomRejection::Revealed));
-        assert!(class.tabs[2].session.is_vote_lost());
+        let scores = |class: &Class| -> Vec<_> {
+            room(class).participants.values().map(|one| (one.correct, one.answered)).collect()
+        };
+        let revealed = scores(&class);
+        assert_eq!((revealed[0].1, revealed[1].1), (1, 0));
         while room(&class).poll == poll {
             class.apply(0, LessonAction::Backward);
         }
         class.apply(0, LessonAction::Forward);
-        assert_eq!((&room(&class).votes, room(&class).revealed), (&votes, false));
+        assert_eq!(status(&class), (1, false));
         class.cast(1, 1);
         class.vote(2);
-        assert!(!class.tabs[2].session.is_vote_lost());
         class.apply(0, LessonAction::Forward);
-        assert_eq!((room(&class).votes.len(), room(&class).revealed), (2, true));
-        let scores: Vec<_> =
-            room(&class).participants.values().map(|it| (it.correct, it.answered)).collect();
-        assert_eq!(scores, [(scores[1].0, 1); 2], "only the first answers count, which are equal");
+        assert_eq!(status(&class), (2, true));
+        assert_eq!(scores(&class), revealed, "a vote after the answer was shown has no score");
     }
 }
 

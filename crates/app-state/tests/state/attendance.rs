@@ -201,7 +201,7 @@ fn the_checks_find_the_faults_of_the_third_rules() {
     let people: Vec<_> = (0..31).map(person).collect();
     let faults = |rules, seed| {
         let players = (1..=5).map(ParticipantId).collect();
-        let start = Move::Start { game: Game::Election, seed, players, uncorrected: false, rules };
+        let start = Game::Election.start(rules, seed, players, false);
         play(&people, 0, |class| class.ask(0, start))
     };
     // Fixed seeds: the old rules do not show every fault in every game.
@@ -272,32 +272,79 @@ fn a_phone_that_sleeps_through_the_end_has_its_score_and_only_a_final_rank() {
 fn a_review_counts_reply_votes_under_the_rules_of_the_games() {
     let (mut class, follower) = replication_game();
     class.finish_game();
+    let page = |page| room::LessonPage { lesson: "game-2".to_owned(), page };
     let vote = |kind, position| {
-        let (lesson, server) = ("game-2".to_owned(), ServerId::new(3).expect("S3 is a server"));
-        let vote = ReplyVote { lesson, page: 2, server, kind, message: EnvelopeId(1), position };
-        (vote.into(), [position as u8].into())
+        let server = ServerId::new(3).expect("S3 is a server");
+        let vote = ReplyVote { page: page(2), server, kind, message: EnvelopeId(1), position };
+        (vote.into(), position as u8)
     };
-    let page = RoomQuestion::Page { lesson: "game-2".to_owned(), page: 5 };
-    let mut votes = vec![(page.clone(), [1].into())];
+    let page = RoomQuestion::Page(page(5));
+    let mut votes = vec![(page.clone(), 1)];
     votes.extend(MessageKind::ALL.into_iter().flat_map(|kind| [vote(kind, 0), vote(kind, 1)]));
     let (you, play) = (ParticipantId(follower as u32), class.tabs[0].session.play());
-    let journal = class.tabs[0].session.client().journal();
-    let mistakes = review::of_participant(you, journal, play, &votes);
+    let review = |room: &room::Room| -> Vec<_> {
+        review::mistakes(room, play, Some(you))
+            .into_iter()
+            .map(|(subject, tally)| (subject, tally.wrong()))
+            .collect()
+    };
+    let mut room = class.tabs[0].session.client().room().clone();
+    let in_games = review(&room);
+    for (question, correct) in votes {
+        let ask = room::RoomAction::StartPoll(room::Poll {
+            question: question.clone(),
+            choices: 3,
+            several: false,
+        });
+        let vote = room::RoomAction::Vote {
+            question: question.clone(),
+            chosen: [2].into(),
+            tapped_ms: None,
+        };
+        let reveal =
+            room::RoomAction::Reveal { question, correct: Some([correct].into()), tapped_ms: None };
+        for (by, action) in [(None, ask), (Some(you), vote), (None, reveal)] {
+            room.apply(&room::RoomEntry {
+                number: room.number + 1,
+                at_ms: 1 << 40,
+                by,
+                action,
+                names: Vec::new(),
+            });
+        }
+    }
+    let mistakes = review(&room);
     let counts = |mistakes: &[(Subject, usize)], subject: &Subject| -> Vec<usize> {
         mistakes.iter().filter(|(other, _)| other == subject).map(|(_, count)| *count).collect()
     };
     for topic in [Topic::GrantVote, Topic::CountVotes, Topic::AcceptEntries, Topic::StepDown] {
         let rule = Subject::Rule(topic);
-        let in_game: usize =
-            counts(&review::of_participant(you, journal, play, &[]), &rule).iter().sum();
+        let in_game: usize = counts(&in_games, &rule).iter().sum();
         assert_eq!(counts(&mistakes, &rule), [in_game + 2], "{topic:?}");
     }
     let polls: Vec<_> = mistakes
         .into_iter()
         .filter(|(subject, _)| matches!(subject, Subject::Poll { .. }))
         .collect();
-    let poll = Subject::Poll { question: page, lesson_version: None, correct: [1].into() };
+    let poll = Subject::Poll { question: page, correct: [1].into() };
     assert_eq!(polls, [(poll, 1)]);
+}
+
+#[test]
+fn a_removed_participant_leaves_the_totals_of_a_game() {
+    let (mut class, follower) = replication_game();
+    class.finish_game();
+    let you = ParticipantId(follower as u32);
+    let answers = |class: &Class| {
+        let session = &class.tabs[0].session;
+        let all =
+            role_play::results::decisions(session.client().room(), &session.play().rounds()[0]);
+        all.filter(|decision| decision.player == you).count()
+    };
+    assert!(answers(&class) > 0);
+    class.set_asleep(follower, true);
+    class.ask(0, room::RoomAction::Remove(you));
+    assert_eq!(answers(&class), 0);
 }
 
 proptest! {

@@ -1,19 +1,23 @@
-//! Tests that the results list every vote that a phone showed as received, and no other.
+//! Tests the scoring rule. The test notes when each person taps and what the projector shows, scores from
+//! that record alone, and compares the result with the rows of the CSV.
 
 use std::collections::{BTreeMap, BTreeSet};
 
 use app_state::sync::review::answered_questions;
 use app_state::sync::{Activity, Session};
 use app_state::{LessonAction, Panel, RoomStep, UiAction};
-use lesson::{FROM_A_FILE, Track};
+use lesson::seat::{Answer, SeatResponse};
+use lesson::{Lesson, Track};
 use proptest::prelude::*;
+use raft::RoleKind;
 use room::{ParticipantId, RoomAction, RoomQuestion};
 use test_support::cases::cases;
 use test_support::lessons::lesson_file;
 
 use super::class::{Class, custom_lesson, lesson};
 
-const PHONES: usize = 3;
+/// The tab of the presenter's second device. The phones are the tabs after it.
+const TABLET: usize = 1;
 
 #[derive(Clone, Debug)]
 enum Event {
@@ -22,194 +26,298 @@ enum Event {
     Backward,
     /// Opens a page of a lesson of the course.
     OpenPage(usize),
-    /// Opens a page of a new version of a custom lesson.
-    Edit(usize),
-    StopHost,
-    /// Starts the host. The tabs reconnect one by one, beginning with this one.
-    StartHost(usize),
+    /// Opens a page of a custom lesson that has these questions, with new speaker notes.
+    Edit(Vec<usize>, usize),
+    OpenExam,
+    Cut(usize),
+    Reconnect(usize),
+    KillHost,
     Reload(usize),
+    /// Closes a tab, and opens the room in a new one.
+    Reopen(usize),
     SwitchDevice,
+    AddPhone,
 }
 
 fn event() -> impl Strategy<Value = Event> {
+    let tab = || prop_oneof![Just(0), 0..7_usize];
+    let questions = prop::sample::subsequence(vec![0, 1, 2, 3], 2..=4);
     prop_oneof![
-        10 => (1..=PHONES, 0..2_u8).prop_map(|(phone, choice)| Event::Vote(phone, choice)),
-        8 => Just(Event::Forward),
-        3 => Just(Event::Backward),
-        2 => (1..3_usize).prop_map(Event::OpenPage),
-        2 => (0..3_usize).prop_map(Event::Edit),
-        3 => Just(Event::StopHost),
-        3 => (0..PHONES + 2).prop_map(Event::StartHost),
-        2 => (0..PHONES + 2).prop_map(Event::Reload),
+        20 => (0..5_usize, 0..3_u8).prop_map(|(phone, choice)| Event::Vote(phone, choice)),
+        10 => Just(Event::Forward),
+        5 => Just(Event::Backward),
+        1 => (1..3_usize).prop_map(Event::OpenPage),
+        3 => (questions, 0..2_usize).prop_map(|(questions, page)| Event::Edit(questions, page)),
+        1 => Just(Event::OpenExam),
+        4 => tab().prop_map(Event::Cut),
+        6 => tab().prop_map(Event::Reconnect),
+        1 => Just(Event::KillHost),
+        2 => tab().prop_map(Event::Reload),
+        1 => tab().prop_map(Event::Reopen),
         1 => Just(Event::SwitchDevice),
+        1 => Just(Event::AddPhone),
     ]
 }
 
-/// A phone, and a question as its lesson's title and its id.
-type Ballot = (usize, String, String);
+/// Returns a custom lesson's page. Question 3 has two correct choices, and every other has one.
+fn custom_page(question: usize, version: usize) -> String {
+    let mark = |choice| if is_correct(question, choice) { 'x' } else { ' ' };
+    let choices: String = (0..3)
+        .map(|choice| format!("- [{}] C{choice}\n  Answer{question}\n", mark(choice)))
+        .collect();
+    format!(
+        "Question{question}\n\n{choices}\n```raft\ncluster 3\ntimeout S1\nuntil leader S1\nrequest \"cmd{question}\"\nexpect leader S1\n```\n\n\
+         > [!EXPLANATION]\n> Answer{question}\n\n???\n\nSecret{version}\n"
+    )
+}
 
-/// A class, and what its screens have shown.
+fn is_correct(question: usize, choice: u8) -> bool {
+    usize::from(choice) == question || (question == 3 && choice > 0)
+}
+
+/// Returns the name by which someone who reads the screen knows a page.
+fn name_of(lesson: &Lesson, page: usize) -> String {
+    if lesson.is_custom() { lesson.pages[page].title() } else { format!("{} {page}", lesson.slug) }
+}
+
+/// Returns the name of a question as a tab shows it.
+fn name_in(session: &Session, question: &RoomQuestion) -> String {
+    match question.page() {
+        Some(id) if let RoomQuestion::Reply(reply) = question => {
+            format!("{} {} at {}", id.lesson, id.page, reply.position)
+        }
+        Some(id) => session
+            .custom_page(id)
+            .map_or(format!("{} {}", id.lesson, id.page), |copy| name_of(&copy, 0)),
+        None => "exam".to_owned(),
+    }
+}
+
+/// A vote's choice, and whether it is correct if it is scored.
+type Row = (u8, Option<bool>);
+
+/// A class, and what its people have done and seen.
+#[derive(Default)]
 struct Workshop {
     class: Class,
     /// The presenter's device that is in use.
     device: usize,
-    is_host_down: bool,
+    has_switched: bool,
     versions: usize,
-    /// The vote that each phone shows as not received yet.
-    sending: BTreeMap<usize, (Ballot, u8)>,
-    /// The latest vote that was shown as received.
-    received: BTreeMap<Ballot, u8>,
-    /// The votes that had been received when the projector first revealed their answer.
-    revealed: BTreeMap<Ballot, u8>,
-}
-
-fn ballot(
-    session: &Session,
-    phone: usize,
-    question: &RoomQuestion,
-    version: Option<usize>,
-) -> Ballot {
-    let custom = session.custom_lesson_at(version).filter(|_| question.is_custom());
-    (phone, custom.map(|lesson| lesson.title.clone()).unwrap_or_default(), format!("{question:?}"))
+    /// The rows that the CSV must have, by tab and question.
+    rows: BTreeMap<(usize, String), Vec<Row>>,
+    /// The answers that each tab's owner has seen.
+    seen: BTreeSet<(usize, String)>,
+    /// The words that the projector has shown.
+    shown: BTreeSet<String>,
 }
 
 impl Workshop {
     fn new(seed: [u8; 32]) -> Self {
-        let mut class = Class::new(Track::Workshop, PHONES);
-        class.add_device();
-        class.apply(0, LessonAction::Open(lesson("terms"), 1));
+        let mut class = Class::new(Track::Workshop, 0);
+        assert_eq!(class.add_device(), TABLET);
+        (0..3).for_each(|_| class.add_phone());
         class.delay_randomly(seed);
-        let (sending, received, revealed) = Default::default();
-        Self { class, device: 0, is_host_down: false, versions: 0, sending, received, revealed }
+        let mut workshop = Self { class, ..Self::default() };
+        workshop.happen(&Event::Edit(vec![0, 1, 2, 3], 0));
+        workshop
     }
 
-    /// Returns the question on the projector, and whether its answer is hidden.
-    fn projected(&self) -> Option<((String, String), bool)> {
-        let reading = self.class.tabs[self.device].state.lessons().open_reading()?;
-        let (lesson, page) = (reading.lesson(), reading.page());
-        let title = if lesson.slug == FROM_A_FILE { lesson.title.clone() } else { String::new() };
-        let question = RoomQuestion::Page { lesson: lesson.slug.clone(), page };
-        Some(((title, format!("{question:?}")), reading.has_open_question()))
+    fn phones(&self) -> std::ops::Range<usize> {
+        TABLET + 1..self.class.tabs.len()
+    }
+
+    fn is_in_exam(&self) -> bool {
+        self.class.tabs[self.device].session.client().room().exam_number().is_some()
     }
 
     fn vote(&mut self, phone: usize, choice: u8) {
         let session = &self.class.tabs[phone].session;
-        let (room, journal) = (session.client().room(), session.client().journal());
-        if let Some(poll) =
-            room.poll.as_ref().filter(|_| !room.revealed && !self.sending.contains_key(&phone))
-        {
-            let ballot = ballot(session, phone, &poll.question, journal.version_of(&poll.question));
-            self.sending.insert(phone, (ballot, choice % poll.choices));
-            self.class.cast(phone, choice);
-        }
-    }
-
-    fn edit(&mut self, page: usize) {
-        self.versions += 1;
-        let question = "Who leads?\n\n- [x] Nobody\n- [ ] S1\n  No.\n";
-        let source = lesson_file(&[question, question, question, "The end."]);
-        let source = source.replace("title: T", &format!("title: Version {}", self.versions));
-        self.class.press(self.device, LessonAction::Open(custom_lesson(&source), page));
+        let room = session.client().room();
+        let Some(poll) = room.poll.as_ref().filter(|_| !room.is_revealed()) else { return };
+        let rows = self.rows.entry((phone, name_in(session, &poll.question))).or_default();
+        let choice = choice % poll.choices;
+        rows.extend((rows.last().map(|row| row.0) != Some(choice)).then_some((choice, None)));
+        self.class.cast(phone, choice);
     }
 
     fn happen(&mut self, event: &Event) {
-        let before = self.projected();
         self.class.pause();
-        match *event {
-            Event::Vote(phone, choice) => self.vote(phone, choice),
-            Event::Forward => self.class.press(self.device, LessonAction::Forward),
-            Event::Backward => self.class.press(self.device, LessonAction::Backward),
-            Event::OpenPage(page) => {
-                self.class.press(self.device, LessonAction::Open(lesson("terms"), page))
+        let (device, tabs) = (self.device, self.class.tabs.len());
+        match event {
+            Event::Vote(phone, choice) => {
+                self.vote(self.phones().start + phone % self.phones().len(), *choice)
             }
-            Event::Edit(page) => self.edit(page),
-            Event::StopHost if !self.is_host_down => {
-                self.is_host_down = true;
+            Event::Forward if self.is_in_exam() => {
+                self.class.reveal_exam(device);
+                self.show_answer("exam", |choice| choice == 0);
+            }
+            Event::Backward if self.is_in_exam() => self.class.press(device, UiAction::Close),
+            Event::Forward => self.class.press(device, LessonAction::Forward),
+            Event::Backward => self.class.press(device, LessonAction::Backward),
+            Event::OpenPage(page) if !self.is_in_exam() => {
+                self.class.press(device, LessonAction::Open(lesson("terms"), *page))
+            }
+            Event::Edit(questions, page) if !self.is_in_exam() => {
+                self.versions += 1;
+                let pages: Vec<_> = questions
+                    .iter()
+                    .map(|question| custom_page(*question, self.versions))
+                    .collect();
+                let source = lesson_file(&pages.iter().map(String::as_str).collect::<Vec<_>>());
+                self.class.press(device, LessonAction::Open(custom_lesson(&source), *page));
+            }
+            // The exam has one question here, which must not be asked twice.
+            Event::OpenExam
+                if !self.class.tabs[device].is_cut && self.shown.insert("exam".to_owned()) =>
+            {
+                self.class.press(device, UiAction::Open(Panel::Exam));
+            }
+            Event::Cut(tab) => self.class.set_cut(tab % tabs, true),
+            Event::Reconnect(tab) => self.class.set_cut(tab % tabs, false),
+            Event::KillHost => {
+                (0..tabs).for_each(|tab| self.class.set_cut(tab, true));
                 self.class.stop_host();
             }
-            Event::StartHost(first) if self.is_host_down => {
-                self.is_host_down = false;
-                self.class.start_host(first);
-            }
-            // The host serves the page, and only the host can hand the room to another device.
-            Event::Reload(tab) if !self.is_host_down => self.class.resume(tab),
-            Event::SwitchDevice if !self.is_host_down => {
-                self.device = PHONES + 1 - self.device;
+            Event::Reload(tab) => self.class.reload(tab % tabs),
+            Event::Reopen(tab) => self.class.resume(tab % tabs),
+            Event::SwitchDevice if !self.class.tabs[TABLET - device].is_cut => {
+                (self.device, self.has_switched) = (TABLET - device, true);
                 self.class.ask(self.device, RoomAction::Conduct);
+            }
+            // A device that is cut off and unused may go on showing an answer.
+            Event::AddPhone if !self.class.tabs[TABLET - device].is_cut && !self.is_in_exam() => {
+                self.class.add_phone()
             }
             _ => {}
         }
         self.class.settle();
-        self.read_screens(before);
-    }
-
-    fn read_screens(&mut self, projected_before: Option<((String, String), bool)>) {
-        for phone in 1..=PHONES {
-            let session = &self.class.tabs[phone].session;
-            let is_settled = session.client().is_idle() || session.client().room().has_ended;
-            if is_settled
-                && let Some((ballot, choice)) = self.sending.remove(&phone)
-                && !session.is_vote_lost()
-            {
-                self.received.insert(ballot, choice);
-            }
-        }
-        if let Some((question, true)) = projected_before
-            && self.projected() == Some((question.clone(), false))
+        // A reveal from a device that is no longer in use stays on the phones until the other one returns.
+        let newest = &self.class.tabs[self.phones().end - 1].session;
+        let on_phone = newest.client().room().asked().filter(|asked| asked.is_shown());
+        if let (Event::AddPhone, true, Some(asked)) =
+            (event, self.has_switched && self.class.tabs[device].is_cut, on_phone)
         {
-            for (ballot, choice) in &self.received {
-                if (&ballot.1, &ballot.2) == (&question.0, &question.1) {
-                    self.revealed.entry(ballot.clone()).or_insert(*choice);
-                }
+            self.seen.insert((self.phones().end - 1, name_in(newest, &asked.poll.question)));
+        }
+        self.read_projector();
+        self.check_secrets();
+    }
+
+    /// Notes that everyone in the room sees an answer, and scores the last vote of those who had not.
+    fn show_answer(&mut self, question: &str, is_correct: impl Fn(u8) -> bool) {
+        for phone in self.phones() {
+            if self.seen.insert((phone, question.to_owned()))
+                && let Some(row) = self
+                    .rows
+                    .get_mut(&(phone, question.to_owned()))
+                    .and_then(|rows| rows.last_mut())
+            {
+                row.1 = Some(is_correct(row.0));
             }
         }
     }
 
-    /// Ends the room, even during an outage, and compares the rows of the CSV with the screens.
-    fn end(mut self, first: usize) {
-        self.class.tabs[self.device].session.end_room();
-        self.happen(&Event::StartHost(first));
-        assert_eq!(self.class.activity(), Activity::Summary);
-        assert!(self.sending.is_empty());
-        let session = &self.class.tabs[self.device].session;
-        let (mut latest, mut scored) = (BTreeMap::new(), BTreeMap::new());
-        for asked in answered_questions(session.client()) {
-            let question = asked.question.expect("nobody has a seat");
-            for answer in asked.answers {
-                let ballot =
-                    ballot(session, answer.participant.0 as usize, &question, asked.lesson_version);
-                let choice = *answer.chosen.first().expect("a vote has a choice");
-                if answer.is_correct.is_some() {
-                    assert_eq!(
-                        scored.insert(ballot.clone(), choice),
-                        None,
-                        "a vote was scored twice"
-                    );
-                }
-                latest.insert(ballot, choice);
-            }
+    fn read_projector(&mut self) {
+        let state = self.class.tabs[self.device].state.clone();
+        let Some(reading) = state.lessons().open_reading() else { return };
+        let (lesson, page) = (reading.lesson(), reading.page());
+        let name = name_of(lesson, page);
+        let is_visible = self.class.tabs[self.device].session.activity().panel().is_none();
+        if let Some(verdict) = state.seats().verdict().filter(|_| is_visible) {
+            let responses =
+                [SeatResponse::Yes, SeatResponse::No, SeatResponse::Silence].map(Answer::Response);
+            let roles =
+                [RoleKind::Follower, RoleKind::Candidate, RoleKind::Leader].map(Answer::Role);
+            let is_reply =
+                verdict.turn.message().is_some_and(|envelope| envelope.message.kind().is_reply());
+            let choices = if is_reply { roles } else { responses };
+            self.show_answer(&format!("{name} at {}", state.position() - 1), |choice| {
+                verdict
+                    .turn
+                    .questions()
+                    .iter()
+                    .any(|question| question.correct == choices[usize::from(choice)])
+            });
         }
-        assert_eq!(latest, self.received);
-        let unscored: BTreeSet<_> =
-            self.revealed.keys().filter(|ballot| !scored.contains_key(ballot)).collect();
-        assert_eq!(unscored, BTreeSet::new());
-        for phone in 1..=PHONES {
-            let (you, session) = (ParticipantId(phone as u32), &self.class.tabs[phone].session);
-            let rows = scored.keys().filter(|ballot| ballot.0 == phone).count();
-            assert_eq!(session.client().room().participants[&you].answered as usize, rows);
-            assert_eq!(session.own_rank().is_some(), rows > 0);
+        if !reading.choices().is_empty() && !reading.has_open_question() && is_visible {
+            self.shown.insert(name.replace("Question", "Answer"));
+            self.show_answer(&name, |choice| reading.choices()[usize::from(choice)].is_correct);
+        }
+        self.shown.insert(name);
+        let played = state
+            .history()
+            .branch()
+            .commands()
+            .iter()
+            .filter(|command| command.after < state.position());
+        let played = format!("{:?}", played.collect::<Vec<_>>());
+        self.shown.extend(
+            (0..4).map(|question| format!("cmd{question}")).filter(|word| played.contains(word)),
+        );
+    }
+
+    /// Checks that no phone has received a word before the projector has shown it.
+    fn check_secrets(&mut self) {
+        let words = (0..4).flat_map(|question| {
+            ["Question", "Answer", "cmd"].map(|kind| format!("{kind}{question}"))
+        });
+        let mut secrets: Vec<_> = words.filter(|word| !self.shown.contains(word)).collect();
+        secrets.extend(["Secret", "until", "expect"].map(str::to_owned));
+        for phone in self.phones() {
+            let received = std::mem::take(&mut self.class.tabs[phone].received);
+            assert!(
+                !secrets.iter().any(|secret| received.contains(secret)),
+                "{secrets:?} in {received}"
+            );
+        }
+    }
+
+    /// Lets the tabs reconnect one by one, ends the room, and compares each tab's results with the record.
+    fn end(mut self, first: usize) {
+        let tabs = self.class.tabs.len();
+        (0..tabs).for_each(|nth| self.happen(&Event::Reconnect(first + nth)));
+        self.class.tabs[self.device].session.end_room();
+        self.class.wait(10_000);
+        assert_eq!(self.class.activity(), Activity::Summary);
+        for tab in 0..tabs {
+            let session = &self.class.tabs[tab].session;
+            let mut rows: BTreeMap<_, Vec<Row>> = BTreeMap::new();
+            for asked in answered_questions(session.client().room()) {
+                let name = name_in(session, asked.question.expect("nobody has a seat"));
+                for (ParticipantId(phone), vote) in asked.answers {
+                    let choice = *vote.chosen.first().expect("a vote has a choice");
+                    rows.entry((phone as usize, name.clone()))
+                        .or_default()
+                        .push((choice, vote.is_correct));
+                }
+            }
+            let mut expected = self.rows.clone();
+            expected.retain(|(phone, _), _| tab <= TABLET || *phone == tab);
+            assert_eq!(rows, expected, "tab {tab}");
+            for (id, participant) in &session.client().room().participants {
+                let own = expected.iter().filter(|((phone, _), _)| *phone == id.0 as usize);
+                let points: Vec<bool> =
+                    own.flat_map(|(_, rows)| rows).filter_map(|row| row.1).collect();
+                let correct = points.iter().filter(|point| **point).count();
+                assert_eq!(
+                    (participant.correct as usize, participant.answered as usize),
+                    (correct, points.len())
+                );
+                assert!(tab != id.0 as usize || session.own_rank().is_none() == points.is_empty());
+            }
         }
     }
 }
 
 proptest! {
-    #![proptest_config(cases(150))]
+    #![proptest_config(cases(200))]
 
     #[test]
-    fn the_results_have_every_vote_that_a_phone_showed_as_received(
+    fn the_last_vote_before_the_answer_was_shown_is_scored_and_every_other_is_kept(
         seed in any::<[u8; 32]>().no_shrink(),
-        events in prop::collection::vec(event(), 1..40),
-        first in 0..PHONES + 2,
+        events in prop::collection::vec(event(), 1..60),
+        first in 0..7_usize,
     ) {
         let mut workshop = Workshop::new(seed);
         events.iter().for_each(|event| workshop.happen(event));
@@ -218,22 +326,25 @@ proptest! {
 }
 
 #[test]
-fn a_reveal_during_an_outage_scores_its_votes_even_after_a_reload() {
-    for is_reloaded in [false, true] {
-        let mut class = Class::new(Track::Workshop, 1);
-        class.apply(0, LessonAction::Open(lesson("terms"), 1));
-        class.vote(1);
-        class.stop_host();
-        while class.tabs[0].lesson_page() == Some(("terms".to_owned(), 1)) {
-            class.apply(0, LessonAction::Forward);
-        }
-        if is_reloaded {
-            class.reload(0);
-        }
-        class.start_host(0);
-        let room = class.tabs[1].session.client().room();
-        assert_eq!(room.participants[&ParticipantId(1)].answered, 1, "{is_reloaded}");
-    }
+fn ending_the_room_during_an_outage_waits_for_the_phones_and_marks_their_votes() {
+    let mut class = Class::new(Track::Workshop, 2);
+    class.apply(0, LessonAction::Open(lesson("terms"), 1));
+    class.vote(2);
+    (0..2).for_each(|tab| class.set_cut(tab, true));
+    class.vote(1);
+    class.apply(0, LessonAction::Forward);
+    class.tabs[0].session.end_room();
+    class.wait(60_000);
+    class.set_cut(0, false);
+    class.wait(2_000);
+    class.set_cut(1, false);
+    class.settle();
+    class.wait(10_000);
+    let room = class.tabs[0].session.client().room();
+    let votes = answered_questions(room).remove(0).answers;
+    let marks: Vec<_> =
+        votes.iter().map(|(_, vote)| (vote.is_correct.is_some(), vote.is_late)).collect();
+    assert_eq!((room.has_ended, marks), (true, vec![(true, true), (true, false)]));
 }
 
 #[test]

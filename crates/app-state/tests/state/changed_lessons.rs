@@ -61,7 +61,7 @@ fn room_showing(saved: &AppState, progress: &StoredLesson, has_diverged: bool) -
         let update = writer.update(saved, saved.cluster().now(), 0, &group, 0);
         let Some(shown) = update.expect("the run can be serialized") else { break };
         let (number, timed) = (room.number + 1, RoomAction::Show(shown));
-        room.apply(&RoomEntry { number, at_ms: 0, by: None, action: timed });
+        room.apply(&RoomEntry { number, at_ms: 0, by: None, action: timed, names: Vec::new() });
     }
     let last = progress.checkpoints.last().expect("the lesson has a checkpoint");
     let lesson = ShownLesson {
@@ -73,6 +73,7 @@ fn room_showing(saved: &AppState, progress: &StoredLesson, has_diverged: bool) -
         holds: last.mode == Mode::Hold,
         is_answered: true,
         has_diverged,
+        ..ShownLesson::default()
     };
     room.groups[0].shown.lesson = Some(lesson.into());
     room

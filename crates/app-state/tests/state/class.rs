@@ -14,8 +14,8 @@ use proptest::prelude::Rng;
 use proptest::test_runner::{RngAlgorithm, TestRng};
 use role_play::Move;
 use room::{
-    Client, PageId, PageMessage, PageQueues, Poll, RoomAction, RoomEntry, RoomHost, RoomQuestion,
-    RoomToken, StoreOp, ToHost,
+    Client, Outbox, PageId, PageMessage, PageQueues, Poll, RoomAction, RoomEntry, RoomHost,
+    RoomQuestion, RoomToken, StoreOp, ToHost,
 };
 
 thread_local! {
@@ -46,20 +46,20 @@ impl PageQueues for Queues {
     }
 
     fn close(&mut self, _: PageId) {}
-
-    fn wants_journal(&self, _: PageId) -> bool {
-        true
-    }
 }
 
 /// One browser tab.
 pub struct Tab {
     pub session: Session,
     pub state: AppState,
-    /// Whether this tab has been asked to parse a custom lesson.
-    pub has_parsed_lesson: bool,
     /// Whether the tab is frozen and disconnected, like that of a locked phone.
     pub is_asleep: bool,
+    /// Whether the tab runs, but has no connection.
+    pub is_cut: bool,
+    /// Every message that the host has sent to this member.
+    pub received: String,
+    /// The outbox in the browser's storage.
+    stored_outbox: Outbox,
     page: PageId,
     was_exam_open: bool,
     /// The actions that have been dispatched, but that `state` does not reflect yet.
@@ -112,6 +112,11 @@ const PAUSE_MS: u64 = 1_100;
 
 fn token(nth: usize) -> RoomToken {
     RoomToken::new([nth as u8; 16])
+}
+
+/// Returns the time on a tab's own clock. No two clocks agree.
+fn clock(nth: usize, now_ms: u64) -> u64 {
+    now_ms + (nth as u64 + 1) * 3_600_000
 }
 
 fn new_state() -> AppState {
@@ -181,15 +186,29 @@ impl Class {
     }
 
     /// Opens a tab. As in a browser, it hears from the room before its lessons have loaded.
-    fn open_tab(&mut self, nth: usize, client: Client, conducted: Option<usize>, state: AppState) {
+    fn open_tab(
+        &mut self,
+        nth: usize,
+        mut client: Client,
+        conducted: Option<usize>,
+        state: AppState,
+    ) {
+        let closed = self
+            .tabs
+            .get(nth)
+            .map(|tab| (tab.is_cut, tab.received.clone(), tab.stored_outbox.clone()));
+        let (is_cut, received, stored_outbox) = closed.unwrap_or_default();
+        client.restore(stored_outbox.clone());
         let is_presenter = client.is_presenter();
         let state = state.after(ClockAction::Animate(false));
         let state = state.after(LessonAction::SetPresented(is_presenter));
         let tab = Tab {
             session: Session::new(client, conducted),
             state,
-            has_parsed_lesson: false,
             is_asleep: false,
+            is_cut,
+            received,
+            stored_outbox,
             page: PageId(0),
             was_exam_open: false,
             dispatched: VecDeque::new(),
@@ -202,16 +221,28 @@ impl Class {
             }
             None => self.tabs.push(tab),
         }
-        self.connect(nth);
+        if !is_cut {
+            self.connect(nth);
+        }
         self.settle();
         let catalog = CATALOG.with(Rc::clone);
         let plan = self.track.map(|track| track.plan(&catalog)).unwrap_or_default();
         let tab = &mut self.tabs[nth];
         tab.apply(LessonAction::InstallTrack(Curriculum { catalog, plan }.into()));
         if let Some(slug) = tab.state.lessons().lesson_to_resume().cloned() {
-            tab.apply(ProgressAction::Resume(Some(lesson(&slug))));
+            let custom = tab.state.lessons().source_to_resume().map(|source| custom_lesson(source));
+            tab.apply(ProgressAction::Resume(Some(custom.unwrap_or_else(|| lesson(&slug)))));
         }
         self.settle();
+    }
+
+    /// Cuts a tab's connection, or restores it. A reload does not change that.
+    pub fn set_cut(&mut self, nth: usize, is_cut: bool) {
+        match (std::mem::replace(&mut self.tabs[nth].is_cut, is_cut), is_cut) {
+            (false, true) => self.disconnect(nth),
+            (true, false) => self.connect(nth),
+            _ => {}
+        }
     }
 
     fn connect(&mut self, nth: usize) {
@@ -221,7 +252,7 @@ impl Class {
     }
 
     fn receive(&mut self, nth: usize, event: SessionEvent<'_>) {
-        let effects = self.tabs[nth].session.receive(event, self.now_ms);
+        let effects = self.tabs[nth].session.receive(event, clock(nth, self.now_ms));
         self.perform(nth, effects);
     }
 
@@ -235,8 +266,8 @@ impl Class {
                     let is_valid = lesson::read(FROM_A_FILE, &source).is_ok();
                     tab.session
                         .set_parsed_lesson(&source, is_valid.then(|| custom_lesson(&source)));
-                    tab.has_parsed_lesson = true;
                 }
+                Effect::StoreOutbox(outbox) => tab.stored_outbox = outbox,
                 Effect::Leave(error) => panic!("tab {nth} had to leave: {error:?}"),
                 Effect::RetryLater | Effect::Admitted | Effect::Ended | Effect::Render => {}
             }
@@ -254,10 +285,14 @@ impl Class {
             let tab = &mut self.tabs[nth];
             self.has_delayed_action |= !tab.dispatched.is_empty();
             actions.into_iter().for_each(|action| tab.apply(action));
-            let now = Now { ms: self.now_ms, virtual_time: tab.state.cluster().now(), random: 7 };
+            let now = Now {
+                ms: clock(nth, self.now_ms),
+                virtual_time: tab.state.cluster().now(),
+                random: 7,
+            };
             let mut effects = tab.start_exam();
             if tab.dispatched.is_empty() {
-                effects.extend(tab.session.sync(&tab.state, now, false));
+                effects.extend(tab.session.sync(&tab.state, now, tab.is_cut));
             }
             self.perform(nth, effects);
             is_busy |= !self.tabs[nth].dispatched.is_empty() || !self.tabs[nth].outbox.is_empty();
@@ -277,6 +312,7 @@ impl Class {
             tab.inbox.extend(queues.0.remove(&tab.page).unwrap_or_default());
             is_busy |= !tab.inbox.is_empty();
             for text in self.arrivals(nth, |tab| &mut tab.inbox) {
+                self.tabs[nth].received.push_str(&text);
                 self.receive(nth, SessionEvent::Message(&text));
             }
         }
@@ -312,15 +348,22 @@ impl Class {
         self.settle();
     }
 
+    /// Reveals the answer to the exam question, which is the first choice.
+    pub fn reveal_exam(&mut self, nth: usize) {
+        let now_ms = clock(nth, self.now_ms);
+        self.with_session(nth, |session| session.reveal_exam([0].into(), now_ms));
+    }
+
     /// Submits an action from a tab without waiting for the room.
     pub fn send(&mut self, nth: usize, action: impl Into<RoomAction>) {
-        let effects = self.tabs[nth].session.ask(action.into());
+        let effects = self.tabs[nth].session.ask(action.into(), clock(nth, self.now_ms));
         self.perform(nth, effects);
     }
 
     /// Submits an action from a tab.
     pub fn ask(&mut self, nth: usize, action: impl Into<RoomAction>) {
-        self.with_session(nth, |session| session.ask(action.into()));
+        self.send(nth, action);
+        self.settle();
     }
 
     /// Adds another device of the presenter, and returns the index of its tab.
@@ -375,14 +418,6 @@ impl Class {
         self.settle();
     }
 
-    /// Lets the tabs reconnect to a stopped host one by one, beginning with tab `first`.
-    pub fn start_host(&mut self, first: usize) {
-        for nth in (first..self.tabs.len()).chain(0..first) {
-            self.connect(nth);
-            self.settle();
-        }
-    }
-
     /// Disconnects every tab, and leaves the host only its stored records.
     pub fn stop_host(&mut self) {
         let (mut snapshot, mut entries) = ("", Vec::new());
@@ -434,7 +469,10 @@ impl Class {
         let tab = &self.tabs[phone];
         let poll = tab.session.client().room().poll.clone().filter(|_| !tab.is_asleep);
         if let Some(Poll { question, choices, .. }) = poll {
-            self.send(phone, RoomAction::Vote { question, chosen: [choice % choices].into() });
+            self.send(
+                phone,
+                RoomAction::Vote { question, chosen: [choice % choices].into(), tapped_ms: None },
+            );
         }
     }
 

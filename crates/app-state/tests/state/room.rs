@@ -51,8 +51,13 @@ impl MirroredRoom {
         while let Some(published) = self.publish() {
             let room_action = RoomAction::Show(published);
             assert_eq!(self.room.check(None, &room_action), Ok(()));
-            let entry =
-                RoomEntry { number: self.room.number + 1, at_ms: 0, by: None, action: room_action };
+            let entry = RoomEntry {
+                number: self.room.number + 1,
+                at_ms: 0,
+                by: None,
+                action: room_action,
+                names: Vec::new(),
+            };
             self.room.apply(&entry);
             self.follow();
         }
@@ -271,7 +276,13 @@ impl ConductedRoom {
 
     fn receive(&mut self, by: Option<ParticipantId>, room_action: RoomAction) {
         assert_eq!(self.room.check(by, &room_action), Ok(()), "{room_action:?}");
-        let entry = RoomEntry { number: self.room.number + 1, at_ms: 0, by, action: room_action };
+        let entry = RoomEntry {
+            number: self.room.number + 1,
+            at_ms: 0,
+            by,
+            action: room_action,
+            names: Vec::new(),
+        };
         self.room.apply(&entry);
         self.settle();
     }
@@ -288,7 +299,13 @@ impl ConductedRoom {
             if let Some(room_action) = step.room_action {
                 assert_eq!(self.room.check(None, &room_action), Ok(()), "{room_action:?}");
                 let number = self.room.number + 1;
-                self.room.apply(&RoomEntry { number, at_ms: 0, by: None, action: room_action });
+                self.room.apply(&RoomEntry {
+                    number,
+                    at_ms: 0,
+                    by: None,
+                    action: room_action,
+                    names: Vec::new(),
+                });
             }
         }
     }

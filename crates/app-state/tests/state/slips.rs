@@ -4,6 +4,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use app_state::sync::Activity;
+use app_state::sync::review::answered_questions;
 use app_state::{LessonAction, Panel, RoomStep, TravelAction, UiAction};
 use lesson::Track;
 use proptest::prelude::*;
@@ -129,8 +130,8 @@ fn assert_screens_agree(class: &Class) {
         let client = tab.session.client();
         match client.participant_id().filter(|_| !client.is_presenter()) {
             Some(you) => {
-                // The last entries may be the votes of others.
-                let view = |room: &Room| Room { number: 0, ..room.seen_by(you) };
+                // The last entries may be the votes of others, and a phone keeps what a snapshot omits.
+                let view = |room: &Room| Room { number: 0, joined_count: 0, ..room.seen_by(you) };
                 assert_eq!(view(client.room()), view(room(class)));
             }
             None => assert_eq!(client.room(), room(class)),
@@ -144,14 +145,17 @@ fn assert_screens_agree(class: &Class) {
         let is_asking = tab.state.lessons().open_reading().is_some_and(|it| it.has_open_question());
         assert!(!is_asking || activity != Activity::Stage, "the phones do not show the question");
         let is_open = is_asking || tab.state.playback().prompt().is_some();
-        let agrees = activity != Activity::Vote || is_open != room(class).revealed;
+        let agrees = activity != Activity::Vote || is_open != room(class).is_revealed();
         assert!(agrees, "the projector and the phones disagree on whether the question is open");
     }
-    if let Some(RoomQuestion::Page { lesson, page: index }) =
-        room(class).poll.as_ref().map(|it| &it.question)
-    {
-        assert!(page.is_some_and(|(slug, page)| lesson.starts_with(&slug) && page == *index));
+    if let Some(id) = room(class).poll.as_ref().and_then(|poll| poll.question.page()) {
+        assert_eq!(page, Some((id.lesson.clone(), id.page as usize)));
     }
+}
+
+/// Returns the latest votes in the open poll.
+fn latest_votes(class: &Class) -> BTreeMap<ParticipantId, BTreeSet<u8>> {
+    room(class).votes().into_iter().map(|(id, chosen)| (id, chosen.clone())).collect()
 }
 
 /// Checks that the open poll has every vote that the host ever accepted for its question, and that
@@ -159,23 +163,20 @@ fn assert_screens_agree(class: &Class) {
 fn assert_votes_count_once(class: &Class) {
     let open = room(class).poll.as_ref().map(|poll| &poll.question);
     let votes = class.accepted().into_iter().filter_map(|entry| match entry.action {
-        RoomAction::Vote { question, chosen } if Some(&question) == open => {
+        RoomAction::Vote { question, chosen, .. } if Some(&question) == open => {
             Some((entry.by?, chosen))
         }
         _ => None,
     });
-    assert_eq!(room(class).votes, votes.collect(), "a vote was lost");
-    let scored = class.tabs[0].session.client().journal().scored();
-    let answers = scored
-        .iter()
-        .flat_map(|it| it.answers.iter().map(|(id, ..)| (*id, format!("{:?}", it.question))));
-    assert_eq!(
-        answers.clone().collect::<BTreeSet<_>>().len(),
-        answers.count(),
-        "an answer was scored twice"
-    );
+    assert_eq!(latest_votes(class), votes.collect(), "a vote was lost");
+    let mut scored = BTreeSet::new();
+    for (nth, asked) in answered_questions(room(class)).into_iter().enumerate() {
+        for (id, _) in asked.answers.iter().filter(|(_, vote)| vote.is_correct.is_some()) {
+            assert!(scored.insert((nth, *id)), "an answer was scored twice");
+        }
+    }
     let answered: u32 = room(class).participants.values().map(|it| it.answered).sum();
-    assert_eq!(answered as usize, scored.iter().map(|it| it.answers.len()).sum::<usize>());
+    assert_eq!(answered as usize, scored.len());
 }
 
 /// The state of a workshop that a failure must not change.
@@ -196,21 +197,22 @@ fn progress(class: &Class) -> Progress {
         activity: class.activity(),
         page: class.tabs[0].lesson_page(),
         question: room(class).poll.as_ref().map(|poll| poll.question.clone()),
-        is_revealed: room(class).revealed,
-        votes: room(class).votes.clone(),
+        is_revealed: room(class).is_revealed(),
+        votes: latest_votes(class),
         moves: groups.map(|group| group.commands().len()).collect(),
     }
 }
 
-/// Returns the questions whose answers a presenter has revealed after the log entry `since`.
+/// Returns the questions that have been both asked and revealed after the log entry `since`.
 fn revealed_since(class: &Class, since: u64) -> Vec<RoomQuestion> {
     let mut open = None;
-    let revealed = class.accepted().into_iter().filter_map(|entry| match entry.action {
+    let entries = class.accepted().into_iter().filter(|entry| entry.number > since);
+    let revealed = entries.filter_map(|entry| match entry.action {
         RoomAction::StartPoll(poll) => {
             open = Some(poll.question);
             None
         }
-        RoomAction::Reveal { .. } if entry.number > since => open.clone(),
+        RoomAction::Reveal { question, .. } => open.clone().filter(|open| *open == question),
         _ => None,
     });
     revealed.collect()
@@ -220,8 +222,11 @@ fn check_event(class: &mut Class, device: usize, event: &Event) {
     let (before, last_entry) = (progress(class), room(class).number);
     let session = &class.tabs[device].session;
     let is_playing = session.play().current().is_some_and(|it| it.unfinished().next().is_some());
-    let scored: Vec<_> =
-        session.client().journal().scored().iter().map(|it| it.question.clone()).collect();
+    let asked = session.client().room().journal.questions.iter();
+    let revealed: Vec<_> = asked
+        .filter(|asked| asked.correct.is_some())
+        .map(|asked| asked.poll.question.clone())
+        .collect();
     let is_undecided = is_playing && !session.is_confirming();
     let has_sleepers = class.tabs.iter().any(|tab| tab.is_asleep);
     happen(class, device, event);
@@ -244,8 +249,8 @@ fn check_event(class: &mut Class, device: usize, event: &Event) {
         Event::Burst(_) | Event::Forward | Event::Backward => {
             assert!(!is_undecided || after.activity == before.activity, "a slip ended the game");
             // Going back to a page that shows its answer publishes that answer again.
-            let is_seen = |it: &RoomQuestion| {
-                scored.iter().chain([&before.question]).flatten().any(|seen| seen == it)
+            let is_seen = |question: &RoomQuestion| {
+                revealed.iter().chain(&before.question).any(|seen| seen == question)
             };
             assert!(
                 revealed_since(class, last_entry).iter().all(is_seen),

@@ -1,6 +1,7 @@
 //! Whatever a room's stored stage contains, its presenter gets control and the phones follow.
 
 use app_state::sync::checksum;
+use app_state::sync::review::answered_questions;
 use app_state::{
     Action, ClockAction, ClusterAction, LessonAction, Notice, RunAction, TravelAction,
 };
@@ -184,7 +185,7 @@ proptest! {
         leave_with(&mut class, GroupView { group, lesson: progress.filter(|_| is_in_lesson), ..stage });
         class.add_phone();
         let before = class.tabs[0].session.client().clone();
-        prop_assert_eq!(before.room().votes.len(), 2);
+        prop_assert_eq!(before.room().votes().len(), 2);
 
         class.resume(0);
         let after = class.tabs[0].session.client();
@@ -192,8 +193,8 @@ proptest! {
             client.room().participants.values().map(|one| (one.correct, one.answered)).collect()
         };
         prop_assert_eq!(scores(after), [scores(&before), vec![(0, 0)]].concat());
-        prop_assert_eq!(after.journal().scored(), before.journal().scored());
-        prop_assert!(after.journal().posts().starts_with(before.journal().posts()));
+        prop_assert_eq!(answered_questions(after.room()), answered_questions(before.room()));
+        prop_assert!(after.room().journal.moves.starts_with(&before.room().journal.moves));
         if is_in_lesson {
             prop_assert_eq!(class.tabs[0].lesson_page(), Some(("terms".to_owned(), 1)));
         }
@@ -206,6 +207,6 @@ proptest! {
             assert_has_control(&mut class, 0);
         }
         class.apply(0, LessonAction::Open(lesson("terms"), 1));
-        prop_assert_eq!(&class.tabs[0].session.client().room().votes, &before.room().votes);
+        prop_assert_eq!(&class.tabs[0].session.client().room().votes(), &before.room().votes());
     }
 }

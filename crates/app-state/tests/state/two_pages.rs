@@ -52,7 +52,13 @@ impl TwoTabs {
                 break;
             };
             let (number, room_action) = (self.room.number + 1, RoomAction::Show(published));
-            self.room.apply(&RoomEntry { number, at_ms: 0, by: None, action: room_action });
+            self.room.apply(&RoomEntry {
+                number,
+                at_ms: 0,
+                by: None,
+                action: room_action,
+                names: Vec::new(),
+            });
         }
         let other = 1 - self.conductor;
         let tab = self.mirrors[other].stand_by(&self.tabs[other], &self.room, 0);

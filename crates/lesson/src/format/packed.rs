@@ -495,7 +495,8 @@ impl<'a> Lines<'a> {
         let line = self.rest.split_once('\n').map_or(self.rest, |(line, _)| line);
         let to = self.unescape(&line[tag.len_utf8()..])?;
         Ok(match tag {
-            WEB_LINK => Link::Web(to),
+            WEB_LINK if markdown::is_web_address(&to) => Link::Web(to),
+            WEB_LINK => return Err(PackError::Line(self.line_number + 1)),
             LESSON_LINK => unpack_lesson_link(to),
             _ => Link::Stage(Target::from_name(&to).ok_or(PackError::Line(self.line_number + 1))?),
         })

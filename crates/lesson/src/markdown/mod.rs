@@ -278,8 +278,7 @@ fn link(to: &str) -> Result<Link, LessonErrorKind> {
         let target = Target::from_name(name);
         return target.map(Link::Stage).ok_or_else(|| LessonErrorKind::NoSuchTarget(to.to_owned()));
     }
-    let lower = to.to_ascii_lowercase();
-    if lower.starts_with("https://") || lower.starts_with("http://") {
+    if is_web_address(to) {
         return Ok(Link::Web(to.to_owned()));
     }
     if let Some(id) = to.strip_prefix("glossary.md#").filter(|id| is_slug(id)) {
@@ -300,4 +299,10 @@ fn link(to: &str) -> Result<Link, LessonErrorKind> {
 pub(super) fn is_slug(name: &str) -> bool {
     let is_slug_char = |c: char| c.is_ascii_lowercase() || c.is_ascii_digit() || c == '-';
     !name.is_empty() && name.len() <= 60 && name.chars().all(is_slug_char)
+}
+
+/// Returns whether a link may lead to this address.
+pub(crate) fn is_web_address(address: &str) -> bool {
+    let lower = address.to_ascii_lowercase();
+    lower.starts_with("https://") || lower.starts_with("http://")
 }

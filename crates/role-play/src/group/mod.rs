@@ -24,9 +24,9 @@ use crate::game::{Game, first_server};
 use crate::inputs::{
     Input, inbox, is_caught_up, is_sure_to_lose, next_input, reachable, should_campaign,
 };
-use crate::moves::Fault;
 use crate::question::{Choice, Decision, Question, Situation, find_reply, simulate_input};
 use crate::rules::Rules;
+use room::Fault;
 
 /// The range of a player's election timeout, in milliseconds. The timeout is the first number plus
 /// a random delay of up to the second number.

@@ -3,13 +3,12 @@
 use rand_pcg::Pcg32;
 use rand_pcg::rand_core::Rng;
 use role_play::{Game, Group, Move, Outcome, RolePlay, Round, Rules, Task};
-use room::{Journal, ParticipantId, Room, RoomAction, RoomEntry};
+use room::{ParticipantId, Room, RoomAction, RoomEntry};
 
 /// A simulated class in a room. Its moves pass through the room's journal, as they do in
 /// production.
 pub struct Class {
     pub room: Room,
-    pub journal: Journal,
     pub play: RolePlay,
     random: Pcg32,
 }
@@ -18,8 +17,8 @@ impl Class {
     /// Fills a room without starting a game.
     pub fn gather(player_count: u32, seed: u32) -> Self {
         let random = Pcg32::new(seed.into(), 1);
-        let (room, journal, play) = Default::default();
-        let mut class = Self { room, journal, play, random };
+        let (room, play) = Default::default();
+        let mut class = Self { room, play, random };
         for _ in 0..player_count {
             class.admit();
         }
@@ -41,15 +40,22 @@ impl Class {
     /// Starts a game with everyone in the room.
     pub fn begin(&mut self, game: Game, rules: Rules, seed: u32, uncorrected: bool) {
         let players = self.room.participants.keys().copied().collect();
-        self.post(None, Move::Start { game, seed, players, uncorrected, rules });
+        self.post(None, game.start(rules, seed, players, uncorrected));
     }
 
     pub fn post(&mut self, by: Option<ParticipantId>, action: impl Into<RoomAction>) {
-        let entry = RoomEntry { number: self.room.number + 1, at_ms: 0, by, action: action.into() };
-        assert_eq!(self.room.check(by, &entry.action), Ok(()));
-        self.journal.record(&self.room, &entry);
+        let entry = RoomEntry {
+            number: self.room.number + 1,
+            at_ms: 0,
+            by,
+            action: action.into(),
+            names: Vec::new(),
+        };
+        // The games must ignore a move that the host of an earlier release has accepted.
+        let is_move = matches!(entry.action, RoomAction::Move(_));
+        assert!(is_move || self.room.check(by, &entry.action).is_ok());
         self.room.apply(&entry);
-        self.play.catch_up(&self.journal);
+        self.play.catch_up(&self.room.journal);
     }
 
     pub fn round(&self) -> &Round {

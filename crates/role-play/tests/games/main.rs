@@ -141,7 +141,9 @@ fn a_second_vote_is_corrected_or_elects_two_leaders() {
     let corrected = grant_every_vote(false);
     corrected.assert_reached("corrected");
     assert!(!corrected.group().commands().iter().any(|it| matches!(it, Command::Deviate(..))));
-    let missed = results::most_missed(results::decisions(&corrected.play).map(Decision::graded));
+    let missed = results::most_missed(
+        results::decisions(&corrected.room, corrected.round()).map(Decision::graded),
+    );
     assert!(
         missed
             .iter()
@@ -183,19 +185,14 @@ fn invalid_and_repeated_moves_change_nothing() {
     for forbidden in [Move::Stop, Move::Pause(true), Move::Away(task.player)] {
         class.post(player, forbidden);
     }
-    class.post(player, RoomAction::Post("{".to_owned()));
-    class.post(None, Move::Fault { group: 7, fault: Fault::Crash(1) });
-    class.post(None, Move::Fault { group: 0, fault: Fault::Crash(9) });
+    let players = vec![task.player];
     class.post(
         None,
-        Move::Start {
-            game: Game::Election,
-            seed: 1,
-            players: vec![],
-            uncorrected: false,
-            rules: Rules::LATEST,
-        },
+        Move::Start { game: "chess".to_owned(), seed: 1, players, uncorrected: false, rules: None },
     );
+    class.post(None, Move::Fault { group: 7, fault: Fault::Crash(1) });
+    class.post(None, Move::Fault { group: 0, fault: Fault::Crash(9) });
+    class.post(None, Game::Election.start(Rules::LATEST, 1, vec![], false));
     class.post(None, Move::Pause(true));
     class.post(player, play(0, task.id, &[1]));
     class.post(None, Move::Pause(false));
@@ -217,7 +214,7 @@ fn a_latecomer_gets_a_free_server_and_a_new_page_computes_the_same_state() {
     );
     class.finish(30);
     let mut fresh = RolePlay::default();
-    fresh.catch_up(&class.journal);
+    fresh.catch_up(&class.room.journal);
     assert_eq!(fresh, class.play);
 }
 

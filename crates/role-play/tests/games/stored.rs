@@ -2,7 +2,7 @@
 //! the same moves into the same state.
 
 use role_play::{Fault, Game, Move};
-use room::{ParticipantId, RoomAction};
+use room::ParticipantId;
 
 use crate::class::Class;
 
@@ -18,7 +18,7 @@ fn fingerprint(game: Game, rules: &str) -> u64 {
         let players: Vec<u32> = (1..=count).collect();
         let fields = format!(r#""game":{game},"seed":{seed},"players":{players:?}"#);
         let start = format!(r#"{{"start":{{{fields},"uncorrected":{uncorrected}{rules}}}}}"#);
-        class.post(None, RoomAction::Post(start));
+        class.post(None, serde_json::from_str::<Move>(&start).expect("the move is valid"));
         for _ in 0..60 {
             disturb(&mut class);
             class.step(20);

@@ -7,16 +7,22 @@ pub mod watchdog;
 
 use std::collections::{BTreeSet, VecDeque};
 
-use crate::model::action::{ParticipantId, RoomAction, RoomEntry, RoomQuestion};
-use crate::model::journal::Journal;
+use serde::{Deserialize, Serialize};
+
+use crate::model::action::{RoomAction, RoomEntry};
+use crate::model::member::ParticipantId;
+use crate::model::question::RoomQuestion;
 use crate::model::rejection::RoomRejection;
 use crate::model::state::Room;
 use crate::model::token::RoomToken;
-use crate::protocol::{FromHost, FullSnapshot, HostError, PROTOCOL, ToHost};
+use crate::protocol::{FromHost, HostError, PROTOCOL, ToHost};
 
 /// The maximum number of queued actions, so that a page does not flood the host after a long
 /// outage.
 const MAX_QUEUED: usize = 50;
+
+/// The maximum number of queued actions that still leaves space for a vote or a reveal.
+const MAX_QUEUED_TAPS: usize = 2_000;
 
 /// How long the conductor may be disconnected before another presenter page takes over. This is
 /// long enough for the conductor to reload its page.
@@ -36,7 +42,10 @@ pub struct Client {
     /// The secret that lets this page join as a presenter page.
     invitation: Option<RoomToken>,
     room: Room,
-    journal: Journal,
+    /// The room time minus the page's own clock, once the host has been heard.
+    clock_offset_ms: Option<i64>,
+    /// The secret that the presenter pages share.
+    page_key: Option<RoomToken>,
     /// The connected participants.
     connected: Vec<ParticipantId>,
     /// Whether the page that opened the room is connected.
@@ -63,6 +72,16 @@ pub struct Client {
     was_sent: bool,
 }
 
+/// What a page must store so that no tap is lost if it is closed while the host is out of reach.
+#[derive(Clone, PartialEq, Eq, Debug, Default, Serialize, Deserialize)]
+pub struct Outbox {
+    /// The votes or reveals that the host has yet to acknowledge.
+    taps: Vec<RoomAction>,
+    /// What a presenter needs in order to record more reveals.
+    clock_offset_ms: Option<i64>,
+    page_key: Option<RoomToken>,
+}
+
 /// The outcome of handling a message from the host.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum Reception {
@@ -86,7 +105,8 @@ impl Client {
             is_presenter: false,
             invitation: None,
             room: Room::default(),
-            journal: Journal::default(),
+            clock_offset_ms: None,
+            page_key: None,
             connected: Vec::new(),
             is_opener_connected: false,
             absent_since: None,
@@ -151,20 +171,42 @@ impl Client {
 
     /// Queues an action. Returns `false` if the queue is full.
     pub fn submit(&mut self, action: RoomAction) -> bool {
-        // A vote replaces the previous one, so a long outage cannot fill the queue with votes.
-        let is_replaceable = self.queue.len() > usize::from(self.was_sent);
-        if let (RoomAction::Vote { question, .. }, Some(RoomAction::Vote { question: queued, .. })) =
-            (&action, self.queue.back())
-            && question == queued
-            && is_replaceable
-        {
-            self.queue.pop_back();
-        }
-        let has_space = self.queue.len() < MAX_QUEUED;
+        let has_space = match action.is_timed() {
+            true => self.queue.len() < MAX_QUEUED_TAPS,
+            false => self.queue.iter().filter(|queued| !queued.is_timed()).count() < MAX_QUEUED,
+        };
         if has_space {
             self.queue.push_back(action);
         }
         has_space
+    }
+
+    /// Queues an action that the user has taken at `now_ms` by the page's own clock.
+    pub fn submit_at(&mut self, mut action: RoomAction, now_ms: u64) -> bool {
+        if let RoomAction::Vote { tapped_ms, .. }
+        | RoomAction::Reveal { tapped_ms, .. }
+        | RoomAction::Conceal { tapped_ms, .. } = &mut action
+        {
+            *tapped_ms = self.clock_offset_ms.map(|offset| now_ms.saturating_add_signed(offset));
+        }
+        self.submit(action)
+    }
+
+    /// Returns what must survive a reload. It is the default if there is nothing.
+    #[must_use]
+    pub fn outbox(&self) -> Outbox {
+        let taps = self.queue.iter().filter(|action| action.is_timed()).cloned().collect();
+        Outbox {
+            taps,
+            clock_offset_ms: self.page_key.and(self.clock_offset_ms),
+            page_key: self.page_key,
+        }
+    }
+
+    /// Continues with the [`outbox`](Self::outbox) of the same member's earlier page.
+    pub fn restore(&mut self, outbox: Outbox) {
+        self.queue.extend(outbox.taps);
+        (self.clock_offset_ms, self.page_key) = (outbox.clock_offset_ms, outbox.page_key);
     }
 
     /// Returns whether an action is waiting for the host's answer.
@@ -179,45 +221,26 @@ impl Client {
             return None;
         }
         let action = self.queue.front()?.clone();
-        // The lesson may have been replaced while the page was away.
-        if matches!(action, RoomAction::Vote { .. }) && !self.is_caught_up() {
-            return None;
-        }
         (self.is_in_flight, self.was_sent) = (true, true);
         Some(ToHost::Do { id: self.last_id + 1, action })
     }
 
-    /// Parses and processes a message from the host. Unlike [`Client::handle`], this method also
-    /// accepts snapshots that include the journal. A page gets those if it connects with
-    /// [`JOURNAL_QUERY`](crate::JOURNAL_QUERY). An unknown message is reported as a version
-    /// mismatch.
-    pub fn receive(&mut self, text: &str) -> Reception {
-        let reception = if text.starts_with(FullSnapshot::PREFIX) {
-            serde_json::from_str(text).map(|FullSnapshot { journal, room }| {
-                let version = self.journal.lesson_version;
-                (self.journal, self.room) = (journal, room);
-                self.expire_votes(version);
-                Reception::Updated
-            })
-        } else {
-            serde_json::from_str(text).map(|message| self.handle(message))
+    /// Parses and processes a message that has arrived at `now_ms` by the page's own clock. An unknown
+    /// message is reported as a version mismatch.
+    pub fn receive(&mut self, text: &str, now_ms: u64) -> Reception {
+        let Ok(message) = serde_json::from_str(text) else {
+            return Reception::Error(HostError::Version);
         };
-        reception.unwrap_or(Reception::Error(HostError::Version))
-    }
-
-    /// Serializes the room and its journal as a message for [`Client::receive`].
-    #[must_use]
-    pub fn snapshot(&self) -> String {
-        let snapshot = FullSnapshot { journal: self.journal.clone(), room: self.room.clone() };
-        // Serialization fails only for maps with non-string keys, and no type here has one.
-        serde_json::to_string(&snapshot).unwrap_or_default()
-    }
-
-    /// Returns this page's copy of the journal. The copy is complete only if the page connects with
-    /// [`JOURNAL_QUERY`](crate::JOURNAL_QUERY).
-    #[must_use]
-    pub fn journal(&self) -> &Journal {
-        &self.journal
+        let offset = |at_ms: u64| at_ms.checked_signed_diff(now_ms);
+        // A message is always late, so the largest offset on a connection is the best one.
+        self.clock_offset_ms = match &message {
+            FromHost::Welcome { at_ms, .. } => offset(*at_ms),
+            FromHost::Entries(entries) => {
+                self.clock_offset_ms.max(entries.last().and_then(|last| offset(last.at_ms)))
+            }
+            _ => self.clock_offset_ms,
+        };
+        self.handle(message)
     }
 
     /// Handles a message from the host.
@@ -228,9 +251,12 @@ impl Client {
                 you: participant_id,
                 last_id,
                 number,
+                page_key,
                 address,
                 retention_hours,
+                ..
             } => {
+                self.page_key = page_key;
                 (self.welcome_number, self.retention_hours) = (number, retention_hours);
                 (self.code, self.participant_id, self.address) = (room, participant_id, address);
                 // If the host processed the pending action but its reply was lost, keep `last_id`.
@@ -242,7 +268,6 @@ impl Client {
                     // than before, and the host could apply the action twice.
                     self.last_id = self.last_id.max(last_id);
                 }
-                self.journal.is_partial = !self.is_presenter;
                 (self.is_member, self.is_admitted, self.is_in_flight) = (true, true, false);
                 Reception::Updated
             }
@@ -256,6 +281,10 @@ impl Client {
                 Reception::Updated
             }
             FromHost::Rejected { id, reason } => match self.complete(id) {
+                Some(action) if action.is_timed() && reason == RoomRejection::TooFast => {
+                    self.queue.push_front(action);
+                    Reception::Updated
+                }
                 Some(action) => Reception::Rejected(action, reason),
                 None => Reception::Updated,
             },
@@ -269,34 +298,16 @@ impl Client {
     }
 
     fn apply(&mut self, entries: &[RoomEntry]) -> Reception {
-        let (seen, version) = (self.room.number, self.journal.lesson_version);
+        let seen = self.room.number;
         for entry in entries.iter().filter(|entry| entry.number > seen) {
             // Only a presenter page gets every entry.
             if self.is_presenter && entry.number != self.room.number + 1 {
                 return Reception::Gap;
             }
-            self.journal.record(&self.room, entry);
             self.room.apply(entry);
             self.record_arrival(entry);
         }
-        self.expire_votes(version);
         Reception::Updated
-    }
-
-    /// Keeps the queued votes on this version of the custom lesson from counting for a later one,
-    /// whose questions have the same ids. They are still sent, under an id that no poll has, because
-    /// only the host knows whether it has already accepted the first.
-    fn expire_votes(&mut self, version: Option<usize>) {
-        if version == self.journal.lesson_version {
-            return;
-        }
-        for action in &mut self.queue {
-            if let RoomAction::Vote { question, .. } = action
-                && question.is_custom()
-            {
-                *question = RoomQuestion::Page { lesson: String::new(), page: 0 };
-            }
-        }
     }
 
     /// Counts a participant who has just joined as connected. The host reports connections only
@@ -337,6 +348,12 @@ impl Client {
     #[must_use]
     pub fn token(&self) -> RoomToken {
         self.token
+    }
+
+    /// Returns the secret with which a presenter page [disguises](RoomToken::disguise) custom pages.
+    #[must_use]
+    pub fn page_key(&self) -> Option<RoomToken> {
+        self.page_key
     }
 
     /// Returns the host's public URL, for use in join links. If the string is empty, the page
@@ -409,7 +426,7 @@ impl Client {
     /// Returns this page's latest vote in the open poll, if the host has yet to answer it.
     #[must_use]
     pub fn pending_vote(&self) -> Option<&BTreeSet<u8>> {
-        let poll = self.room.poll.as_ref().filter(|_| !self.room.revealed)?;
+        let poll = self.room.poll.as_ref()?;
         let (_, chosen) = self.queued_votes().rfind(|(question, _)| **question == poll.question)?;
         Some(chosen)
     }
@@ -417,9 +434,27 @@ impl Client {
     /// Iterates over the votes that the host has yet to answer, oldest first.
     pub fn queued_votes(&self) -> impl DoubleEndedIterator<Item = (&RoomQuestion, &BTreeSet<u8>)> {
         self.queue.iter().filter_map(|action| match action {
-            RoomAction::Vote { question, chosen } => Some((question, chosen)),
+            RoomAction::Vote { question, chosen, .. } => Some((question, chosen)),
             _ => None,
         })
+    }
+
+    /// Returns the questions whose answers the room will take to be on the presenter's screen, once it has
+    /// this page's queued actions.
+    #[must_use]
+    pub fn shown_answers(&self) -> Vec<&RoomQuestion> {
+        let shown = self.room.journal.questions.iter().filter(|asked| asked.is_shown());
+        let mut shown: Vec<_> = shown.map(|asked| &asked.poll.question).collect();
+        for action in &self.queue {
+            match action {
+                RoomAction::Reveal { question, .. } if !shown.contains(&question) => {
+                    shown.push(question)
+                }
+                RoomAction::Conceal { question, .. } => shown.retain(|other| *other != question),
+                _ => {}
+            }
+        }
+        shown
     }
 
     /// Returns whether the host has answered every queued action.

@@ -103,7 +103,7 @@ impl LiveRoom {
     /// Adds the only page of a member, which has the entries up to number `seen`. Returns the number
     /// that the page will have reached once it has caught up.
     pub(crate) fn add_page(&mut self, id: PageId, page: RoomPage, seen: u64) -> u64 {
-        let backlog = self.stored_mut().backlog_on_entry(page.member, seen);
+        let backlog = self.stored.backlog_on_entry(page.member, seen);
         let number = match &backlog {
             None => seen,
             Some(Backlog::Entries(numbers)) => numbers.last().copied().unwrap_or(seen),
@@ -127,7 +127,7 @@ impl LiveRoom {
 
     /// Adds the log's next entry to the backlog of each page that may see it.
     pub(crate) fn announce(&mut self, entry: &RoomEntry) {
-        let pages: Vec<PageId> = match Audience::of(entry) {
+        let pages: Vec<PageId> = match Audience::of(entry, self.stored.room()) {
             Audience::Everyone => self.pages.keys().copied().collect(),
             Audience::Only(mut members) => {
                 members.extend(&self.stored.room().presenters);
@@ -251,7 +251,7 @@ impl LiveRoom {
             Backlog::Entries(numbers) => self.serialize(page.member, numbers, cache),
             Backlog::Snapshot => None,
         };
-        let snapshot = || self.stored.snapshot_for(page.member, queues.wants_journal(id));
+        let snapshot = || self.stored.snapshot_for(page.member);
         let update = entries.unwrap_or_else(snapshot);
         queues.push(id, update);
     }

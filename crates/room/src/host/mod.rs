@@ -12,10 +12,8 @@
 //! idempotent.
 
 mod code;
-mod handout;
-mod kept_votes;
 mod live_room;
-mod markdown;
+pub mod migration;
 mod page_queues;
 mod privacy;
 mod rate_limit;
@@ -31,13 +29,15 @@ use std::net::IpAddr;
 use serde::de::Error as _;
 
 use self::live_room::{HOUR_MS, LiveRoom, RoomPage};
+use self::migration::PageReader;
 pub use self::page_queues::{PageId, PageQueues};
 use self::rate_limit::RateLimit;
 pub use self::record::StoreOp;
 use self::record::StoredEntry;
 use self::stored_room::{Member, StoredRoom, to_json};
 use crate::limits::{MAX_ROOMS, WRONG_CODE_BURST, WRONG_CODE_INTERVAL_MS};
-use crate::model::action::{ParticipantId, RoomAction};
+use crate::model::action::RoomAction;
+use crate::model::member::ParticipantId;
 use crate::model::rejection::RoomRejection;
 use crate::model::state::Room;
 use crate::model::token::RoomToken;
@@ -58,14 +58,16 @@ pub struct PageMessage {
     pub entropy: u64,
 }
 
-/// The host's configuration, which is sent to every page that enters a room.
-#[derive(Clone, PartialEq, Eq, Debug, Default)]
+/// The host's configuration.
+#[derive(Clone, Debug, Default)]
 pub struct HostConfig {
     /// The host's public URL, for use in join links. If the string is empty, each page uses its own
     /// URL instead.
     pub address: String,
     /// The number of hours after which an empty room expires.
     pub retention_hours: u32,
+    /// The reader of the custom lessons in the rooms of an earlier release.
+    pub read_page: Option<PageReader>,
 }
 
 /// The state of all rooms on one host.
@@ -97,7 +99,7 @@ impl RoomHost {
         Self { config, ..Self::default() }
     }
 
-    /// Loads a room from a snapshot and the entries that follow it. The room does not expire for at
+    /// Loads a room from a snapshot and the entries that follow it, which may be from an earlier release. The room does not expire for at
     /// least an hour, so that its members can reconnect.
     ///
     /// # Errors
@@ -109,7 +111,15 @@ impl RoomHost {
         snapshot: &str,
         entries: impl IntoIterator<Item = &'a str>,
     ) -> Result<(), serde_json::Error> {
-        let mut stored = StoredRoom::parse(snapshot)?;
+        let mut entries = entries.into_iter().peekable();
+        let mut stored = if migration::is_outdated(snapshot) {
+            let outdated =
+                std::iter::from_fn(|| entries.next_if(|text| migration::is_outdated(text)));
+            let read_page = self.config.read_page.unwrap_or(|_, _, _| None);
+            migration::upgrade_stored(snapshot, outdated, &read_page)?
+        } else {
+            StoredRoom::parse(snapshot)?
+        };
         for text in entries {
             let record: StoredEntry = serde_json::from_str(text)?;
             if record.entry.number != stored.room().number + 1 {
@@ -387,12 +397,15 @@ impl RoomHost {
         if let Some(previous) = previous {
             room.remove_page(previous);
         }
+        let at_ms = room.stored().time_at(room_page.since_ms);
         let number = room.add_page(page, room_page, seen);
         let welcome = FromHost::Welcome {
             room: code.to_owned(),
             you: member,
             last_id: room.stored().last_id(member),
             number,
+            at_ms,
+            page_key: room.stored().room().is_presenter(member).then(|| room.stored().page_key()),
             address: self.config.address.clone(),
             retention_hours: self.config.retention_hours,
         };
@@ -405,10 +418,10 @@ impl RoomHost {
         let Some(code) = self.page_rooms.get(&page).cloned() else { return };
         let Some(room) = self.rooms.get_mut(&code) else { return };
         let Some(member) = room.pages().get(&page).map(|page| page.member) else { return };
-        let Some((outcome, entries)) = room.stored_mut().submit(now_ms, member, id, action) else {
+        let Some((outcome, entry)) = room.stored_mut().submit(now_ms, member, id, action) else {
             return;
         };
-        entries.into_iter().for_each(|record| self.append_entry(&code, record));
+        entry.into_iter().for_each(|record| self.append_entry(&code, record));
         let reply = match outcome {
             Ok(number) => FromHost::Accepted { id, number },
             Err(reason) => FromHost::Rejected { id, reason },

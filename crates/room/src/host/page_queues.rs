@@ -14,7 +14,4 @@ pub trait PageQueues {
     fn push(&mut self, page: PageId, text: Arc<str>);
     /// Disconnects a page once its queue has drained.
     fn close(&mut self, page: PageId);
-    /// Returns whether a page has asked for the room's journal by including
-    /// [`JOURNAL_QUERY`](crate::JOURNAL_QUERY) in its WebSocket URL.
-    fn wants_journal(&self, page: PageId) -> bool;
 }

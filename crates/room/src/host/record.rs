@@ -5,6 +5,9 @@ use serde::{Deserialize, Serialize};
 use crate::model::action::RoomEntry;
 use crate::model::token::RoomToken;
 
+/// The format of the records. Those of formats 1 and 2 do not state theirs.
+pub const FORMAT: u8 = 3;
+
 /// A change to the store. Changes must be persisted in order, before any page is
 /// notified of them.
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -46,6 +49,8 @@ impl StoreOp {
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct StoredEntry {
+    /// [`FORMAT`].
+    pub format: u8,
     /// The entry as it is broadcast.
     pub entry: RoomEntry,
     /// The sequence number that the sender gave the action. The host uses it to detect retries.

@@ -5,18 +5,16 @@ use std::sync::Arc;
 
 use serde::{Deserialize, Serialize};
 
-use super::kept_votes::KeptVotes;
-use super::privacy::{Audience, Privacy};
+use super::privacy::{Audience, is_personal};
 use super::rate_limit::RateLimit;
-use super::record::StoredEntry;
+use super::record::{FORMAT, StoredEntry};
 use crate::limits::{MAX_ACTIONS_PER_SECOND, MAX_PARTICIPANTS, MAX_PRESENTER_ACTIONS_PER_SECOND};
-use crate::model::action::{ParticipantId, RoomAction, RoomEntry};
-use crate::model::cue::Cue;
-use crate::model::journal::Journal;
+use crate::model::action::{RoomAction, RoomEntry};
+use crate::model::member::{ParticipantId, distinct_name};
 use crate::model::rejection::RoomRejection;
 use crate::model::state::Room;
 use crate::model::token::RoomToken;
-use crate::protocol::{FromHost, FullSnapshot};
+use crate::protocol::FromHost;
 
 /// A member of a room. `None` stands for the page that opened the room.
 pub type Member = Option<ParticipantId>;
@@ -37,8 +35,7 @@ pub enum Backlog {
 #[derive(Clone, Debug)]
 struct RecentEntry {
     entry: RoomEntry,
-    /// The entry's index in the journal, if it is a post.
-    post: Option<usize>,
+    audience: Audience,
     /// The entry's stored size.
     bytes: usize,
 }
@@ -59,15 +56,13 @@ const MIN_SNAPSHOT_BYTES: usize = 64 << 10;
 #[derive(Clone, Debug, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct StoredRoom {
+    /// [`FORMAT`].
+    format: u8,
     /// The Unix time in milliseconds at which the room was opened.
     opened_ms: u64,
     /// The Unix time in milliseconds of the last entry.
     last_ms: u64,
     room: Room,
-    #[serde(default, skip_serializing_if = "Journal::is_empty")]
-    journal: Journal,
-    #[serde(default, skip_serializing_if = "KeptVotes::is_empty")]
-    kept_votes: KeptVotes,
     presenter: MemberRecord,
     /// The single-use secret that lets another presenter page join.
     #[serde(default)]
@@ -79,8 +74,6 @@ pub struct StoredRoom {
     /// their tokens are rejected.
     #[serde(rename = "badges")]
     members: BTreeMap<ParticipantId, MemberRecord>,
-    #[serde(skip)]
-    privacy: Arc<Privacy>,
     /// The latest entries. We use them to update pages that are only slightly behind.
     #[serde(skip)]
     recent: VecDeque<RecentEntry>,
@@ -105,20 +98,11 @@ struct MemberRecord {
     outcome: ActionOutcome,
     #[serde(skip)]
     rate_limit: RateLimit,
-    /// The number of the last entry that the member had when they last entered.
-    #[serde(skip)]
-    entered_with: u64,
 }
 
 impl MemberRecord {
     fn new(token: RoomToken) -> Self {
-        Self {
-            token,
-            last_id: 0,
-            outcome: Ok(0),
-            rate_limit: RateLimit::default(),
-            entered_with: 0,
-        }
+        Self { token, last_id: 0, outcome: Ok(0), rate_limit: RateLimit::default() }
     }
 }
 
@@ -126,15 +110,13 @@ impl StoredRoom {
     /// Creates an empty room for the presenter with this token.
     pub(crate) fn new(now_ms: u64, presenter: RoomToken) -> Self {
         Self {
+            format: FORMAT,
             opened_ms: now_ms,
             last_ms: now_ms,
             room: Room::default(),
-            journal: Journal::default(),
-            kept_votes: KeptVotes::default(),
             presenter: MemberRecord::new(presenter),
             invitation: None,
             inviter: None,
-            privacy: Arc::default(),
             members: BTreeMap::new(),
             recent: VecDeque::new(),
             recent_bytes: 0,
@@ -143,18 +125,16 @@ impl StoredRoom {
         }
     }
 
-    /// Parses a snapshot, which may be from an earlier release.
+    /// Parses a snapshot.
     pub(crate) fn parse(snapshot: &str) -> Result<Self, serde_json::Error> {
         let mut stored: Self = serde_json::from_str(snapshot)?;
-        stored.kept_votes.migrate(&mut stored.journal);
-        stored.privacy = Arc::new(Privacy::new(&stored.journal));
         stored.record_snapshot(snapshot.len());
         Ok(stored)
     }
 
     /// Applies a stored entry.
     pub(crate) fn restore(&mut self, record: StoredEntry, bytes: usize) {
-        let StoredEntry { entry, id, token } = record;
+        let StoredEntry { entry, id, token, .. } = record;
         self.record_token(&entry, token);
         if id > 0
             && let Some(member) = self.record_mut(entry.by)
@@ -190,7 +170,7 @@ impl StoredRoom {
     pub(crate) fn revoke_invitation(&mut self, now_ms: u64) -> StoredEntry {
         let entry = self.next_entry(now_ms, self.inviter, RoomAction::Invite(None));
         self.record_token(&entry, None);
-        StoredEntry { entry, id: 0, token: None }
+        StoredEntry { format: FORMAT, entry, id: 0, token: None }
     }
 
     /// Returns the state that presenter pages see.
@@ -198,9 +178,29 @@ impl StoredRoom {
         &self.room
     }
 
+    /// Returns the state for the migration of an earlier release's room.
+    pub(super) fn room_mut(&mut self) -> &mut Room {
+        &mut self.room
+    }
+
+    /// Makes the next entry compact the log.
+    pub(super) fn request_snapshot(&mut self) {
+        self.bytes_since_snapshot = self.snapshot_bytes + MIN_SNAPSHOT_BYTES;
+    }
+
     /// Returns the Unix time in milliseconds of the last entry.
     pub(crate) fn last_ms(&self) -> u64 {
         self.last_ms
+    }
+
+    /// Returns the room time.
+    pub(crate) fn time_at(&self, now_ms: u64) -> u64 {
+        now_ms.max(self.last_ms).saturating_sub(self.opened_ms)
+    }
+
+    /// Returns the secret that the presenter pages share.
+    pub(crate) fn page_key(&self) -> RoomToken {
+        self.presenter.token.derive()
     }
 
     /// Returns the member that a token identifies, or `None` if the token is unknown.
@@ -243,11 +243,11 @@ impl StoredRoom {
         self.room.check(Some(newcomer), &action)?;
         let entry = self.next_entry(now_ms, Some(newcomer), action);
         self.record_token(&entry, Some(token));
-        Ok((newcomer, StoredEntry { entry, id: 0, token: Some(token) }))
+        Ok((newcomer, StoredEntry { format: FORMAT, entry, id: 0, token: Some(token) }))
     }
 
     /// Validates an action and returns its outcome. If the action is new and accepted, also returns
-    /// the log entries that the caller must append, in order.
+    /// the log entry that the caller must append.
     ///
     /// If the member is retrying their last action, returns the original outcome. If they are
     /// retrying an earlier action, returns `None`.
@@ -257,13 +257,13 @@ impl StoredRoom {
         member: Member,
         id: u64,
         action: RoomAction,
-    ) -> Option<(ActionOutcome, Vec<StoredEntry>)> {
+    ) -> Option<(ActionOutcome, Option<StoredEntry>)> {
         let is_presenter = self.room.is_presenter(member);
         let Some(record) = self.record_mut(member) else {
-            return Some((Err(RoomRejection::NoSuchMember), Vec::new()));
+            return Some((Err(RoomRejection::NoSuchMember), None));
         };
         if id <= record.last_id {
-            return (id == record.last_id).then_some((record.outcome, Vec::new()));
+            return (id == record.last_id).then_some((record.outcome, None));
         }
         let per_second =
             if is_presenter { MAX_PRESENTER_ACTIONS_PER_SECOND } else { MAX_ACTIONS_PER_SECOND };
@@ -274,54 +274,47 @@ impl StoredRoom {
         } else {
             Err(RoomRejection::TooFast)
         };
-        let checked = checked.and_then(|()| self.journal.check(&self.room, is_presenter, &action));
-        let around = checked.map(|()| self.kept_votes.around(&self.room, &self.journal, &action));
-        let (before, mut after) = around.unwrap_or_default();
-        let outcome = checked.map(|()| self.room.number + before.len() as u64 + 1);
+        let outcome = checked.map(|()| self.room.number + 1);
         if let Some(record) = self.record_mut(member) {
             (record.last_id, record.outcome) = (id, outcome);
         }
         if outcome.is_err() {
-            return Some((outcome, Vec::new()));
+            return Some((outcome, None));
         }
-        after.extend(self.privacy.disclosure(&self.room, &action).map(|post| (member, post)));
         let (action, token) = match action {
             RoomAction::Invite(secret) => (RoomAction::Invite(None), secret),
             action => (action, None),
         };
         let entry = self.next_entry(now_ms, member, action);
         self.record_token(&entry, token);
-        let added = |(by, action)| StoredEntry {
-            entry: self.next_entry(now_ms, by, action),
-            id: 0,
-            token: None,
-        };
-        let mut stored: Vec<_> = before.into_iter().map(added).collect();
-        stored.push(StoredEntry { entry, id, token });
-        stored.extend(after.into_iter().map(added));
-        (0..).zip(&mut stored).for_each(|(nth, record)| record.entry.number += nth);
-        Some((outcome, stored))
+        Some((outcome, Some(StoredEntry { format: FORMAT, entry, id, token })))
     }
 
-    fn next_entry(&self, now_ms: u64, by: Member, action: RoomAction) -> RoomEntry {
-        let at_ms = now_ms.saturating_sub(self.opened_ms);
-        RoomEntry { number: self.room.number + 1, at_ms, by, action }
+    /// Returns the entry for an accepted action. A name that someone else has gets a number.
+    fn next_entry(&self, now_ms: u64, by: Member, mut action: RoomAction) -> RoomEntry {
+        if let RoomAction::Join { name } | RoomAction::Rename { name } = &mut action {
+            let others = self.room.participants.iter().filter(|(id, _)| Some(**id) != by);
+            let names = others.map(|(_, other)| other.name.as_str());
+            let similar = names.filter(|other| other.starts_with(name.as_str())).collect();
+            *name = distinct_name(name, &similar);
+        }
+        RoomEntry {
+            number: self.room.number + 1,
+            at_ms: self.time_at(now_ms),
+            by,
+            action,
+            names: Vec::new(),
+        }
     }
 
     /// Appends an entry whose stored size is `bytes`.
     pub(crate) fn push(&mut self, entry: RoomEntry, bytes: usize) {
-        let post = matches!(entry.action, RoomAction::Post(_)).then(|| self.journal.posts().len());
-        self.journal.record(&self.room, &entry);
+        let audience = Audience::of(&entry, &self.room);
         self.room.apply(&entry);
-        match post.and_then(|post| Some((post, self.journal.cue(post)?))) {
-            Some((_, Cue::KeepVotes)) => self.kept_votes.is_enabled = true,
-            Some((post, cue)) => Arc::make_mut(&mut self.privacy).record(post, cue),
-            None => {}
-        }
         self.last_ms = self.opened_ms + entry.at_ms;
         self.bytes_since_snapshot += bytes;
         self.recent_bytes += bytes;
-        self.recent.push_back(RecentEntry { entry, post, bytes });
+        self.recent.push_back(RecentEntry { entry, audience, bytes });
     }
 
     /// Returns whether the log should be compacted. That is the case once the entries since the
@@ -352,9 +345,7 @@ impl StoredRoom {
     }
 
     /// Returns what a member is missing who enters with the entries up to number `seen`.
-    pub(crate) fn backlog_on_entry(&mut self, member: Member, seen: u64) -> Option<Backlog> {
-        let record = self.record_mut(member)?;
-        let is_repeated = std::mem::replace(&mut record.entered_with, seen) == seen;
+    pub(crate) fn backlog_on_entry(&self, member: Member, seen: u64) -> Option<Backlog> {
         if seen == self.room.number {
             return None;
         }
@@ -362,29 +353,27 @@ impl StoredRoom {
             return Some(Backlog::Snapshot);
         }
         let viewer = self.viewer(member);
-        let is_visible = |entry: &&RoomEntry| {
-            entry.number > seen && viewer.is_none_or(|id| Audience::of(entry).includes(id))
+        let is_missing = |recent: &&RecentEntry| {
+            recent.entry.number > seen && viewer.is_none_or(|id| recent.audience.includes(id))
         };
-        let visible = self.recent.iter().map(|recent| &recent.entry).filter(is_visible);
-        let numbers: Vec<u64> = visible.map(|entry| entry.number).collect();
-        // A client that expects consecutive numbers drops the entries and asks for them again.
-        let has_gap = numbers.last()? - seen > numbers.len() as u64;
-        Some(if has_gap && is_repeated { Backlog::Snapshot } else { Backlog::Entries(numbers) })
+        let numbers: Vec<u64> =
+            self.recent.iter().filter(is_missing).map(|recent| recent.entry.number).collect();
+        (!numbers.is_empty()).then_some(Backlog::Entries(numbers))
     }
 
     /// Returns whether participants who get these entries get them in different forms.
     pub(crate) fn is_personal(&self, numbers: &[u64]) -> bool {
         let mut entries = numbers.iter().filter_map(|number| self.recent(*number));
-        entries.any(|recent| self.privacy.is_personal(&recent.entry, recent.post))
+        entries.any(|recent| is_personal(&recent.entry))
     }
 
     /// Serializes the entries with these numbers for a member. Returns `None` if one of them is no
     /// longer in memory.
     pub(crate) fn entries_for(&self, member: Member, numbers: &[u64]) -> Option<Arc<str>> {
         let entry = |number: &u64| {
-            let RecentEntry { entry, post, .. } = self.recent(*number)?;
+            let entry = &self.recent(*number)?.entry;
             Some(match self.viewer(member) {
-                Some(viewer) => self.privacy.entry(entry, *post, viewer),
+                Some(viewer) => self.room.entry_seen_by(entry, viewer),
                 None => entry.clone(),
             })
         };
@@ -393,18 +382,10 @@ impl StoredRoom {
     }
 
     /// Serializes a snapshot for a member.
-    pub(crate) fn snapshot_for(&self, member: Member, wants_journal: bool) -> Arc<str> {
+    pub(crate) fn snapshot_for(&self, member: Member) -> Arc<str> {
         let viewer = self.viewer(member);
         let room = viewer.map_or_else(|| self.room.clone(), |viewer| self.room.seen_by(viewer));
-        let journal = match viewer {
-            _ if !wants_journal => Journal::default(),
-            Some(viewer) => self.privacy.journal(&self.journal, viewer),
-            None => self.journal.clone(),
-        };
-        if journal.is_empty() {
-            return to_json(&FromHost::Snapshot(Box::new(room))).into();
-        }
-        to_json(&FullSnapshot { journal, room }).into()
+        to_json(&FromHost::Snapshot(Box::new(room))).into()
     }
 }
 

@@ -7,8 +7,6 @@ use serde_json::{Value, json};
 
 use super::record::StoredEntry;
 use super::stored_room::StoredRoom;
-use crate::model::cue::Cue;
-use crate::protocol::FullSnapshot;
 use crate::{FromHost, HostError, RoomAction, RoomRejection, ToHost};
 
 const TOKEN: &str = "000102030405060708090a0b0c0d0e0f";
@@ -23,13 +21,18 @@ fn assert_round_trips<T: Serialize + DeserializeOwned>(samples: &Value) {
     }
 }
 
+fn page() -> Value {
+    json!({"lesson": "terms", "page": 2})
+}
+
 fn group_view() -> Value {
     json!({
         "table": 1, "place": 7, "at_us": 8, "slowness": 20, "holds": true, "resumes": true,
         "edit": {"beginning": "r4", "keep": 1, "acts": ["0 0 crash S1"], "moments": 7},
         "lesson": {
             "name": "terms", "page": 2, "line": 3, "place": 4, "at_us": 5, "holds": true,
-            "is_answered": true, "is_left": true,
+            "is_answered": true, "is_left": true, "id": page(), "has_task": true, "is_explained": true,
+            "is_story": true, "is_at_setup": true,
         },
         "waits": "S1 deliver #3", "checksum": "ab", "dealt_with": 9,
     })
@@ -42,7 +45,7 @@ fn room() -> Value {
         "conductor": 2, "stage": 1,
         "participants": {"1": {
             "name": "Anna", "seat": seat, "right": 1, "answered": 2, "acts": 3,
-            "has_differed": true,
+            "has_differed": true, "joined_ms": 4, "is_player": true,
         }},
         "answering": {"happens": true, "together": "first", "limit_s": 30, "hides_scores": true},
         "tables": [{
@@ -52,24 +55,26 @@ fn room() -> Value {
             "wishes": [{"number": 6, "by": 1, "seat": seat, "act": {"hand": {"note": 3}}}],
         }],
         "poll": {"question": {"exam": 4}, "choices": 3, "several": true},
-        "votes": {"1": [0, 2]}, "revealed": true, "right": [2],
+        "journal": journal(), "screen": ["summary", 1], "order": "track=15", "left": page(),
+        "ranks": {"of": 2, "places": [[1, 2]]}, "lesson": {"total": 1, "text": "a"},
+        "pages": [{"id": page(), "index": 1, "is_answered": true, "hidden_ms": 3, "content": {"total": 1, "text": "a"}}],
     })
 }
 
 fn journal() -> Value {
     json!({
-        "posts": [{"by": 1, "text": "move"}],
-        "scored": [
-            {"question": {"exam": 4}, "right": [2], "answers": [[1, [2], true]]},
-            {"question": null, "lesson_version": 0, "right": [], "answers": []},
-        ],
-        "unscored": [{"question": {"exam": 5}, "lesson_version": 0, "votes": {"1": [0]}}],
-        "bytes": 28, "lesson_version": 0, "partial": true,
+        "moves": [[1, "join"]],
+        "questions": [{
+            "poll": {"question": {"exam": 4}, "choices": 3, "several": true}, "right": [2],
+            "shown": [[[5, 6], true]],
+            "votes": {"1": [{"chosen": [2], "tapped": [3, 4], "received_ms": 4, "settled": true}]},
+        }],
+        "seat_answers": [[[1, true]]], "answer_count": 2,
     })
 }
 
 fn entry() -> Value {
-    json!({"number": 3, "at_ms": 40, "by": 1, "act": "leave"})
+    json!({"number": 3, "at_ms": 40, "by": 1, "act": "leave", "names": [[1, "Anna"]]})
 }
 
 #[test]
@@ -82,9 +87,8 @@ fn actions_keep_their_names() {
         {"sit": {"table": 0, "server": 2}},
         "differ",
         {"answer": {"place": 7, "answers": "grant"}},
-        {"answer": {"place": u32::MAX, "answers": "a post"}},
         {"hand": {"note": 3}},
-        {"vote": {"question": {"page": {"lesson": "terms", "page": 2}}, "chosen": [1]}},
+        {"vote": {"question": {"page": {"lesson": "terms", "page": 2}}, "chosen": [1], "tapped_ms": 5}},
         "conduct",
         {"invite": TOKEN},
         {"show": group_view()},
@@ -95,7 +99,16 @@ fn actions_keep_their_names() {
         {"answering": {"happens": true, "together": "majority", "limit_s": 0, "hides_scores": false}},
         {"score": [[1, true]]},
         {"ask": {"question": {"exam": 4}, "choices": 3, "several": true}},
-        {"reveal": {"right": [2]}},
+        {"reveal": {"question": {"exam": 4}, "right": [2], "tapped_ms": 5}},
+        {"conceal": {"question": {"reply": {"page": page(), "server": 1, "kind": "RequestVote", "message": 2, "position": 3}}}},
+        {"move": {"start": {"game": "election", "seed": 1, "players": [1], "uncorrected": true, "rules": "v6"}}},
+        {"move": {"play": {"round": 0, "task": 7, "answers": [0, 2]}}},
+        {"screen": {"screen": "discussion", "rounds": 2}},
+        {"order": "track=15"},
+        {"left": page()},
+        {"ranks": {"of": 2, "places": [[1, 2]]}},
+        {"lesson": {"offset": 0, "total": 1, "text": "a"}},
+        {"page": {"id": page(), "index": 1, "is_answered": true, "content": {"offset": 0, "total": 1, "text": "a"}}},
         "put-away",
         "end",
     ]));
@@ -104,9 +117,9 @@ fn actions_keep_their_names() {
 #[test]
 fn messages_keep_their_names() {
     assert_round_trips::<ToHost>(&json!([
-        {"open": {"version": 1, "token": TOKEN}},
+        {"open": {"version": 2, "token": TOKEN}},
         {"enter": {
-            "version": 1, "room": "ABCD", "token": TOKEN, "name": "Anna", "seen": 2,
+            "version": 2, "room": "ABCD", "token": TOKEN, "name": "Anna", "seen": 2,
             "invitation": TOKEN,
         }},
         {"do": {"id": 1, "act": "leave"}},
@@ -114,7 +127,7 @@ fn messages_keep_their_names() {
     assert_round_trips::<FromHost>(&json!([
         {"welcome": {
             "room": "ABCD", "you": 1, "last_id": 2, "number": 3, "address": "http://localhost/",
-            "kept_hours": 24,
+            "kept_hours": 24, "at_ms": 5, "page_key": TOKEN,
         }},
         {"news": [entry()]},
         {"short": room()},
@@ -123,7 +136,6 @@ fn messages_keep_their_names() {
         {"here": [null, 1]},
         {"trouble": "version"},
     ]));
-    assert_round_trips::<FullSnapshot>(&json!([{"journal": journal(), "short": room()}]));
 }
 
 #[test]
@@ -146,7 +158,6 @@ fn errors_keep_their_names() {
         "name",
         "too-late",
         "no-such-choice",
-        "revealed",
         "full",
         "too-long",
         "too-fast",
@@ -156,46 +167,12 @@ fn errors_keep_their_names() {
 
 #[test]
 fn stored_records_keep_their_names() {
-    assert_round_trips::<StoredEntry>(&json!([{"entry": entry(), "id": 2, "token": TOKEN}]));
+    assert_round_trips::<StoredEntry>(
+        &json!([{"format": 3, "entry": entry(), "id": 2, "token": TOKEN}]),
+    );
     assert_round_trips::<StoredRoom>(&json!([{
-        "opened_ms": 1, "last_ms": 2, "room": room(), "journal": journal(), "invitation": TOKEN,
-        "inviter": 2, "kept_votes": {"is_enabled": true},
+        "opened_ms": 1, "last_ms": 2, "room": room(), "invitation": TOKEN, "inviter": 2, "format": 3,
         "presenter": {"token": TOKEN, "last_id": 2, "outcome": {"Ok": 9}},
         "badges": {"1": {"token": TOKEN, "last_id": 3, "outcome": {"Err": "too-late"}}},
     }]));
-}
-
-#[test]
-fn cues_keep_their_names() {
-    assert_round_trips::<Cue>(&json!([
-        "keep-votes",
-        {"lesson": {"offset": 0, "total": 1, "text": "a"}},
-        {"lesson": {"offset": 0, "total": 1, "text": "a", "version": 3}},
-        {"disclose": 2},
-        {"ranks": {"of": 2, "places": [[1, 2]]}},
-    ]));
-}
-
-#[test]
-fn the_kept_votes_of_an_earlier_release_move_to_the_journal() {
-    let question = json!({"page": {"lesson": "from-a-file", "page": 0}});
-    let lesson =
-        json!({"by": null, "text": r#"{"cue":{"lesson":{"offset":0,"total":1,"text":"a"}}}"#});
-    let scored = json!({"question": question, "right": [2], "answers": [[1, [2], true]]});
-    let earlier = json!({
-        "opened_ms": 1, "last_ms": 2, "room": room(), "badges": {},
-        "journal": {"posts": [lesson, lesson], "scored": [scored, scored], "bytes": 0},
-        "kept_votes": {
-            "is_enabled": true, "unscored": [[question, {"1": [0]}]], "scored_before_lesson": 1,
-        },
-        "presenter": {"token": TOKEN, "last_id": 2, "outcome": {"Ok": 9}},
-    });
-    let migrated = json!(StoredRoom::parse(&earlier.to_string()).expect("the room opens"));
-    let journal = &migrated["journal"];
-    let versions = [0, 1].map(|nth| journal["scored"][nth]["lesson_version"].as_u64());
-    assert_eq!(versions, [None, Some(1)]);
-    let unscored = json!([{"question": question, "lesson_version": 1, "votes": {"1": [0]}}]);
-    assert_eq!(journal["unscored"], unscored);
-    let reopened = StoredRoom::parse(&migrated.to_string()).expect("the room opens");
-    assert_eq!(json!(reopened), migrated);
 }

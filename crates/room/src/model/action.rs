@@ -2,16 +2,14 @@
 
 use std::collections::BTreeSet;
 
-use lesson::FROM_A_FILE;
-use serde::{Deserialize, Deserializer, Serialize, Serializer};
+use serde::{Deserialize, Serialize};
 
+use super::custom_lesson::{PagePart, TextPart};
+use super::member::ParticipantId;
+use super::moves::Move;
+use super::question::{LessonPage, Poll, RoomQuestion};
 use super::run_text::RunEdit;
 use super::token::RoomToken;
-
-/// The id of a participant or an additional presenter page, assigned in order of arrival.
-#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Serialize, Deserialize)]
-#[serde(transparent)]
-pub struct ParticipantId(pub u32);
 
 /// A seat, which identifies the cluster and the server that a participant controls.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Serialize, Deserialize)]
@@ -31,7 +29,7 @@ pub struct RoomEntry {
     /// The position in the log. Entries are numbered consecutively, starting at 1. A participant
     /// gets only some of them.
     pub number: u64,
-    /// Milliseconds since the room was opened.
+    /// The room time, which never decreases.
     pub at_ms: u64,
     /// The action's author, or `None` for the page that opened the room.
     #[serde(default, skip_serializing_if = "Option::is_none")]
@@ -39,12 +37,14 @@ pub struct RoomEntry {
     /// The accepted action.
     #[serde(rename = "act")]
     pub action: RoomAction,
+    /// In a participant's copy, the names of the players whom the action introduces.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub names: Vec<(ParticipantId, String)>,
 }
 
 /// An action in a room.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
-// With `remote`, the derives generate inherent functions, which the trait impls below wrap.
-#[serde(remote = "Self", rename_all = "kebab-case", deny_unknown_fields)]
+#[serde(rename_all = "kebab-case", deny_unknown_fields)]
 pub enum RoomAction {
     /// A participant joined. Only the host can create this action.
     #[serde(rename = "come")]
@@ -83,12 +83,15 @@ pub enum RoomAction {
         #[serde(rename = "note")]
         message: u64,
     },
-    /// Votes in the current poll, replacing any earlier vote.
+    /// Votes on a question that has been asked, even if its poll is over.
     Vote {
         /// The question being answered.
         question: RoomQuestion,
         /// The indexes of the selected choices: exactly one, unless [`Poll::several`] is set.
         chosen: BTreeSet<u8>,
+        /// The room time of the tap. It defaults to the time of the entry.
+        #[serde(default, skip_serializing_if = "Option::is_none")]
+        tapped_ms: Option<u64>,
     },
 
     /// Makes the sender, which must be a presenter page, the conductor.
@@ -113,11 +116,24 @@ pub enum RoomAction {
     /// Starts a poll.
     #[serde(rename = "ask")]
     StartPoll(Poll),
-    /// Closes the poll and shows its results.
+    /// Records that the presenter's screen has begun to show the answer to a question.
     Reveal {
-        /// The indexes of the correct choices, or `None` if the poll is not scored.
+        /// The question.
+        question: RoomQuestion,
+        /// The indexes of the correct choices, or `None` if the question is not scored.
         #[serde(rename = "right")]
         correct: Option<BTreeSet<u8>>,
+        /// The room time of the tap. It defaults to the time of the entry.
+        #[serde(default, skip_serializing_if = "Option::is_none")]
+        tapped_ms: Option<u64>,
+    },
+    /// Records that the presenter's screen no longer shows the answer to a question.
+    Conceal {
+        /// The question.
+        question: RoomQuestion,
+        /// The room time of the tap. It defaults to the time of the entry.
+        #[serde(default, skip_serializing_if = "Option::is_none")]
+        tapped_ms: Option<u64>,
     },
     /// Dismisses the poll.
     #[serde(rename = "put-away")]
@@ -125,33 +141,30 @@ pub enum RoomAction {
     /// Ends the room.
     End,
 
-    /// Appends a text to the room's [`Journal`](crate::Journal). Any member may post.
-    ///
-    /// A post is serialized as an [`Answer`](Self::Answer) at a position that no run reaches, so a
-    /// client that knows nothing about journals can parse the entry and ignore it.
-    #[serde(skip)]
-    Post(String),
+    /// Makes a move in a role-play game.
+    Move(Move),
+    /// Selects the screen that is shown until the next game starts.
+    Screen {
+        /// The screen.
+        screen: Screen,
+        /// The number of games that have been started so far.
+        rounds: usize,
+    },
+    /// Selects the order of the lessons, written as a URL query such as `track=workshop`.
+    Order(String),
+    /// Records where the presenter left the plan, because a room publishes only an open lesson.
+    Left(LessonPage),
+    /// Gives each participant their rank.
+    Ranks(Ranks),
+    /// Carries a part of the custom lesson's source to the other presenter pages.
+    Lesson(TextPart),
+    /// Carries a part of a custom lesson's page, as far as the presenter has shown it.
+    Page(PagePart),
 }
 
-/// The position that marks a serialized [`RoomAction::Answer`] as a [`RoomAction::Post`].
-const POST_POSITION: u64 = u32::MAX as u64;
-
-impl Serialize for RoomAction {
-    fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
-        let action = match self {
-            Self::Post(text) => &Self::Answer { position: POST_POSITION, answers: text.clone() },
-            action => action,
-        };
-        Self::serialize(action, serializer)
-    }
-}
-
-impl<'de> Deserialize<'de> for RoomAction {
-    fn deserialize<D: Deserializer<'de>>(deserializer: D) -> Result<Self, D::Error> {
-        Ok(match Self::deserialize(deserializer)? {
-            Self::Answer { position: POST_POSITION, answers } => Self::Post(answers),
-            action => action,
-        })
+impl From<Move> for RoomAction {
+    fn from(game_move: Move) -> Self {
+        Self::Move(game_move)
     }
 }
 
@@ -164,9 +177,27 @@ impl RoomAction {
                 | Self::Stage(_)
                 | Self::Score(_)
                 | Self::StartPoll(_)
-                | Self::Reveal { .. }
                 | Self::DismissPoll
+                | Self::Lesson(_)
+                | Self::Page(_)
         )
+    }
+
+    /// Returns whether the action counts as of its tap, and must therefore reach the host however late.
+    pub(crate) fn is_timed(&self) -> bool {
+        matches!(self, Self::Vote { .. } | Self::Reveal { .. } | Self::Conceal { .. })
+    }
+
+    /// Returns the participants whom the action gives a server, if `by` performs it. Their names are public.
+    pub(crate) fn players(&self, by: Option<ParticipantId>) -> Vec<ParticipantId> {
+        match self {
+            Self::Seat(seats) => {
+                seats.iter().filter_map(|(id, seat)| seat.and(Some(*id))).collect()
+            }
+            Self::Move(Move::Start { players, .. }) => players.clone(),
+            Self::Sit(_) | Self::Move(Move::Join) => by.into_iter().collect(),
+            _ => Vec::new(),
+        }
     }
 }
 
@@ -236,14 +267,21 @@ pub struct ShownLesson {
     /// Whether the run has diverged from the lesson's script since those lines were executed.
     #[serde(rename = "is_left", default)]
     pub has_diverged: bool,
-}
-
-impl ShownLesson {
-    /// Returns the id of the current page's question.
-    #[must_use]
-    pub fn question(&self) -> RoomQuestion {
-        RoomQuestion::Page { lesson: self.name.clone(), page: self.page }
-    }
+    /// The page's ID.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub id: Option<LessonPage>,
+    /// Whether the page asks the presenter to act on the stage.
+    #[serde(default)]
+    pub has_task: bool,
+    /// Whether the page's explanation is shown.
+    #[serde(default)]
+    pub is_explained: bool,
+    /// Whether the lesson is a story, which has no captions.
+    #[serde(default)]
+    pub is_story: bool,
+    /// Whether nothing has happened on the page since its setup, which has no captions.
+    #[serde(default)]
+    pub is_at_setup: bool,
 }
 
 /// The rules for how participants answer on behalf of their servers.
@@ -276,66 +314,26 @@ pub enum SharedSeatRule {
     Majority,
 }
 
-/// The id of a question. Every browser tab already has the question's text and shows it in the
-/// user's language.
-#[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
-#[serde(rename_all = "kebab-case", deny_unknown_fields)]
-pub enum RoomQuestion {
-    /// The question on a lesson page.
-    Page {
-        /// The lesson's id, as used in URLs.
-        lesson: String,
-        /// The index of the lesson page, from 0.
-        page: usize,
-    },
-    /// The exam question with this number.
-    Exam(u64),
+/// What a room shows when it has neither a game nor a poll.
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Default, Serialize, Deserialize)]
+#[serde(rename_all = "kebab-case")]
+pub enum Screen {
+    /// The presenter's cluster.
+    #[default]
+    Stage,
+    /// The discussion of the latest game.
+    Discussion,
+    /// The results.
+    Summary,
 }
 
-impl RoomQuestion {
-    /// Returns whether the question belongs to a custom lesson. All such lessons share one id.
-    #[must_use]
-    pub fn is_custom(&self) -> bool {
-        matches!(self, Self::Page { lesson, .. } if lesson.starts_with(FROM_A_FILE))
-    }
-}
-
-/// A multiple-choice question that the whole room votes on.
-#[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
-#[serde(deny_unknown_fields)]
-pub struct Poll {
-    /// The question being asked.
-    pub question: RoomQuestion,
-    /// The number of choices.
-    pub choices: u8,
-    /// Whether a vote may select any number of choices, including none.
-    #[serde(default)]
-    pub several: bool,
-}
-
-impl Poll {
-    /// Returns whether this poll represents a challenge in a lesson. Such a poll has only one
-    /// choice, and participants vote for it to report that they have solved the challenge.
-    #[must_use]
-    pub fn is_challenge(&self) -> bool {
-        self.choices == 1
-    }
-
-    /// Returns whether a vote scores. It needs one of the `correct` choices, or exactly those if it may
-    /// select several.
-    #[must_use]
-    pub fn is_correct(&self, chosen: &BTreeSet<u8>, correct: &BTreeSet<u8>) -> bool {
-        if self.several { chosen == correct } else { !chosen.is_disjoint(correct) }
-    }
-
-    /// Returns whether a reveal may name these correct choices.
-    pub(crate) fn may_reveal(&self, correct: &BTreeSet<u8>) -> bool {
-        correct.last().map_or(self.several, |last| *last < self.choices)
-    }
-
-    /// Returns whether `chosen` is a well-formed vote, whether or not it is correct.
-    pub(crate) fn accepts(&self, chosen: &BTreeSet<u8>) -> bool {
-        let exists = chosen.last().is_none_or(|last| *last < self.choices);
-        exists && (self.several || chosen.len() == 1)
-    }
+/// The ranking. The presenter publishes it, because a participant lacks the others' scores.
+#[derive(Clone, PartialEq, Eq, Debug, Default, Serialize, Deserialize)]
+pub struct Ranks {
+    /// The number of ranked participants.
+    #[serde(rename = "of")]
+    pub count: usize,
+    /// Each participant's rank, from 1.
+    #[serde(rename = "places")]
+    pub ranks: Vec<(ParticipantId, usize)>,
 }

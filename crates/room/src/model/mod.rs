@@ -1,11 +1,15 @@
 //! The replicated data: the actions in a room's log and the state computed from them.
 
 pub mod action;
-pub mod cue;
+mod check;
+pub mod custom_lesson;
 pub mod journal;
-mod name;
-pub mod post;
+pub mod member;
+pub mod moves;
+mod polls;
+pub mod question;
 pub mod rejection;
 pub mod run_text;
 pub mod state;
 pub mod token;
+pub mod votes;

@@ -32,12 +32,10 @@ pub enum RoomRejection {
     NoSuchMember,
     /// The name is too long or contains invisible characters.
     Name,
-    /// The question is no longer current.
+    /// The question was never asked, or the prompt or the game is over.
     TooLate,
-    /// There is no poll, or it has no such choice.
+    /// The question has no such choice.
     NoSuchChoice,
-    /// The poll's results have already been revealed.
-    Revealed,
     /// The room has reached a limit, such as the maximum number of participants, clusters, actions
     /// or pending requests.
     Full,

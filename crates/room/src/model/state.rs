@@ -1,21 +1,18 @@
 //! The room state machine, which the host and every page compute from the log.
 
 use std::collections::{BTreeMap, BTreeSet};
+use std::sync::Arc;
 
 use serde::{Deserialize, Serialize};
 
-use super::action::{
-    Answering, GroupView, ParticipantId, Poll, RoomAction, RoomEntry, RoomQuestion, RoomSeat,
-};
-use super::name::check_name;
-use super::rejection::RoomRejection;
+use super::action::{Answering, GroupView, Ranks, RoomAction, RoomEntry, RoomSeat, Screen};
+use super::custom_lesson::{PagePart, SharedPage, SharedText};
+use super::journal::Journal;
+use super::member::ParticipantId;
+use super::question::{LessonPage, Poll};
 use super::run_text::RunText;
-use crate::limits::{
-    MAX_ACTIONS_PER_PARTICIPANT, MAX_ACTIONS_PER_ROOM, MAX_ANSWER_BYTES, MAX_CHOICES,
-    MAX_EXTRA_PRESENTERS, MAX_GROUPS, MAX_PARTICIPANTS, MAX_POST_BYTES, MAX_PRESENTER_POST_BYTES,
-    MAX_SEAT_REQUESTS, MAX_SEAT_REQUESTS_PER_PARTICIPANT, MAX_SEATS,
-    RESERVED_ACTIONS_PER_PARTICIPANT,
-};
+use super::votes::{Moment, Vote};
+use crate::limits::{MAX_SEATS, MAX_STORED_ANSWERS};
 
 /// The state of a room after applying its log up to some entry.
 #[derive(Clone, PartialEq, Eq, Debug, Default, Serialize, Deserialize)]
@@ -23,7 +20,7 @@ use crate::limits::{
 pub struct Room {
     /// The number of the last entry.
     pub number: u64,
-    /// The number of entries that count toward [`MAX_ACTIONS_PER_ROOM`].
+    /// The number of entries that count toward the room's limit.
     #[serde(rename = "acts")]
     pub action_count: u64,
     /// Whether new participants are rejected.
@@ -31,7 +28,7 @@ pub struct Room {
     /// Whether the room has ended.
     #[serde(rename = "over")]
     pub has_ended: bool,
-    /// The current participants.
+    /// The current participants. A participant's copy has only them and the [players](Participant::is_player).
     pub participants: BTreeMap<ParticipantId, Participant>,
     /// The number of members who have ever joined.
     #[serde(rename = "came")]
@@ -52,13 +49,27 @@ pub struct Room {
     pub groups: Vec<RoomGroup>,
     /// The current poll, if any.
     pub poll: Option<Poll>,
-    /// Each participant's choices in the poll.
-    pub votes: BTreeMap<ParticipantId, BTreeSet<u8>>,
-    /// Whether the poll's results are shown.
-    pub revealed: bool,
-    /// The correct choices, once revealed.
-    #[serde(rename = "right")]
-    pub correct: Option<BTreeSet<u8>>,
+    /// The moves and answers.
+    #[serde(default)]
+    pub journal: Journal,
+    /// The latest [`RoomAction::Screen`].
+    #[serde(default)]
+    pub screen: (Screen, usize),
+    /// The latest [`RoomAction::Order`].
+    #[serde(default)]
+    pub order: Option<Arc<str>>,
+    /// The latest [`RoomAction::Left`].
+    #[serde(default)]
+    pub left: Option<LessonPage>,
+    /// The latest ranking.
+    #[serde(default)]
+    pub ranks: Ranks,
+    /// The source of the custom lesson.
+    #[serde(default)]
+    pub lesson: SharedText,
+    /// The pages of custom lessons that have been shown, ending with the latest.
+    #[serde(default)]
+    pub pages: Vec<SharedPage>,
 }
 
 /// A participant in a room.
@@ -80,6 +91,12 @@ pub struct Participant {
     /// Whether this participant's simulation has ever diverged from the conductor's.
     #[serde(rename = "has_differed", default)]
     pub has_diverged: bool,
+    /// The room time at which the participant joined.
+    #[serde(default)]
+    pub joined_ms: u64,
+    /// Whether the participant has had a seat or has played a game. The others then get their name.
+    #[serde(default)]
+    pub is_player: bool,
 }
 
 /// One cluster in a room.
@@ -141,26 +158,10 @@ impl Room {
             && self.seat_of(member).is_none_or(|current| player_count(current) > 1)
     }
 
-    /// Returns the number of the current exam question, if the poll is about one.
+    /// Returns a page of a custom lesson, if it has been shown.
     #[must_use]
-    pub fn exam_number(&self) -> Option<u64> {
-        match self.poll.as_ref()?.question {
-            RoomQuestion::Exam(number) => Some(number),
-            RoomQuestion::Page { .. } => None,
-        }
-    }
-
-    /// Returns the number of correct votes, once the answer is revealed.
-    #[must_use]
-    pub fn correct_votes(&self) -> Option<usize> {
-        self.correct.as_ref()?;
-        Some(self.votes.values().filter(|chosen| self.is_correct(chosen) == Some(true)).count())
-    }
-
-    /// Returns whether a vote in the poll is correct, once the answer is revealed.
-    #[must_use]
-    pub fn is_correct(&self, chosen: &BTreeSet<u8>) -> Option<bool> {
-        Some(self.poll.as_ref()?.is_correct(chosen, self.correct.as_ref()?))
+    pub fn page(&self, id: &LessonPage) -> Option<&SharedPage> {
+        self.pages.iter().rfind(|page| page.id == *id)
     }
 
     /// Returns whether `member` is a presenter page.
@@ -173,189 +174,30 @@ impl Room {
         self.is_presenter(member) || member.is_some_and(|id| self.participants.contains_key(&id))
     }
 
-    /// Checks that a member may perform an action now. [`Room::apply`] assumes that this check has
-    /// passed.
-    ///
-    /// # Errors
-    /// Returns the reason for rejecting the action.
-    pub fn check(
-        &self,
-        by: Option<ParticipantId>,
-        action: &RoomAction,
-    ) -> Result<(), RoomRejection> {
-        if self.has_ended {
-            return Err(RoomRejection::Ended);
-        }
-        // The action limit does not apply to the presenter, who must be able to run and end the
-        // room.
-        let is_presenter = self.is_presenter(by);
-        let participant = by.and_then(|id| self.participants.get(&id));
-        let is_reserved = participant.is_some_and(|participant| {
-            participant.action_count < RESERVED_ACTIONS_PER_PARTICIPANT
-                || *action == RoomAction::Leave
-        });
-        if !is_presenter && !is_reserved && self.action_count >= MAX_ACTIONS_PER_ROOM {
-            return Err(RoomRejection::Full);
-        }
-        match by {
-            Some(id) if !is_presenter => self.check_participant(id, action),
-            _ if action.requires_conductor() && by != self.conductor => {
-                Err(RoomRejection::NotConducting)
-            }
-            _ => self.check_presenter(action),
-        }
-    }
-
-    fn check_presenter(&self, action: &RoomAction) -> Result<(), RoomRejection> {
-        match action {
-            RoomAction::Show(shown) => self.check_show(shown),
-            RoomAction::Stage(cluster) if usize::from(*cluster) >= MAX_GROUPS => {
-                Err(RoomRejection::Full)
-            }
-            RoomAction::Remove(id) if self.has_member(Some(*id)) => Ok(()),
-            RoomAction::Remove(_) => Err(RoomRejection::NoSuchMember),
-            // The list may include participants who have left. We accept it anyway, so that the
-            // others still get their seats.
-            RoomAction::Seat(seats) => seats.iter().try_for_each(|(_, seat)| {
-                let exists = |seat: &RoomSeat| usize::from(seat.group) < MAX_GROUPS;
-                if seat.as_ref().is_none_or(exists) { Ok(()) } else { Err(RoomRejection::Full) }
-            }),
-            RoomAction::StartPoll(poll) if poll.choices > MAX_CHOICES => Err(RoomRejection::Full),
-            RoomAction::StartPoll(Poll { question: RoomQuestion::Page { lesson, .. }, .. })
-                if lesson.len() > MAX_ANSWER_BYTES =>
-            {
-                Err(RoomRejection::TooLong)
-            }
-            RoomAction::Reveal { .. } if self.revealed => Err(RoomRejection::Revealed),
-            RoomAction::Reveal { correct } => match &self.poll {
-                Some(poll) if correct.as_ref().is_none_or(|correct| poll.may_reveal(correct)) => {
-                    Ok(())
-                }
-                _ => Err(RoomRejection::NoSuchChoice),
-            },
-            RoomAction::Post(text) if text.len() > MAX_PRESENTER_POST_BYTES => {
-                Err(RoomRejection::TooLong)
-            }
-            RoomAction::Post(_)
-            | RoomAction::Conduct
-            | RoomAction::Invite(_)
-            | RoomAction::Stage(_)
-            | RoomAction::Lock(_)
-            | RoomAction::Score(_)
-            | RoomAction::Answering(_)
-            | RoomAction::StartPoll(_)
-            | RoomAction::DismissPoll
-            | RoomAction::End => Ok(()),
-            RoomAction::Join { .. }
-            | RoomAction::JoinAsPresenter
-            | RoomAction::Rename { .. }
-            | RoomAction::Leave
-            | RoomAction::Sit(_)
-            | RoomAction::ReportDivergence
-            | RoomAction::Answer { .. }
-            | RoomAction::Deliver { .. }
-            | RoomAction::Vote { .. } => Err(RoomRejection::OnlyParticipant),
-        }
-    }
-
-    fn check_show(&self, shown: &GroupView) -> Result<(), RoomRejection> {
-        let index = usize::from(shown.group);
-        if index > self.groups.len() || index >= MAX_GROUPS {
-            return Err(RoomRejection::Full);
-        }
-        let lesson = shown.lesson.as_ref().map(|lesson| &lesson.name);
-        let mut texts = [&shown.pending_question, &shown.checksum].into_iter().chain(lesson);
-        if texts.any(|text| text.len() > MAX_ANSWER_BYTES) {
-            return Err(RoomRejection::TooLong);
-        }
-        let Some(edit) = &shown.edit else {
-            return Ok(());
-        };
-        let fits = match self.groups.get(index) {
-            Some(cluster) => cluster.run.has_space_for(edit),
-            None => RunText::default().has_space_for(edit),
-        };
-        if fits { Ok(()) } else { Err(RoomRejection::TooLong) }
-    }
-
-    fn check_participant(
-        &self,
-        id: ParticipantId,
-        action: &RoomAction,
-    ) -> Result<(), RoomRejection> {
-        if let RoomAction::Join { name } = action {
-            return self.check_newcomer(name);
-        }
-        if *action == RoomAction::JoinAsPresenter {
-            let has_space = self.presenters.len() < MAX_EXTRA_PRESENTERS;
-            return if has_space { Ok(()) } else { Err(RoomRejection::Full) };
-        }
-        let participant = self.participant(id)?;
-        let cluster = || {
-            let seat = participant.seat.ok_or(RoomRejection::NoSeat)?;
-            self.groups.get(usize::from(seat.group)).ok_or(RoomRejection::TooLate)
-        };
-        match action {
-            RoomAction::Leave => Ok(()),
-            _ if participant.action_count >= MAX_ACTIONS_PER_PARTICIPANT => {
-                Err(RoomRejection::QuotaExceeded)
-            }
-            RoomAction::Rename { .. } if self.locked => Err(RoomRejection::Locked),
-            RoomAction::Rename { name } => check_name(name),
-            RoomAction::Sit(seat) if !self.can_take(id, *seat) => Err(RoomRejection::SeatTaken),
-            RoomAction::Post(text) if text.len() > MAX_POST_BYTES => Err(RoomRejection::TooLong),
-            RoomAction::Sit(_) | RoomAction::ReportDivergence | RoomAction::Post(_) => Ok(()),
-            RoomAction::Answer { answers, .. } if answers.len() > MAX_ANSWER_BYTES => {
-                Err(RoomRejection::TooLong)
-            }
-            RoomAction::Answer { position, .. } => {
-                let cluster = cluster()?;
-                let is_pending = cluster.shown.position == *position
-                    && !cluster.shown.pending_question.is_empty();
-                if is_pending { Ok(()) } else { Err(RoomRejection::TooLate) }
-            }
-            RoomAction::Deliver { .. } => cluster()?.check_request_limit(id),
-            RoomAction::Vote { .. } if self.revealed => Err(RoomRejection::Revealed),
-            RoomAction::Vote { question, chosen } => match &self.poll {
-                Some(poll) if poll.question != *question => Err(RoomRejection::TooLate),
-                Some(poll) if poll.accepts(chosen) => Ok(()),
-                Some(_) => Err(RoomRejection::NoSuchChoice),
-                None => Err(RoomRejection::TooLate),
-            },
-            _ => Err(RoomRejection::OnlyPresenter),
-        }
-    }
-
-    fn check_newcomer(&self, name: &str) -> Result<(), RoomRejection> {
-        if self.locked {
-            return Err(RoomRejection::Locked);
-        }
-        if self.participants.len() >= MAX_PARTICIPANTS {
-            return Err(RoomRejection::Full);
-        }
-        check_name(name)
-    }
-
-    fn participant(&self, id: ParticipantId) -> Result<&Participant, RoomRejection> {
-        self.participants.get(&id).ok_or(RoomRejection::NoSuchMember)
-    }
-
     /// Applies the next entry of the log.
     pub fn apply(&mut self, entry: &RoomEntry) {
         self.number = entry.number;
         self.action_count += u64::from(counts_toward_limit(&entry.action));
-        match entry.by {
-            Some(id) if !self.is_presenter(entry.by) => {
-                self.apply_participant(entry.number, id, &entry.action);
-            }
-            _ if entry.action == RoomAction::Conduct => self.conductor = entry.by,
-            _ => self.apply_presenter(entry.number, &entry.action),
+        for (id, name) in &entry.names {
+            self.participants.entry(*id).or_default().name.clone_from(name);
+        }
+        for id in entry.action.players(entry.by) {
+            self.participants.entry(id).and_modify(|player| player.is_player = true);
+        }
+        let participant = entry.by.filter(|_| !self.is_presenter(entry.by));
+        if let RoomAction::Move(next) = &entry.action {
+            Arc::make_mut(&mut self.journal.moves).push((participant, next.clone()));
+        }
+        match participant {
+            Some(id) => self.apply_participant(id, entry),
+            None => self.apply_presenter(entry),
         }
     }
 
-    fn apply_presenter(&mut self, number: u64, action: &RoomAction) {
-        match action {
-            RoomAction::Show(shown) => self.apply_show(number, shown),
+    fn apply_presenter(&mut self, entry: &RoomEntry) {
+        match &entry.action {
+            RoomAction::Conduct => self.conductor = entry.by,
+            RoomAction::Show(shown) => self.apply_show(entry, shown),
             RoomAction::Stage(cluster) => self.stage = *cluster,
             RoomAction::Lock(locked) => self.locked = *locked,
             RoomAction::Remove(id) => self.remove_member(*id),
@@ -367,20 +209,36 @@ impl Room {
                 }
             }
             RoomAction::Answering(answering) => self.answering = answering.clone(),
-            RoomAction::Score(points) => {
-                for (id, is_correct) in points {
-                    self.score(*id, *is_correct);
-                }
+            RoomAction::Score(points) => self.score_seats(points),
+            RoomAction::StartPoll(poll) => {
+                self.rescore(&poll.question, None, |asked| asked.poll = poll.clone());
+                self.poll = Some(poll.clone());
             }
-            RoomAction::StartPoll(poll) => self.set_poll(Some(poll.clone())),
-            RoomAction::Reveal { correct } => self.reveal(correct.as_ref()),
-            RoomAction::DismissPoll => self.set_poll(None),
+            RoomAction::Reveal { question, correct, tapped_ms } => {
+                self.rescore(question, None, |asked| {
+                    asked.correct = asked.correct.take().or_else(|| correct.clone());
+                    asked.set_shown(moment_of(*tapped_ms, entry), true);
+                })
+            }
+            RoomAction::Conceal { question, tapped_ms } => {
+                self.rescore(question, None, |asked| {
+                    asked.set_shown(moment_of(*tapped_ms, entry), false)
+                });
+            }
+            RoomAction::DismissPoll => self.poll = None,
+            RoomAction::Screen { screen, rounds } => self.screen = (*screen, *rounds),
+            RoomAction::Order(order) => self.order = Some(order.as_str().into()),
+            RoomAction::Left(page) => self.left = Some(page.clone()),
+            RoomAction::Ranks(ranks) => self.ranks = ranks.clone(),
+            RoomAction::Lesson(part) => self.lesson.append(part),
+            RoomAction::Page(part) => self.apply_page(part, entry.at_ms),
             RoomAction::End => self.has_ended = true,
             _ => {}
         }
     }
 
-    fn apply_participant(&mut self, number: u64, id: ParticipantId, action: &RoomAction) {
+    fn apply_participant(&mut self, id: ParticipantId, entry: &RoomEntry) {
+        let RoomEntry { number, at_ms, ref action, .. } = *entry;
         if let Some(participant) = self.participants.get_mut(&id) {
             participant.apply(action);
         }
@@ -389,7 +247,12 @@ impl Room {
                 self.joined_count = id.0;
                 self.participants.insert(
                     id,
-                    Participant { name: name.clone(), action_count: 1, ..Default::default() },
+                    Participant {
+                        name: name.clone(),
+                        action_count: 1,
+                        joined_ms: at_ms,
+                        ..Default::default()
+                    },
                 );
             }
             RoomAction::JoinAsPresenter => {
@@ -416,22 +279,34 @@ impl Room {
                     });
                 }
             }
-            RoomAction::Vote { chosen, .. } => {
-                self.votes.insert(id, chosen.clone());
+            RoomAction::Vote { question, chosen, tapped_ms } => {
+                let joined_ms = self.participants.get(&id).map_or(0, |voter| voter.joined_ms);
+                let tapped = moment_of(tapped_ms.map(|ms| ms.max(joined_ms)), entry);
+                let vote =
+                    Vote { chosen: chosen.clone(), tapped, received_ms: at_ms, settled: None };
+                let mut is_new = false;
+                self.rescore(question, Some(id), |asked| is_new = asked.add(id, vote));
+                self.journal.answer_count += usize::from(is_new);
             }
             _ => {}
         }
     }
 
-    fn apply_show(&mut self, number: u64, shown: &GroupView) {
+    fn apply_show(&mut self, entry: &RoomEntry, shown: &GroupView) {
         let index = usize::from(shown.group);
+        if shown.group == self.stage
+            && shown.lesson.as_ref().and_then(|lesson| lesson.id.as_ref())
+                != self.pages.last().map(|page| &page.id)
+        {
+            self.hide_page(entry.at_ms);
+        }
         if index == self.groups.len() {
             self.groups.push(RoomGroup::default());
         }
         let Some(cluster) = self.groups.get_mut(index) else {
             return;
         };
-        cluster.number = number;
+        cluster.number = entry.number;
         if let Some(edit) = &shown.edit {
             cluster.run.edit(edit);
         }
@@ -442,7 +317,7 @@ impl Room {
     fn remove_member(&mut self, id: ParticipantId) {
         let actions = self.participants.remove(&id).map_or(0, |removed| removed.action_count);
         self.action_count = self.action_count.saturating_sub(actions);
-        self.votes.remove(&id);
+        self.journal.forget(id);
         self.presenters.remove(&id);
         // If the conductor is removed, the page that opened the room takes over. The page that
         // opened the room can never be removed itself.
@@ -452,28 +327,55 @@ impl Room {
         }
     }
 
-    fn set_poll(&mut self, poll: Option<Poll>) {
-        self.poll = poll;
-        self.votes.clear();
-        (self.revealed, self.correct) = (false, None);
+    fn apply_page(&mut self, part: &PagePart, at_ms: u64) {
+        let PagePart { ref id, index, is_answered, .. } = *part;
+        let earlier = self.pages.extract_if(.., |page| page.id == *id).next();
+        self.hide_page(at_ms);
+        let mut content = earlier.map(|page| page.content).unwrap_or_default();
+        content.append(&part.content);
+        self.pages.push(SharedPage {
+            id: id.clone(),
+            index,
+            is_answered,
+            hidden_ms: None,
+            content,
+        });
     }
 
-    fn reveal(&mut self, correct: Option<&BTreeSet<u8>>) {
-        (self.revealed, self.correct) = (true, correct.cloned());
-        for (id, chosen) in self.votes.clone() {
-            self.is_correct(&chosen).into_iter().for_each(|is_correct| self.score(id, is_correct));
+    /// Records that the latest page has left the screen.
+    fn hide_page(&mut self, at_ms: u64) {
+        if let Some(page) = self.pages.last_mut() {
+            page.hidden_ms.get_or_insert(at_ms);
         }
     }
 
-    fn score(&mut self, id: ParticipantId, is_correct: bool) {
-        if let Some(participant) = self.participants.get_mut(&id) {
-            participant.answered += 1;
-            participant.correct += u32::from(is_correct);
+    fn score_seats(&mut self, points: &[(ParticipantId, bool)]) {
+        let mut answers = Vec::new();
+        for (id, is_correct) in points {
+            if let Some(participant) = self.participants.get_mut(id) {
+                participant.count(*is_correct, 1);
+                answers.push((*id, *is_correct));
+            }
+        }
+        if !answers.is_empty() && self.journal.answer_count < MAX_STORED_ANSWERS {
+            self.journal.answer_count += answers.len();
+            Arc::make_mut(&mut self.journal.seat_answers).push(answers);
         }
     }
 }
 
+/// Returns the moment of a tap, which cannot be later than its entry.
+fn moment_of(tapped_ms: Option<u64>, entry: &RoomEntry) -> Moment {
+    (tapped_ms.map_or(entry.at_ms, |ms| ms.min(entry.at_ms)), entry.number)
+}
+
 impl Participant {
+    /// Adds an answer to the totals or, if `sign` is -1, takes it out.
+    pub(crate) fn count(&mut self, is_correct: bool, sign: i32) {
+        self.answered = self.answered.saturating_add_signed(sign);
+        self.correct = self.correct.saturating_add_signed(sign * i32::from(is_correct));
+    }
+
     /// Applies one of the participant's own actions.
     fn apply(&mut self, action: &RoomAction) {
         self.action_count += 1;
@@ -486,16 +388,7 @@ impl Participant {
     }
 }
 
-impl RoomGroup {
-    fn check_request_limit(&self, by: ParticipantId) -> Result<(), RoomRejection> {
-        let by_participant = self.requests.iter().filter(|request| request.by == by).count();
-        let has_space = self.requests.len() < MAX_SEAT_REQUESTS
-            && by_participant < MAX_SEAT_REQUESTS_PER_PARTICIPANT;
-        if has_space { Ok(()) } else { Err(RoomRejection::Full) }
-    }
-}
-
-/// Returns whether an action counts toward [`MAX_ACTIONS_PER_ROOM`]. An action that only reports
+/// Returns whether an action counts toward the room's limit. An action that only reports
 /// playback progress does not count.
 fn counts_toward_limit(action: &RoomAction) -> bool {
     match action {

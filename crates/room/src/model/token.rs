@@ -3,6 +3,7 @@
 use std::fmt;
 
 use serde::{Deserialize, Serialize};
+use siphasher::sip128::SipHasher24;
 
 /// A secret that identifies a member across connections.
 ///
@@ -17,6 +18,23 @@ impl RoomToken {
     /// Creates a token from random bytes.
     pub fn new(random: [u8; 16]) -> Self {
         Self(u128::from_le_bytes(random))
+    }
+
+    /// Returns another secret, which does not give this one away.
+    pub(crate) fn derive(self) -> Self {
+        Self(self.hash(&[]))
+    }
+
+    /// Returns the number under which a room knows the page with this ID. The ID depends on which choices are
+    /// correct, so participants must not be able to test a guess. The number has 53 bits, which JavaScript
+    /// reads exactly.
+    #[must_use]
+    pub fn disguise(self, page_id: u64) -> u64 {
+        self.hash(&page_id.to_le_bytes()) as u64 >> 11
+    }
+
+    fn hash(self, bytes: &[u8]) -> u128 {
+        SipHasher24::new_with_key(&self.0.to_le_bytes()).hash(bytes).as_u128()
     }
 }
 

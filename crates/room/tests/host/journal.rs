@@ -1,113 +1,113 @@
-//! Tests a room's journal, its list of posts and scored answers, across snapshots and restarts, and
-//! with older clients that do not support it.
+//! Tests a room's journal, its moves and answers, across snapshots and restarts.
 
-use room::limits::{MAX_POST_BYTES, MAX_PRESENTER_POST_BYTES};
-use room::{Client, ParticipantId, Poll, RoomAction, RoomQuestion, RoomRejection};
+use room::limits::{MAX_ROUND_MOVES, MAX_ROUNDS, MAX_SOURCE_BYTES};
+use room::{Client, Move, ParticipantId, RoomAction, RoomQuestion, RoomRejection, TextPart};
 
-use crate::network::{Network, OLD_PAGE, token};
+use crate::network::{Network, token};
+use crate::{ask, start};
+
+fn play(answers: usize) -> Move {
+    Move::Play { round: 0, task: 1, answers: vec![0; answers] }
+}
 
 #[test]
 fn the_journal_survives_a_restart_and_reaches_latecomers() {
     let mut network = Network::open();
     network.join(1);
-    network.join(OLD_PAGE);
-    let question = RoomQuestion::Exam(3);
-    network.post(0, "start");
-    network.post(1, "play");
+    let (question, anna) = (RoomQuestion::Exam(3), ParticipantId(1));
+    network.submit(0, start([1]));
+    network.submit(1, play(1));
+    network.submit(0, ask(3));
     network.submit(
-        0,
-        RoomAction::StartPoll(Poll { question: question.clone(), choices: 2, several: false }),
+        1,
+        RoomAction::Vote { question: question.clone(), chosen: [1].into(), tapped_ms: None },
     );
-    network.submit(1, RoomAction::Vote { question, chosen: [1].into() });
-    network.submit(0, RoomAction::Reveal { correct: Some([0].into()) });
-    network.submit(0, RoomAction::DismissPoll);
-    let journal = network.pages[&0].journal().clone();
-    let posts: Vec<_> = journal.posts().iter().map(|post| (post.by, post.text.as_str())).collect();
-    assert_eq!(posts, [(None, "start"), (Some(ParticipantId(1)), "play")]);
-    assert_eq!(journal.scored()[0].answers, [(ParticipantId(1), [1].into(), false)]);
+    network.submit(0, RoomAction::Reveal { question, correct: Some([0].into()), tapped_ms: None });
+    let room = network.pages[&0].room().clone();
+    assert_eq!(*room.journal.moves, [(None, start([1])), (Some(anna), play(1))]);
+    assert_eq!(room.scored_votes(), [(anna, &[1].into())].into());
 
     network.restart();
     network.join(2);
-    network.join(OLD_PAGE);
-    assert_eq!(network.pages[&0].journal(), &journal);
-    assert_eq!(network.pages[&2].journal().posts(), journal.posts());
-    assert_eq!(network.pages[&2].journal().scored(), []);
-    assert_eq!(
-        *network.pages[&OLD_PAGE].room(),
-        network.pages[&0].room().seen_by(ParticipantId(2))
-    );
+    assert_eq!(network.pages[&0].room().journal, room.journal);
+    assert_eq!(network.pages[&2].room().journal.moves, room.journal.moves);
+    assert!(network.pages[&2].room().votes().is_empty());
 }
 
 #[test]
-fn posts_are_bounded() {
+fn participants_move_only_during_a_round() {
     let mut network = Network::open();
     network.join(1);
-    assert_eq!(network.post(1, "early"), Some(RoomRejection::TooLate));
-    let longest = "x".repeat(MAX_PRESENTER_POST_BYTES);
-    assert_eq!(network.post(0, &format!("{longest}x")), Some(RoomRejection::TooLong));
-    assert_eq!(network.post(0, &longest), None);
-    assert_eq!(network.post(1, &longest[..=MAX_POST_BYTES]), Some(RoomRejection::TooLong));
-    while network.post(1, "play").is_none() {
-        assert_eq!(network.post(0, &longest), None, "the presenter's limit is higher");
-    }
-    assert_eq!(network.post(1, "play"), Some(RoomRejection::Full));
-    assert_eq!((0..20).find_map(|_| network.post(0, &longest)), Some(RoomRejection::Full));
-}
-
-/// Returns the post that starts a round with these players.
-fn start(players: impl IntoIterator<Item = u16>) -> String {
-    let players: Vec<u16> = players.into_iter().collect();
-    serde_json::json!({ "start": { "game": "election", "seed": 1, "players": players } })
-        .to_string()
-}
-
-#[test]
-fn participants_post_only_during_a_round() {
-    let mut network = Network::open();
-    network.join(1);
-    network.post(0, r#"{"cue":{"order":""}}"#);
-    assert_eq!(network.post(1, "early"), Some(RoomRejection::TooLate));
-    network.post(0, &start([1]));
-    assert_eq!(network.post(1, r#""stop""#), None);
-    assert_eq!(network.post(1, "play"), None, "only the presenter ends a round");
-    network.post(0, r#""stop""#);
+    assert_eq!(network.submit(1, play(1)), Some(RoomRejection::TooLate));
+    network.submit(0, start([1]));
+    assert_eq!(network.submit(1, Move::Stop), None);
+    assert_eq!(network.submit(1, play(1)), None, "only the presenter ends a round");
+    assert_eq!(network.submit(1, play(100)), Some(RoomRejection::TooLong));
+    assert_eq!(network.submit(1, start([1])), Some(RoomRejection::OnlyPresenter));
+    network.submit(0, Move::Stop);
     network.restart();
     network.connect(1, Client::returning(token(1), &network.code(), Some(ParticipantId(1)), false));
-    assert_eq!(network.post(1, &start([1])), Some(RoomRejection::TooLate));
-}
-
-#[test]
-fn a_full_journal_has_space_for_a_new_round() {
-    let mut network = Network::open();
-    network.join(1);
-    network.post(0, "");
-    // Earlier releases let participants fill the journal like this.
-    while network.post(1, "play").is_none() {
-        network.post(0, &"x".repeat(MAX_PRESENTER_POST_BYTES));
-    }
-    assert_eq!(network.post(0, &start([1])), None);
-    assert_eq!(network.post(1, "play"), None);
+    assert_eq!(network.submit(1, play(1)), Some(RoomRejection::TooLate));
+    network.submit(0, Move::Resume);
+    assert_eq!(network.submit(1, play(1)), None);
 }
 
 #[test]
 fn a_flood_is_reported_and_ends_with_its_round() {
     let mut network = Network::open();
-    (1..=2).for_each(|page| network.join(page));
-    network.post(0, &start([1, 2]));
-    network.post(1, "play");
-    assert!(!network.pages[&0].journal().is_round_flooded());
-    let junk = "x".repeat(MAX_POST_BYTES);
-    let mut accepted = 0;
-    for page in 10..80 {
+    network.join(1);
+    network.submit(0, start([1]));
+    network.submit(1, play(1));
+    assert!(!network.pages[&0].room().journal.is_round_flooded());
+    let mut accepted = 1;
+    for page in 10..14 {
         network.join(page);
-        accepted += (0..150).take_while(|_| network.post(page, &junk).is_none()).count();
+        accepted += (0..4_500).take_while(|_| network.submit(page, play(16)).is_none()).count();
         network.close(page);
     }
-    assert!(accepted * junk.len() < 1 << 20, "{accepted} posts");
-    assert!(accepted < 70 * 150 && network.pages[&0].journal().is_round_flooded());
-    network.post(0, &start([1, 2]));
-    assert!(!network.pages[&0].journal().is_round_flooded());
-    assert_eq!(network.post(1, &junk), None);
+    assert_eq!(accepted, MAX_ROUND_MOVES);
+    assert!(network.pages[&0].room().journal.is_round_flooded());
+    network.submit(0, start([1]));
+    assert!(!network.pages[&0].room().journal.is_round_flooded());
+    assert_eq!(network.submit(1, play(1)), None);
+    assert_eq!(
+        (0..MAX_ROUNDS).position(|_| network.submit(0, start([1])).is_some()),
+        Some(MAX_ROUNDS - 2)
+    );
+}
+
+#[test]
+fn a_lesson_with_a_part_out_of_order_or_too_large_is_rejected() {
+    let mut network = Network::open();
+    let parts = [
+        (0, MAX_SOURCE_BYTES + 1, "a", Some(RoomRejection::Full)),
+        (0, 1, "ab", Some(RoomRejection::TooLate)),
+        (0, 2, "a", None),
+        (2, 2, "b", Some(RoomRejection::TooLate)),
+        (1, 2, "b", None),
+    ];
+    for (offset, total, text, rejection) in parts {
+        assert_eq!(network.pages[&0].room().lesson.get(), None);
+        assert_eq!(
+            network
+                .submit(0, RoomAction::Lesson(TextPart { offset, total, text: text.to_owned() })),
+            rejection
+        );
+    }
+    assert_eq!(network.pages[&0].room().lesson.get().map(|text| &**text), Some("ab"));
+}
+
+#[test]
+fn a_name_that_is_taken_gets_a_number() {
+    let mut network = Network::open();
+    for page in [1, 2, 3, 2] {
+        network.join(page);
+        network.submit(page, crate::rename("Anna"));
+    }
+    let names = [1, 2, 3].map(|page| {
+        network.pages[&page].room().participants[&ParticipantId(page.into())].name.clone()
+    });
+    assert_eq!(names, ["Anna", "Anna (2)", "Anna (3)"]);
 }
 
 #[test]

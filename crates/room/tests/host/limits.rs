@@ -2,7 +2,7 @@
 
 use room::limits::{
     MAX_ACTIONS_PER_PARTICIPANT, MAX_ACTIONS_PER_ROOM, MAX_ACTIONS_PER_SECOND, MAX_ANSWER_BYTES,
-    MAX_CHOICES, MAX_EXTRA_PRESENTERS, MAX_GROUPS, MAX_MESSAGE_BYTES, MAX_NAME_CHARS,
+    MAX_CHOICES, MAX_EXTRA_PRESENTERS, MAX_GROUPS, MAX_ID_BYTES, MAX_MESSAGE_BYTES, MAX_NAME_CHARS,
     MAX_PARTICIPANTS, MAX_ROOMS, MAX_RUN_BYTES, MAX_SEAT_REQUESTS_PER_PARTICIPANT,
     WRONG_CODE_BURST, WRONG_CODE_INTERVAL_MS,
 };
@@ -355,14 +355,14 @@ fn the_size_of_a_poll_is_limited() {
     let mut sim = Simulation::default();
     let presenter = sim.open(1);
     let ask = |bytes, choices| {
-        let question = RoomQuestion::Page { lesson: "a".repeat(bytes), page: 0 };
+        let question = RoomQuestion::Page(room::LessonPage { lesson: "a".repeat(bytes), page: 0 });
         RoomAction::StartPoll(Poll { question, choices, several: false })
     };
     let outcome = submit(&mut sim, &presenter, 1, ask(1, MAX_CHOICES + 1));
     assert_eq!(outcome, Err(RoomRejection::Full));
-    let outcome = submit(&mut sim, &presenter, 2, ask(MAX_ANSWER_BYTES + 1, 2));
+    let outcome = submit(&mut sim, &presenter, 2, ask(MAX_ID_BYTES + 1, 2));
     assert_eq!(outcome, Err(RoomRejection::TooLong));
-    submit(&mut sim, &presenter, 3, ask(MAX_ANSWER_BYTES, MAX_CHOICES))
+    submit(&mut sim, &presenter, 3, ask(MAX_ID_BYTES, MAX_CHOICES))
         .expect("the poll is within the limits");
 }
 

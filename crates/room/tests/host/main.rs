@@ -2,6 +2,7 @@
 
 mod journal;
 mod limits;
+mod migration;
 mod network;
 mod presenters;
 mod privacy;
@@ -22,6 +23,18 @@ use simulation::Simulation;
 /// Returns the action that asks the exam question with this number.
 fn ask(number: u64) -> RoomAction {
     RoomAction::StartPoll(Poll { question: RoomQuestion::Exam(number), choices: 2, several: false })
+}
+
+/// Returns the move that starts a round with these players.
+fn start(players: impl IntoIterator<Item = u32>) -> room::Move {
+    let players = players.into_iter().map(ParticipantId).collect();
+    room::Move::Start {
+        game: "election".to_owned(),
+        seed: 1,
+        players,
+        uncorrected: false,
+        rules: None,
+    }
 }
 
 fn rename(name: &str) -> RoomAction {
@@ -64,27 +77,6 @@ fn a_retried_action_is_applied_once_and_gets_the_same_reply() {
     sim.send(&presenter, ToHost::Do { id: 1, action: ask(7) });
     assert_eq!(received(&mut sim, &presenter, accepted), 1);
     assert_eq!(sim.room().number, 1);
-}
-
-#[test]
-fn asking_again_returns_the_votes_only_after_the_presenter_opts_in() {
-    let mut sim = Simulation::default();
-    let (presenter, anna) = (sim.open(1), sim.enter(2, "Anna"));
-    let vote = RoomAction::Vote { question: RoomQuestion::Exam(1), chosen: [1].into() };
-    let present = |sim: &mut Simulation, first_id: u64, actions: &[RoomAction]| {
-        for (id, action) in (first_id..).zip(actions.iter().cloned()) {
-            sim.send(&presenter, ToHost::Do { id, action });
-            sim.take_messages(&presenter);
-        }
-    };
-    present(&mut sim, 1, &[ask(1)]);
-    sim.send(&anna, ToHost::Do { id: 1, action: vote.clone() });
-    present(&mut sim, 2, &[ask(2), ask(1)]);
-    assert!(sim.room().votes.is_empty());
-    sim.send(&anna, ToHost::Do { id: 2, action: vote });
-    let keep_votes = RoomAction::Post(r#"{"cue":"keep-votes"}"#.to_owned());
-    present(&mut sim, 4, &[keep_votes, ask(2), ask(1)]);
-    assert_eq!(sim.room().votes.len(), 1);
 }
 
 #[test]
@@ -230,6 +222,7 @@ fn a_retry_keeps_its_id_when_the_host_has_forgotten_a_rejection() {
 #[test]
 fn another_protocol_version_is_rejected() {
     let open = |version| format!("{{\"open\":{{\"version\":{version},\"color\":\"red\"}}}}");
+    assert_eq!(ToHost::read(&open(1)), Err(HostError::Version));
     assert_eq!(ToHost::read(&open(PROTOCOL + 1)), Err(HostError::Version));
     assert_eq!(ToHost::read(&open(PROTOCOL)), Err(HostError::Unreadable));
 }

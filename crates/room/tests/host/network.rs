@@ -6,12 +6,9 @@ use std::net::Ipv4Addr;
 use std::sync::Arc;
 
 use room::{
-    Client, FromHost, PageId, PageMessage, PageQueues, Reception, RoomAction, RoomHost,
-    RoomRejection, RoomToken, StoreOp, ToHost,
+    Client, PageId, PageMessage, PageQueues, Reception, RoomAction, RoomHost, RoomRejection,
+    RoomToken, StoreOp, ToHost,
 };
-
-/// The page that does not ask for the journal.
-pub const OLD_PAGE: u16 = 9;
 
 /// The messages for each page, and the number of times that the host has looked at a queue.
 #[derive(Default)]
@@ -28,10 +25,6 @@ impl PageQueues for Queues {
     }
 
     fn close(&mut self, _: PageId) {}
-
-    fn wants_journal(&self, page: PageId) -> bool {
-        page != PageId(OLD_PAGE.into())
-    }
 }
 
 /// A host and its pages. Page 0 is the presenter's.
@@ -41,7 +34,6 @@ pub struct Network {
     pub pages: BTreeMap<u16, Client>,
     /// The bytes that the host has sent, and the number of times that it has looked at a queue.
     pub cost: [usize; 2],
-    pub last_message: String,
     now_ms: u64,
 }
 
@@ -87,13 +79,7 @@ impl Network {
         for (page, client) in &mut self.pages {
             for text in queues.0.remove(&PageId((*page).into())).unwrap_or_default() {
                 self.cost[0] += text.len();
-                self.last_message = text.to_string();
-                let reception = match *page {
-                    OLD_PAGE => {
-                        client.handle(serde_json::from_str::<FromHost>(&text).expect(&text))
-                    }
-                    _ => client.receive(&text),
-                };
+                let reception = client.receive(&text, self.now_ms);
                 match reception {
                     Reception::Rejected(_, reason) => rejection = Some(reason),
                     other => assert_eq!(other, Reception::Updated),
@@ -103,15 +89,11 @@ impl Network {
         rejection
     }
 
-    pub fn submit(&mut self, page: u16, action: RoomAction) -> Option<RoomRejection> {
+    pub fn submit(&mut self, page: u16, action: impl Into<RoomAction>) -> Option<RoomRejection> {
         let client = self.pages.get_mut(&page).expect("the page is connected");
-        client.submit(action);
+        client.submit(action.into());
         let message = client.next_message().expect("no other action is in flight");
         self.send(page, message)
-    }
-
-    pub fn post(&mut self, page: u16, text: &str) -> Option<RoomRejection> {
-        self.submit(page, RoomAction::Post(text.to_owned()))
     }
 
     /// Replaces the host with one that has only a snapshot, and reloads the presenter's page.

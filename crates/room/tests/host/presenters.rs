@@ -136,6 +136,8 @@ fn another_page_takes_over_from_an_absent_conductor() {
         you,
         last_id: 0,
         number: 2,
+        at_ms: 0,
+        page_key: None,
         address: String::new(),
         retention_hours: 24,
     });
@@ -164,6 +166,8 @@ fn a_newcomer_counts_as_connected_before_the_next_report() {
         you: None,
         last_id: 0,
         number: 1,
+        at_ms: 0,
+        page_key: None,
         address: String::new(),
         retention_hours: 24,
     });
@@ -172,6 +176,7 @@ fn a_newcomer_counts_as_connected_before_the_next_report() {
         at_ms: 0,
         by: Some(ParticipantId(id.into())),
         action: RoomAction::Join { name: String::new() },
+        names: Vec::new(),
     };
     // The first participant joined before this page did, and may have left long ago.
     tablet.handle(FromHost::Entries(vec![join(1), join(2)]));

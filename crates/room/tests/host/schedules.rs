@@ -166,7 +166,7 @@ impl World {
 
     fn submit(&mut self, index: usize) {
         self.submitted += 1;
-        let text = format!("{}", self.submitted);
+        let text = format!("Name {}", self.submitted);
         let page = &mut self.pages[index];
         let action = match index {
             // Sometimes submit a conductor's action without being the conductor.
@@ -231,7 +231,15 @@ impl World {
         let room = self.sim.room();
         for (index, page) in self.pages.iter().enumerate() {
             match page.client.participant_id().filter(|_| index >= PRESENTERS) {
-                Some(you) => assert_eq!(page.client.room().seen_by(you), room.seen_by(you)),
+                Some(you) => {
+                    // The last entries may be private.
+                    let view = |room: &room::Room| room::Room {
+                        number: 0,
+                        joined_count: 0,
+                        ..room.seen_by(you)
+                    };
+                    assert_eq!(view(page.client.room()), view(&room));
+                }
                 None => assert_eq!(*page.client.room(), room, "page {index}"),
             }
             assert!(page.client.is_idle() && page.pending.is_empty(), "page {index}");

@@ -38,10 +38,6 @@ impl PageQueues for Queues {
             *closed = true;
         }
     }
-
-    fn wants_journal(&self, _: PageId) -> bool {
-        false
-    }
 }
 
 /// A room on disk: its full state, and the later entries by number.
@@ -121,7 +117,7 @@ impl Default for Simulation {
 }
 
 fn host_config() -> HostConfig {
-    HostConfig { address: String::new(), retention_hours: 24 }
+    HostConfig { address: String::new(), retention_hours: 24, read_page: None }
 }
 
 pub fn token(number: u128) -> RoomToken {

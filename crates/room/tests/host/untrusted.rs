@@ -13,7 +13,7 @@ use test_support::cases::cases;
 use crate::simulation::{Connection, Simulation, token};
 
 fn question() -> RoomQuestion {
-    RoomQuestion::Page { lesson: "terms".into(), page: 2 }
+    RoomQuestion::Page(room::LessonPage { lesson: "terms".into(), page: 2 })
 }
 
 /// Returns a sample of the actions that a page can submit.
@@ -27,8 +27,12 @@ fn actions() -> Vec<RoomAction> {
         RoomAction::Leave,
         RoomAction::Answer { position: 0, answers: "yes".into() },
         RoomAction::Deliver { message: 3 },
-        RoomAction::Vote { question: question(), chosen: [1].into() },
-        RoomAction::Vote { question: RoomQuestion::Exam(4), chosen: [0, 2].into() },
+        RoomAction::Vote { question: question(), chosen: [1].into(), tapped_ms: None },
+        RoomAction::Vote {
+            question: RoomQuestion::Exam(4),
+            chosen: [0, 2].into(),
+            tapped_ms: None,
+        },
         RoomAction::Show(shown),
         RoomAction::Lock(false),
         RoomAction::Remove(anna),
@@ -37,7 +41,12 @@ fn actions() -> Vec<RoomAction> {
         RoomAction::Score(vec![(anna, true)]),
         RoomAction::StartPoll(Poll { question: question(), choices: 3, several: false }),
         RoomAction::StartPoll(Poll { question: RoomQuestion::Exam(4), choices: 5, several: true }),
-        RoomAction::Reveal { correct: Some([1].into()) },
+        RoomAction::Reveal { question: question(), correct: Some([1].into()), tapped_ms: Some(1) },
+        RoomAction::Conceal { question: question(), tapped_ms: None },
+        crate::start([1, 2]).into(),
+        room::Move::Join.into(),
+        RoomAction::Lesson(room::TextPart { offset: 0, total: 2, text: "a".into() }),
+        RoomAction::Lesson(room::TextPart { offset: 1, total: 2, text: "b".into() }),
         RoomAction::DismissPoll,
         RoomAction::End,
     ]
@@ -138,7 +147,7 @@ proptest! {
         }
         let room = sim.room();
         // The last entries may be private.
-        let view = |room: &Room| Room { number: 0, ..room.seen_by(ParticipantId(2)) };
+        let view = |room: &Room| Room { number: 0, joined_count: 0, ..room.seen_by(ParticipantId(2)) };
         prop_assert!(sim.is_closed(&observer) || view(client.room()) == view(&room));
         sim.kill();
         prop_assert_eq!(sim.room(), room, "the stored room matches the broadcast one");

@@ -15,14 +15,18 @@ fn poll(multi_select: bool) -> Poll {
 }
 
 fn vote(chosen: &[u8]) -> RoomAction {
-    RoomAction::Vote { question: QUESTION, chosen: chosen.iter().copied().collect() }
+    RoomAction::Vote {
+        question: QUESTION,
+        chosen: chosen.iter().copied().collect(),
+        tapped_ms: None,
+    }
 }
 
 /// Checks an action and applies it if it is allowed.
 fn submit(room: &mut Room, by: Option<u32>, action: RoomAction) -> Result<(), RoomRejection> {
     let by = by.map(ParticipantId);
     room.check(by, &action)?;
-    room.apply(&RoomEntry { number: room.number + 1, at_ms: 0, by, action });
+    room.apply(&RoomEntry { number: room.number + 1, at_ms: 0, by, action, names: Vec::new() });
     Ok(())
 }
 
@@ -51,17 +55,23 @@ fn a_vote_has_one_choice_unless_the_poll_allows_several() {
     assert_eq!(submit(&mut room, Some(1), vote(&[0, 3])), Ok(()));
     let correct = Some([0, CHOICES].into());
     assert_eq!(
-        submit(&mut room, None, RoomAction::Reveal { correct }),
+        submit(
+            &mut room,
+            None,
+            RoomAction::Reveal { question: QUESTION, correct, tapped_ms: None }
+        ),
         Err(RoomRejection::NoSuchChoice)
     );
 }
 
 #[test]
-fn a_vote_on_the_previous_question_is_rejected() {
+fn a_vote_is_accepted_on_any_question_that_has_been_asked() {
     let mut room = room_with_poll(1, false);
-    let next = Poll { question: RoomQuestion::Exam(18), ..poll(false) };
-    submit(&mut room, None, RoomAction::StartPoll(next)).expect("the poll is accepted");
-    assert_eq!(submit(&mut room, Some(1), vote(&[0])), Err(RoomRejection::TooLate));
+    let early =
+        RoomAction::Vote { question: RoomQuestion::Exam(18), chosen: [0].into(), tapped_ms: None };
+    assert_eq!(submit(&mut room, Some(1), early), Err(RoomRejection::TooLate));
+    submit(&mut room, None, RoomAction::DismissPoll).expect("the poll is dismissed");
+    assert_eq!(submit(&mut room, Some(1), vote(&[0])), Ok(()));
 }
 
 /// A voter and their choices. If the voter is `None`, the presenter reveals these choices as the
@@ -88,17 +98,12 @@ proptest! {
             let is_valid = choices.iter().all(|choice| *choice < CHOICES) && (multi_select || has_valid_count);
             let (question, shown) = (QUESTION, Some(choices.clone()));
             let outcome = submit(&mut room, by, match by {
-                Some(_) => RoomAction::Vote { question, chosen: choices.clone() },
-                None => RoomAction::Reveal { correct: shown },
+                Some(_) => RoomAction::Vote { question, chosen: choices.clone(), tapped_ms: None },
+                None => RoomAction::Reveal { question, correct: shown, tapped_ms: None },
             });
-            let expected = match (&correct, is_valid) {
-                (Some(_), _) => Err(RoomRejection::Revealed),
-                (None, false) => Err(RoomRejection::NoSuchChoice),
-                (None, true) => Ok(()),
-            };
-            prop_assert_eq!(outcome, expected);
+            prop_assert_eq!(outcome, if is_valid { Ok(()) } else { Err(RoomRejection::NoSuchChoice) });
             match by {
-                _ if outcome.is_err() => {}
+                _ if outcome.is_err() || correct.is_some() => {}
                 Some(id) => drop(chosen.insert(id, choices)),
                 None => correct = Some(choices),
             }
@@ -112,7 +117,5 @@ proptest! {
             let score = (is_correct.map_or(0, u32::from), is_correct.map_or(0, |_| 1));
             prop_assert_eq!((participant.correct, participant.answered), score);
         }
-        let count = correct.map(|correct| chosen.values().filter(|vote| scores(vote, &correct)).count());
-        prop_assert_eq!(room.correct_votes(), count);
     }
 }

@@ -10,8 +10,16 @@ fn receive(watchdog: &mut Watchdog, message: &FromHost) -> bool {
 
 fn welcome(watchdog: &mut Watchdog) {
     let (room, address) = ("222222".to_owned(), String::new());
-    let welcome =
-        FromHost::Welcome { room, you: None, last_id: 0, number: 0, address, retention_hours: 24 };
+    let welcome = FromHost::Welcome {
+        room,
+        you: None,
+        last_id: 0,
+        number: 0,
+        at_ms: 0,
+        page_key: None,
+        address,
+        retention_hours: 24,
+    };
     assert!(receive(watchdog, &welcome));
 }
 

@@ -37,7 +37,7 @@ use std::fmt;
 use room::StoreOp;
 
 /// The current stream format.
-pub const FORMAT: u64 = 2;
+pub const FORMAT: u64 = 3;
 
 /// The start of a header line. It is not JSON, so a host that knows only format 1 fails to parse
 /// the message instead of misreading it.
@@ -126,7 +126,7 @@ impl Change {
         let kind =
             [Kind::Entries, Kind::Snapshot, Kind::End].into_iter().find(|it| it.name() == kind)?;
         let change = Self { kind, body: body.to_owned() };
-        (format.parse() == Ok(FORMAT)).then_some((change, Some(base.parse().ok()?)))
+        (2..=FORMAT).contains(&format.parse().ok()?).then_some((change, Some(base.parse().ok()?)))
     }
 }
 
@@ -195,9 +195,9 @@ impl Ledger {
         head.sequence = message.sequence;
         if change.kind != Kind::Entries {
             head.is_live = change.kind == Kind::Snapshot;
-            // Treat a format 1 snapshot as expired, so that it is rewritten in the current format.
-            head.snapshot_or_end_ms =
-                if base.is_none() && head.is_live { 0 } else { message.at_ms };
+            // Treat an earlier release's snapshot as expired, so that it is rewritten in the current format.
+            let is_current = message.payload.starts_with(format!("{MAGIC}{FORMAT} ").as_bytes());
+            head.snapshot_or_end_ms = if head.is_live && !is_current { 0 } else { message.at_ms };
             head.purge_below = (last > 0).then_some(message.sequence);
         }
         Verdict::Won(change)

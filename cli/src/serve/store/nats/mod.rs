@@ -129,8 +129,8 @@ impl NatsStore {
             // Unlike in `read_through`, a gap is not an error here, because reloading would find
             // the same gap. The host stops serving that room instead.
             self.enqueue(sequence, code, verdict);
-            self.apply_pending(host);
         }
+        self.apply_pending(host);
         Ok(())
     }
 
@@ -281,10 +281,22 @@ impl NatsStore {
 
     /// Applies the queued winners to the host.
     pub fn apply_pending(&mut self, host: &mut RoomHost) {
-        for Update { code, change, .. } in self.pending.drain(..) {
+        let mut pending: VecDeque<_> = self.pending.drain(..).collect();
+        while let Some(Update { code, change, .. }) = pending.pop_front() {
             let is_readable = change.is_some_and(|Change { kind, body }| match kind {
                 Kind::Entries => {
                     body.lines().all(|entry| host.apply_remote_entry(&code, entry).is_ok())
+                }
+                // The migration of an earlier release's room needs all of its entries.
+                Kind::Snapshot if room::is_outdated(&body) => {
+                    let entries = take_entries(&mut pending, &code);
+                    host.restore(
+                        now_ms(),
+                        &code,
+                        &body,
+                        entries.iter().flat_map(|body| body.lines()),
+                    )
+                    .is_ok()
                 }
                 Kind::Snapshot => host.restore(now_ms(), &code, &body, []).is_ok(),
                 Kind::End => {
@@ -298,7 +310,7 @@ impl NatsStore {
         }
     }
 
-    /// Returns the rooms whose snapshots are old or in format 1.
+    /// Returns the rooms whose snapshots are old or in an earlier format.
     pub fn take_snapshots_due(&mut self) -> Vec<String> {
         self.ledger.take_snapshots_due(now_ms())
     }
@@ -315,6 +327,19 @@ impl NatsStore {
         let subject = format!("{PRESENCE_SUBJECTS}{}", self.id);
         let _ = self.client.publish(subject, host.local_clients().into()).await;
     }
+}
+
+/// Removes a room's entries from the queue, up to its next change of another kind.
+fn take_entries(pending: &mut VecDeque<Update>, code: &str) -> Vec<String> {
+    let (mut bodies, mut has_ended) = (Vec::new(), false);
+    pending.retain(|update| {
+        let entries = update.change.as_ref().filter(|change| change.kind == Kind::Entries);
+        has_ended |= update.code == code && entries.is_none();
+        let taken = entries.filter(|_| update.code == code && !has_ended);
+        bodies.extend(taken.map(|change| change.body.clone()));
+        taken.is_none()
+    });
+    bodies
 }
 
 /// Reports the snapshots that [`Change::pack`] skips.

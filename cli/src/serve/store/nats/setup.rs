@@ -208,7 +208,7 @@ fn describe_open_error(error: CreateStreamError) -> anyhow::Error {
     anyhow!("cannot open the NATS stream {STREAM}: {reason}")
 }
 
-/// Adds the format number and retention limits to a format 1 stream, keeping any limits that an
+/// Adds the format number and retention limits to an earlier release's stream, keeping any limits that an
 /// operator has set. The host works without these changes, so a failure is only logged.
 async fn migrate(jetstream: &Context, info: &Info) {
     let mut config = info.config.clone();

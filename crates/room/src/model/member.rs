@@ -1,7 +1,16 @@
-//! The validation of participants' names.
+//! The IDs and names of a room's members.
+
+use std::collections::BTreeSet;
+
+use serde::{Deserialize, Serialize};
 
 use super::rejection::RoomRejection;
 use crate::limits::MAX_NAME_CHARS;
+
+/// The id of a participant or an additional presenter page, assigned in order of arrival.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Serialize, Deserialize)]
+#[serde(transparent)]
+pub struct ParticipantId(pub u32);
 
 /// The zero-width non-joiner and zero-width joiner. They are needed in Persian, in Indic scripts
 /// and in emoji sequences.
@@ -16,6 +25,16 @@ pub(super) fn check_name(name: &str) -> Result<(), RoomRejection> {
             && !name.starts_with(JOINERS)
             && name.split_terminator(JOINERS).all(|part| !part.is_empty()));
     if is_valid { Ok(()) } else { Err(RoomRejection::Name) }
+}
+
+/// Appends a number to a name that is taken, as in `Anna (2)`.
+pub(crate) fn distinct_name(name: &str, taken: &BTreeSet<&str>) -> String {
+    let (mut distinct, mut number) = (name.to_owned(), 1);
+    while !name.is_empty() && taken.contains(distinct.as_str()) {
+        number += 1;
+        distinct = format!("{name} ({number})");
+    }
+    distinct
 }
 
 /// Returns whether a character is a control character, a bidirectional format character or a blank

@@ -1,11 +1,9 @@
 //! The moves in the role-play games. Each move is appended to the room's journal, so that every
-//! member of the room applies the same moves in the same order.
+//! member of the room applies the same moves in the same order. The host does not know the rules.
 
-use room::{ParticipantId, RoomAction};
 use serde::{Deserialize, Serialize};
 
-use crate::game::Game;
-use crate::rules::Rules;
+use super::member::ParticipantId;
 
 /// A move by the presenter or a player. Rounds and groups are numbered from 0.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
@@ -13,8 +11,8 @@ use crate::rules::Rules;
 pub enum Move {
     /// The presenter starts a new round, which ends the current one.
     Start {
-        /// The game to play.
-        game: Game,
+        /// The name of the game to play, such as `split-vote`.
+        game: String,
         /// The random seed that determines who gets which server and how long the election timeouts
         /// are.
         seed: u32,
@@ -23,9 +21,9 @@ pub enum Move {
         /// Whether a player's wrong RPC reply is actually sent, rather than replaced with the
         /// correct one.
         uncorrected: bool,
-        /// The version of the rules. A new round uses [`Rules::LATEST`].
+        /// The version of the rules, such as `v6`. It defaults to the first.
         #[serde(default)]
-        rules: Rules,
+        rules: Option<String>,
     },
     /// The presenter pauses or resumes the round.
     Pause(bool),
@@ -47,7 +45,7 @@ pub enum Move {
     Skip {
         /// The round that the task belongs to.
         round: usize,
-        /// The task's [id](crate::Task::id). The move is ignored if that task has been performed
+        /// The task's id. The move is ignored if that task has been performed
         /// in the meantime.
         task: u32,
     },
@@ -58,14 +56,14 @@ pub enum Move {
     Expire {
         /// The round that the task belongs to.
         round: usize,
-        /// The [id](crate::Task::id) of the task whose timer has expired.
+        /// The id of the task whose timer has expired.
         task: u32,
     },
     /// A player performs their server's task.
     Play {
         /// The round that the task belongs to.
         round: usize,
-        /// The task's [id](crate::Task::id).
+        /// The task's id.
         task: u32,
         /// The index of the selected choice for each question.
         answers: Vec<u8>,
@@ -84,11 +82,4 @@ pub enum Fault {
     Partition,
     /// Removes the partition.
     Heal,
-}
-
-impl From<Move> for RoomAction {
-    fn from(game_move: Move) -> Self {
-        // Serialization fails only for maps with non-string keys, and a move has none.
-        Self::Post(serde_json::to_string(&game_move).unwrap_or_default())
-    }
 }
