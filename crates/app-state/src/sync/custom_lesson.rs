@@ -130,6 +130,13 @@ impl Pages {
                 Rc::new(Lesson { slug: FROM_A_FILE.to_owned(), ..lesson }),
             ));
         }
-        unpacked.iter().find(|(known, ..)| known == id).map(|(.., lesson)| lesson.clone())
+        drop(unpacked);
+        self.unpacked(id)
+    }
+
+    /// Returns the latest result of [`Self::get`]. The code of the first paint uses this, so that it needs no
+    /// parser.
+    pub(super) fn unpacked(&self, id: &LessonPage) -> Option<Rc<Lesson>> {
+        self.0.borrow().iter().find(|(known, ..)| known == id).map(|(.., lesson)| lesson.clone())
     }
 }

@@ -171,7 +171,11 @@ impl Session {
             }
             SessionEvent::Closed { .. } => Reception::Gap,
         };
-        self.play.catch_up(&self.client.room().journal);
+        let room = self.client.room();
+        self.play.catch_up(&room.journal);
+        if let Some(id) = room.poll.as_ref().and_then(|poll| poll.question.page()) {
+            self.pages.get(room, id);
+        }
         if before != (self.activity(), self.client.room().poll.clone()) {
             self.rejection.take_if(|(_, until_ms)| *until_ms == UNTIL_NEXT_ACTIVITY);
         }
@@ -651,7 +655,7 @@ impl Session {
         else {
             return false;
         };
-        match self.custom_page(id) {
+        match self.pages.unpacked(id) {
             Some(page) => {
                 reading.lesson().is_custom()
                     && page.pages[0].lines == reading.lesson().pages[reading.page()].lines
