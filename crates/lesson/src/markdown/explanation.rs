@@ -16,9 +16,10 @@ pub(crate) fn quoted_text(line: &str) -> Option<&str> {
     Some(text.strip_prefix(' ').unwrap_or(text))
 }
 
-/// Returns whether a line of a block quote starts with the marker.
+/// Returns whether a line of a block quote starts with the marker. A formatter may have escaped its brackets.
 pub(crate) fn is_marked(text: &str) -> bool {
-    text.trim_start().get(..MARKER.len()).is_some_and(|start| start.eq_ignore_ascii_case(MARKER))
+    let text = text.trim_start().replacen("\\[", "[", 1).replacen("\\]", "]", 1);
+    text.get(..MARKER.len()).is_some_and(|start| start.eq_ignore_ascii_case(MARKER))
 }
 
 /// Removes the explanations from `body` and `notes`, and puts their content into one quote at the

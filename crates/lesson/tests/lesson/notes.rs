@@ -165,6 +165,18 @@ fn an_indented_explanation_among_the_notes_reaches_the_readers() {
 }
 
 #[test]
+fn an_explanation_with_escaped_brackets_stays_in_a_link() {
+    for marker in [r"\[!EXPLANATION]", r"\[!EXPLANATION\]"] {
+        let text = format!("{FRONT}Page.\n???\n> {marker}\n> Because.\n");
+        let shown = format!(
+            "{:?}",
+            for_readers(&read("a", &without_speaker_notes(&text)).expect("it is valid"))
+        );
+        assert!(shown.contains("Because"), "{shown}");
+    }
+}
+
+#[test]
 fn an_error_in_the_notes_has_its_own_line_number() {
     for before in ["One\nTwo", "> One\nTwo", "> [!EXPLANATION]\nTwo"] {
         let text = format!("{FRONT}Page.\n???\n{before}\n\n[x](#no-such-target)\n");
