@@ -104,6 +104,8 @@ pub(super) struct NavigationProps {
     onward: Option<Offer>,
     /// Whether the tour is over, and no track or plan continues it.
     offers_track: bool,
+    /// Whether the page is a room's challenge, which only the presenter can continue.
+    withholds_solution: bool,
 }
 
 impl NavigationProps {
@@ -129,6 +131,7 @@ impl NavigationProps {
                 .then(|| lessons.is_exploring()),
             exit: (name, action.into()),
             onward: onward(state, reading),
+            withholds_solution: reading.lesson().pages[reading.page()].withholds_solution(),
             offers_track: leaves && !is_planned && reading.lesson().slug == STORY,
             forward,
         }
@@ -194,7 +197,7 @@ pub(super) fn Navigation(props: &NavigationProps) -> Html {
             }
             if props.offers_track {
                 <TrackOffer />
-            } else {
+            } else if !props.withholds_solution {
                 <ForwardButton {forward} is_story={props.autoplays.is_some()} />
             }
         </div>

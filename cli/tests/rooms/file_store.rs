@@ -182,6 +182,7 @@ fn first_reply() -> RoomQuestion {
         kind: "RequestVote".to_owned(),
         message: 2,
         position: 1,
+        id: None,
     })
 }
 
@@ -727,6 +728,7 @@ fn the_open_vote_of_a_stored_custom_lesson_is_scored_and_its_phones_get_only_the
                 question: question.clone(),
                 correct: Some([correct].into()),
                 tapped_ms: None,
+                concealed_ms: None,
             },
         );
     }

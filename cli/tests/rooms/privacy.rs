@@ -86,9 +86,12 @@ impl Session<'_> {
             (6 | 7, Some(Poll { question, .. })) => {
                 self.presenter.submit(match room.is_revealed() {
                     true => RoomAction::Conceal { question, tapped_ms: None },
-                    false => {
-                        RoomAction::Reveal { question, correct: Some([0].into()), tapped_ms: None }
-                    }
+                    false => RoomAction::Reveal {
+                        question,
+                        correct: Some([0].into()),
+                        tapped_ms: None,
+                        concealed_ms: None,
+                    },
                 })
             }
             (9.., Some(Poll { question, .. })) => {

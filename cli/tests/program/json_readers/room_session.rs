@@ -120,7 +120,7 @@ fn workshop() -> Vec<(u64, Value)> {
         (ANNA, json!({ "vote": { "question": question, "chosen": [2], "tapped_ms": 1 } })),
         (
             PRESENTER,
-            json!({ "reveal": { "question": question, "right": [2], "tapped_ms": 99_000 } }),
+            json!({ "reveal": { "question": question, "right": [2], "tapped_ms": 99_000, "concealed_ms": 99_000 } }),
         ),
         (PRESENTER, json!({ "conceal": { "question": question, "tapped_ms": 99_000 } })),
         (PRESENTER, json!({ "invite": token(9) })),

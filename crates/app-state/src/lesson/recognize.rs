@@ -97,9 +97,19 @@ impl Reading {
         timeline.set_mode(cursor.mode);
         let (saved, scripted) = (timeline.cluster(), self.current.runner.cluster());
         // A challenge may be solved with any settings, and the next one has its own cluster.
-        let is_alike =
-            self.current_page().goal().is_some() || saved.settings() == scripted.settings();
+        let is_alike = self.current_page().goal().is_some()
+            || self.has_adopted_cluster()
+            || saved.settings() == scripted.settings();
         **saved == *scripted || (is_alike && self.can_finish(&self.current.progress, saved))
+    }
+
+    /// Returns whether the lesson still uses the cluster that was on screen when it began, as one that starts
+    /// without commands does.
+    fn has_adopted_cluster(&self) -> bool {
+        let pages = &self.lesson.pages[..=self.current.page];
+        let mut lines = pages.iter().flat_map(|page| page.lines.iter());
+        pages[0].lines.is_empty()
+            && !lines.any(|line| matches!(line.command, Instruction::Cluster(_)))
     }
 
     /// Returns whether the rest of this page and all later pages run without error on `cluster`.

@@ -4,7 +4,7 @@
 use std::collections::BTreeSet;
 
 use lesson::seat::Topic;
-use room::{Client, LessonPage, Poll, RoomAction, RoomQuestion};
+use room::{Client, LessonPage, Poll, RoomAction, RoomQuestion, RoomToken};
 
 use super::activity::Activity;
 use super::custom_lesson::page_id;
@@ -47,6 +47,7 @@ pub(super) fn answer_actions(
             question: poll.question,
             correct: Some(correct),
             tapped_ms: None,
+            concealed_ms: None,
         });
     }
     // Whatever the host would reject would otherwise be sent without end.
@@ -128,29 +129,41 @@ fn asked(state: &AppState, client: &Client) -> Option<OpenQuestion> {
     // Participants who have seats answer for their own servers instead.
     let has_seats =
         client.room().participants.values().any(|participant| participant.seat.is_some());
-    reply_question(state, page.clone())
+    reply_question(state, page.clone(), client.page_key())
         .filter(|_| !has_seats)
         .or_else(|| page_question(reading, page))
 }
 
 /// Returns the question of how a server replies, if the open prompt or its verdict has it.
-fn reply_question(state: &AppState, page: LessonPage) -> Option<OpenQuestion> {
+fn reply_question(
+    state: &AppState,
+    page: LessonPage,
+    key: Option<RoomToken>,
+) -> Option<OpenQuestion> {
     let (turn, is_shown) = match state.playback().prompt() {
         Some(prompt) => (&prompt.turn, false),
         None => (&state.seats().verdict().filter(|it| it.is_current(state.timeline()))?.turn, true),
     };
     let envelope = turn.message()?;
-    let vote = ReplyVote {
+    let mut vote = ReplyVote {
         page,
         server: turn.server(),
         kind: envelope.message.kind(),
         message: envelope.id,
         position: state.position().checked_sub(is_shown.into())?,
+        id: None,
     };
     let topic = if vote.is_about_role() { Topic::Role } else { Topic::Response };
     let question = turn.questions().iter().find(|it| it.topic == topic)?;
     let choices = vote.choices();
     let correct = choices.iter().position(|it| *it == question.correct)?;
+    if let Some(reading) =
+        state.lessons().open_reading().filter(|reading| reading.lesson().is_custom())
+    {
+        let step = vote.position.saturating_sub(reading.opening_position()?);
+        vote.id =
+            Some(key?.disguise(vote.page.page ^ (step * choices.len() as u64 + correct as u64)));
+    }
     let poll = Poll { question: vote.into(), choices: choices.len() as u8, several: false };
     Some(OpenQuestion { poll, correct: [correct as u8].into(), is_shown })
 }

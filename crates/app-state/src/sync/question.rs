@@ -19,6 +19,8 @@ pub struct ReplyVote {
     pub message: EnvelopeId,
     /// The position in the run just before the message is delivered.
     pub position: u64,
+    /// The [ID](ReplyQuestion::id) in a custom lesson.
+    pub id: Option<u64>,
 }
 
 impl ReplyVote {
@@ -66,13 +68,14 @@ impl ReplyVote {
             kind: MessageKind::ALL.into_iter().find(|kind| kind.name() == reply.kind)?,
             message: EnvelopeId(reply.message),
             position: reply.position,
+            id: reply.id,
         })
     }
 }
 
 impl From<ReplyVote> for RoomQuestion {
-    fn from(ReplyVote { page, server, kind, message, position }: ReplyVote) -> Self {
+    fn from(ReplyVote { page, server, kind, message, position, id }: ReplyVote) -> Self {
         let (server, kind) = (server.number() as u8, kind.name().to_owned());
-        Self::Reply(ReplyQuestion { page, server, kind, message: message.0, position })
+        Self::Reply(ReplyQuestion { page, server, kind, message: message.0, position, id })
     }
 }

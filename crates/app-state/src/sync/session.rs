@@ -507,7 +507,15 @@ impl Session {
             return Vec::new();
         };
         let question = RoomQuestion::Exam(number);
-        self.ask(RoomAction::Reveal { question, correct: Some(correct), tapped_ms: None }, now_ms)
+        self.ask(
+            RoomAction::Reveal {
+                question,
+                correct: Some(correct),
+                tapped_ms: None,
+                concealed_ms: None,
+            },
+            now_ms,
+        )
     }
 
     /// Requests a step, which a later [`sync`](Self::sync) takes.

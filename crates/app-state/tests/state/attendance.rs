@@ -275,7 +275,8 @@ fn a_review_counts_reply_votes_under_the_rules_of_the_games() {
     let page = |page| room::LessonPage { lesson: "game-2".to_owned(), page };
     let vote = |kind, position| {
         let server = ServerId::new(3).expect("S3 is a server");
-        let vote = ReplyVote { page: page(2), server, kind, message: EnvelopeId(1), position };
+        let vote =
+            ReplyVote { page: page(2), server, kind, message: EnvelopeId(1), position, id: None };
         (vote.into(), position as u8)
     };
     let page = RoomQuestion::Page(page(5));
@@ -301,8 +302,12 @@ fn a_review_counts_reply_votes_under_the_rules_of_the_games() {
             chosen: [2].into(),
             tapped_ms: None,
         };
-        let reveal =
-            room::RoomAction::Reveal { question, correct: Some([correct].into()), tapped_ms: None };
+        let reveal = room::RoomAction::Reveal {
+            question,
+            correct: Some([correct].into()),
+            tapped_ms: None,
+            concealed_ms: None,
+        };
         for (by, action) in [(None, ask), (Some(you), vote), (None, reveal)] {
             room.apply(&room::RoomEntry {
                 number: room.number + 1,

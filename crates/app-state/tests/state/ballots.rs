@@ -265,6 +265,20 @@ impl Workshop {
         let mut secrets: Vec<_> = words.filter(|word| !self.shown.contains(word)).collect();
         secrets.extend(["Secret", "until", "expect"].map(str::to_owned));
         for phone in self.phones() {
+            let session = &self.class.tabs[phone].session;
+            let questions = session.client().room().journal.questions.iter();
+            // A device that is cut off has yet to report the answers that it has shown.
+            let is_settled = self.class.tabs[..=TABLET].iter().all(|device| !device.is_cut)
+                && !self.has_switched;
+            for asked in questions
+                .filter(|asked| asked.correct.is_some() && asked.poll.choices > 0 && is_settled)
+            {
+                let name = name_in(session, &asked.poll.question);
+                assert!(
+                    self.seen.contains(&(phone, name.clone())),
+                    "phone {phone} has the answer to {name}"
+                );
+            }
             let received = std::mem::take(&mut self.class.tabs[phone].received);
             assert!(
                 !secrets.iter().any(|secret| received.contains(secret)),

@@ -219,3 +219,43 @@ fn the_copy_of_every_challenge_of_the_course_starts_from_the_same_cluster() {
     }
     assert!(count > 3, "{count}");
 }
+
+#[test]
+fn a_second_device_follows_a_lesson_that_sets_up_no_cluster() {
+    let mut class = Class::new(Track::Workshop, 1);
+    class.apply(0, app_state::Action::play_script("cluster 4\nseed 77\nrun 1s"));
+    open(&mut class, &[QUESTION, &format!("Again. {QUESTION}"), "The end."]);
+    let tablet = class.add_device();
+    for page in [0, 1, 1, 2] {
+        class.apply(tablet, LessonAction::Forward);
+        let screens = [0, tablet].map(|tab| {
+            class.tabs[tab]
+                .state
+                .lessons()
+                .reading()
+                .map(|reading| (reading.page(), reading.has_open_question()))
+        });
+        assert_eq!((screens[0], screens[0].map(|screen| screen.0)), (screens[1], Some(page)));
+    }
+}
+
+#[test]
+fn a_vote_on_a_reply_is_scored_once_even_if_an_earlier_page_is_edited() {
+    let mut class = Class::new(Track::Workshop, 1);
+    for (choice, extra) in [(1, ""), (0, "crash S3\nrestart S3\n")] {
+        let setup = format!("One.\n\n```raft\ncluster 3\nhold\ntimeout S1\n{extra}```\n");
+        let lesson = custom_lesson(&lesson_file(&[
+            &setup,
+            "Two.\n\n```raft\nask S2\nyou deliver S1->S2\n```\n",
+        ]));
+        class.apply(0, LessonAction::Open(lesson, 1));
+        class.apply(0, LessonAction::Forward);
+        assert_eq!(class.activity(), Activity::Vote);
+        class.cast(1, choice);
+        class.apply(0, LessonAction::Forward);
+        let room = class.tabs[1].session.client().room();
+        let scores: Vec<_> =
+            room.participants.values().map(|you| (you.correct, you.answered)).collect();
+        assert_eq!((room.is_revealed(), scores), (true, vec![(0, 1)]));
+    }
+}

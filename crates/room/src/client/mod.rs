@@ -189,6 +189,16 @@ impl Client {
         {
             *tapped_ms = self.clock_offset_ms.map(|offset| now_ms.saturating_add_signed(offset));
         }
+        // A latecomer must not get an answer that has left the screen before they joined.
+        if let RoomAction::Conceal { question, tapped_ms } = &action {
+            for queued in &mut self.queue {
+                if let RoomAction::Reveal { question: revealed, concealed_ms, .. } = queued
+                    && revealed == question
+                {
+                    *concealed_ms = concealed_ms.or(*tapped_ms);
+                }
+            }
+        }
         self.submit(action)
     }
 

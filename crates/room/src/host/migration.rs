@@ -20,7 +20,7 @@ use crate::model::moves::Move;
 use crate::model::question::{LessonPage, Poll, ReplyQuestion, RoomQuestion};
 use crate::model::state::Room;
 use crate::model::token::RoomToken;
-use crate::model::votes::Vote;
+use crate::model::votes::{Moment, Vote};
 
 /// A function that reads a page of a custom lesson, given the lesson's source, the page's index and whether
 /// its answer has been shown. It returns the lesson's ID, the page's ID and the page's content.
@@ -38,6 +38,11 @@ const CUSTOM: &str = "from-a-file";
 
 /// The position that marked an answer as a post.
 const POST_POSITION: u64 = u32::MAX as u64;
+
+// The old records have no times. Everyone is taken to have seen each revealed answer before any unscored vote.
+const REVEALED: (Moment, bool) = ((0, 1), true);
+const CONCEALED: (Moment, bool) = ((0, 2), false);
+const UNSCORED: Moment = (0, 3);
 
 /// The journal of protocol 1, and the state of the open poll.
 #[derive(Default, Deserialize)]
@@ -318,7 +323,7 @@ impl Earlier {
                 continue;
             };
             let asked = room.journal.asked_mut(&ids.question(question, lesson_version, true));
-            asked.correct = Some(right);
+            (asked.correct, asked.shown) = (Some(right), vec![REVEALED, CONCEALED]);
             for (id, chosen, is_correct) in answers {
                 asked.votes.entry(id).or_default().push(Vote {
                     chosen,
@@ -333,14 +338,16 @@ impl Earlier {
             for (id, chosen) in
                 votes.into_iter().filter(|(id, _)| room.participants.contains_key(id))
             {
-                asked.add(id, Vote { chosen, tapped: (0, 1), ..Vote::default() });
+                asked.add(id, Vote { chosen, tapped: UNSCORED, ..Vote::default() });
             }
         }
         if let Some(poll) = open {
             let poll =
                 Poll { question: ids.question(poll.question, self.lesson_version, false), ..poll };
             let asked = room.journal.asked_mut(&poll.question);
-            asked.shown.extend(is_revealed.then_some(((0, 0), true)));
+            if is_revealed {
+                asked.shown = vec![REVEALED];
+            }
             (asked.poll, room.poll) = (poll.clone(), Some(poll));
         }
         for shown in room.groups.iter_mut().filter_map(|group| group.shown.lesson.as_mut()) {
@@ -439,5 +446,6 @@ fn reply_in(page: &LessonPage) -> Option<ReplyQuestion> {
         kind: kind.to_owned(),
         message: message.parse().ok()?,
         position: position.parse().ok()?,
+        id: None,
     })
 }

@@ -72,7 +72,12 @@ impl Audience {
 
 /// Returns whether the participants who get an entry get it in different forms.
 pub fn is_personal(entry: &RoomEntry) -> bool {
-    matches!(entry.action, RoomAction::Score(_) | RoomAction::Ranks(_))
+    matches!(
+        entry.action,
+        RoomAction::Score(_)
+            | RoomAction::Ranks(_)
+            | RoomAction::Reveal { concealed_ms: Some(_), .. }
+    )
 }
 
 /// Returns the items of a list that concern one participant.
@@ -90,6 +95,23 @@ impl Room {
         let action = match &entry.action {
             RoomAction::Score(points) => RoomAction::Score(own(points, viewer)),
             RoomAction::Ranks(ranks) => RoomAction::Ranks(own_rank(ranks, viewer)),
+            &RoomAction::Reveal {
+                ref question,
+                tapped_ms,
+                concealed_ms: concealed_ms @ Some(_),
+                ..
+            } if !self
+                .journal
+                .asked(question)
+                .is_some_and(|asked| self.has_seen_answer(asked, viewer)) =>
+            {
+                RoomAction::Reveal {
+                    question: question.clone(),
+                    correct: None,
+                    tapped_ms,
+                    concealed_ms,
+                }
+            }
             action => action.clone(),
         };
         let name = |id| Some((id, self.participants.get(&id)?.name.clone()));

@@ -126,6 +126,9 @@ pub enum RoomAction {
         /// The room time of the tap. It defaults to the time of the entry.
         #[serde(default, skip_serializing_if = "Option::is_none")]
         tapped_ms: Option<u64>,
+        /// The room time at which the answer left the screen, if it has by the time this is sent.
+        #[serde(default, skip_serializing_if = "Option::is_none")]
+        concealed_ms: Option<u64>,
     },
     /// Records that the presenter's screen no longer shows the answer to a question.
     Conceal {

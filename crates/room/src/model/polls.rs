@@ -62,7 +62,7 @@ impl Room {
     pub fn has_seen_answer(&self, asked: &AskedQuestion, id: ParticipantId) -> bool {
         let was_shown =
             |participant: &Participant| asked.first_shown(participant.joined_ms).is_some();
-        asked.is_settled(id) || self.participants.get(&id).is_some_and(was_shown)
+        self.participants.get(&id).is_some_and(was_shown)
     }
 
     /// Returns a participant's votes on a question, in order, with their scores.

@@ -29,7 +29,7 @@ pub enum RoomQuestion {
 }
 
 /// The question of how a server handles a message, on a page where the class plays that server.
-#[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
+#[derive(Clone, Eq, Debug, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct ReplyQuestion {
     /// The page.
@@ -42,6 +42,18 @@ pub struct ReplyQuestion {
     pub message: u64,
     /// The position in the run just before the message is delivered.
     pub position: u64,
+    /// In a custom lesson, what identifies the question instead of the message and the position, which
+    /// change when an earlier page is edited.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub id: Option<u64>,
+}
+
+impl PartialEq for ReplyQuestion {
+    fn eq(&self, other: &Self) -> bool {
+        let place = |reply: &Self| reply.id.ok_or((reply.message, reply.position));
+        (&self.page, self.server, &self.kind, place(self))
+            == (&other.page, other.server, &other.kind, place(other))
+    }
 }
 
 impl RoomQuestion {

@@ -214,10 +214,13 @@ impl Room {
                 self.rescore(&poll.question, None, |asked| asked.poll = poll.clone());
                 self.poll = Some(poll.clone());
             }
-            RoomAction::Reveal { question, correct, tapped_ms } => {
+            RoomAction::Reveal { question, correct, tapped_ms, concealed_ms } => {
                 self.rescore(question, None, |asked| {
                     asked.correct = asked.correct.take().or_else(|| correct.clone());
                     asked.set_shown(moment_of(*tapped_ms, entry), true);
+                    if concealed_ms.is_some() {
+                        asked.set_shown(moment_of(*concealed_ms.max(tapped_ms), entry), false);
+                    }
                 })
             }
             RoomAction::Conceal { question, tapped_ms } => {

@@ -76,7 +76,7 @@ impl AskedQuestion {
     }
 
     /// Returns whether an earlier release has scored a participant's vote.
-    pub(crate) fn is_settled(&self, id: ParticipantId) -> bool {
+    fn is_settled(&self, id: ParticipantId) -> bool {
         self.votes.get(&id).is_some_and(|votes| votes.iter().any(|vote| vote.settled.is_some()))
     }
 

@@ -22,7 +22,15 @@ fn the_journal_survives_a_restart_and_reaches_latecomers() {
         1,
         RoomAction::Vote { question: question.clone(), chosen: [1].into(), tapped_ms: None },
     );
-    network.submit(0, RoomAction::Reveal { question, correct: Some([0].into()), tapped_ms: None });
+    network.submit(
+        0,
+        RoomAction::Reveal {
+            question,
+            correct: Some([0].into()),
+            tapped_ms: None,
+            concealed_ms: None,
+        },
+    );
     let room = network.pages[&0].room().clone();
     assert_eq!(*room.journal.moves, [(None, start([1])), (Some(anna), play(1))]);
     assert_eq!(room.scored_votes(), [(anna, &[1].into())].into());

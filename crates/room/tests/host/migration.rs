@@ -100,5 +100,9 @@ fn the_results_that_a_phone_has_stored_keep_their_questions_and_missed_votes() {
         .expect("the votes parse");
     let room = upgrade_room(snapshot, Some((ParticipantId(1), missed)), &read_page)
         .expect("the results open");
+    assert!(
+        room.has_seen_answer(&room.journal.questions[0], ParticipantId(2)),
+        "even without a vote"
+    );
     assert_eq!(rows(&room), ["b true: 1 {1} Some(true)", "a true: 1 {} Some(false)"]);
 }

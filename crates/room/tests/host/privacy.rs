@@ -28,6 +28,7 @@ fn cost_of_a_vote(participants: u16) -> [usize; 2] {
             question: RoomQuestion::Exam(1),
             correct: Some([1].into()),
             tapped_ms: None,
+            concealed_ms: None,
         },
     );
     assert_eq!(network.pages[&0].room().scored_votes().len(), usize::from(participants));

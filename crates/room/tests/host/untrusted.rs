@@ -41,7 +41,12 @@ fn actions() -> Vec<RoomAction> {
         RoomAction::Score(vec![(anna, true)]),
         RoomAction::StartPoll(Poll { question: question(), choices: 3, several: false }),
         RoomAction::StartPoll(Poll { question: RoomQuestion::Exam(4), choices: 5, several: true }),
-        RoomAction::Reveal { question: question(), correct: Some([1].into()), tapped_ms: Some(1) },
+        RoomAction::Reveal {
+            question: question(),
+            correct: Some([1].into()),
+            tapped_ms: Some(1),
+            concealed_ms: None,
+        },
         RoomAction::Conceal { question: question(), tapped_ms: None },
         crate::start([1, 2]).into(),
         room::Move::Join.into(),

@@ -58,7 +58,7 @@ fn a_vote_has_one_choice_unless_the_poll_allows_several() {
         submit(
             &mut room,
             None,
-            RoomAction::Reveal { question: QUESTION, correct, tapped_ms: None }
+            RoomAction::Reveal { question: QUESTION, correct, tapped_ms: None, concealed_ms: None }
         ),
         Err(RoomRejection::NoSuchChoice)
     );
@@ -99,7 +99,7 @@ proptest! {
             let (question, shown) = (QUESTION, Some(choices.clone()));
             let outcome = submit(&mut room, by, match by {
                 Some(_) => RoomAction::Vote { question, chosen: choices.clone(), tapped_ms: None },
-                None => RoomAction::Reveal { question, correct: shown, tapped_ms: None },
+                None => RoomAction::Reveal { question, correct: shown, tapped_ms: None, concealed_ms: None },
             });
             prop_assert_eq!(outcome, if is_valid { Ok(()) } else { Err(RoomRejection::NoSuchChoice) });
             match by {
