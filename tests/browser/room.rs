@@ -664,9 +664,8 @@ fn a_custom_lesson_reaches_the_phones_as_text() {
     phone.until("the phone shows its rank", |page| page.body().contains(rank));
     presenter.button(t!("room-open"));
     let csv = export(&presenter, &code);
-    for ending in
-        ["\"Certainly not\",\"1\"", &format!("\"Of course\",\"\",\"{}\"", t!("room-csv-unscored"))]
-    {
+    let unscored = format!("\"Of course\",\"\",\"{}\",\"\"", t!("room-csv-unscored"));
+    for ending in ["\"Certainly not\",\"1\",\"\"", &unscored] {
         assert!(
             csv.lines().any(|row| row.contains("<img src=x>") && row.ends_with(ending)),
             "{csv}"

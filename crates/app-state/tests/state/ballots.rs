@@ -273,7 +273,8 @@ impl Workshop {
             for asked in questions
                 .filter(|asked| asked.correct.is_some() && asked.poll.choices > 0 && is_settled)
             {
-                let name = name_in(session, &asked.poll.question);
+                // A latecomer has no copy of an earlier page.
+                let name = name_in(&self.class.tabs[0].session, &asked.poll.question);
                 assert!(
                     self.seen.contains(&(phone, name.clone())),
                     "phone {phone} has the answer to {name}"
