@@ -451,7 +451,7 @@ const ACT_AS_PRESENTER: &str = "
     const [, token] = JSON.parse(localStorage.getItem('raft-workshop-room-presenter'));
     const socket = new WebSocket(`ws://${location.host}/room`);
     const send = (message) => socket.send(JSON.stringify(message));
-    socket.onopen = () => send({ open: { version: 1, token } });
+    socket.onopen = () => send({ open: { version: 2, token } });
     socket.onmessage = (event) => {
         const { welcome } = JSON.parse(event.data);
         if (welcome) send({ do: { id: welcome.last_id + 1, act: arguments[0] } });
@@ -664,7 +664,7 @@ fn a_custom_lesson_reaches_the_phones_as_text() {
     phone.until("the phone shows its rank", |page| page.body().contains(rank));
     presenter.button(t!("room-open"));
     let csv = export(&presenter, &code);
-    let unscored = format!("\"Of course\",\"\",\"{}\",\"\"", t!("room-csv-unscored"));
+    let unscored = format!("\"Of course\",\"Certainly not\",\"{}\",\"\"", t!("room-csv-unscored"));
     for ending in ["\"Certainly not\",\"1\",\"\"", &unscored] {
         assert!(
             csv.lines().any(|row| row.contains("<img src=x>") && row.ends_with(ending)),
