@@ -298,7 +298,10 @@ fn status(texts: &Texts, props: &LessonProps) -> Option<String> {
         return Some(texts.get(key!("lesson-goal")));
     }
     if let Some(taken) = reading.steps_taken_to_goal() {
-        let needed = reading.lesson().pages[reading.page()].steps_to_goal().unwrap_or(taken);
+        // A phone in a room does not get the solution of a custom challenge.
+        let Some(needed) = reading.lesson().pages[reading.page()].steps_to_goal() else {
+            return Some(texts.with(key!("lesson-goal-steps"), &[("taken", taken.into())]));
+        };
         let steps = [("taken", taken.into()), ("enough", needed.min(taken).into())];
         return Some(texts.with(key!("lesson-goal-reached"), &steps));
     }

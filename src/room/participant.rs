@@ -52,11 +52,8 @@ pub fn ParticipantView(props: &ParticipantViewProps) -> Html {
     let is_prompted =
         matches!(role, Some(RoomRole::Seat(_))) && state.playback().prompt().is_some();
     use_vibration(is_prompted.then(|| state.position()));
-    if room.activity().is_some()
-        && !room.is_disconnected()
-        && room.session().is_some_and(|session| session.is_joining())
-    {
-        return joining_screen(&shared);
+    if room.activity().is_some() && room.session().is_some_and(|session| session.is_joining()) {
+        return joining_screen(&shared, room.is_disconnected());
     }
     if let Some(screen) = full_screen(&room, state, is_prompted, onlanguage) {
         return screen;
@@ -104,8 +101,9 @@ pub fn ParticipantView(props: &ParticipantViewProps) -> Html {
 }
 
 /// Renders the screen that replaces the page until the participant's view is ready.
-pub fn joining_screen(shared: &Shared) -> Html {
-    html! { <div class="phone"><p class="phone-center">{ shared.text(key!("room-joining")) }</p></div> }
+pub fn joining_screen(shared: &Shared, is_disconnected: bool) -> Html {
+    let status = if is_disconnected { key!("room-lost") } else { key!("room-joining") };
+    html! { <div class="phone"><p class="phone-center" role="status">{ shared.text(status) }</p></div> }
 }
 
 /// Renders the names of the disabled rules. Without them, a violation would look like a flaw in Raft.

@@ -142,7 +142,7 @@ pub(super) fn SharedPage() -> Html {
 /// the challenge, renders a confirmation instead.
 fn challenge_button(shared: &Shared, client: &Client, lesson: &Rc<Lesson>, page: usize) -> Html {
     if own_vote(client).is_some() {
-        return html! { <p role="status">{ shared.text(key!("room-done")) }</p> };
+        return html! { <p role="status">{ solved_notice(shared, client) }</p> };
     }
     let onclick = shared.callback(LessonAction::Open(lesson.clone(), page));
     html! { <Button class="main" name={shared.text(key!("room-try"))} {onclick} /> }
@@ -221,11 +221,16 @@ pub fn ReplyAnswers() -> Html {
 fn RoomGoal() -> Html {
     let shared = use_shared();
     let state = use_context::<RoomState>().unwrap_or_default();
-    let has_solved = state.client().is_some_and(|client| own_vote(&client).is_some());
-    if state.is_presented() || !has_solved {
-        return html! { <RoomAnswers /> };
-    }
-    html! { <p class="lesson-task room-done" role="status">{ shared.text(key!("room-done")) }</p> }
+    let solver =
+        state.client().filter(|client| !state.is_presented() && own_vote(client).is_some());
+    let Some(client) = solver else { return html! { <RoomAnswers /> } };
+    html! { <p class="lesson-task room-done" role="status">{ solved_notice(&shared, &client) }</p> }
+}
+
+/// Returns what a participant who has solved the challenge is told.
+fn solved_notice(shared: &Shared, client: &Client) -> AttrValue {
+    let is_pending = client.pending_vote().is_some();
+    shared.text(if is_pending { key!("room-vote-pending") } else { key!("room-done") })
 }
 
 #[derive(Clone, PartialEq, Properties)]

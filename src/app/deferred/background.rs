@@ -114,7 +114,7 @@ pub fn Background(props: &BackgroundProps) -> Html {
     html! {
         <>
             <style>{ STYLE }</style>
-            if is_joining { { joining_screen(&shared) } }
+            if is_joining { { joining_screen(&shared, false) } }
             <RoomBadge state={state.clone()} />
         </>
     }

@@ -139,6 +139,10 @@ lesson-goal-reached = Solved in { $taken } { $taken ->
         [one] step
        *[other] steps
     }. It can be done in { $enough }.
+lesson-goal-steps = Solved in { $taken } { $taken ->
+        [one] step
+       *[other] steps
+    }.
 
 ## [startup]
 

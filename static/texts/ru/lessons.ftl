@@ -129,6 +129,7 @@ lesson-goal-shown = Кнопка «Следующий шаг» покажет р
 lesson-trying = Цель пока не достигнута.
 lesson-trying-again = Чтобы начать заново, вернитесь к уроку.
 lesson-goal-reached = Решено. Шагов: { $taken }, достаточно { $enough }.
+lesson-goal-steps = Решено. Шагов: { $taken }.
 limits-some = Ограничения: { $acts }.
 limits-only = Разрешены только: { $acts }.
 limits-exceeded = Превышен лимит: { $act }. Отмените лишние действия или начните заново.

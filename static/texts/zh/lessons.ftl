@@ -124,6 +124,7 @@ lesson-goal-shown = 点击“下一步”可查看一种解法。
 lesson-trying = 目标尚未达成。
 lesson-trying-again = 如需重新开始，请返回课程。
 lesson-goal-reached = 已解决，用了 { $taken } 步。参考解法为 { $enough } 步。
+lesson-goal-steps = 已解决，用了 { $taken } 步。
 limits-some = 剩余次数：{ $acts }。
 limits-only = 只能使用：{ $acts }。
 limits-exceeded = { $act }的次数超出限制。请撤销多余的操作，或重新开始。
