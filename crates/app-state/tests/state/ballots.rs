@@ -192,13 +192,15 @@ impl Workshop {
             _ => {}
         }
         self.class.settle();
-        // A reveal from a device that is no longer in use stays on the phones until the other one returns.
-        let newest = &self.class.tabs[self.phones().end - 1].session;
-        let on_phone = newest.client().room().asked().filter(|asked| asked.is_shown());
-        if let (Event::AddPhone, true, Some(asked)) =
-            (event, self.has_switched && self.class.tabs[device].is_cut, on_phone)
-        {
-            self.seen.insert((self.phones().end - 1, name_in(newest, &asked.poll.question)));
+        // An answer stays on the phones until the device that has left it can say so.
+        if matches!(event, Event::AddPhone) && self.class.tabs[device].is_cut {
+            let newest = self.phones().end - 1;
+            let questions =
+                self.class.tabs[newest].session.client().room().journal.questions.iter();
+            for asked in questions.filter(|asked| asked.is_shown()) {
+                let name = name_in(&self.class.tabs[0].session, &asked.poll.question);
+                self.seen.insert((newest, name));
+            }
         }
         self.read_projector();
         self.check_secrets();

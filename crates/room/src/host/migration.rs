@@ -374,7 +374,7 @@ fn introduce_participants(room: &mut Room) {
     let players: BTreeSet<_> = room.journal.moves.iter().flat_map(players).collect();
     let mut taken = BTreeSet::new();
     for (id, participant) in &mut room.participants {
-        participant.joined_ms = 0;
+        (participant.joined_ms, participant.joined_entry) = (0, 0);
         participant.is_player |= participant.seat.is_some() || players.contains(id);
         participant.name = distinct_name(&participant.name, &taken);
         taken.insert(participant.name.as_str());

@@ -45,7 +45,7 @@ fn room() -> Value {
         "conductor": 2, "stage": 1,
         "participants": {"1": {
             "name": "Anna", "seat": seat, "right": 1, "answered": 2, "acts": 3,
-            "has_differed": true, "joined_ms": 4, "is_player": true,
+            "has_differed": true, "joined_ms": 4, "joined_entry": 2, "is_player": true,
         }},
         "answering": {"happens": true, "together": "first", "limit_s": 30, "hides_scores": true},
         "tables": [{

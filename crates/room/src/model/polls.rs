@@ -60,8 +60,7 @@ impl Room {
     /// Returns whether an answer has been shown with a participant in the room.
     #[must_use]
     pub fn has_seen_answer(&self, asked: &AskedQuestion, id: ParticipantId) -> bool {
-        let was_shown =
-            |participant: &Participant| asked.first_shown(participant.joined_ms).is_some();
+        let was_shown = |participant: &Participant| asked.first_shown(participant).is_some();
         self.participants.get(&id).is_some_and(was_shown)
     }
 
@@ -74,7 +73,7 @@ impl Room {
     ) -> Vec<GradedVote<'a>> {
         self.participants
             .get(&id)
-            .map(|participant| asked.grade(id, participant.joined_ms))
+            .map(|participant| asked.grade(id, participant))
             .unwrap_or_default()
     }
 
@@ -90,7 +89,7 @@ impl Room {
         let mut count = |asked: &AskedQuestion, sign: i32| {
             for id in &voters {
                 let Some(participant) = self.participants.get_mut(id) else { continue };
-                let votes = asked.grade(*id, participant.joined_ms);
+                let votes = asked.grade(*id, participant);
                 votes
                     .iter()
                     .filter_map(|vote| vote.is_correct)

@@ -94,6 +94,9 @@ pub struct Participant {
     /// The room time at which the participant joined.
     #[serde(default)]
     pub joined_ms: u64,
+    /// The number of the log entry with which they joined.
+    #[serde(default)]
+    pub joined_entry: u64,
     /// Whether the participant has had a seat or has played a game. The others then get their name.
     #[serde(default)]
     pub is_player: bool,
@@ -254,6 +257,7 @@ impl Room {
                         name: name.clone(),
                         action_count: 1,
                         joined_ms: at_ms,
+                        joined_entry: number,
                         ..Default::default()
                     },
                 );

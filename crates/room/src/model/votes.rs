@@ -6,6 +6,7 @@ use serde::{Deserialize, Serialize};
 
 use super::member::ParticipantId;
 use super::question::Poll;
+use super::state::Participant;
 
 /// One vote of each participant.
 pub type Votes<'a> = BTreeMap<ParticipantId, &'a BTreeSet<u8>>;
@@ -56,13 +57,12 @@ impl AskedQuestion {
         Self { poll, correct: None, shown: Vec::new(), votes: BTreeMap::new() }
     }
 
-    /// Returns the votes of a participant who joined at `joined_ms`, in order.
+    /// Returns the votes of a participant, in order.
     ///
     /// Their last vote before the answer was first shown with them in the room is scored, and no other.
-    pub(crate) fn grade(&self, id: ParticipantId, joined_ms: u64) -> Vec<GradedVote<'_>> {
+    pub(crate) fn grade(&self, id: ParticipantId, voter: &Participant) -> Vec<GradedVote<'_>> {
         let votes = self.votes.get(&id).map_or(&[][..], Vec::as_slice);
-        let deadline =
-            self.first_shown(joined_ms).filter(|_| !self.is_settled(id)).unwrap_or_default();
+        let deadline = self.first_shown(voter).filter(|_| !self.is_settled(id)).unwrap_or_default();
         let scored = votes.iter().rposition(|vote| vote.tapped < deadline);
         let mut graded = Vec::new();
         for (nth, Vote { chosen, tapped, received_ms, settled }) in votes.iter().enumerate() {
@@ -80,12 +80,15 @@ impl AskedQuestion {
         self.votes.get(&id).is_some_and(|votes| votes.iter().any(|vote| vote.settled.is_some()))
     }
 
-    /// Returns when the answer was first shown to a participant who joined at `joined_ms`.
-    pub(crate) fn first_shown(&self, joined_ms: u64) -> Option<Moment> {
-        let joined = (joined_ms, 0);
+    /// Returns when the answer was first shown to a participant, on the presenter's screen or on their own.
+    pub(crate) fn first_shown(&self, participant: &Participant) -> Option<Moment> {
+        let joined = (participant.joined_ms, 0);
+        // Until the host hears that an answer has left the screen, it shows it to those who join.
+        let heard = self.shown.iter().rfind(|((_, entry), _)| *entry < participant.joined_entry);
         let (before, after) = self.shown.split_at(self.changes_until(joined));
         let next = after.iter().find(|(_, is_shown)| *is_shown).map(|(moment, _)| *moment);
-        if matches!(before.last(), Some((_, true))) { Some(joined) } else { next }
+        let is_shown = [before.last(), heard].into_iter().flatten().any(|(_, is_shown)| *is_shown);
+        if is_shown { Some(joined) } else { next }
     }
 
     fn changes_until(&self, moment: Moment) -> usize {
