@@ -18,6 +18,7 @@ struct Server {
     std::optional<int> voted_for;
     std::vector<Entry> log;
     long commit_index;
+    std::vector<int> members = {1, 2, 3};
 
     /// Writes one line about the server, right after a step, while it holds its lock. `more` is what the event has
     /// besides the state, as JSON: `,"from":2,"message":{…}`.
@@ -29,7 +30,11 @@ struct Server {
         for (size_t index = 0; index < log.size(); index++) {
             line << (index ? "," : "") << log[index].term;
         }
-        line << R"(],"commit":)" << commit_index << more << "}\n";
+        line << R"(],"commit":)" << commit_index << R"(,"members":[)";
+        for (size_t index = 0; index < members.size(); index++) {
+            line << (index ? "," : "") << members[index];
+        }
+        line << "]" << more << "}\n";
         std::cout << line.str() << std::flush;
     }
 };

@@ -55,6 +55,11 @@ func (rf *Raft) trace(event string) {
 	line := rf.traceStep(event)
 	if event == "restart" {
 		line["applied"] = rf.traceState().SnapshotIndex
+		members := make([]int, len(rf.peers))
+		for i := range members {
+			members[i] = i
+		}
+		line["members"] = members
 		line["options"] = []string{"no-op", "batches", "snapshots"}
 	}
 	rf.traceWrite(line)

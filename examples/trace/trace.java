@@ -6,6 +6,7 @@ import java.util.List;
 /** Stands for yours. */
 class Server {
     final int id;
+    final List<Integer> members = List.of(1, 2, 3);
     String role = "follower";
     long currentTerm, commitIndex;
     Integer votedFor; // null for nobody
@@ -24,8 +25,8 @@ class Server {
     void tell(String event, String more) {
         List<Long> terms = log.stream().map(Entry::term).toList();
         System.out.println(String.format(
-            "{\"server\":%d,\"event\":\"%s\",\"term\":%d,\"role\":\"%s\",\"votedFor\":%d,\"log\":%s,\"commit\":%d%s}",
-            id, event, currentTerm, role, votedFor, terms, commitIndex, more));
+            "{\"server\":%d,\"event\":\"%s\",\"term\":%d,\"role\":\"%s\",\"votedFor\":%d,\"log\":%s,\"commit\":%d,\"members\":%s%s}",
+            id, event, currentTerm, role, votedFor, terms, commitIndex, members, more));
     }
 
     public static void main(String[] arguments) {

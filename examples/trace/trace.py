@@ -13,6 +13,7 @@ def tell(event, server, **more):
         "votedFor": server.voted_for,
         "log": [entry["term"] for entry in server.log],
         "commit": server.commit_index,
+        "members": server.members,
     }
     print(json.dumps(line | more), flush=True)
 
@@ -21,7 +22,7 @@ class Server:
     """Stands for yours."""
 
     def __init__(self, id):
-        self.id, self.role = id, "follower"
+        self.id, self.role, self.members = id, "follower", [1, 2, 3]
         self.current_term, self.voted_for, self.log, self.commit_index = 0, None, [], 0
 
 

@@ -4,6 +4,7 @@
 /// A placeholder for your own server type.
 struct Server {
     id: u64,
+    members: Vec<u64>,
     role: &'static str,
     current_term: u64,
     voted_for: Option<u64>,
@@ -20,11 +21,11 @@ impl Server {
     /// Writes one trace line. Call it right after a step. `more` holds the event's other fields as
     /// JSON: `,"from":2,"message":{…}`.
     fn trace(&self, event: &str, more: &str) {
-        let Self { id, role, current_term, commit_index, .. } = self;
+        let Self { id, members, role, current_term, commit_index, .. } = self;
         let voted_for = self.voted_for.map_or("null".to_owned(), |id| id.to_string());
         let log: Vec<u64> = self.log.iter().map(|entry| entry.term).collect();
         println!(
-            r#"{{"server":{id},"event":"{event}","term":{current_term},"role":"{role}","votedFor":{voted_for},"log":{log:?},"commit":{commit_index}{more}}}"#
+            r#"{{"server":{id},"event":"{event}","term":{current_term},"role":"{role}","votedFor":{voted_for},"log":{log:?},"commit":{commit_index},"members":{members:?}{more}}}"#
         );
     }
 }
@@ -32,6 +33,7 @@ impl Server {
 fn main() {
     let server = |id, role| Server {
         id,
+        members: vec![1, 2, 3],
         role,
         current_term: 1,
         voted_for: Some(1),

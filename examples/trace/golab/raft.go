@@ -33,8 +33,9 @@ type Disk struct {
 }
 
 type Raft struct {
-	mu sync.Mutex
-	me int
+	mu    sync.Mutex
+	peers []*Raft
+	me    int
 	Disk
 	saved                           Disk
 	role                            Role
@@ -69,7 +70,7 @@ type InstallSnapshotReply struct{ Term int }
 func bug(name string) bool { return os.Getenv("BUG") == name }
 
 func Make(me, servers int, disk Disk) *Raft {
-	rf := &Raft{me: me, Disk: disk, saved: disk}
+	rf := &Raft{peers: make([]*Raft, servers), me: me, Disk: disk, saved: disk}
 	rf.log = append([]Entry{}, disk.log...)
 	rf.nextIndex, rf.matchIndex = make([]int, servers), make([]int, servers)
 	rf.commitIndex, rf.lastApplied = rf.lastIncludedIndex, rf.lastIncludedIndex
