@@ -5,10 +5,11 @@ use std::io::{self, BufRead, BufReader, ErrorKind, Read};
 use std::path::Path;
 
 use anyhow::{Result, anyhow, bail};
+use decode::{decode_lossy, decode_text};
 use serde_json::Value;
 use share::file::{MAX_FILE_BYTES, reason_to_reject};
 use text::{Key, Texts};
-use trace_check::{SNIFF_BYTES, decode_lossy, decode_text};
+use trace_check::SNIFF_BYTES;
 
 /// The file name that means standard input.
 const STDIN: &str = "-";
@@ -33,7 +34,7 @@ pub fn read(path: &Path) -> Result<String> {
             MAX_FILE_BYTES >> 20
         );
     }
-    let text = decode_text(&bytes).map_err(|key| decoding_error(path, key))?;
+    let text = decode(path, &bytes)?;
     match reason_to_reject(&text) {
         Some(reason) => bail!("{}: {reason}", path.display()),
         None if is_link_fragment(&text) => bail!(
@@ -45,12 +46,12 @@ pub fn read(path: &Path) -> Result<String> {
     }
 }
 
-/// Decodes the content of the file at `path`, and replaces invalid bytes.
+/// Decodes the content of the file at `path`.
 ///
 /// # Errors
-/// Fails if the file is UTF-16 without a byte order mark.
+/// Fails unless the file is UTF-8, or UTF-16 with a byte order mark.
 pub fn decode(path: &Path, bytes: &[u8]) -> Result<String> {
-    decode_lossy(bytes).map_err(|key| decoding_error(path, key))
+    decode_text(bytes).map_err(|key| decoding_error(path, key))
 }
 
 fn decoding_error(path: &Path, key: Key) -> anyhow::Error {
@@ -122,7 +123,8 @@ pub fn is_trace(text: &str) -> bool {
 /// Fails if it does, or if it cannot be read or decoded.
 pub fn reject_saved_run(path: &Path, input: &mut impl BufRead) -> Result<()> {
     let bytes = input.fill_buf().map_err(|error| read_error(path, error))?;
-    let start = decode(path, &bytes[..bytes.len().min(SNIFF_BYTES as usize)])?;
+    let start = decode_lossy(&bytes[..bytes.len().min(SNIFF_BYTES as usize)]);
+    let start = start.map_err(|key| decoding_error(path, key))?;
     let after_key = start.split_once("\"format\"").map_or("", |(_, rest)| rest);
     if is_saved_run(&start) && after_key.split('"').nth(1) == Some(RUN_FORMAT) {
         bail!(

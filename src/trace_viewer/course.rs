@@ -37,7 +37,7 @@ pub struct CourseTrace {
 impl CourseTrace {
     fn new(name: &str, text: &str) -> Option<Self> {
         let run = ObservedRun::of(text);
-        let violated = run.violations().first()?.1.rule;
+        let (_, violated) = run.first_fault()?;
         let order = listed_rules().position(|rule| rule.name == violated.name);
         Some(Self {
             name: name.to_owned(),

@@ -29,12 +29,12 @@ pub(crate) fn files_in(source: &JsValue) -> Vec<File> {
     }
 }
 
-/// Reads a whole file and decodes it with [`trace_check::decode_text`].
+/// Reads a whole file and decodes it with [`decode::decode_text`].
 ///
 /// # Errors
 /// Returns the key of an error message if the file cannot be read or decoded.
 pub(crate) async fn read_file(file: &Blob) -> Result<String, Key> {
-    trace_check::decode_text(&read_bytes(file).await?)
+    decode::decode_text(&read_bytes(file).await?)
 }
 
 /// Reads a file other than a trace.
@@ -49,13 +49,13 @@ pub(crate) async fn read_limited(file: &Blob) -> Result<String, Sentence> {
     read_file(file).await.map_err(Sentence::of)
 }
 
-/// Reads up to `max_bytes` of a file and decodes them with [`trace_check::decode_lossy`].
+/// Reads up to `max_bytes` of a file and decodes them with [`decode::decode_lossy`].
 ///
 /// # Errors
 /// Returns the key of an error message if the file cannot be read or decoded.
 pub(crate) async fn read_start(file: &Blob, max_bytes: usize) -> Result<String, Key> {
     let start = file.slice_with_f64_and_f64(0.0, max_bytes as f64);
-    trace_check::decode_lossy(&read_bytes(&start.map_err(|_| key!("file-unreadable"))?).await?)
+    decode::decode_lossy(&read_bytes(&start.map_err(|_| key!("file-unreadable"))?).await?)
 }
 
 async fn read_bytes(file: &Blob) -> Result<Vec<u8>, Key> {

@@ -126,7 +126,7 @@ mod tests {
                 let path = entry.expect("the folder is readable").path();
                 if path.extension().is_some_and(|it| it == "jsonl" || it == "log") {
                     let bytes = std::fs::read(&path).expect("the file is readable");
-                    let text = trace_check::decode_text(&bytes).expect("the encoding is valid");
+                    let text = decode::decode_text(&bytes).expect("the encoding is valid");
                     assert!(is_for_viewer(&text), "{}", path.display());
                 }
             }

@@ -16,8 +16,8 @@ use crate::output::Format;
 /// any state that you choose to log (see docs/trace-format.md). The ordinary logs of etcd,
 /// hashicorp/raft (Consul, Vault, Nomad) and TiKV are recognized too, as are traces from
 /// `raft-workshop trace`, etcd-io/raft and CCF. A missing field is never reported as a violation.
-/// Instead, --details lists the rules that could not be checked. The exception is a line without
-/// `server`: its server is guessed from the file name, and a wrong guess can cause a violation.
+/// Instead, --details lists the rules that could not be checked. Input that is damaged or
+/// ambiguous gets a warning.
 #[derive(Debug, clap::Args)]
 #[command(after_help = EXAMPLES)]
 pub struct CheckArguments {

@@ -194,6 +194,17 @@ fn unreadable_input_is_an_error() {
 }
 
 #[test]
+fn a_patterns_file_must_be_valid_text_although_its_log_need_not_be() {
+    let log = file("stray-bytes.log", b"S1 \xe8 term 1\nS1 \xe9 term 2\n");
+    let check = |name: &str, patterns: &[u8]| {
+        run_cli(&["check", &log, "--patterns", &file(name, patterns)])
+    };
+    assert_eq!(check("ascii.txt", b"state S{server} . term {term}").code, Some(0));
+    let refused = check("cp1251.txt", b"state S{server} \xe8 term {term}");
+    assert!(refused.code == Some(2) && refused.err.contains("UTF-8"), "{}", refused.err);
+}
+
+#[test]
 fn the_error_explains_patterns_whenever_no_line_was_used() {
     let [one, two] = ["plain-1.log", "plain-2.log"].map(|name| file(name, b"node 1 leads\n"));
     let (empty, unmatched) =

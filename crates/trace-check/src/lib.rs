@@ -33,7 +33,6 @@ pub use self::format::{
     MAX_DESCRIPTION_BYTES, MAX_NAMES, PatternSet, RecognizedFields, guess_format, is_parser,
     pattern_for,
 };
-pub use self::input::decode::{decode_lossy, decode_text};
 pub use self::input::records::MAX_LINE_BYTES;
 pub use self::model::location::TraceLocation;
 pub use self::model::observation::{

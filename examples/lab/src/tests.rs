@@ -5,7 +5,7 @@ use std::path::Path;
 
 use test_support::cases::{has_fresh_seeds, seeds};
 use test_support::golden;
-use trace_check::{check, exercise_explanation};
+use trace_check::{ObservedRun, check, exercise_explanation};
 
 use super::{BUGS, Run, Settings, run};
 
@@ -41,7 +41,7 @@ fn violations(run: &Run) -> Vec<(usize, &'static str)> {
 }
 
 /// The files in `traces/` are exercises in which the user looks for the faulty line, so each file
-/// must have exactly one violation.
+/// must have exactly one fault.
 #[test]
 fn every_bug_shows_in_one_line_of_its_trace() {
     for (bug, seed, rule) in CASES {
@@ -51,7 +51,10 @@ fn every_bug_shows_in_one_line_of_its_trace() {
             found.dedup_by_key(|(_, rule)| *rule);
         }
         assert!(exercise_explanation(bug).is_some(), "{bug} has an explanation");
-        assert!(matches!(found[..], [(_, it)] if it == rule), "{bug}: {found:?}");
+        // A server that holds its lock is as silent as a paused one, which is only a warning.
+        assert_eq!(found.len(), usize::from(bug != "lock-held"), "{bug}: {found:?}");
+        let fault = ObservedRun::of(&run.trace.join("\n")).first_fault();
+        assert_eq!(fault.map(|(_, violated)| violated.name), Some(rule), "{bug}");
         let file = format!("{}/traces/{bug}.jsonl", env!("CARGO_MANIFEST_DIR"));
         let trace = run.trace.join("\n") + "\n";
         golden::check(Path::new(&file), &trace).unwrap_or_else(|error| panic!("{error}"));

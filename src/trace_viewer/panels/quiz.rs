@@ -59,7 +59,7 @@ pub(crate) struct Quiz<'a> {
 
 impl Quiz<'_> {
     fn correct_position(&self) -> Option<usize> {
-        self.run.violations().first().map(|(position, _)| *position)
+        self.run.first_fault().map(|(position, _)| position)
     }
 
     /// Returns a callback that submits the current line as the answer.
@@ -126,7 +126,7 @@ impl Quiz<'_> {
     }
 
     fn ask_rule(&self, wrong: &[&'static str]) -> Html {
-        let correct = self.run.violations().first().map(|(_, violation)| violation.rule.name);
+        let correct = self.run.first_fault().map(|(_, rule)| rule.name);
         let choice = |rule: &'static RaftRule| {
             let (step, onsolved) = (self.step.setter(), self.exercise.onsolved.clone());
             let (is_correct, is_wrong) = (Some(rule.name) == correct, wrong.contains(&rule.name));

@@ -18,7 +18,7 @@ use web_sys::{File, HtmlInputElement, HtmlSelectElement, Url};
 use yew::prelude::*;
 
 use self::preview::LogPreview;
-use crate::trace_viewer::files::{read_start, use_file_drop};
+use crate::trace_viewer::files::{read_file, use_file_drop};
 use crate::trace_viewer::open::PARAM;
 use crate::trace_viewer::reader::SharedRun;
 use crate::trace_viewer::view::{STYLE, TraceView, use_dialog_focus};
@@ -281,7 +281,7 @@ fn on_drop(
             if file.size() > MAX_PATTERN_FILE_BYTES as f64 {
                 return onopen.emit(files);
             }
-            let text = read_start(file, MAX_PATTERN_FILE_BYTES).await.unwrap_or_default();
+            let text = read_file(file).await.unwrap_or_default();
             let loaded = rows_of(&text);
             if PatternSet::of(&text).is_ok() && !text_of(&loaded).is_empty() {
                 rows.set(loaded);

@@ -54,5 +54,6 @@ mod oracle {
 
     mod agreement;
     mod linear;
+    mod logged;
     mod recorded;
 }

@@ -58,7 +58,18 @@ fn replay(schedule: Schedule) -> Replayed {
         compare(&model, &cluster);
     }
     assert_eq!(first_violation(&replayed.lines), None, "`check` allows what raft.tla allows");
+    check_damaged(&replayed.lines);
     replayed
+}
+
+/// Checks that `check` accuses neither a trace with a line cut off, nor one that follows it in another test.
+fn check_damaged(lines: &[Value]) {
+    let mut first: Vec<String> = lines.iter().map(Value::to_string).collect();
+    let second = first.clone();
+    let Some(line) = first.get_mut(lines.len() / 3) else { return };
+    line.truncate(2 + lines.len() % (line.len() - 2));
+    let title = |name: &str| vec![format!("=== RUN   Test{name}")];
+    assert_eq!(first_violation(&[title("A"), first, title("B"), second].concat()), None);
 }
 
 /// Returns the line and rule of the first violation that `raft-workshop check` reports.

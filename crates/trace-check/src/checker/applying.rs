@@ -3,14 +3,14 @@
 
 use text::key;
 
-use super::knowledge::ObservedStep;
+use super::knowledge::CheckedStep;
 use crate::format::Applied;
 use crate::model::observation::ObservedEvent;
 use crate::model::options::TraceOption;
 use crate::model::reason::TraceReason;
 
 /// Checks that entries are applied in log order and that none is applied twice.
-pub(super) fn apply_in_order(step: &ObservedStep) -> Option<TraceReason> {
+pub(super) fn apply_in_order(step: &CheckedStep) -> Option<TraceReason> {
     let index = step.applied_index()?;
     let out_of_order = |entry: u64, other: u64| {
         TraceReason::new(key!("trace-applies-before")).with("entry", entry).with("other", other)
@@ -35,13 +35,13 @@ pub(super) fn apply_in_order(step: &ObservedStep) -> Option<TraceReason> {
 /// Returns whether the server may skip entries other than no-ops. If the apply event has a request
 /// ID, a skipped entry could be a duplicate command. If the server reports its membership, it could
 /// be a configuration entry.
-fn may_skip_any_entry(step: &ObservedStep) -> bool {
+fn may_skip_any_entry(step: &CheckedStep) -> bool {
     matches!(step.event, ObservedEvent::Applied(..)) || !step.before.last_known.members.is_empty()
 }
 
 /// Checks that the state machine is restored from a snapshot before it skips the entries that the
 /// snapshot replaced, and that a snapshot never moves it backward.
-pub(super) fn restores_snapshot(step: &ObservedStep) -> Option<TraceReason> {
+pub(super) fn restores_snapshot(step: &CheckedStep) -> Option<TraceReason> {
     if let Some(Applied::Snapshot(index)) = step.cluster.line.applied {
         let reached = step.reached_before(0).filter(|_| !step.cluster.may_reject_snapshots)?;
         let reason = TraceReason::new(key!("trace-restores-older")).with("entry", index);
@@ -69,14 +69,14 @@ pub(super) fn restores_snapshot(step: &ObservedStep) -> Option<TraceReason> {
 
 /// If the step skips entries that are no longer in the log, returns the index that it applies and
 /// the index that the state machine had reached.
-fn skipped_into_snapshot(step: &ObservedStep) -> Option<(u64, u64)> {
+fn skipped_into_snapshot(step: &CheckedStep) -> Option<(u64, u64)> {
     let index = step.applied_index()?;
     let reached = step.reached_before(index)?;
     (reached.saturating_add(1) < index.min(step.log()?.first)).then_some((index, reached))
 }
 
 /// Returns whether the trace shows enough to judge an applied entry or a restored snapshot.
-pub(super) fn is_decidable(step: &ObservedStep) -> Option<bool> {
+pub(super) fn is_decidable(step: &CheckedStep) -> Option<bool> {
     if let Some(Applied::Snapshot(_)) = step.cluster.line.applied {
         return step.reached_before(0).map(|_| true);
     }

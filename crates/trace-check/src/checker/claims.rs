@@ -8,7 +8,7 @@ use std::rc::Rc;
 
 use text::key;
 
-use super::knowledge::ObservedStep;
+use super::knowledge::CheckedStep;
 use crate::model::location::Position;
 use crate::model::observation::{ObservedEntryId, ObservedLog, ObservedRpc};
 use crate::model::reason::TraceReason;
@@ -42,9 +42,9 @@ pub(super) struct Claims(BTreeMap<String, BTreeMap<u64, FollowerTerm>>);
 
 impl Claims {
     /// Records a step. Returns a claim that has turned out to be false, and the line that shows it.
-    pub(super) fn observe(&mut self, step: &ObservedStep) -> Option<(Position, TraceReason)> {
+    pub(super) fn observe(&mut self, step: &CheckedStep) -> Option<(Position, TraceReason)> {
         // A server that may not have written its term can come back to the one before.
-        if step.cluster.line.may_be_unwritten {
+        if step.cluster.line.may_be_unwritten() {
             return None;
         }
         self.record_log(step);
@@ -71,7 +71,7 @@ impl Claims {
     }
 
     /// Records the server's log. Only a trace that shows every request shows every change to it.
-    fn record_log(&mut self, step: &ObservedStep) -> Option<()> {
+    fn record_log(&mut self, step: &CheckedStep) -> Option<()> {
         let is_request = step.received().and(step.leader_request()).is_some();
         let known = self.term_of(step.server, step.term().or(step.before.last_known.term)?);
         let log = step.after.log.as_ref().filter(|_| step.term().is_some());
@@ -83,7 +83,7 @@ impl Claims {
     }
 
     /// Records a reply that a leader receives, and returns its sender.
-    fn record_claim<'a>(&mut self, step: &'a ObservedStep) -> Option<&'a str> {
+    fn record_claim<'a>(&mut self, step: &'a CheckedStep) -> Option<&'a str> {
         let reply =
             step.received().filter(|reply| reply.term == step.term() && step.is_leader())?;
         let ObservedRpc::AppendEntriesReply { success: true, match_index } = reply.rpc else {
@@ -93,7 +93,7 @@ impl Claims {
             ObservedEntryId::of(step.after.log.as_ref()?.term_at(match_index?), match_index)?;
         let known = self.term_of(&reply.from, reply.term?);
         if known.claim.as_ref().is_none_or(|claim| claim.entry.index < entry.index) {
-            let (leader, position) = (step.server.to_owned(), step.cluster.line.position);
+            let (leader, position) = (step.server.to_owned(), step.cluster.position);
             known.claim = Some(Claim { entry, leader, position });
         }
         Some(&reply.from)

@@ -7,12 +7,12 @@ use std::iter;
 use text::key;
 
 use super::committed::CommittedLog;
-use super::knowledge::ObservedStep;
+use super::knowledge::CheckedStep;
 use crate::model::observation::{ObservedEntryId, ObservedLog, ObservedRpc};
 use crate::model::reason::TraceReason;
 
 /// Checks the first log that a leader shows in its term.
-pub(super) fn leader_completeness(step: &ObservedStep) -> Option<TraceReason> {
+pub(super) fn leader_completeness(step: &CheckedStep) -> Option<TraceReason> {
     leads_without_commit(step.first_log_as_leader()?, step.term()?, &step.cluster.committed)
 }
 
@@ -48,7 +48,7 @@ pub(super) struct Completeness {
 
 impl Completeness {
     /// Records a step, and reports a leader whose requests show that it lacks a committed entry.
-    pub(super) fn observe(&mut self, step: &ObservedStep) -> Option<TraceReason> {
+    pub(super) fn observe(&mut self, step: &CheckedStep) -> Option<TraceReason> {
         if let Some(message) = step.event.message()
             && let (ObservedRpc::RequestVote { last: Some(last) }, Some(term)) =
                 (&message.rpc, message.term)
@@ -64,7 +64,7 @@ impl Completeness {
     }
 
     /// Checks a new leader against its `RequestVote`, because a candidate's log does not change.
-    fn check_campaign(&self, step: &ObservedStep) -> Option<TraceReason> {
+    fn check_campaign(&self, step: &CheckedStep) -> Option<TraceReason> {
         let term = step.term().filter(|_| step.is_leader() && !step.was_leader())?;
         let (_, last) = self.campaigns.get(step.server).filter(|(sent_in, _)| *sent_in == term)?;
         let log = ObservedLog::ending_at(last.index, Some(last.term))?;
@@ -74,7 +74,7 @@ impl Completeness {
 }
 
 /// Checks the part of the leader's log that an `AppendEntries` shows. The log may continue after it.
-fn check_entries(step: &ObservedStep) -> Option<TraceReason> {
+fn check_entries(step: &CheckedStep) -> Option<TraceReason> {
     let (request, committed) = (step.event.message()?, &step.cluster.committed);
     let ObservedRpc::AppendEntries { prev: Some(prev), entries, .. } = &request.rpc else {
         return None;

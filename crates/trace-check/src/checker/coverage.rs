@@ -3,7 +3,7 @@
 //! a step that it is about lacks the data, or if a line omits one of its inputs. Such a line may hide
 //! that the rule applies at all: without `commit`, no step shows that a leader commits.
 
-use super::knowledge::{ObservedStep, newly_committed};
+use super::knowledge::{CheckedStep, newly_committed};
 use super::omitted::{
     COMMIT, FieldSet, LOG, LOG_FROM, MESSAGE, NEW_TIMEOUT, ROLE, RPC_LOG, RPC_TERM, TERM, TIME,
     VOTE,
@@ -13,21 +13,21 @@ use crate::model::observation::{ObservedEvent, ObservedRole, ObservedRpc};
 use crate::model::options::TraceOptions;
 
 /// Some fields that a rule reads, and a predicate that selects the lines in which it reads them.
-type Input = (FieldSet, fn(&ObservedStep) -> bool);
+type Input = (FieldSet, fn(&CheckedStep) -> bool);
 
 /// The events and fields that a rule needs, and a predicate that tests whether a step has them.
 #[derive(Debug)]
 pub(super) struct Needs {
     pub(super) fields: &'static str,
-    pub(super) are_met: fn(&ObservedStep) -> Option<bool>,
+    pub(super) are_met: fn(&CheckedStep) -> Option<bool>,
     /// Whether the rule is about this step, so that it goes unchecked if it lacks the data. This is
     /// always false for a rule that later steps can still check.
-    pub(super) is_subject: fn(&ObservedStep) -> bool,
+    pub(super) is_subject: fn(&CheckedStep) -> bool,
     pub(super) inputs: &'static [Input],
 }
 
 impl Needs {
-    const fn at(self, is_subject: fn(&ObservedStep) -> bool) -> Self {
+    const fn at(self, is_subject: fn(&CheckedStep) -> bool) -> Self {
         Self { is_subject, ..self }
     }
 
@@ -36,49 +36,49 @@ impl Needs {
     }
 }
 
-const fn needs(fields: &'static str, are_met: fn(&ObservedStep) -> Option<bool>) -> Needs {
+const fn needs(fields: &'static str, are_met: fn(&CheckedStep) -> Option<bool>) -> Needs {
     Needs { fields, are_met, is_subject: |_| false, inputs: &[] }
 }
 
-fn always(_: &ObservedStep) -> bool {
+fn always(_: &CheckedStep) -> bool {
     true
 }
 
-fn receives(step: &ObservedStep) -> bool {
+fn receives(step: &CheckedStep) -> bool {
     step.received().is_some()
 }
 
-fn has_vote_request(step: &ObservedStep) -> bool {
+fn has_vote_request(step: &CheckedStep) -> bool {
     matches!(step.rpc(), Some(ObservedRpc::RequestVote { .. }))
 }
 
-fn has_vote(step: &ObservedStep) -> bool {
+fn has_vote(step: &CheckedStep) -> bool {
     matches!(step.rpc(), Some(ObservedRpc::RequestVoteReply { granted: true }))
 }
 
-fn has_ack(step: &ObservedStep) -> bool {
+fn has_ack(step: &CheckedStep) -> bool {
     matches!(step.rpc(), Some(ObservedRpc::AppendEntriesReply { success: true, .. }))
 }
 
-fn has_leader_request(step: &ObservedStep) -> bool {
+fn has_leader_request(step: &CheckedStep) -> bool {
     step.leader_request().is_some()
 }
 
 /// Returns whether a candidate stays one after a leader's request.
-fn ignores_leader(step: &ObservedStep) -> bool {
+fn ignores_leader(step: &CheckedStep) -> bool {
     hears_leader(step) && step.after.role == Some(ObservedRole::Candidate)
 }
 
-fn takes_snapshot(step: &ObservedStep) -> bool {
+fn takes_snapshot(step: &CheckedStep) -> bool {
     step.cluster.line.compacts_log
 }
 
-fn campaigns(step: &ObservedStep) -> bool {
+fn campaigns(step: &CheckedStep) -> bool {
     *step.event == ObservedEvent::TimedOut
 }
 
 /// Returns whether Figure 2 starts a new election timeout at this step.
-fn starts_timer(step: &ObservedStep) -> bool {
+fn starts_timer(step: &CheckedStep) -> bool {
     let Some(message) = step.received() else { return campaigns(step) || step.is_restart() };
     let has_vote_for_sender =
         matches!(&step.after.voted_for, Some(Some(vote)) if *vote == message.from);
@@ -87,32 +87,32 @@ fn starts_timer(step: &ObservedStep) -> bool {
 }
 
 /// Returns whether the server's last reported role is leader.
-fn may_lead(step: &ObservedStep) -> bool {
+fn may_lead(step: &CheckedStep) -> bool {
     step.after.role.or(step.before.last_known.role) == Some(ObservedRole::Leader)
 }
 
 /// Returns whether this may be the first line that shows the server leading its term.
-fn may_become_leader(step: &ObservedStep) -> bool {
+fn may_become_leader(step: &CheckedStep) -> bool {
     may_lead(step) && !step.was_leader()
 }
 
-fn receives_append(step: &ObservedStep) -> bool {
+fn receives_append(step: &CheckedStep) -> bool {
     step.received().is_some_and(|it| matches!(it.rpc, ObservedRpc::AppendEntries { .. }))
 }
 
-fn receives_snapshot(step: &ObservedStep) -> bool {
+fn receives_snapshot(step: &CheckedStep) -> bool {
     step.received().is_some() && step.snapshot_request().is_some()
 }
 
-fn hears_leader(step: &ObservedStep) -> bool {
+fn hears_leader(step: &CheckedStep) -> bool {
     step.received().is_some_and(|it| it.term.is_some()) && step.leader_request().is_some()
 }
 
-fn becomes_leader(step: &ObservedStep) -> bool {
+fn becomes_leader(step: &CheckedStep) -> bool {
     step.is_leader() && step.term().is_some() && !step.was_leader()
 }
 
-fn leader_commits(step: &ObservedStep) -> bool {
+fn leader_commits(step: &CheckedStep) -> bool {
     step.new_leader_commit().is_some()
 }
 
@@ -185,10 +185,9 @@ pub(super) const TIMER_RESET: Needs = needs("receive, term, role, newTimeout", |
     (VOTE, has_vote_request),
     (NEW_TIMEOUT, starts_timer),
 ]);
-pub(super) const TIMER: Needs = needs("time, role, newTimeout", |step| {
-    step.cluster.line.time.and(step.before.timer).map(|_| true)
-})
-.reading(&[(TIME | ROLE, always), (NEW_TIMEOUT, starts_timer)]);
+pub(super) const TIMER: Needs =
+    needs("time, role, newTimeout", |step| step.cluster.time.and(step.before.timer).map(|_| true))
+        .reading(&[(TIME | ROLE, always), (NEW_TIMEOUT, starts_timer)]);
 pub(super) const APPEND_LOG: Needs = needs(
     "receive AppendEntries, term, log, message.prevLogIndex, message.prevLogTerm, message.entries",
     replication::is_decidable,

@@ -11,13 +11,8 @@ use text::{Texts, key};
 use super::claims::Claims;
 use super::completeness::{Completeness, leads_without_commit};
 use super::durability::{self, Durability};
-use super::knowledge::{
-    ClusterKnowledge, KnownLine, KnownServer, LogChange, Losses, MAX_INITIAL_TERM, ObservedStep,
-};
-use super::leaders::Rivals;
-use super::omitted;
-use super::operators::OperatorView;
-use super::report::Coverage;
+use super::knowledge::{CheckedStep, ClusterKnowledge, KnownServer, LogChange, Losses};
+use super::report::{Coverage, MISSING_VOTES, SILENT_SERVER, UNPROVEN_LOSS, UNWRITTEN_VOTE};
 use super::rules::{
     ANY_ACTION, ANY_OPTION, APPLY_IN_ORDER, CONSISTENCY_CHECK, LEADER_COMPLETENESS,
     ONLY_LEADER_SENDS, RULES, RaftRule, RuleKind, STATE_MACHINE_SAFETY,
@@ -25,7 +20,8 @@ use super::rules::{
 use super::shown_commits::ShownCommits;
 use super::stalls::Stalls;
 use super::states::MAX_STATES;
-use crate::format::{Applied, LineContent, MAX_NAMES, Notice};
+use super::{omitted, timer, voting};
+use crate::format::{Applied, LineContent, MAX_NAMES};
 use crate::model::location::Position;
 use crate::model::observation::{
     FinalState, Observation, ObservedEvent, ObservedRole, ObservedState,
@@ -126,8 +122,7 @@ pub struct TraceChecker {
     pub(super) cluster: ClusterKnowledge,
     summary: TraceSummary,
     pub(super) stalls: Stalls,
-    pub(super) operator_view: OperatorView,
-    /// For each file, the number of gaps so far where lines were left out.
+    /// For each file, the number of gaps so far where lines were left out or are damaged.
     omissions: BTreeMap<usize, usize>,
     /// The violations already reported, identified by rule, server and term. This is used only for
     /// the rules that are reported once.
@@ -136,10 +131,10 @@ pub struct TraceChecker {
     durability: Durability,
     claims: Claims,
     completeness: Completeness,
-    /// The warning about the latest restart that loses entries without proof of a fault.
-    pub(super) unproven_loss: Option<TraceReason>,
-    /// The same for a term or a vote.
-    pub(super) unwritten_vote: Option<TraceReason>,
+    /// The kind and the text of each warning about the latest line.
+    pub(super) warnings: Vec<(&'static str, TraceReason)>,
+    /// The warning that replaces every violation, once a line has rested on a guess.
+    pub(super) guess: Option<TraceReason>,
 }
 
 impl TraceChecker {
@@ -177,7 +172,7 @@ impl TraceChecker {
     pub(super) fn configure(&mut self, options: TraceOptions, is_complete: bool, is_merged: bool) {
         self.allow(options);
         self.cluster.is_merged = is_merged;
-        if is_complete && self.omissions.is_empty() {
+        if is_complete && !self.cluster.has_gap {
             self.expect_every_step();
         }
     }
@@ -216,40 +211,33 @@ impl TraceChecker {
             && self.omissions.insert(position.location.file, metadata.omissions)
                 != Some(metadata.omissions)
         {
-            // The requests of the current term, and of the one that the trace resumes in, are incomplete.
-            let resumed = content.observations.iter().filter_map(|it| it.state.term);
-            let known = self.servers.values().filter_map(|server| server.last_known.term);
-            let term = resumed.chain(known).max().unwrap_or_default();
-            self.servers.values_mut().for_each(|server| server.forget_recent_steps());
-            self.durability.forget_requests(term);
-            self.claims = Claims::default();
-            self.cluster.is_complete = false;
+            self.skip_gap(content);
         }
-        self.cluster.line = KnownLine {
-            position,
-            time: content.time.as_ref().and_then(|time| time.parse().ok()),
-            applied: metadata.applied,
-            compacts_log: metadata.compacts_log,
-            unaddressed_snapshot_rpc: metadata.unaddressed_snapshot_rpc.clone(),
-            lists_entries: metadata.lists_entries,
-            starts_pre_vote: metadata.starts_pre_vote,
-            appends_command: metadata.appends_command,
-            has_unusable_message: metadata.notices.iter().any(Notice::is_unusable_message),
-            is_leader_guessed: metadata.is_leader_guessed,
-            is_server_unconfirmed: metadata.is_server_unconfirmed,
-            known_leader: metadata.known_leader.clone(),
-            system: metadata.system,
-            may_be_unwritten: metadata.system.is_some() || metadata.instance.is_some(),
-            precedes_restart: metadata.precedes_restart,
-            lost_entries: metadata.lost_entries.clone(),
-            timestamp: metadata.system.and_then(|_| content.time.clone()),
-            used_options: metadata.used_options.clone(),
-            // `raft.tla` specifies only basic Raft, so ignore violations of that specification if
-            // any Raft extension is enabled.
-            tla_error: metadata.tla_error.clone().filter(|_| {
-                self.cluster.options == TraceOptions::NONE && self.omissions.is_empty()
-            }),
-        };
+        self.guess = self.guess.take().or_else(|| metadata.guess.clone());
+        let cluster = &mut self.cluster;
+        (cluster.line, cluster.position) = (metadata.clone(), position);
+        cluster.time = content.time.as_ref().and_then(|time| time.parse().ok());
+        // `raft.tla` specifies only basic Raft, and needs every step.
+        if cluster.options != TraceOptions::NONE || cluster.has_gap {
+            cluster.line.tla_error = None;
+        }
+    }
+
+    /// Forgets what the lines missing before `resumed` could have changed.
+    fn skip_gap(&mut self, resumed: &LineContent) {
+        // The requests of the current term, and of the one that the trace resumes in, are incomplete.
+        let resumed_terms = resumed.observations.iter().filter_map(|step| step.state.term);
+        let known_terms = self.servers.values().filter_map(|server| server.last_known.term);
+        self.durability.skip_gap(resumed_terms.chain(known_terms).max().unwrap_or_default());
+        for (name, server) in &mut self.servers {
+            self.cluster.has_lost_members |= !server.last_known.members.is_empty();
+            server.forget_recent_steps();
+            if resumed.metadata.may_be_unwritten() {
+                self.durability.roll_back_vote(name, server, &ObservedState::default());
+            }
+        }
+        self.claims = Claims::default();
+        (self.cluster.is_complete, self.cluster.has_gap) = (false, true);
     }
 
     /// Checks one event and returns its violations.
@@ -258,8 +246,8 @@ impl TraceChecker {
     }
 
     fn locate_violations(&mut self, observation: &Observation) -> Vec<(Position, TraceViolation)> {
-        let Observation { server, event, state } = observation;
-        self.cluster.register(server, event, state);
+        let Observation { server, event, .. } = observation;
+        self.cluster.register(server, event);
         if matches!(event, ObservedEvent::FreeText { .. }) {
             self.summary.has_clocks = true;
             return Vec::new();
@@ -290,19 +278,13 @@ impl TraceChecker {
         let (Observation { server, event, .. }, cluster) = (observation, &mut self.cluster);
         cluster.is_out_of_order = !self.durability.place(server, after.term, cluster);
         let is_restart = *event == ObservedEvent::Restarted;
-        if cluster.line.may_be_unwritten && (is_restart || cluster.line.precedes_restart) {
-            // A server that goes back further, to a term of a new cluster, has lost its directory.
-            let is_wiped = after.term.zip(known.last_known.term).is_some_and(|(after, before)| {
-                cluster.line.system.is_some() && after <= MAX_INITIAL_TERM && after + 1 < before
-            });
-            if !is_wiped && let Some(warning) = self.durability.roll_back_vote(server, known, after)
-            {
-                self.unwritten_vote = Some(warning);
-            }
+        if cluster.line.may_be_unwritten() && (is_restart || cluster.line.precedes_restart) {
+            let warning = self.durability.roll_back_vote(server, known, after);
+            self.warnings.extend(warning.map(|reason| (UNWRITTEN_VOTE, reason)));
         }
         known.enter_term(after.term, event);
         // An unreadable message may be the vote or the acknowledgment that makes a majority.
-        if cluster.line.has_unusable_message {
+        if cluster.line.has_unusable_message() {
             (known.saw_term_start, known.watched_after) = (false, None);
         }
         cluster.requests.register(event, cluster.is_merged.then_some(known.max_answered_index));
@@ -335,7 +317,7 @@ impl TraceChecker {
         let change = LogChange::between(known.last_known.log.as_deref(), after.log.as_deref());
         let (before, cluster, others, losses) =
             (&*known, &self.cluster, &self.servers, Losses::default());
-        let mut step = ObservedStep {
+        let mut step = CheckedStep {
             server,
             event,
             before,
@@ -356,33 +338,25 @@ impl TraceChecker {
         ];
         for (rule, reason) in symptoms {
             if let Some(reason) = reason.filter(|_| violations.is_empty()) {
-                violations.extend(violation(rule, cluster.line.position, reason));
+                violations.extend(violation(rule, cluster.position, reason));
             }
         }
         if let Some(entry) = step.losses.unproven.filter(|_| violations.is_empty()) {
-            self.unproven_loss = Some(durability::unproven_loss(server, entry, cluster.options));
+            self.warnings
+                .push((UNPROVEN_LOSS, durability::unproven_loss(server, entry, cluster.options)));
         }
+        self.warnings.extend(timer::silent_server(&step).map(|reason| (SILENT_SERVER, reason)));
+        self.warnings.extend(voting::missing_votes(&step).map(|reason| (MISSING_VOTES, reason)));
         if cluster.is_merged
             && let Some((at, reason)) = self.claims.observe(&step)
         {
             violations.extend(violation(CONSISTENCY_CHECK, at, reason));
         }
         self.stalls.observe(&step);
-        if self.cluster.line.system.is_some() {
-            self.operator_view.observe(&step);
-        }
         // A leader commits only entries of its own term (§5.4.2).
         let own_entry = step.new_leader_commit().zip(step.term());
         let applied_index = step.applied_index();
         let reached = applied_index.and_then(|index| step.reached_before(index));
-        let shows_other_cluster = Rivals::of(&step).is_some_and(|it| it.are_separate(&step));
-        if step.starts_over() {
-            // The terms and indexes are about to be reused, which needs no further reports.
-            *known = KnownServer::default();
-            self.cluster.forget_history();
-            (self.durability, self.completeness) = Default::default();
-        }
-        self.cluster.has_several_clusters |= shows_other_cluster;
         known.track_sender_log(after);
         known.track_snapshots(event, after, &self.cluster.line, self.cluster.reports_restores);
         self.cluster.learn(server, known, after, change);
@@ -432,7 +406,7 @@ impl TraceChecker {
         let log = leader.log_as(ObservedRole::Leader, term)?;
         let reason = leads_without_commit(log, term, &self.cluster.committed)?;
         let reason = reason.with("server", name.as_str());
-        violation(LEADER_COMPLETENESS, self.cluster.line.position, reason)
+        violation(LEADER_COMPLETENESS, self.cluster.position, reason)
     }
 
     /// Adds a checked line to what is known about its server.
@@ -444,7 +418,7 @@ impl TraceChecker {
         (applied_index, reached): (Option<u64>, Option<u64>),
         violations: &[(Position, TraceViolation)],
     ) {
-        let position = self.cluster.line.position;
+        let position = self.cluster.position;
         // An `apply` line without state fields comes from the state machine, so it leaves the known
         // Raft state unchanged.
         let is_apply_only = *after == ObservedState::default()
@@ -466,7 +440,7 @@ impl TraceChecker {
                 _ => known.applied_entries.mark_reported(),
             }
         }
-        known.update_timer(event, self.cluster.line.time);
+        known.update_timer(event, self.cluster.time);
         self.cluster.line.used_options.clear();
     }
 }
@@ -479,7 +453,7 @@ fn violation(name: &str, at: Position, reason: TraceReason) -> Option<(Position,
 }
 
 /// Evaluates every rule on a step, and records in `coverage` whether the step has the data for it.
-fn evaluate_rules(step: &ObservedStep, coverage: &mut Coverage) -> Vec<(Position, TraceViolation)> {
+fn evaluate_rules(step: &CheckedStep, coverage: &mut Coverage) -> Vec<(Position, TraceViolation)> {
     let mut found: Vec<(Position, TraceViolation)> = Vec::new();
     let omitted = omitted::fields(step);
     for (index, rule) in RULES.iter().enumerate() {
@@ -500,7 +474,7 @@ fn evaluate_rules(step: &ObservedStep, coverage: &mut Coverage) -> Vec<(Position
         }
         let gap = step.applied_index().filter(|_| rule.name == APPLY_IN_ORDER);
         let gap = gap.and_then(|index| step.before.applied_entries.gap_at(index));
-        let at = gap.map_or(step.cluster.line.position, |gap| gap.at);
+        let at = gap.map_or(step.cluster.position, |gap| gap.at);
         let server = reason.server().unwrap_or(step.server).to_owned();
         found.push((at, TraceViolation { line: at.location.line, server, rule, reason }));
     }

@@ -1,6 +1,6 @@
 //! Checks parsed trace lines against the rules of Raft.
 //!
-//! The `session` module splits a trace into runs, one for each test and Raft group. For each run,
+//! The `session` module splits a trace into runs, one for each test, Raft group and recovery. For each cluster,
 //! `engine` keeps track of what is known about the servers (`knowledge`) and evaluates the `rules`
 //! on every step. The longer checks have modules of their own, such as `replication` and
 //! `snapshots`. `durability` tracks what must be on the disks.
@@ -15,8 +15,8 @@ mod coverage;
 mod durability;
 pub(crate) mod engine;
 mod extensions;
+mod generations;
 pub(crate) mod knowledge;
-mod leaders;
 mod omitted;
 mod operators;
 mod replication;
@@ -28,4 +28,5 @@ mod shown_commits;
 mod snapshots;
 mod stalls;
 pub(crate) mod states;
+mod timer;
 mod voting;

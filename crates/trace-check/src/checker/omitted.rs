@@ -1,6 +1,6 @@
 //! Finds the fields that a trace line omits. A rule that reads one of them may miss a violation.
 
-use super::knowledge::ObservedStep;
+use super::knowledge::CheckedStep;
 use crate::model::observation::{ObservedEvent, ObservedRpc};
 
 /// A set of fields, with one bit for each.
@@ -42,18 +42,18 @@ pub(super) const NAMES: [&str; 13] = [
 ];
 
 /// Returns the fields that a line of this kind can report, but that this one does not.
-pub(super) fn fields(step: &ObservedStep) -> FieldSet {
+pub(super) fn fields(step: &CheckedStep) -> FieldSet {
     let state = if can_change_state(step) { state_fields(step) } else { 0 };
     state | message_fields(step)
 }
 
-fn can_change_state(step: &ObservedStep) -> bool {
+fn can_change_state(step: &CheckedStep) -> bool {
     use ObservedEvent::{Other, Received, Restarted, TimedOut};
     let is_from_state_machine = step.cluster.line.applied.is_some();
     matches!(step.event, TimedOut | Received(_) | Restarted | Other) && !is_from_state_machine
 }
 
-fn state_fields(step: &ObservedStep) -> FieldSet {
+fn state_fields(step: &CheckedStep) -> FieldSet {
     let state = step.after;
     unless(state.term.is_some(), TERM)
         | unless(state.role.is_some() || step.cluster.line.starts_pre_vote, ROLE)
@@ -61,12 +61,12 @@ fn state_fields(step: &ObservedStep) -> FieldSet {
         | unless(state.log.is_some(), LOG)
         | unless(state.log.as_ref().is_some_and(|log| log.first > 1), LOG_FROM)
         | unless(state.commit.is_some(), COMMIT)
-        | unless(step.cluster.line.time.is_some(), TIME)
+        | unless(step.cluster.time.is_some(), TIME)
         | unless(state.new_timeout.is_some(), NEW_TIMEOUT)
 }
 
-fn message_fields(step: &ObservedStep) -> FieldSet {
-    if step.cluster.line.has_unusable_message {
+fn message_fields(step: &CheckedStep) -> FieldSet {
+    if step.cluster.line.has_unusable_message() {
         return MESSAGE;
     }
     let Some(message) = step.event.message() else { return 0 };

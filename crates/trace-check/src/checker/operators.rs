@@ -1,15 +1,14 @@
-//! Explains an application log to the cluster's operator: summarizes the elections, and warns about
-//! the situations in which a finding has an innocent explanation.
+//! Explains an application log to the cluster's operator: summarizes the elections and the
+//! recoveries, and warns about what would be a violation within one cluster.
 
 use std::collections::{BTreeMap, BTreeSet};
 
 use text::key;
 
-use super::knowledge::ObservedStep;
-use super::leaders::Rivals;
 use super::stalls::RunWarning;
+use crate::format::{LineContent, Recovery};
 use crate::model::location::Position;
-use crate::model::observation::ObservedEvent;
+use crate::model::observation::{Observation, ObservedEvent};
 use crate::model::reason::TraceReason;
 
 /// The number of recent leaders that the summary lists.
@@ -27,61 +26,81 @@ pub(super) struct OperatorView {
     terms: BTreeMap<u64, bool>,
     /// The latest leaders, each with its term and the time at which the log first shows it.
     leaders: Vec<(u64, String, Option<String>)>,
-    /// The servers that started over with an initial term, and the first line that shows one.
-    reset: Option<(BTreeSet<String>, Position)>,
+    /// The leaders that each term certainly had, by cluster.
+    confirmed: BTreeMap<u64, BTreeMap<usize, String>>,
+    /// The recovery that began the run, the first line after it, and the servers that it applies to.
+    recovery: Option<(Recovery, Position, BTreeSet<String>)>,
     warnings: Vec<RunWarning>,
 }
 
 impl OperatorView {
-    pub(super) fn observe(&mut self, step: &ObservedStep) {
-        let line = &step.cluster.line;
-        if !self.servers.contains(step.server) {
-            self.servers.insert(step.server.to_owned());
+    /// Records a line, and the recovery that has led to it.
+    pub(super) fn observe(
+        &mut self,
+        content: &LineContent,
+        recovery: Option<Recovery>,
+        at: Position,
+    ) {
+        let (Observation { server, event, state }, line) =
+            (&content.observations[0], &content.metadata);
+        self.servers.insert(server.clone());
+        if let Some(recovery) = recovery {
+            let (.., servers) = self.recovery.get_or_insert((recovery, at, BTreeSet::new()));
+            servers.insert(server.clone());
         }
-        if step.starts_over() {
-            let (servers, _) = self.reset.get_or_insert((BTreeSet::new(), line.position));
-            servers.insert(step.server.to_owned());
-        }
-        let Some(term) = step.term() else { return };
-        if *step.event == ObservedEvent::TimedOut {
+        let Some(term) = state.term else { return };
+        if *event == ObservedEvent::TimedOut {
             self.terms.entry(term).or_default();
         }
+        let confirmed = line.leader(server, state);
         let guessed = line.known_leader.as_ref().filter(|_| self.terms.get(&term) != Some(&true));
-        if let Some(leader) = step.leader().or(guessed.map(|(_, name)| name.as_str()))
+        if let Some(leader) = confirmed.or(guessed.map(|(_, name)| name.as_str()))
             && !self.leaders.iter().any(|(known, name, _)| (*known, &**name) == (term, leader))
         {
             // A term's first confirmed leader replaces a guessed one.
-            let is_first = self.reset.is_none() && !step.cluster.leaders.contains_key(&term);
+            let is_first = !self.confirmed.contains_key(&term);
             self.leaders.retain(|(known, ..)| *known != term || !is_first);
             self.terms.insert(term, true);
             self.leaders.drain(..self.leaders.len().saturating_sub(LISTED_LEADERS - 1));
-            self.leaders.push((term, leader.to_owned(), line.timestamp.clone()));
+            self.leaders.push((term, leader.to_owned(), content.time.clone()));
         }
-        let (kind, reason) = if step.lacks_votes() && step.may_have_unlogged_votes() {
-            (
-                "missing-votes",
-                TraceReason::new(key!("trace-votes-missing")).with("server", step.server),
-            )
-        } else if let Some(rivals) = Rivals::of(step).filter(|it| it.are_separate(step)) {
-            let reason = TraceReason::new(key!("trace-two-clusters")).with("server", rivals.later);
-            ("several-clusters", reason.with("other", rivals.earlier))
-        } else {
-            return;
-        };
-        if self.warnings.len() < MAX_WARNINGS {
-            self.warnings.push((kind, line.position, reason.with("term", term)));
+        if let Some(leader) = confirmed {
+            self.confirm(leader, term, line.cluster, at);
         }
     }
 
+    /// Records a leader, and warns if another cluster has one in the same term.
+    fn confirm(&mut self, leader: &str, term: u64, cluster: usize, at: Position) {
+        let leaders = self.confirmed.entry(term).or_default();
+        if leaders.contains_key(&cluster) {
+            return;
+        }
+        let other = leaders.values().find(|other| *other != leader);
+        if let Some(other) = other.filter(|_| self.warnings.len() < MAX_WARNINGS) {
+            let reason = TraceReason::new(key!("trace-two-clusters")).with("server", leader);
+            let reason = reason.with("other", other.as_str()).with("term", term);
+            self.warnings.push(("several-clusters", at, reason));
+        }
+        leaders.insert(cluster, leader.to_owned());
+    }
+
     pub(super) fn warnings(&self) -> impl Iterator<Item = RunWarning> {
-        let reset = self.reset.as_ref().map(|(servers, position)| {
-            let reason = match servers.len() * 2 > self.servers.len() {
-                true => TraceReason::new(key!("trace-cluster-restored")),
-                false => TraceReason::new(key!("trace-member-wiped")),
-            };
+        let reset = self.recovery.as_ref().filter(|(kind, ..)| *kind == Recovery::NewState);
+        let reset = reset.map(|(_, position, servers)| {
+            let reason = TraceReason::new(key!("trace-state-reset"));
             ("state-reset", *position, reason.with("servers", list(servers)))
         });
         self.warnings.iter().cloned().chain(reset)
+    }
+
+    /// Returns the remark that names the recovery with which the run began.
+    pub(super) fn recovery(&self) -> Option<TraceReason> {
+        let method = match self.recovery.as_ref()?.0 {
+            Recovery::ForceNewCluster(_) => "--force-new-cluster",
+            Recovery::PeersJson(_) => "peers.json",
+            Recovery::NewState => return None,
+        };
+        Some(TraceReason::new(key!("trace-recovered")).with("method", method))
     }
 
     /// Summarizes the elections. Returns nothing if the log shows none.

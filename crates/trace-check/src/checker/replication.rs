@@ -2,7 +2,7 @@
 
 use text::{Key, key};
 
-use super::knowledge::ObservedStep;
+use super::knowledge::CheckedStep;
 use crate::model::observation::{ObservedEntryId, ObservedLog, ObservedRole, ObservedRpc};
 use crate::model::options::TraceOption;
 use crate::model::reason::TraceReason;
@@ -17,7 +17,7 @@ struct Append<'a> {
 
 impl<'a> Append<'a> {
     /// Returns `None` unless the trace shows enough to tell what the log should be afterwards.
-    fn of(step: &'a ObservedStep) -> Option<Self> {
+    fn of(step: &'a CheckedStep) -> Option<Self> {
         let message = step.received().filter(|it| it.term.is_some() && step.term().is_some())?;
         let ObservedRpc::AppendEntries { prev: Some(prev), entries: Some(entries), .. } =
             &message.rpc
@@ -61,19 +61,19 @@ impl<'a> Append<'a> {
 }
 
 /// Returns whether the trace shows enough to check this step.
-pub(super) fn is_decidable(step: &ObservedStep) -> Option<bool> {
+pub(super) fn is_decidable(step: &CheckedStep) -> Option<bool> {
     Append::of(step).map(|_| true)
 }
 
 /// Returns whether the message made the server commit an entry. A leader may have committed for
 /// reasons of its own, and the entries in a snapshot were committed before.
-fn commits_on_message(step: &ObservedStep, log: &ObservedLog) -> Option<bool> {
+fn commits_on_message(step: &CheckedStep, log: &ObservedLog) -> Option<bool> {
     let (before, after) = (&step.before.previous_line, step.after.commit?);
     Some(before.role? != ObservedRole::Leader && after > before.commit? && after >= log.first)
 }
 
 /// Checks that an `AppendEntries` either changes the log as Figure 2 prescribes or has no effect.
-pub(super) fn append_entries(step: &ObservedStep) -> Option<TraceReason> {
+pub(super) fn append_entries(step: &CheckedStep) -> Option<TraceReason> {
     let (append, message) = (Append::of(step)?, step.received()?);
     let Append { prev, before, after, .. } = append;
     let reason = |key: Key| TraceReason::new(key).with("from", message.from.as_str());
@@ -118,7 +118,7 @@ pub(super) fn append_entries(step: &ObservedStep) -> Option<TraceReason> {
 
 /// Checks that only a leader appends client commands (§5.3). Some traces also log `append` for a
 /// replicated entry, so an entry that may have come from the leader is accepted.
-pub(super) fn only_leader_appends(step: &ObservedStep) -> Option<TraceReason> {
+pub(super) fn only_leader_appends(step: &CheckedStep) -> Option<TraceReason> {
     if !step.cluster.line.appends_command || step.after.role? == ObservedRole::Leader {
         return None;
     }

@@ -71,6 +71,18 @@ pub(super) const UNREADABLE_LINE: &str = "unreadable-line";
 /// The [`TraceWarning::kind`] for a line in which a test reports a failure.
 pub(super) const TEST_FAILURE: &str = "test-failure";
 
+/// The [`TraceWarning::kind`] for a restart that loses entries without proof of a fault.
+pub(super) const UNPROVEN_LOSS: &str = "restart-loses-entries";
+
+/// The [`TraceWarning::kind`] for a restart that loses a term or a vote that no other server has seen.
+pub(super) const UNWRITTEN_VOTE: &str = "restart-loses-vote";
+
+/// The [`TraceWarning::kind`] for a leader whose votes an application log does not show.
+pub(super) const MISSING_VOTES: &str = "missing-votes";
+
+/// The [`TraceWarning::kind`] for a timer that is overdue after a silence.
+pub(crate) const SILENT_SERVER: &str = "silent-server";
+
 const _: () = assert!(RULES.len() <= u64::BITS as usize, "a `Coverage` mask needs a bit per rule");
 
 /// The extent to which each rule was checked. Every mask has one bit for each of [`RULES`].
@@ -127,14 +139,16 @@ impl Coverage {
     }
 }
 
-/// The part of a trace that belongs to one test and one Raft group. Each run is checked
-/// independently of the others.
+/// The part of a trace that belongs to one test and one Raft group, up to a recovery. Each run is
+/// checked independently of the others.
 #[derive(Clone, PartialEq, Eq, Debug, Default, Serialize, Deserialize)]
 pub struct TraceRun {
     /// The test's name, if the trace has one.
     pub test: Option<String>,
     /// The group's ID, if the trace has one.
     pub group: Option<String>,
+    /// The number of the group's runs that an operator's recovery has ended before this one.
+    pub(super) generation: usize,
     /// The number of events.
     pub events: usize,
     /// The number of violations.
@@ -153,12 +167,16 @@ impl TraceRun {
         self.coverage.has_checked(name)
     }
 
-    /// Returns the run's test and group for display, or `None` if it has neither.
+    /// Returns the run's test, group and number for display, or `None` if it needs none.
     #[must_use]
     pub fn name(&self, texts: &Texts) -> Option<String> {
         let group = self.group.as_deref();
         let group = group.map(|id| texts.with(key!("trace-group"), &[("group", id.into())]));
-        let parts: Vec<String> = self.test.clone().into_iter().chain(group).collect();
+        let number = [("number", (self.generation + 1).into())];
+        let generation =
+            (self.generation > 0).then(|| texts.with(key!("trace-run-number"), &number));
+        let parts: Vec<String> =
+            self.test.clone().into_iter().chain(group).chain(generation).collect();
         (!parts.is_empty()).then(|| parts.join(", "))
     }
 }
@@ -204,10 +222,7 @@ impl TraceReport {
     /// and fields that those others lack, in the notation of [`RaftRule::needs`].
     #[must_use]
     pub fn missing_for(&self, name: &str) -> Option<&'static str> {
-        let may_lose_step = |warning: &TraceWarning| {
-            warning.kind == UNREADABLE_LINE || warning.reason.is_guessed_server()
-        };
-        let has_lost_steps = self.warnings.iter().any(may_lose_step);
+        let has_lost_steps = self.warnings.iter().any(|warning| warning.kind == UNREADABLE_LINE);
         let missing = self.coverage.missing_for(name).or(has_lost_steps.then_some("server, event"));
         missing.filter(|_| self.has_checked(name))
     }

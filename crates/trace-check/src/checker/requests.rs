@@ -6,13 +6,13 @@
 
 use text::{Key, key};
 
-use super::knowledge::{KnownServer, ObservedStep, SenderLog};
+use super::knowledge::{CheckedStep, KnownServer, SenderLog};
 use crate::model::observation::{ObservedEntryId, ObservedMessage, ObservedRole, ObservedRpc};
 use crate::model::reason::TraceReason;
 
 /// A request, and what is known about its sender in the request's term.
 struct Request<'a> {
-    step: &'a ObservedStep<'a>,
+    step: &'a CheckedStep<'a>,
     message: &'a ObservedMessage,
     term: u64,
     sender: &'a KnownServer,
@@ -21,7 +21,7 @@ struct Request<'a> {
 
 impl<'a> Request<'a> {
     /// Returns the step's message if the trace has shown its sender's log in this role.
-    fn of(step: &'a ObservedStep, role: ObservedRole) -> Option<Self> {
+    fn of(step: &'a CheckedStep, role: ObservedRole) -> Option<Self> {
         let message = step.event.message()?;
         let sender = match message.from == step.server {
             true => step.before,
@@ -68,18 +68,18 @@ impl<'a> Request<'a> {
     }
 }
 
-fn vote_request<'a>(step: &'a ObservedStep) -> Option<(Request<'a>, ObservedEntryId)> {
+fn vote_request<'a>(step: &'a CheckedStep) -> Option<(Request<'a>, ObservedEntryId)> {
     let ObservedRpc::RequestVote { last } = step.event.message()?.rpc else { return None };
     let request = Request::of(step, ObservedRole::Candidate)?;
     Some((request, last?)).filter(|_| !step.may_sender_reuse_term())
 }
 
-pub(super) fn can_compare_vote_request(step: &ObservedStep) -> Option<bool> {
+pub(super) fn can_compare_vote_request(step: &CheckedStep) -> Option<bool> {
     vote_request(step).map(|_| true)
 }
 
 /// Checks that a `RequestVote` describes the last entry of the candidate's log (§5.4.1).
-pub(super) fn vote_request_matches(step: &ObservedStep) -> Option<TraceReason> {
+pub(super) fn vote_request_matches(step: &CheckedStep) -> Option<TraceReason> {
     let (request, last) = vote_request(step)?;
     let own = request.known.log.last_index();
     if last.index != own {
@@ -92,7 +92,7 @@ pub(super) fn vote_request_matches(step: &ObservedStep) -> Option<TraceReason> {
     request.check_term("lastLogTerm", last)
 }
 
-fn append_request<'a>(step: &'a ObservedStep) -> Option<(Request<'a>, ObservedEntryId, &'a [u64])> {
+fn append_request<'a>(step: &'a CheckedStep) -> Option<(Request<'a>, ObservedEntryId, &'a [u64])> {
     let ObservedRpc::AppendEntries { prev, entries, .. } = &step.event.message()?.rpc else {
         return None;
     };
@@ -103,12 +103,12 @@ fn append_request<'a>(step: &'a ObservedStep) -> Option<(Request<'a>, ObservedEn
     ))
 }
 
-pub(super) fn can_compare_append(step: &ObservedStep) -> Option<bool> {
+pub(super) fn can_compare_append(step: &CheckedStep) -> Option<bool> {
     append_request(step).map(|_| true)
 }
 
 /// Checks that an `AppendEntries` has the leader's entries and the term of the one before (§5.3).
-pub(super) fn append_matches(step: &ObservedStep) -> Option<TraceReason> {
+pub(super) fn append_matches(step: &CheckedStep) -> Option<TraceReason> {
     let (request, prev, entries) = append_request(step)?;
     let mut entries =
         (prev.index + 1..).zip(entries).map(|(index, term)| ObservedEntryId { term: *term, index });
@@ -116,7 +116,7 @@ pub(super) fn append_matches(step: &ObservedStep) -> Option<TraceReason> {
     request.check_term("prevLogTerm", prev).or_else(check_entries)
 }
 
-fn snapshot_request<'a>(step: &'a ObservedStep) -> Option<(Request<'a>, ObservedEntryId)> {
+fn snapshot_request<'a>(step: &'a CheckedStep) -> Option<(Request<'a>, ObservedEntryId)> {
     let snapshot = step.snapshot_request()?;
     Some((
         Request::of(step, ObservedRole::Leader)?,
@@ -124,12 +124,12 @@ fn snapshot_request<'a>(step: &'a ObservedStep) -> Option<(Request<'a>, Observed
     ))
 }
 
-pub(super) fn can_compare_snapshot(step: &ObservedStep) -> Option<bool> {
+pub(super) fn can_compare_snapshot(step: &CheckedStep) -> Option<bool> {
     snapshot_request(step).map(|_| true)
 }
 
 /// Checks that an `InstallSnapshot` has the term of the last entry that it replaces (§7).
-pub(super) fn snapshot_matches(step: &ObservedStep) -> Option<TraceReason> {
+pub(super) fn snapshot_matches(step: &CheckedStep) -> Option<TraceReason> {
     let (request, last) = snapshot_request(step)?;
     request.check_term("lastIncludedTerm", last)
 }

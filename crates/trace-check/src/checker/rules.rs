@@ -12,12 +12,14 @@ use super::applying::{apply_in_order, restores_snapshot};
 use super::completeness::leader_completeness;
 use super::coverage::{self as needs, Needs};
 use super::extensions::option_is_on;
-use super::knowledge::{ObservedStep, newly_committed};
-use super::leaders::election_safety;
+use super::knowledge::{CheckedStep, newly_committed};
 use super::omitted::FieldSet;
 use super::replication::{append_entries, only_leader_appends};
+use super::timer::timer_expires;
 use super::{requests, snapshots, voting};
-use crate::model::observation::{ObservedEntryId, ObservedEvent, ObservedRole, ObservedRpc};
+use crate::model::observation::{
+    ObservedEntryId, ObservedEvent, ObservedLog, ObservedRole, ObservedRpc,
+};
 use crate::model::options::TraceOption;
 use crate::model::reason::TraceReason;
 
@@ -37,7 +39,7 @@ pub struct RaftRule {
     pub(super) is_reported_once: bool,
     needs: Needs,
     /// Checks a step and returns the reason if it violates the rule.
-    pub(super) check: fn(&ObservedStep) -> Option<TraceReason>,
+    pub(super) check: fn(&CheckedStep) -> Option<TraceReason>,
 }
 
 /// How an entry of [`RULES`] relates to the others.
@@ -67,18 +69,18 @@ impl RaftRule {
         self.needs.fields
     }
 
-    pub(super) fn has_data(&self, step: &ObservedStep) -> bool {
+    pub(super) fn has_data(&self, step: &CheckedStep) -> bool {
         (self.needs.are_met)(step) == Some(true)
     }
 
     /// Returns those of `fields` that the rule reads in this step's line.
-    pub(super) fn inputs_among(&self, fields: FieldSet, step: &ObservedStep) -> FieldSet {
+    pub(super) fn inputs_among(&self, fields: FieldSet, step: &CheckedStep) -> FieldSet {
         let inputs = self.needs.inputs.iter();
         let inputs = inputs.filter(|(read, applies)| read & fields != 0 && applies(step));
         inputs.fold(0, |all, (read, _)| all | read) & fields
     }
 
-    pub(super) fn is_about(&self, step: &ObservedStep) -> bool {
+    pub(super) fn is_about(&self, step: &CheckedStep) -> bool {
         (self.needs.is_subject)(step)
     }
 }
@@ -92,7 +94,7 @@ const fn rule(
     (name, section, lesson): (&'static str, &'static str, &'static str),
     description_key: Key,
     needs: Needs,
-    check: fn(&ObservedStep) -> Option<TraceReason>,
+    check: fn(&CheckedStep) -> Option<TraceReason>,
 ) -> RaftRule {
     let (kind, is_reported_once) = (Ordinary, false);
     RaftRule { name, section, lesson, description_key, kind, is_reported_once, needs, check }
@@ -111,6 +113,7 @@ pub(super) const LEADER_COMPLETENESS: &str = "leader-completeness";
 pub(super) const CONSISTENCY_CHECK: &str = "consistency-check";
 pub(super) const LOG_PERSISTED: &str = "log-persisted";
 pub(super) const STATE_MACHINE_SAFETY: &str = "state-machine-safety";
+pub(crate) const TIMER_RUNS_OUT: &str = "timer-runs-out";
 const MESSAGE_WAS_SENT: &str = "message-was-sent";
 const APPEND_ENTRIES: &str = "append-entries";
 
@@ -226,7 +229,7 @@ pub static RULES: &[RaftRule] = &[
         timer_restarts,
     ),
     rule(
-        ("timer-runs-out", "§5.2", "leader-fails"),
+        (TIMER_RUNS_OUT, "§5.2", "leader-fails"),
         key!("trace-rule-timer-runs-out"),
         needs::TIMER,
         timer_expires,
@@ -369,13 +372,13 @@ pub static RULES: &[RaftRule] = &[
 
 /// Checks that some action of Figure 2 explains the step. None deletes an acknowledged entry that
 /// the leader has.
-fn follows_figure_2(step: &ObservedStep) -> Option<TraceReason> {
+fn follows_figure_2(step: &CheckedStep) -> Option<TraceReason> {
     let lacks = |lost: u64| TraceReason::new(key!("trace-lacks-persisted")).with("entry", lost);
     step.unexplained.clone().or_else(|| step.losses.while_running.map(lacks))
 }
 
 /// Checks that the term never decreases, even across a crash (Figure 2: currentTerm is persistent).
-fn term_never_decreases(step: &ObservedStep) -> Option<TraceReason> {
+fn term_never_decreases(step: &CheckedStep) -> Option<TraceReason> {
     let (before, after) = (step.before.last_known.term?, step.after.term?);
     let is_restart = step.is_restart() || step.cluster.line.precedes_restart;
     let key = if is_restart { key!("trace-restart-term") } else { key!("trace-term-decreases") };
@@ -385,7 +388,7 @@ fn term_never_decreases(step: &ObservedStep) -> Option<TraceReason> {
 /// Checks that a server adopts a newer term when it sees one in a message. `RequestVote` is exempt,
 /// because a server may ignore it while there is a current leader (§6). For the same reason, a
 /// follower may ignore a late reply to a campaign that it has given up.
-fn adopts_newer_term(step: &ObservedStep) -> Option<TraceReason> {
+fn adopts_newer_term(step: &CheckedStep) -> Option<TraceReason> {
     let message = step.received().filter(|it| match it.rpc {
         ObservedRpc::RequestVote { .. } => false,
         ObservedRpc::RequestVoteReply { .. } => {
@@ -400,7 +403,7 @@ fn adopts_newer_term(step: &ObservedStep) -> Option<TraceReason> {
 }
 
 /// Checks that a server becomes a follower when it sees a newer term.
-fn step_down_on_newer_term(step: &ObservedStep) -> Option<TraceReason> {
+fn step_down_on_newer_term(step: &CheckedStep) -> Option<TraceReason> {
     let (received, before) = (step.received()?.term?, step.before.last_known.term?);
     let is_not_follower = step.after.role.is_some_and(|role| role != ObservedRole::Follower);
     // A server that voted for itself reached this term through its own election timeout.
@@ -413,7 +416,7 @@ fn step_down_on_newer_term(step: &ObservedStep) -> Option<TraceReason> {
 
 /// Checks that a server votes for at most one candidate per term, even across a crash (Figure 2:
 /// `votedFor` is persistent).
-fn vote_once(step: &ObservedStep) -> Option<TraceReason> {
+fn vote_once(step: &CheckedStep) -> Option<TraceReason> {
     let before = step.before.last_known.voted_for.as_ref()?.as_ref()?;
     let after = step.after.voted_for.as_ref()?;
     if !step.is_same_term() || after.as_ref() == Some(before) {
@@ -432,7 +435,7 @@ fn vote_once(step: &ObservedStep) -> Option<TraceReason> {
 }
 
 /// Checks that a new leader has received votes from a majority.
-fn majority_elects(step: &ObservedStep) -> Option<TraceReason> {
+fn majority_elects(step: &CheckedStep) -> Option<TraceReason> {
     let term = step.term().filter(|_| step.lacks_votes() && !step.may_have_unlogged_votes())?;
     // `step_down_on_newer_term` already reports a leader that kept its role in a new term.
     if step_down_on_newer_term(step).is_some() {
@@ -453,9 +456,24 @@ fn majority_elects(step: &ObservedStep) -> Option<TraceReason> {
     Some(reason.with("term", term))
 }
 
+/// Checks that a term has at most one leader (Figure 3). A server counts as a leader if it says so
+/// itself, or if another server names it.
+fn election_safety(step: &CheckedStep) -> Option<TraceReason> {
+    let (term, later) = (step.term()?, step.leader()?);
+    let earlier = step.cluster.leaders.get(&term).filter(|earlier| *earlier != later)?;
+    if step.cluster.rival_leaders.contains(&(term, later.to_owned())) {
+        return None;
+    }
+    let reason = match later == step.server {
+        true => TraceReason::new(key!("trace-two-leaders")),
+        false => TraceReason::new(key!("trace-follows-rival")).with("leader", later),
+    };
+    Some(reason.with("term", term).with("other", earlier.as_str()))
+}
+
 /// Checks that only the leader of a term sends `AppendEntries` or `InstallSnapshot` in that term. A
 /// violation is attributed to the sender, even if the receiver logged the message.
-fn only_leader_sends(step: &ObservedStep) -> Option<TraceReason> {
+fn only_leader_sends(step: &CheckedStep) -> Option<TraceReason> {
     let (cluster, reason) = (step.cluster, |key, sender: &str, term: u64, rpc: &str| {
         TraceReason::new(key).with("server", sender).with("term", term).with("rpc", rpc)
     });
@@ -502,7 +520,7 @@ fn only_leader_sends(step: &ObservedStep) -> Option<TraceReason> {
 /// Checks that a candidate steps down when it hears from the leader of its current term.
 /// With the `etcd` option, the candidate may ignore the message instead, but then its log and
 /// commit index must not change.
-fn candidate_steps_down(step: &ObservedStep) -> Option<TraceReason> {
+fn candidate_steps_down(step: &CheckedStep) -> Option<TraceReason> {
     let (message, rpc) = step.received().and(step.leader_request())?;
     let term = step.term().filter(|term| message.term == Some(*term))?;
     let before = step.before.before_compaction.as_ref().unwrap_or(&step.before.previous_line);
@@ -520,7 +538,7 @@ fn candidate_steps_down(step: &ObservedStep) -> Option<TraceReason> {
 /// Checks that a server resets its election timer for only two kinds of messages: a
 /// request from the current leader, and a vote request that the server grants (Figure 2). A
 /// role change may also reset the timer, and etcd resets it in every new term.
-fn timer_restarts(step: &ObservedStep) -> Option<TraceReason> {
+fn timer_restarts(step: &CheckedStep) -> Option<TraceReason> {
     let message =
         step.received().filter(|_| step.after.new_timeout.is_some() && !step.is_leader())?;
     let is_current = message.term? == step.term()?;
@@ -541,23 +559,10 @@ fn timer_restarts(step: &ObservedStep) -> Option<TraceReason> {
     })
 }
 
-/// Checks that a server starts an election when its timeout elapses (Figure 2).
-fn timer_expires(step: &ObservedStep) -> Option<TraceReason> {
-    // A test harness may log a crash or a lost message long after the server has stopped.
-    let is_from_server = !matches!(step.event, ObservedEvent::Lost(_) | ObservedEvent::Crashed);
-    let (waited, timeout) = step
-        .before
-        .overdue_timer(step.cluster.line.time)
-        .filter(|_| is_from_server && !step.is_non_member())?;
-    let rounded = |span: f64| ((span * 1e3).round() / 1e3).to_string();
-    let reason = TraceReason::new(key!("trace-timer-overdue"));
-    Some(reason.with("waited", rounded(waited)).with("timeout", rounded(timeout)))
-}
-
 /// Checks that `nextIndex` is "reinitialized after election" to the last log index + 1 (Figure 2).
 /// The new leader may have appended a no-op after it set `nextIndex`. If its last entry could be
 /// that no-op, we also accept a value that is one lower.
-fn next_index(step: &ObservedStep) -> Option<TraceReason> {
+fn next_index(step: &CheckedStep) -> Option<TraceReason> {
     let log = step.after.log.as_ref().filter(|_| step.wins_election())?;
     let has_no_op = log.last().is_none_or(|last| Some(last.term) == step.term());
     let next = log.last_index() + 1;
@@ -570,7 +575,7 @@ fn next_index(step: &ObservedStep) -> Option<TraceReason> {
 
 /// Checks that a follower acknowledges an index only if its entry at that index matches the
 /// leader's. The entries are compared only while both servers are still in the reply's term.
-fn consistency_check(step: &ObservedStep) -> Option<TraceReason> {
+fn consistency_check(step: &CheckedStep) -> Option<TraceReason> {
     let message = step.received()?;
     let ObservedRpc::AppendEntriesReply { success: true, match_index: Some(index) } = message.rpc
     else {
@@ -599,7 +604,7 @@ fn consistency_check(step: &ObservedStep) -> Option<TraceReason> {
 
 /// Checks that a follower does not advance its commit index past `leaderCommit` or past the last
 /// entry in the message.
-fn follower_commit(step: &ObservedStep) -> Option<TraceReason> {
+fn follower_commit(step: &CheckedStep) -> Option<TraceReason> {
     let ObservedRpc::AppendEntries {
         prev: Some(prev),
         entries: Some(entries),
@@ -627,7 +632,7 @@ fn follower_commit(step: &ObservedStep) -> Option<TraceReason> {
 /// Checks that a leader commits only entries that are stored on a majority of servers. We use the
 /// `matchIndex` in each follower's replies to learn what it stores. If the replies have no
 /// `matchIndex`, we look at the follower's log.
-fn majority_commits(step: &ObservedStep) -> Option<TraceReason> {
+fn majority_commits(step: &CheckedStep) -> Option<TraceReason> {
     // The entry may have been committed before the membership changed.
     let commit = step.new_leader_commit().filter(|_| !step.before.gains_members(step.after))?;
     let acked = |name: &str| step.before.match_indexes.get(name).copied().unwrap_or_default();
@@ -636,12 +641,10 @@ fn majority_commits(step: &ObservedStep) -> Option<TraceReason> {
     let has_index = |name: &str| (commit..u64::MAX).contains(&acked(name));
     let may_store =
         |name: &&String| has_index(name) || step.peer_has_entry(name, commit) != Some(false);
-    let guessed = step.guessed_replicas(commit);
-    if step.is_majority_with(peers().filter(has_acked).filter(may_store), guessed) {
+    if step.is_majority(peers().filter(has_acked).filter(may_store)) {
         return None;
     }
-    let is_known = !step.cluster.line.is_server_unconfirmed
-        && peers().all(|name| step.peer_has_entry(name, commit).is_some());
+    let is_known = peers().all(|name| step.peer_has_entry(name, commit).is_some());
     let stale_ack = step.received().filter(|it| {
         matches!(it.rpc, ObservedRpc::AppendEntriesReply { success: true, .. })
             && it.term < step.term()
@@ -655,8 +658,8 @@ fn majority_commits(step: &ObservedStep) -> Option<TraceReason> {
             let count =
                 peers().filter(may_store).count() + usize::from(members.contains(step.server));
             TraceReason::new(key!("trace-commits-minority"))
-                .with("count", count + guessed)
-                .with("all", members.len() + guessed)
+                .with("count", count)
+                .with("all", members.len())
         }
         _ => TraceReason::new(key!("trace-commits-alone")),
     };
@@ -664,7 +667,7 @@ fn majority_commits(step: &ObservedStep) -> Option<TraceReason> {
 }
 
 /// Checks that commitIndex "increases monotonically" (Figure 2).
-fn commit_never_decreases(step: &ObservedStep) -> Option<TraceReason> {
+fn commit_never_decreases(step: &CheckedStep) -> Option<TraceReason> {
     let (before, after) = (step.before.last_known.commit?, step.after.commit?);
     (after < before).then(|| {
         TraceReason::new(key!("trace-commit-decreases")).with("before", before).with("after", after)
@@ -672,7 +675,7 @@ fn commit_never_decreases(step: &ObservedStep) -> Option<TraceReason> {
 }
 
 /// Checks that commitIndex does not exceed the last log index.
-fn commit_within_log(step: &ObservedStep) -> Option<TraceReason> {
+fn commit_within_log(step: &CheckedStep) -> Option<TraceReason> {
     let (commit, last) = (step.after.commit?, step.after.log.as_ref()?.last_index());
     (commit > last).then(|| {
         TraceReason::new(key!("trace-commit-beyond")).with("commit", commit).with("last", last)
@@ -681,7 +684,7 @@ fn commit_within_log(step: &ObservedStep) -> Option<TraceReason> {
 
 /// Checks that only committed entries are applied. An `apply` line is compared with the next commit
 /// index that the server reports, because the previous one may be out of date.
-fn apply_committed(step: &ObservedStep) -> Option<TraceReason> {
+fn apply_committed(step: &CheckedStep) -> Option<TraceReason> {
     let (applied, commit) = (step.after.applied.max(step.before.just_applied)?, step.after.commit?);
     (applied > commit).then(|| {
         TraceReason::new(key!("trace-applies-early"))
@@ -692,13 +695,13 @@ fn apply_committed(step: &ObservedStep) -> Option<TraceReason> {
 
 /// Checks that a restart preserves the entries that were on the server's disk (Figure 2: the log is
 /// persistent).
-fn log_persisted(step: &ObservedStep) -> Option<TraceReason> {
+fn log_persisted(step: &CheckedStep) -> Option<TraceReason> {
     let lost = step.losses.in_restart.filter(|_| loses_committed(step).is_none());
     lost.map(|lost| lost_in_restart(step, lost)).or_else(|| step.cluster.line.lost_entries.clone())
 }
 
 /// Describes entries that are missing after a restart.
-fn lost_in_restart(step: &ObservedStep, lost: u64) -> TraceReason {
+fn lost_in_restart(step: &CheckedStep, lost: u64) -> TraceReason {
     let before = step.before.last_known.log.as_ref().filter(|_| step.before.lists_entries);
     let snapshot = before.map_or(0, |log| log.first - 1);
     match snapshot > 0 && step.after.log.as_ref().is_some_and(|log| log.first == 1) {
@@ -708,7 +711,7 @@ fn lost_in_restart(step: &ObservedStep, lost: u64) -> TraceReason {
 }
 
 /// Checks that a leader never overwrites or deletes entries in its log (Figure 3).
-fn leader_append_only(step: &ObservedStep) -> Option<TraceReason> {
+fn leader_append_only(step: &CheckedStep) -> Option<TraceReason> {
     let before = step.before.last_known.log.as_ref().filter(|_| step.before.has_log_in_term)?;
     let after = step.after.log.as_ref()?;
     let first_truncated = Some(after.last_index() + 1).filter(|next| *next <= before.last_index());
@@ -717,7 +720,7 @@ fn leader_append_only(step: &ObservedStep) -> Option<TraceReason> {
 }
 
 /// Checks that two logs with a common entry are identical up to that entry (Figure 3).
-fn log_matching(step: &ObservedStep) -> Option<TraceReason> {
+fn log_matching(step: &CheckedStep) -> Option<TraceReason> {
     let log = step.after.log.as_ref()?;
     step.change.new_entries(log).find_map(|(index, term)| {
         let own = log.term_at(index - 1)?;
@@ -730,7 +733,7 @@ fn log_matching(step: &ObservedStep) -> Option<TraceReason> {
 }
 
 /// Checks that a server votes only for a candidate whose log is at least as up-to-date as its own.
-fn up_to_date_vote(step: &ObservedStep) -> Option<TraceReason> {
+fn up_to_date_vote(step: &CheckedStep) -> Option<TraceReason> {
     let candidate = step.after.voted_for.as_ref()?.as_ref()?;
     let previous = &step.before.previous_line;
     let is_new = previous.term.is_some() && previous.term < step.term()
@@ -747,7 +750,7 @@ fn up_to_date_vote(step: &ObservedStep) -> Option<TraceReason> {
 
 /// Checks that a leader never commits an entry from an earlier term by counting replicas
 /// (Figure 8).
-fn current_term_commit(step: &ObservedStep) -> Option<TraceReason> {
+fn current_term_commit(step: &CheckedStep) -> Option<TraceReason> {
     let commit = step.new_leader_commit()?;
     let (entry, term) = (step.after.log.as_ref()?.term_at(commit)?, step.term()?);
     (entry < term).then(|| {
@@ -757,18 +760,33 @@ fn current_term_commit(step: &ObservedStep) -> Option<TraceReason> {
 }
 
 /// Returns the first entry that the server had committed and that the line's log no longer has.
-fn loses_committed(step: &ObservedStep) -> Option<u64> {
+fn loses_committed(step: &CheckedStep) -> Option<u64> {
     // Suppose the commit index advanced on a line that omitted the log, and a later line shows that
     // an entry was replaced. We cannot know whether the old entry or the new one was committed.
     let next = step.after.log.as_ref()?.last_index() + 1;
     let is_short = next <= step.before.committed;
     let committed = if is_short { step.before.committed } else { step.before.compared_up_to };
-    step.change.lost.map(|lost| lost.min(next)).filter(|lost| *lost <= committed)
+    let replaced = step.change.lost.map(|lost| lost.min(next)).filter(|lost| *lost <= committed);
+    replaced.or_else(|| ends_below_committed(step))
+}
+
+/// Returns an entry that the server had committed, if its log now ends after that entry with a
+/// lower term.
+fn ends_below_committed(step: &CheckedStep) -> Option<u64> {
+    let (log, committed) = (step.after.log.as_ref()?, step.before.compared_up_to);
+    let (&index, entry) = step.cluster.committed.entries.range(..=committed).next_back()?;
+    let is_lower = |log: &ObservedLog| {
+        log.last().is_some_and(|last| last.index > index && last.term < entry.term)
+    };
+    let is_new = !step.before.last_known.log.as_deref().is_some_and(is_lower);
+    // A line about a message that has left may be late.
+    let is_current = !matches!(step.event, ObservedEvent::Sent(_));
+    (is_lower(log) && is_new && is_current).then_some(index)
 }
 
 /// Checks that no server loses a committed entry, and that no two servers commit different entries
 /// at the same index (Figure 3). `durability` checks that a majority keeps each entry.
-fn state_machine_safety(step: &ObservedStep) -> Option<TraceReason> {
+fn state_machine_safety(step: &CheckedStep) -> Option<TraceReason> {
     if let Some(lost) = loses_committed(step) {
         return Some(match step.is_restart() {
             true => lost_in_restart(step, lost),
@@ -792,7 +810,7 @@ fn state_machine_safety(step: &ObservedStep) -> Option<TraceReason> {
 /// Checks the rules for membership changes without joint consensus. The leader must add or remove
 /// one server at a time, and only after it has committed an entry from its own term (§4.1 of
 /// Ongaro's dissertation, with the 2015 fix).
-fn members_change(step: &ObservedStep) -> Option<TraceReason> {
+fn members_change(step: &CheckedStep) -> Option<TraceReason> {
     let ([before], [after]) = (&step.before.last_known.members[..], &step.after.members[..]) else {
         return None;
     };
@@ -816,7 +834,7 @@ fn members_change(step: &ObservedStep) -> Option<TraceReason> {
 }
 
 /// Checks that a command is applied at one index only, even if the log contains it several times.
-fn exactly_once(step: &ObservedStep) -> Option<TraceReason> {
+fn exactly_once(step: &CheckedStep) -> Option<TraceReason> {
     let ObservedEvent::Applied(request, index) = step.event else {
         return None;
     };
@@ -826,7 +844,7 @@ fn exactly_once(step: &ObservedStep) -> Option<TraceReason> {
 }
 
 /// Checks that a read reflects every reply that any client received before the read arrived.
-fn linearizability(step: &ObservedStep) -> Option<TraceReason> {
+fn linearizability(step: &CheckedStep) -> Option<TraceReason> {
     let ObservedEvent::Answered(request, index) = step.event else {
         return None;
     };
@@ -840,7 +858,7 @@ fn linearizability(step: &ObservedStep) -> Option<TraceReason> {
 /// messages, but it cannot invent them. This can be checked only if the trace reports every step.
 /// If the trace has `send` lines for this RPC type, the message must match one of them. Otherwise
 /// the message must be consistent with the sender's state.
-fn message_was_sent(step: &ObservedStep) -> Option<TraceReason> {
+fn message_was_sent(step: &CheckedStep) -> Option<TraceReason> {
     let message = step.event.message().filter(|message| message.rpc.is_in_figure_2())?;
     if !step.cluster.is_complete {
         return None;

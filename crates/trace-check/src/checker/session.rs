@@ -1,14 +1,19 @@
-//! Splits a trace into runs, one for each test and Raft group. Checks each run with its own
-//! checker, and collects the results in one report.
+//! Splits a trace into runs, one for each test, Raft group and recovery. Checks each cluster of a
+//! run with its own checker, and collects the results in one report.
 
 use std::collections::{BTreeMap, BTreeSet};
 
 use text::key;
 
 use super::engine::{TraceChecker, TraceSummary, TraceViolation};
-use super::report::{TEST_FAILURE, TraceReport, TraceRun, TraceWarning, UNREADABLE_LINE};
-use super::stalls::NO_LEADER;
-use crate::format::{LineMetadata, MAX_NAMES, Notice, ParsedLine};
+use super::generations::Generations;
+use super::operators::OperatorView;
+use super::report::{
+    MISSING_VOTES, TEST_FAILURE, TraceReport, TraceRun, TraceWarning, UNPROVEN_LOSS,
+    UNREADABLE_LINE,
+};
+use super::stalls::{NO_LEADER, RunWarning};
+use crate::format::{LineContent, LineMetadata, MAX_NAMES, Notice, ParsedLine};
 use crate::input::go_test::{TestId, TestResult};
 use crate::model::location::{Position, TraceLocation};
 use crate::model::observation::ObservedEvent;
@@ -27,12 +32,6 @@ const MAX_UNKNOWN_NAMES: usize = 20;
 /// The number of runs whose elections are summarized. A TiKV log has thousands of regions.
 const MAX_SUMMARIZED_RUNS: usize = 4;
 
-/// The kind of the warning about restarts that lose entries without proof of a fault.
-const UNPROVEN_LOSS: &str = "restart-loses-entries";
-
-/// The kind of the warning about restarts that lose a term or a vote that no other server has seen.
-const UNWRITTEN_VOTE: &str = "restart-loses-vote";
-
 /// A violation and its location in a trace, which may span several files and runs.
 #[derive(Clone, Debug)]
 pub struct TraceFinding {
@@ -46,11 +45,25 @@ pub struct TraceFinding {
     pub run: usize,
 }
 
+/// A test and a Raft group.
+type GroupKey = (TestId, Option<String>);
+
+/// A run that has not ended yet.
+#[derive(Default)]
+struct OpenRun {
+    /// The run's index in [`TraceReport::runs`].
+    index: usize,
+    /// The checker of each cluster. Only an application log can have several.
+    checkers: BTreeMap<usize, TraceChecker>,
+    operator_view: OperatorView,
+}
+
 /// The state that we keep while checking one trace.
 #[derive(Default)]
 pub(crate) struct Session {
-    /// Each unfinished run's index and checker, by test and group.
-    checkers: BTreeMap<(TestId, Option<String>), (usize, TraceChecker)>,
+    /// The unfinished runs, by group and generation.
+    open_runs: BTreeMap<(GroupKey, usize), OpenRun>,
+    generations: BTreeMap<GroupKey, Generations>,
     /// Whether each test has passed, if it has reported a result.
     results: BTreeMap<TestId, bool>,
     /// The position of the latest event, and its test.
@@ -97,64 +110,98 @@ impl Session {
             self.report.skipped += usize::from(metadata.counts_as_line && !is_used);
             return Ok(Vec::new());
         }
-        let key = (metadata.test.clone(), self.group_key(metadata));
-        if !self.is_merged && self.checkers.first_key_value().is_some_and(|(it, _)| it.0 != key.0) {
-            self.finish_runs();
-        }
-        let runs = &mut self.report.runs;
-        let (run, checker) = self.checkers.entry(key).or_insert_with_key(|(_, group)| {
-            runs.push(TraceRun { group: group.clone(), ..TraceRun::default() });
-            (runs.len() - 1, TraceChecker::default())
-        });
-        if *run >= MAX_RUNS {
-            return Err(TraceReason::new(key!("trace-runs-many"))
-                .with("max", MAX_RUNS)
-                .at(origin.number));
-        }
-        checker.configure(self.summary.options, self.is_complete, self.is_merged);
-        let known_names = checker.names().len();
-        let found =
-            checker.check_line(content, Position { location, event_index: self.summary.lines })?;
-        if checker.names().len() > known_names && self.names.len() < MAX_NAMES {
-            self.names.extend(checker.names().iter().cloned());
-        }
-        self.run = *run;
-        self.latest = Some((self.summary.lines, metadata.test.clone()));
-        self.report.coverage.include(&checker.coverage);
-        self.summary.add_line(checker.summary(), found.len(), origin.number);
-        let run = &mut runs[self.run];
-        (run.events, run.violations) = (run.events + 1, run.violations + found.len());
-        run.coverage = checker.coverage;
+        let position = Position { location, event_index: self.summary.lines };
+        let findings = self.check_step(content, position)?;
+        self.latest = Some((position.event_index, metadata.test.clone()));
+        let run = &mut self.report.runs[self.run];
+        (run.events, run.violations) = (run.events + 1, run.violations + findings.len());
         if let Some((main, true)) = &self.main_group {
             run.group.get_or_insert_with(|| main.clone());
         }
         if run.test.is_none() {
             run.test = metadata.test_name.as_deref().map(str::to_owned);
         }
-        let loss = checker.unproven_loss.take().filter(|_| !self.expects_etcd);
-        let vote = checker.unwritten_vote.take();
-        self.warn_about_restart(UNPROVEN_LOSS, loss, location);
-        self.warn_about_restart(UNWRITTEN_VOTE, vote, location);
         let finding = |(at, violation): (Position, TraceViolation)| TraceFinding {
             violation,
             file: at.location.file,
             position: at.event_index,
             run: self.run,
         };
-        Ok(found.into_iter().map(finding).collect())
+        Ok(findings.into_iter().map(finding).collect())
     }
 
-    /// Adds a warning about the latest event, which is given once for the whole trace.
-    fn warn_about_restart(
+    /// Finds or starts the run that a line belongs to, and makes it the current one.
+    fn enter_run(&mut self, content: &LineContent, at: Position) -> (GroupKey, usize) {
+        let line = &content.metadata;
+        let group = (line.test.clone(), self.group_key(line));
+        let first = self.open_runs.first_key_value();
+        if !self.is_merged && first.is_some_and(|(((test, _), _), _)| *test != line.test) {
+            self.finish_runs();
+        }
+        let generations = line.system.map(|_| self.generations.entry(group.clone()).or_default());
+        let placed = generations.map(|all| all.place(&content.observations[0], line));
+        let (generation, recovery) = placed.unwrap_or_default();
+        let (key, runs) = ((group, generation), &mut self.report.runs);
+        let run = self.open_runs.entry(key.clone()).or_insert_with_key(|((_, group), _)| {
+            runs.push(TraceRun { group: group.clone(), generation, ..TraceRun::default() });
+            OpenRun { index: runs.len() - 1, ..OpenRun::default() }
+        });
+        if line.system.is_some() {
+            run.operator_view.observe(content, recovery, at);
+        }
+        self.run = run.index;
+        key
+    }
+
+    /// Passes a line that reports an event to the checker of its cluster.
+    fn check_step(
         &mut self,
-        kind: &'static str,
-        reason: Option<TraceReason>,
-        at: TraceLocation,
-    ) {
-        let Some(reason) = reason else { return };
-        let warning = TraceWarning::new(kind, Some(at), reason);
-        let (position, run) = (Some(self.summary.lines - 1), Some(self.run));
-        self.warn(kind, String::new(), TraceWarning { position, run, ..warning });
+        content: &LineContent,
+        at: Position,
+    ) -> Result<Vec<(Position, TraceViolation)>, TraceError> {
+        let key = self.enter_run(content, at);
+        let checkers = &mut self.open_runs.entry(key).or_default().checkers;
+        if self.run >= MAX_RUNS || checkers.len() > MAX_NAMES {
+            let (key, max) = match self.run >= MAX_RUNS {
+                true => (key!("trace-runs-many"), MAX_RUNS),
+                false => (key!("trace-names-many"), MAX_NAMES),
+            };
+            return Err(TraceReason::new(key).with("max", max).at(at.location.line));
+        }
+        let checker = checkers.entry(content.metadata.cluster).or_default();
+        checker.configure(self.summary.options, self.is_complete, self.is_merged);
+        let known_names = checker.names().len();
+        let mut found = checker.check_line(content, at)?;
+        if checker.names().len() > known_names && self.names.len() < MAX_NAMES {
+            self.names.extend(checker.names().iter().cloned());
+        }
+        let mut warnings: Vec<_> =
+            checker.warnings.drain(..).map(|(kind, reason)| (kind, at, reason)).collect();
+        warnings.retain(|(kind, ..)| *kind != UNPROVEN_LOSS || !self.expects_etcd);
+        if let Some(guess) = &checker.guess {
+            warnings.extend(found.drain(..).map(|(at, violation)| {
+                ("ambiguous-input", at, guess.clone().with("rule", violation.rule.name))
+            }));
+        }
+        self.report.coverage.include(&checker.coverage);
+        self.report.runs[self.run].coverage.include(&checker.coverage);
+        self.summary.add_line(checker.summary(), found.len(), at.location.line);
+        for warning in warnings {
+            let is_listed_once = warning.0 != MISSING_VOTES;
+            self.warn_in_run(self.run, warning, is_listed_once);
+        }
+        Ok(found)
+    }
+
+    /// Adds a warning about an event. One that is listed once gets a count for the whole trace.
+    fn warn_in_run(&mut self, run: usize, (kind, at, reason): RunWarning, is_listed_once: bool) {
+        let subject = if is_listed_once { String::new() } else { at.event_index.to_string() };
+        let warning = TraceWarning::new(kind, Some(at.location), reason);
+        self.warn(
+            kind,
+            subject,
+            TraceWarning { position: Some(at.event_index), run: Some(run), ..warning },
+        );
     }
 
     /// Returns the group under which a line is checked. The first implied group is the default one.
@@ -184,28 +231,25 @@ impl Session {
     }
 
     fn finish_runs(&mut self) {
-        for ((test, _), (run, checker)) in std::mem::take(&mut self.checkers) {
+        self.generations.clear();
+        for (((test, _), _), run) in std::mem::take(&mut self.open_runs) {
+            let OpenRun { index, checkers, operator_view } = run;
             let has_passed = self.results.get(&test).copied();
-            let result = &mut self.report.runs[run];
+            let result = &mut self.report.runs[index];
             result.has_failed = has_passed == Some(false);
             if result.has_failed && result.violations == 0 {
-                result.final_states = checker.final_states();
+                result.final_states =
+                    checkers.values().flat_map(TraceChecker::final_states).collect();
             }
-            if run < MAX_SUMMARIZED_RUNS {
-                let summary = checker.operator_view.summary().into_iter();
-                self.report.remarks.extend(summary.map(|remark| (Some(run), remark)));
-            }
+            let summary =
+                operator_view.summary().into_iter().filter(|_| index < MAX_SUMMARIZED_RUNS);
+            let remarks = operator_view.recovery().into_iter().chain(summary);
+            self.report.remarks.extend(remarks.map(|remark| (Some(index), remark)));
             // A test that passes has made all the progress that it expects.
-            let stalls = checker.stalls.finish(&checker.cluster.voters);
-            let stalls = stalls.into_iter().filter(|_| has_passed != Some(true));
-            for (kind, at, reason) in checker.operator_view.warnings().chain(stalls) {
-                let warning = TraceWarning::new(kind, Some(at.location), reason);
-                let subject = format!("{run} {}", at.event_index);
-                self.warn(
-                    kind,
-                    subject,
-                    TraceWarning { position: Some(at.event_index), run: Some(run), ..warning },
-                );
+            let stalls = checkers.into_values().flat_map(|checker| checker.stalls.finish());
+            let stalls = stalls.filter(|_| has_passed != Some(true));
+            for warning in operator_view.warnings().chain(stalls) {
+                self.warn_in_run(index, warning, false);
             }
         }
     }
@@ -222,10 +266,6 @@ impl Session {
             Notice::UnknownEvent(name) => return list(&mut self.report.unknown_events, name),
             Notice::Unusable(field, reason) => {
                 ("unusable-value", (*field).to_owned(), reason.clone())
-            }
-            Notice::GuessedServer(name) => {
-                let reason = TraceReason::new(key!("trace-server-guessed"));
-                ("unusable-value", format!("server {name}"), reason.with("name", name.as_str()))
             }
             Notice::FieldsNotFound(names, reason) => {
                 ("unusable-value", names.clone(), reason.clone())

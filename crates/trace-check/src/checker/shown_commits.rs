@@ -1,6 +1,6 @@
 //! Finds the commits that a line shows.
 
-use super::knowledge::ObservedStep;
+use super::knowledge::CheckedStep;
 use crate::format::Applied;
 use crate::model::observation::{ObservedEvent, ObservedMessage, ObservedRpc};
 
@@ -15,7 +15,7 @@ pub(super) struct ShownCommits<'a> {
 
 impl<'a> ShownCommits<'a> {
     /// `event` is the step's event. It is passed separately, so that the result can outlive the step.
-    pub(super) fn of(step: &ObservedStep, event: &'a ObservedEvent) -> Self {
+    pub(super) fn of(step: &CheckedStep, event: &'a ObservedEvent) -> Self {
         let (after, line) = (step.after, &step.cluster.line);
         let applied = match (event, line.applied) {
             (ObservedEvent::Applied(_, index) | ObservedEvent::Answered(_, index), _) => {

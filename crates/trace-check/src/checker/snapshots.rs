@@ -2,7 +2,7 @@
 
 use text::{Key, key};
 
-use super::knowledge::ObservedStep;
+use super::knowledge::CheckedStep;
 use crate::model::observation::{
     ObservedLog, ObservedRole, ObservedRpc, ObservedSnapshot, ObservedState,
 };
@@ -10,7 +10,7 @@ use crate::model::reason::TraceReason;
 
 /// Returns the server's state before the snapshot and its log afterwards, if the trace lists both
 /// logs.
-fn logs<'a>(step: &'a ObservedStep) -> Option<(&'a ObservedState, &'a ObservedLog)> {
+fn logs<'a>(step: &'a CheckedStep) -> Option<(&'a ObservedState, &'a ObservedLog)> {
     let known = step.before;
     let after = step.after.log.as_deref().filter(|_| step.cluster.line.lists_entries)?;
     // The handler may have logged a `snapshot` line before the `receive` line.
@@ -22,14 +22,14 @@ fn logs<'a>(step: &'a ObservedStep) -> Option<(&'a ObservedState, &'a ObservedLo
 }
 
 /// Returns whether the trace shows enough to check a received `InstallSnapshot`.
-pub(super) fn is_decidable(step: &ObservedStep) -> Option<bool> {
+pub(super) fn is_decidable(step: &CheckedStep) -> Option<bool> {
     let request = step.snapshot_request()?;
     logs(step).and(step.received()?.term).and(step.term()).and(request.last_index)?;
     Some(request.last_term.is_some())
 }
 
 /// Checks that a snapshot either changes the log as Figure 13 prescribes or leaves it unchanged.
-pub(super) fn install_snapshot(step: &ObservedStep) -> Option<TraceReason> {
+pub(super) fn install_snapshot(step: &CheckedStep) -> Option<TraceReason> {
     let compacts_log = step.cluster.line.compacts_log;
     let has_snapshot_rpc = matches!(
         step.rpc(),
@@ -75,14 +75,14 @@ pub(super) fn install_snapshot(step: &ObservedStep) -> Option<TraceReason> {
 
 /// Returns whether more chunks follow. An implementation that sends whole snapshots may still have
 /// a `done` field that it never sets, so the field counts only once the trace has used chunks.
-fn is_partial(step: &ObservedStep, request: ObservedSnapshot) -> bool {
+fn is_partial(step: &CheckedStep, request: ObservedSnapshot) -> bool {
     request.done == Some(false) && step.cluster.reports_chunks
 }
 
 /// Checks steps 6 and 7: the entries after a snapshot are retained if the log has the snapshot's
 /// last entry, and are discarded otherwise. `term` is the term of that last entry.
 fn keeps_matching_entries(
-    step: &ObservedStep,
+    step: &CheckedStep,
     before: &ObservedLog,
     after: &ObservedLog,
     term: u64,

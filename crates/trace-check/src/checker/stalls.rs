@@ -5,7 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use text::key;
 
-use super::knowledge::ObservedStep;
+use super::knowledge::CheckedStep;
 use crate::format::System;
 use crate::model::location::Position;
 use crate::model::observation::{ObservedEvent, ObservedRole, ObservedRpc};
@@ -84,7 +84,7 @@ struct Uncommitted {
 }
 
 impl Stalls {
-    pub(super) fn observe(&mut self, step: &ObservedStep) {
+    pub(super) fn observe(&mut self, step: &CheckedStep) {
         self.track_terms(step);
         self.track_rejections(step);
         self.track_commits(step);
@@ -96,8 +96,7 @@ impl Stalls {
     }
 
     /// Ends the run and returns its stalls.
-    pub(super) fn finish(mut self, voters: &BTreeSet<String>) -> Vec<RunWarning> {
-        self.terms.retain(|server, _| voters.contains(server));
+    pub(super) fn finish(mut self) -> Vec<RunWarning> {
         let rejections =
             self.rejections.iter().filter_map(|(name, it)| it.stall(name, MIN_ROUNDS_AT_END));
         let commits =
@@ -116,7 +115,7 @@ impl Stalls {
         self.found.extend(stall.filter(|_| self.found.len() < MAX_STALLS));
     }
 
-    fn track_terms(&mut self, step: &ObservedStep) {
+    fn track_terms(&mut self, step: &CheckedStep) {
         if !self.terms.contains_key(step.server) {
             self.terms.insert(step.server.to_owned(), BTreeSet::new());
         }
@@ -125,7 +124,7 @@ impl Stalls {
                 self.terms.entry(step.server.to_owned()).or_default().insert(term);
             }
             if *step.event == ObservedEvent::TimedOut {
-                self.elections.entry(term).or_insert(step.cluster.line.position);
+                self.elections.entry(term).or_insert(step.cluster.position);
             }
         }
         // A log may give the term only when an election starts.
@@ -147,7 +146,7 @@ impl Stalls {
     }
 
     /// Counts the elections that are logged as pre-votes, or whose term is known and unchanged.
-    fn track_pre_votes(&mut self, step: &ObservedStep) {
+    fn track_pre_votes(&mut self, step: &CheckedStep) {
         let line = &step.cluster.line;
         let term = step.term();
         let is_election = *step.event == ObservedEvent::TimedOut && !line.starts_pre_vote;
@@ -167,7 +166,8 @@ impl Stalls {
         }
         if is_round {
             let is_in_production = line.system.is_some();
-            let first = PreVotes { since: line.position, term, rounds: 0, is_in_production };
+            let first =
+                PreVotes { since: step.cluster.position, term, rounds: 0, is_in_production };
             self.pre_votes.entry(step.server.to_owned()).or_insert(first).rounds += 1;
         }
     }
@@ -205,7 +205,7 @@ impl Stalls {
             .collect()
     }
 
-    fn track_rejections(&mut self, step: &ObservedStep) -> Option<()> {
+    fn track_rejections(&mut self, step: &CheckedStep) -> Option<()> {
         let message = step.received()?;
         let term = message.term.filter(|term| step.term().is_none_or(|own| own == *term))?;
         match message.rpc {
@@ -221,7 +221,7 @@ impl Stalls {
                 self.add(superseded);
                 (has_prev != Some(true)).then_some(())?;
                 let mut streak = earlier.unwrap_or_else(|| Rejections {
-                    since: step.cluster.line.position,
+                    since: step.cluster.position,
                     leader: message.from.clone(),
                     term,
                     prev_index: prev.index,
@@ -250,7 +250,7 @@ impl Stalls {
         Some(())
     }
 
-    fn track_commits(&mut self, step: &ObservedStep) -> Option<()> {
+    fn track_commits(&mut self, step: &CheckedStep) -> Option<()> {
         let is_ack = matches!(
             step.received().map(|it| &it.rpc),
             Some(ObservedRpc::AppendEntriesReply { success: true, .. })
@@ -277,7 +277,7 @@ impl Stalls {
             acked => acked >= index,
         });
         if step.is_majority(holders.map(|(name, _)| name)) {
-            let since = step.cluster.line.position;
+            let since = step.cluster.position;
             self.uncommitted
                 .insert(step.server.to_owned(), Uncommitted { since, term, index, replies: 0 });
         }

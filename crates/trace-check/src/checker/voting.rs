@@ -2,13 +2,13 @@
 
 use text::key;
 
-use super::knowledge::ObservedStep;
+use super::knowledge::CheckedStep;
 use crate::model::observation::{ObservedEvent, ObservedRole, ObservedRpc};
 use crate::model::reason::TraceReason;
 
 /// Checks that a new candidate votes for itself, that a server denies a stale `RequestVote`, and
 /// that a vote does not outlive its term.
-pub(super) fn vote_belongs_to_term(step: &ObservedStep) -> Option<TraceReason> {
+pub(super) fn vote_belongs_to_term(step: &CheckedStep) -> Option<TraceReason> {
     let previous = &step.before.previous_line;
     let (term, previous_term) = (step.term()?, previous.term?);
     let vote = step.after.voted_for.as_ref()?.as_deref();
@@ -29,4 +29,14 @@ pub(super) fn vote_belongs_to_term(step: &ObservedStep) -> Option<TraceReason> {
             .then_some((key!("trace-keeps-vote"), previous_term))?
     };
     Some(TraceReason::new(key).with("other", vote).with("before", old_term).with("term", term))
+}
+
+/// Returns the warning about a new leader whose votes an application log does not show.
+pub(super) fn missing_votes(step: &CheckedStep) -> Option<TraceReason> {
+    let term = step.term().filter(|_| step.lacks_votes() && step.may_have_unlogged_votes())?;
+    Some(
+        TraceReason::new(key!("trace-votes-missing"))
+            .with("server", step.server)
+            .with("term", term),
+    )
 }

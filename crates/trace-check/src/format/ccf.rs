@@ -9,7 +9,7 @@ use serde::Deserialize;
 use serde::de::IgnoredAny;
 use serde_json::Value;
 
-use super::json::{read_object, unquoted};
+use super::json::{object_starts, read_object, unquoted};
 use super::line::{LineContent, LineOrigin, TraceFormat};
 use crate::model::observation::{
     Observation, ObservedEntryId, ObservedEvent, ObservedMessage, ObservedRole, ObservedRpc,
@@ -82,17 +82,18 @@ pub(super) struct CcfFormat;
 impl TraceFormat for CcfFormat {
     fn read(&mut self, line: &str, _: &LineOrigin) -> Result<LineContent, TraceReason> {
         // Skip the node's ordinary log lines. Their `msg` is a string, so they would not parse.
-        if !has_tag(line) {
+        let is_whole = |start| serde_json::from_str::<IgnoredAny>(&line[start..]).is_ok();
+        if !has_tag(line) && object_starts(line).next().is_some_and(is_whole) {
             return Ok(LineContent::default());
         }
-        read_object(line, |CcfLine { h_ts, msg }| {
+        Ok(read_object(line, "\"msg\":", |CcfLine { h_ts, msg }| {
             let Some(event) = msg else { return Ok(LineContent::default()) };
             let is_pre_vote = event.packet.as_ref().is_some_and(CcfPacket::is_pre_vote);
             let mut content =
                 LineContent { time: h_ts.as_ref().map(unquoted), ..observations(event).into() };
             content.metadata.used_options.extend(is_pre_vote.then_some(TraceOption::PreVote));
             Ok(content)
-        })
+        }))
     }
 }
 

@@ -29,12 +29,14 @@ impl TraceFormat for DisVizFormat {
     }
 
     fn read(&mut self, line: &str, origin: &LineOrigin) -> Result<LineContent, TraceReason> {
-        read_object(line, |DisVizLine { host, message, clock }| {
+        let mut added = Ok(());
+        let content = read_object(line, "\"VCString\":", |DisVizLine { host, message, clock }| {
             let clock =
                 parse_clock(&unquoted(&clock)).ok_or(TraceReason::new(key!("trace-clock")))?;
-            self.0.push(origin.clone(), &unquoted(&host), &clock, &message)?;
+            added = self.0.push(origin.clone(), &unquoted(&host), &clock, &message);
             Ok(LineContent::buffered())
-        })
+        });
+        added.map(|()| content)
     }
 
     fn next_buffered(&mut self) -> Option<ParsedLine> {

@@ -3,7 +3,8 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use super::line::{LineContent, LineOrigin, MAX_NAMES, System, TraceFormat};
+use super::file_name::FileName;
+use super::line::{LineContent, LineOrigin, MAX_NAMES, Recovery, System, TraceFormat};
 use super::raft_rs::{Panics, number_after};
 use crate::input::{time, wrappers};
 use crate::model::observation::ObservedRole::{Candidate, Follower, Leader};
@@ -27,6 +28,8 @@ pub(super) struct EtcdLogFormat {
     /// panic does not name its server.
     authors: BTreeMap<(String, Option<String>), Option<String>>,
     panics: Panics,
+    /// The members that are being started with `--force-new-cluster`. An ID may be cut off.
+    forced: BTreeSet<String>,
 }
 
 /// Returns whether this format can parse the line.
@@ -41,12 +44,31 @@ impl TraceFormat for EtcdLogFormat {
         Some(System::Etcd)
     }
 
-    fn begin_file(&mut self, name: &str, _: &[String]) {
-        name.clone_into(&mut self.panics.file);
+    fn begin_file(&mut self, file: &FileName, _: &[String]) {
+        self.panics.file.clone_from(&file.own);
+    }
+
+    fn step_phrases(&self) -> &'static [&'static str] {
+        &["became follower at", "became candidate at", "became leader at", "newRaft ", "lastterm: "]
+    }
+
+    fn forget_steps(&mut self) {
+        self.voters.clear();
     }
 
     fn read(&mut self, line: &str, _: &LineOrigin) -> Result<LineContent, TraceReason> {
-        Ok(self.parse(line))
+        if line.contains("forcing restart") {
+            let member = id_after_any(line, ["local-member-id\":\"", "restart of member "]);
+            let member = member.or_else(|| id_after(line, "local-member-id\": \""));
+            self.forced.insert(member.unwrap_or_default());
+        }
+        let mut content = self.parse(line);
+        content.metadata.peers = peers(line).unwrap_or_default();
+        if let Some(Observation { server, .. }) = content.observations.first() {
+            let forced = self.forced.extract_if(.., |id| server.starts_with(id)).last();
+            content.metadata.recovery = forced.map(|_| Recovery::ForceNewCluster(server.clone()));
+        }
+        Ok(content)
     }
 }
 
@@ -184,13 +206,25 @@ fn vote(line: &str) -> Option<Vec<Observation>> {
 
 /// Parses `newRaft ID [peers: [], term: 2, commit: 8, applied: 0, lastindex: 9, lastterm: 2]`.
 fn restart(line: &str) -> Option<Vec<Observation>> {
-    let server = id_after(line, "newRaft ")?;
+    let server =
+        id_after(line, "newRaft ").filter(|_| line.rfind(']') > line.rfind("lastindex"))?;
     let log =
         ObservedLog::ending_at(number_after(line, "lastindex")?, number_after(line, "lastterm"));
     let (term, commit) = (number_after(line, " term:"), number_after(line, "commit:"));
     let state =
         ObservedState { term, commit, log: log.map(Into::into), ..ObservedState::default() };
     Some(vec![Observation { server, event: ObservedEvent::Restarted, state }])
+}
+
+/// Returns the servers in `ID switched to configuration voters=(1 2)`, whose IDs are decimal, or in
+/// `newRaft ID [peers: [a,b]`.
+fn peers(line: &str) -> Option<Vec<String>> {
+    if let Some((server, rest)) = id_before(line, " switched to configuration voters=(") {
+        let voters = rest.split_once(')')?.0.split(' ').filter_map(|id| id.parse::<u64>().ok());
+        return Some(voters.map(|id| format!("{id:x}")).chain([server]).collect());
+    }
+    let peers = line.split_once(" [peers: [")?.1.split_once(']')?.0;
+    Some(peers.split(',').filter(is_id).map(str::to_owned).collect())
 }
 
 /// Extracts the Raft group from a tag such as `[region 7]` or CockroachDB's `[n1,s1,r7/2:…]`.

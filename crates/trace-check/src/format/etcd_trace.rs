@@ -68,39 +68,45 @@ pub(super) struct EtcdTraceFormat {
     /// Each server's term and vote as of its last `Ready` event. etcd persists its state and sends
     /// messages only when it processes a `Ready`, so any later change may be lost in a crash.
     persisted: BTreeMap<String, ObservedState>,
+    /// The number of entries that a new cluster starts with. etcd calls them committed although no
+    /// leader has replicated them, so a commit index up to this one says nothing about a majority.
+    bootstrapped: u64,
 }
 
 impl TraceFormat for EtcdTraceFormat {
+    fn forget_steps(&mut self) {
+        self.persisted.clear();
+    }
+
     fn read(&mut self, line: &str, _: &LineOrigin) -> Result<LineContent, TraceReason> {
-        read_object(line, |EtcdLine { ts, event }| {
+        Ok(read_object(line, "\"event\":", |EtcdLine { ts, event }| {
             Ok(event.map(|event| self.convert(ts, event)).unwrap_or_default())
-        })
+        }))
     }
 }
 
 impl EtcdTraceFormat {
     fn convert(&mut self, ts: Option<Value>, event: EtcdEvent) -> LineContent {
         let (used_options, is_ready) = (used_options(&event), event.name == "Ready");
-        let mut content =
-            LineContent { time: ts.as_ref().map(unquoted), ..observations(event).into() };
+        if event.name == "ApplyConfChange" && event.state.term == 1 && event.state.vote == NO_VOTE {
+            self.bootstrapped = self.bootstrapped.max(event.state.commit);
+        }
+        let observations = observations(event, self.bootstrapped);
+        let mut content = LineContent { time: ts.as_ref().map(unquoted), ..observations.into() };
         (content.metadata.used_options, content.metadata.expects_etcd) = (used_options, true);
         if let [Observation { server, event, state }] = &mut content.observations[..] {
+            let (server, earlier) = (server.clone(), self.persisted.get(server).cloned());
+            let is_restart = *event == ObservedEvent::Restarted;
+            let persisted = self.persisted.entry(server.clone()).or_default();
             if is_ready {
-                let (term, voted_for) = (state.term, state.voted_for.clone());
-                self.persisted.insert(
-                    server.clone(),
-                    ObservedState { term, voted_for, ..ObservedState::default() },
-                );
-            } else if *event == ObservedEvent::Restarted
-                && let Some(persisted) = self.persisted.get(server)
-            {
-                let earlier = Observation {
-                    server: server.clone(),
-                    event: ObservedEvent::Other,
-                    state: persisted.clone(),
-                };
-                content.observations.insert(0, earlier);
-                content.metadata.rolls_back = true;
+                (persisted.term, persisted.voted_for) = (state.term, state.voted_for.clone());
+            }
+            // A server's first line after a gap may follow a restart too.
+            content.metadata.rolls_back = is_restart || earlier.is_none();
+            if let Some(state) = earlier.filter(|state| is_restart && state.term.is_some()) {
+                content
+                    .observations
+                    .insert(0, Observation { server, event: ObservedEvent::Other, state });
             }
         }
         content
@@ -119,7 +125,8 @@ fn used_options(event: &EtcdEvent) -> Vec<TraceOption> {
 }
 
 /// Converts an etcd event to observations.
-fn observations(event: EtcdEvent) -> Vec<Observation> {
+fn observations(event: EtcdEvent, bootstrapped: u64) -> Vec<Observation> {
+    let replicated = |commit: u64| (commit == 0 || commit > bootstrapped).then_some(commit);
     let members = event.conf.into_iter().flatten().filter(|members| !members.is_empty());
     let role = match event.role.as_str() {
         "StateFollower" => Some(ObservedRole::Follower),
@@ -132,12 +139,12 @@ fn observations(event: EtcdEvent) -> Vec<Observation> {
     if event.state.term > 0 {
         state.term = Some(event.state.term);
         state.voted_for = Some(Some(event.state.vote).filter(|vote| vote != NO_VOTE));
-        state.commit = Some(event.state.commit);
+        state.commit = replicated(event.state.commit);
         state.log = event.log.and_then(|last| ObservedLog::ending_at(last, None)).map(Into::into);
     }
     let server = event.nid;
     let observation = |event, state| Observation { server: server.clone(), event, state };
-    let message = event.msg.map(EtcdMessage::into_observed);
+    let message = event.msg.map(|message| message.to_observed(replicated(message.commit)));
     match message {
         _ if event.name == "InitState" => vec![observation(ObservedEvent::Restarted, state)],
         Some(message) if event.name.starts_with("Receive") => {
@@ -156,14 +163,12 @@ fn observations(event: EtcdEvent) -> Vec<Observation> {
 }
 
 impl EtcdMessage {
-    fn into_observed(self) -> ObservedMessage {
+    fn to_observed(&self, commit: Option<u64>) -> ObservedMessage {
         let entry = ObservedEntryId::of(Some(self.log_term), Some(self.index));
         let rpc = match self.kind.as_str() {
             "MsgVote" => ObservedRpc::RequestVote { last: entry },
             "MsgVoteResp" => ObservedRpc::RequestVoteReply { granted: !self.reject },
-            "MsgApp" => {
-                ObservedRpc::AppendEntries { prev: entry, entries: None, commit: Some(self.commit) }
-            }
+            "MsgApp" => ObservedRpc::AppendEntries { prev: entry, entries: None, commit },
             "MsgAppResp" => ObservedRpc::AppendEntriesReply {
                 success: !self.reject,
                 match_index: Some(self.index),
@@ -173,6 +178,6 @@ impl EtcdMessage {
         // The receiver does not have to adopt the term of a pre-vote or a local message.
         let must_adopt_term = self.term > 0 && !self.kind.starts_with("MsgPreVote");
         let term = Some(self.term).filter(|_| must_adopt_term);
-        ObservedMessage { id: None, from: self.from, to: self.to, term, rpc }
+        ObservedMessage { id: None, from: self.from.clone(), to: self.to.clone(), term, rpc }
     }
 }

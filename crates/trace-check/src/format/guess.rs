@@ -1,10 +1,10 @@
 //! Builds the error message for a file that is not in any known trace format. The message guesses
 //! what kind of file it is and says what is missing.
 
+use decode::reject_unmarked_utf16;
 use text::key;
 
 use super::json::keys;
-use crate::input::decode::reject_unmarked_utf16;
 use crate::model::reason::TraceReason;
 
 /// The number of lines that we look at to make the guess.

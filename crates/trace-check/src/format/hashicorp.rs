@@ -3,7 +3,8 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use super::line::{LineContent, LineOrigin, MAX_NAMES, System, TraceFormat};
+use super::file_name::FileName;
+use super::line::{LineContent, LineOrigin, MAX_NAMES, Recovery, System, TraceFormat};
 use super::raft_rs::number_after;
 use crate::input::{time, wrappers};
 use crate::model::observation::ObservedRole::{self, Candidate, Follower, Leader};
@@ -12,25 +13,26 @@ use crate::model::reason::TraceReason;
 
 #[derive(Default)]
 pub(super) struct HashicorpFormat {
-    file: String,
+    file: FileName,
     /// Whether the file is a journal with lines from several hosts.
     has_several_hosts: bool,
     /// The state of each Raft group, by product.
     groups: BTreeMap<Option<String>, Group>,
+    /// The recoveries that no step has followed yet, by server or by container, host or file.
+    recoveries: BTreeMap<String, Recovery>,
 }
 
 /// The servers of one Raft group.
 #[derive(Default)]
 struct Group {
-    /// For each container, host or file, the server whose log it holds, or `None` if it holds the logs of
-    /// several servers.
-    servers: BTreeMap<String, Option<String>>,
+    /// The servers that have written to each container, host or file.
+    authors: BTreeMap<String, BTreeSet<String>>,
     /// Maps a server's address to its node ID, for servers that identified themselves by ID before
     /// they used an address.
     node_ids: BTreeMap<String, String>,
     /// The server behind each wildcard address, by container, host or file and by port.
     listeners: BTreeMap<(String, String), String>,
-    /// The containers, hosts or files whose first lines have addresses with different ports.
+    /// The containers, hosts or files whose first lines come from different addresses.
     shared_sources: BTreeSet<String>,
     /// The term of each server's current election. Most lines omit it.
     elections: BTreeMap<String, u64>,
@@ -58,42 +60,54 @@ impl TraceFormat for HashicorpFormat {
         Some(System::Hashicorp)
     }
 
-    fn begin_file(&mut self, name: &str, sample: &[String]) {
-        name.clone_into(&mut self.file);
+    fn begin_file(&mut self, file: &FileName, sample: &[String]) {
+        self.file = file.clone();
         let mut hosts = sample.iter().filter_map(|line| Some(wrappers::syslog(line)?.0));
         let first = hosts.next();
         self.has_several_hosts = hosts.any(|host| Some(host) != first);
-        let mut ports = BTreeMap::new();
+        let mut addresses = BTreeMap::new();
         for line in sample {
-            let Some(port) = address(line).and_then(port) else { continue };
+            let Some(address) = address(line).filter(|name| name.contains(':')) else { continue };
             let (product, source) = (product(line).map(str::to_owned), self.source(line));
-            if *ports.entry((product.clone(), source.clone())).or_insert(port) != port {
+            if *addresses.entry((product.clone(), source.clone())).or_insert(address) != address {
                 self.groups.entry(product).or_default().shared_sources.insert(source);
             }
         }
     }
 
+    fn step_phrases(&self) -> &'static [&'static str] {
+        &["raft: entering ", "Node at "]
+    }
+
+    fn forget_steps(&mut self) {
+        self.groups.values_mut().for_each(|group| group.elections.clear());
+    }
+
     fn read(&mut self, line: &str, _: &LineOrigin) -> Result<LineContent, TraceReason> {
-        let Some(role) = role(line) else { return Ok(LineContent::default()) };
-        let source = self.source(line);
-        let product = product(line).map(str::to_owned);
-        let group = self.groups.entry(product.clone()).or_default();
-        let Some(server) = group.server(line, &source) else { return Ok(LineContent::default()) };
-        let term =
-            ["term=", "\"term\"", "in term"].iter().find_map(|name| number_after(line, name));
-        let election = group.elections.remove(&server);
-        let term = term.or(election.filter(|_| role == Leader));
-        if let Some(term) = term.filter(|_| role != Follower) {
-            group.elections.insert(server.clone(), term);
+        if line.contains("found peers.json") || line.contains("raft recovery initiated") {
+            self.record_peers_json(&self.source(line));
         }
-        // With pre-vote, a candidate logs a term that it may never enter, so we do not assume that
-        // it voted for itself.
-        let event = if role == Candidate { ObservedEvent::TimedOut } else { ObservedEvent::Other };
-        let state = ObservedState { term, role: Some(role), ..ObservedState::default() };
+        let role = role(line);
+        if role.is_none() && !line.contains("raft") {
+            return Ok(LineContent::default());
+        }
+        let (source, product) = (self.source(line), product(line).map(str::to_owned));
+        let group = self.groups.entry(product.clone()).or_default();
+        let step = role.and_then(|role| group.step(line, role, &source));
+        let mut content = LineContent::default();
+        let metadata = &mut content.metadata;
+        metadata.peers = group.peers(line, &source);
+        if is_initial_configuration(line) {
+            self.record_configuration(line, source.clone());
+        }
+        let Some(step) = step else { return Ok(content) };
+        let own = self.recoveries.remove(&step.server);
+        metadata.recovery = self.recoveries.remove(&source).or(own);
+        let is_guessed = step.server == self.file.own && !self.file.is_one_servers();
+        metadata.guess = is_guessed.then(FileName::guess);
+        (metadata.group, metadata.is_group_implied) = (product, true);
         let time = time::find(line).map(|time| time.text.to_owned());
-        let mut content = LineContent { time, ..vec![Observation { server, event, state }].into() };
-        (content.metadata.group, content.metadata.is_group_implied) = (product, true);
-        Ok(content)
+        Ok(LineContent { time, observations: vec![step], ..content })
     }
 }
 
@@ -101,13 +115,53 @@ impl HashicorpFormat {
     /// Returns the container, host or file that a line comes from.
     fn source(&self, line: &str) -> String {
         let host = wrappers::syslog(line).filter(|_| self.has_several_hosts).map(|it| it.0);
-        wrappers::container(line).or(host).unwrap_or(&self.file).to_owned()
+        wrappers::container(line).or(host).unwrap_or(&self.file.own).to_owned()
     }
+
+    /// Records a recovery. Its line names no server, so it may be about any that write to `source`.
+    fn record_peers_json(&mut self, source: &str) {
+        let authors = self.groups.values().filter_map(|group| group.authors.get(source)).flatten();
+        for name in authors.map(String::as_str).chain([source]) {
+            self.recoveries.insert(name.to_owned(), Recovery::PeersJson(Vec::new()));
+        }
+    }
+
+    /// Records the configuration that a server loads when it starts.
+    fn record_configuration(&mut self, line: &str, source: String) {
+        let members: Vec<String> = addresses(line).map(str::to_owned).collect();
+        match self.recoveries.get_mut(&source) {
+            Some(Recovery::PeersJson(listed)) => *listed = members,
+            _ if members.is_empty() => drop(self.recoveries.insert(source, Recovery::NewState)),
+            _ => {}
+        }
+    }
+}
+
+fn is_initial_configuration(line: &str) -> bool {
+    line.contains("initial configuration") || line.contains("Initial configuration")
+}
+
+/// Returns the addresses in a line of the library. They are those of voters, leaders and peers,
+/// except in the text of an error and in a complaint about a stranger.
+fn addresses(line: &str) -> impl Iterator<Item = &str> {
+    let message = line.split_once("raft: ").or(line.split_once("raft\""));
+    let message = message.filter(|_| !line.contains("not in configuration"));
+    let message = message.and_then(|(_, rest)| rest.split("error").next()).unwrap_or_default();
+    let words = message.split([' ', '"', '\\', '=', '{', '}', '(', ')', ',']);
+    words.filter_map(|word| {
+        let is_address = word.rsplit_once(':').is_some_and(|(host, port)| {
+            // A field of a Go struct has a capital letter, and a time has another colon.
+            let is_host = !host.contains(|letter: char| letter.is_uppercase() || letter == ':');
+            (is_host && !host.is_empty() || host.starts_with('[')) && port.parse::<u16>().is_ok()
+        });
+        word.strip_prefix("Address:").or(is_address.then_some(word))
+    })
 }
 
 /// Returns the address or the node ID in `Node at 10.0.0.1:8300 [Leader]`.
 fn address(line: &str) -> Option<&str> {
-    line.split_once("Node at ")?.1.split(' ').next().filter(|address| !address.is_empty())
+    let (address, _) = line.split_once("Node at ")?.1.split_once(' ')?;
+    Some(address).filter(|address| !address.is_empty())
 }
 
 fn port(address: &str) -> Option<&str> {
@@ -135,23 +189,62 @@ fn product(line: &str) -> Option<&str> {
 }
 
 impl Group {
+    /// Parses a line in which a server takes `role`.
+    fn step(&mut self, line: &str, role: ObservedRole, source: &str) -> Option<Observation> {
+        let server = self.server(line, source)?;
+        let term =
+            ["term=", "\"term\"", "in term"].iter().find_map(|name| number_after(line, name));
+        let election = self.elections.remove(&server);
+        let term = term.or(election.filter(|_| role == Leader));
+        if let Some(term) = term.filter(|_| role != Follower) {
+            self.elections.insert(server.clone(), term);
+        }
+        // With pre-vote, a candidate logs a term that it may never enter, so we do not assume that
+        // it voted for itself.
+        let event = if role == Candidate { ObservedEvent::TimedOut } else { ObservedEvent::Other };
+        let state = ObservedState { term, role: Some(role), ..ObservedState::default() };
+        Some(Observation { server, event, state })
+    }
+
+    /// Returns the servers that a line connects: those that it lists, and its author.
+    fn peers(&mut self, line: &str, source: &str) -> Vec<String> {
+        let is_shared = self.shared_sources.contains(source);
+        let mut peers = Vec::new();
+        for address in addresses(line) {
+            match port(address).filter(|_| is_wildcard(address)) {
+                Some(port) => peers.extend(is_shared.then(|| self.listener(source, port))),
+                None => peers.push(address.to_owned()),
+            }
+        }
+        // A configuration is a server's first line, so it may begin the log of another address.
+        let author = self.only_author(source);
+        peers.extend(author.filter(|name| !name.contains(':') || !is_initial_configuration(line)));
+        peers
+    }
+
+    /// Returns the server that writes to `source`, unless several do. Without an address, it is
+    /// named after the source.
+    fn only_author(&self, source: &str) -> Option<String> {
+        let mut authors = self.authors.get(source).into_iter().flatten();
+        let first = authors.next().map_or(source, String::as_str);
+        let is_alone = authors.next().is_none() && !self.shared_sources.contains(source);
+        is_alone.then(|| first.to_owned())
+    }
+
     /// Returns the server that wrote the line, or `None` if we cannot tell. For example, an
     /// `election won` line is ambiguous in a log shared by several servers. Skipping that line is
     /// harmless, because it is followed by an `entering leader state` line that includes an
     /// address.
     fn server(&mut self, line: &str, source: &str) -> Option<String> {
-        let Some(address) = address(line) else {
-            let is_shared = self.shared_sources.contains(source);
-            let unnamed = || (!is_shared).then(|| source.to_owned());
-            return self.servers.get(source).cloned().unwrap_or_else(unnamed);
-        };
+        let Some(address) = address(line) else { return self.only_author(source) };
         if is_wildcard(address) {
             let name = self.listener(source, port(address).unwrap_or_default());
             self.record_author(source, &name);
             return Some(name);
         }
         // Vault bootstraps a cluster under its node ID, and then restarts Raft with an address.
-        if let Some(Some(id)) = self.servers.get(source)
+        if let Some(id) =
+            self.authors.get(source).filter(|all| all.len() == 1).and_then(BTreeSet::first)
             && !id.contains(':')
             && address.contains(':')
             && !self.node_ids.values().any(|known| known == id)
@@ -171,15 +264,10 @@ impl Group {
             return name.clone();
         }
         let is_taken = |name: &String| self.listeners.values().any(|known| known == name);
-        let name = match self.servers.get(source) {
-            Some(Some(only))
-                if !is_taken(only) && self::port(only).is_none_or(|own| own == port) =>
-            {
-                only.clone()
-            }
-            None if !self.shared_sources.contains(source) => source.to_owned(),
-            _ => format!("{source}:{port}"),
-        };
+        let is_free =
+            |only: &String| !is_taken(only) && self::port(only).is_none_or(|own| own == port);
+        let name = self.only_author(source).filter(is_free);
+        let name = name.unwrap_or_else(|| format!("{source}:{port}"));
         if self.listeners.len() < MAX_NAMES {
             self.listeners.insert(key, name.clone());
         }
@@ -187,9 +275,8 @@ impl Group {
     }
 
     fn record_author(&mut self, source: &str, name: &str) {
-        if self.servers.len() < MAX_NAMES {
-            let only = self.servers.entry(source.to_owned()).or_insert(Some(name.to_owned()));
-            only.take_if(|only| only != name);
+        if self.authors.len() < MAX_NAMES {
+            self.authors.entry(source.to_owned()).or_default().insert(name.to_owned());
         }
     }
 }

@@ -4,7 +4,7 @@ use serde::Deserialize;
 use serde_json::Value;
 use text::key;
 
-use super::line::{LineContent, LineMetadata, Notice};
+use super::line::LineContent;
 use crate::model::reason::TraceReason;
 
 /// Returns the offsets at which a JSON object may start. A Go struct such as `{Term:3}` does not
@@ -28,26 +28,25 @@ pub(super) fn keys(line: &str) -> impl Iterator<Item = &str> {
     parts.filter(|(_, after)| after.trim_start().starts_with(':')).map(|(name, _)| name)
 }
 
-/// Parses the first object in a line and converts it with `convert`. A line without an object is
-/// skipped silently, and a line with invalid JSON is skipped with a warning.
+/// Parses the first object in a line and converts it with `convert`. A line is skipped silently
+/// unless it has an object or the `key` that every step has.
 pub(super) fn read_object<'a, T: Deserialize<'a>>(
     line: &'a str,
+    key: &str,
     convert: impl FnOnce(T) -> Result<LineContent, TraceReason>,
-) -> Result<LineContent, TraceReason> {
-    let Some(start) = object_starts(line).next() else { return Ok(LineContent::default()) };
-    match T::deserialize(&mut serde_json::Deserializer::from_str(&line[start..])) {
+) -> LineContent {
+    let invalid = |column: usize| TraceReason::new(key!("trace-no-json")).with("column", column);
+    let start = object_starts(line).next();
+    if line[..start.unwrap_or(line.len())].contains(key) {
+        return LineContent::unreadable(invalid(1));
+    }
+    let Some(start) = start else { return LineContent::default() };
+    let content = match T::deserialize(&mut serde_json::Deserializer::from_str(&line[start..])) {
         Ok(object) => convert(object),
         Err(error) if error.is_data() => Err(reason(&line[start..], &error)),
-        Err(error) => {
-            let reason =
-                TraceReason::new(key!("trace-no-json")).with("column", start + error.column());
-            Ok(LineMetadata {
-                notices: vec![Notice::Unreadable(reason)],
-                ..LineMetadata::default()
-            }
-            .into())
-        }
-    }
+        Err(error) => Err(invalid(start + error.column())),
+    };
+    content.unwrap_or_else(LineContent::unreadable)
 }
 
 fn reason(line: &str, error: &serde_json::Error) -> TraceReason {

@@ -7,8 +7,11 @@ use std::rc::Rc;
 
 use serde::{Deserialize, Serialize};
 
+use super::file_name::FileName;
 use crate::input::go_test::{TestId, TestResult};
-use crate::model::observation::{Observation, ObservedMessage, ObservedRpc};
+use crate::model::observation::{
+    Observation, ObservedMessage, ObservedRole, ObservedRpc, ObservedState,
+};
 use crate::model::options::{TraceOption, TraceOptions};
 use crate::model::reason::TraceReason;
 
@@ -63,7 +66,7 @@ pub(crate) struct LineMetadata {
     pub(crate) is_group_implied: bool,
     /// The system whose application log the line comes from.
     pub(crate) system: Option<System>,
-    /// The number of gaps in the file before this line where lines were left out.
+    /// The number of gaps in the file before this line.
     pub(crate) omissions: usize,
     /// Whether the line shows the state that the server's next line, a restart, has loaded.
     pub(crate) precedes_restart: bool,
@@ -94,8 +97,14 @@ pub(crate) struct LineMetadata {
     pub(crate) known_leader: Option<(u64, String)>,
     /// Whether the follower may have named that leader without having heard from one.
     pub(crate) is_leader_guessed: bool,
-    /// Whether the line's server is a guess from the file's name, and may not exist.
-    pub(crate) is_server_unconfirmed: bool,
+    /// The servers that the line shows to be in one cluster, besides those in its events.
+    pub(crate) peers: Vec<String>,
+    /// In an application log, a number that is shared by the servers that its lines connect.
+    pub(crate) cluster: usize,
+    /// The recovery that the server has gone through since its previous line.
+    pub(crate) recovery: Option<Recovery>,
+    /// The warning that replaces a violation, if the line's server or its time is a guess.
+    pub(crate) guess: Option<TraceReason>,
     /// The byte offset in the line at which this step ends. More steps may follow on the same line.
     pub(crate) consumed: Option<usize>,
     /// Whether this line counts toward the number of lines read. Blank lines do not count, and
@@ -105,6 +114,42 @@ pub(crate) struct LineMetadata {
     /// parser may have saved the line for [`TraceFormat::next_buffered`].
     pub(crate) is_buffered: bool,
     pub(crate) notices: Vec<Notice>,
+}
+
+impl LineMetadata {
+    /// Returns whether even the term and the vote in the line may never reach the disk.
+    pub(crate) fn may_be_unwritten(&self) -> bool {
+        self.system.is_some() || self.instance.is_some()
+    }
+
+    /// Returns whether the line lacks a field without which its message cannot be used.
+    pub(crate) fn has_unusable_message(&self) -> bool {
+        self.notices.iter().any(|notice| {
+            matches!(
+                notice,
+                Notice::Unusable("message" | "from" | "to" | "type" | "voteGranted" | "success", _)
+            )
+        })
+    }
+
+    /// Returns the leader that the line shows: its own server, or the one that it names.
+    pub(crate) fn leader<'a>(&'a self, server: &'a str, state: &ObservedState) -> Option<&'a str> {
+        let named = self.known_leader.as_ref().filter(|_| !self.is_leader_guessed);
+        let own = (state.role == Some(ObservedRole::Leader)).then_some(server);
+        own.or(named.map(|(_, name)| name.as_str()))
+    }
+}
+
+/// An operator's action after which a server is no longer bound by its past. Servers with equal
+/// recoveries can form one new cluster.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub(crate) enum Recovery {
+    /// etcd's `--force-new-cluster`, which leaves only this member.
+    ForceNewCluster(String),
+    /// A `peers.json` that lists these servers.
+    PeersJson(Vec<String>),
+    /// A start from an empty data directory or from a backup.
+    NewState,
 }
 
 /// A Raft library whose application log we can read. Such a log reports only some of the events,
@@ -143,8 +188,6 @@ pub(crate) enum Notice {
     UnknownEvent(String),
     /// A field whose value is missing or unusable.
     Unusable(&'static str, TraceReason),
-    /// The server that a line without one is assumed to come from, in a file with several servers.
-    GuessedServer(String),
     /// The names of fields that the tracing code could not find.
     FieldsNotFound(String, TraceReason),
     /// A line that looks like a step but cannot be parsed.
@@ -166,12 +209,9 @@ pub(crate) enum Notice {
 }
 
 impl Notice {
-    /// Returns whether the notice is about a field without which a message cannot be used.
-    pub(crate) fn is_unusable_message(&self) -> bool {
-        matches!(
-            self,
-            Self::Unusable("message" | "from" | "to" | "type" | "voteGranted" | "success", _)
-        )
+    /// Returns whether steps may be missing from the trace here.
+    pub(crate) fn is_gap(&self) -> bool {
+        matches!(self, Self::Unreadable(_) | Self::CutOff | Self::Omission)
     }
 }
 
@@ -179,6 +219,11 @@ impl LineContent {
     /// Returns a placeholder for a line whose event is buffered until the end of the file.
     pub(super) fn buffered() -> Self {
         LineMetadata { is_buffered: true, ..LineMetadata::default() }.into()
+    }
+
+    /// Returns the content of a line that looks like a step but cannot be read.
+    pub(crate) fn unreadable(reason: TraceReason) -> Self {
+        LineMetadata { notices: vec![Notice::Unreadable(reason)], ..LineMetadata::default() }.into()
     }
 }
 
@@ -211,7 +256,15 @@ pub(crate) trait TraceFormat {
 
     /// Gives the parser the file's name and its first lines. If a line does not say which server
     /// wrote it, the parser can derive the server's name from the file name.
-    fn begin_file(&mut self, _name: &str, _sample: &[String]) {}
+    fn begin_file(&mut self, _file: &FileName, _sample: &[String]) {}
+
+    /// Returns phrases that, in an application log, occur only in the lines that report a step.
+    fn step_phrases(&self) -> &'static [&'static str] {
+        &[]
+    }
+
+    /// Forgets what the earlier steps have shown, because lines are missing or another test begins.
+    fn forget_steps(&mut self) {}
 
     /// Parses the next line, which is passed in two forms. `raw` is the line as it appears in the
     /// file. `line` is the same line without color codes and without any JSON wrapper that a log

@@ -7,6 +7,7 @@ mod disviz;
 mod etcd_log;
 mod etcd_trace;
 mod fields;
+mod file_name;
 mod guess;
 mod hashicorp;
 mod json;
@@ -20,11 +21,13 @@ mod shiviz;
 mod tla_model;
 mod tla_trace;
 
+pub(crate) use self::file_name::FileName;
 pub use self::guess::guess_format;
 use self::json::has_keys;
 pub use self::line::MAX_NAMES;
 pub(crate) use self::line::{
-    Applied, LineContent, LineMetadata, LineOrigin, Notice, ParsedLine, System, TraceFormat,
+    Applied, LineContent, LineMetadata, LineOrigin, Notice, ParsedLine, Recovery, System,
+    TraceFormat,
 };
 pub use self::patterns::{MAX_DESCRIPTION_BYTES, PatternSet, RecognizedFields, pattern_for};
 use self::shiviz::ShiVizFormat;

@@ -8,6 +8,7 @@ use serde_json::Value;
 use text::{Key, key};
 
 use super::fields::{Fields, KeyKind, NormalizedName, Parsed, integer, line_key};
+use super::file_name::FileName;
 use super::json::{keys, object_starts, unquoted};
 use super::line::{Applied, LineContent, LineMetadata, LineOrigin, Notice, TraceFormat};
 use crate::model::observation::{
@@ -29,12 +30,6 @@ const STATE_FIELDS: [&str; 5] = ["term", "role", "votedFor", "log", "commit"];
 
 /// The fields whose value is a server's name.
 const NAME_FIELDS: [&str; 4] = ["from", "to", "votedFor", "server"];
-
-/// The words that, followed by a number, make a file's name that of a server, as in `node3`.
-const SERVER_WORDS: [&str; 7] = ["node", "server", "peer", "member", "replica", "n", "s"];
-
-/// The number of steps at the start of a file that show whether it has other servers' steps.
-const SAMPLED_STEPS: usize = 200;
 
 /// The maximum number of JSON objects per line that the parser tries to read as a step.
 const MAX_ATTEMPTS: usize = 8;
@@ -71,43 +66,37 @@ fn has_field(line: &str, names: &[&str]) -> bool {
 pub(super) struct NativeFormat {
     /// Whether the parser has read a step yet. The header ends at the first step.
     has_read_step: bool,
-    /// The server name to use for lines without a `server` field. It is derived from the file name,
-    /// and is cleared as soon as a line names another server.
+    /// The server of the lines without a `server` field, which is named after the file. There is
+    /// none if a line names another server.
     default_server: Option<String>,
-    /// Whether the start of the file has steps of a server other than the default one. The default
-    /// is then only a guess, and a null `server` does not get it.
-    has_other_servers: bool,
-    /// Whether the file's name or one of its first steps says that the default server exists.
-    is_default_named: bool,
+    /// Whether the file may hold several servers' steps, or its lines may call the server otherwise.
+    is_default_guessed: bool,
     /// The role that each unrecognized `role` value, such as `2`, stands for. We learn this from
     /// events that imply a role.
     role_codes: BTreeMap<String, ObservedRole>,
 }
 
 impl TraceFormat for NativeFormat {
-    fn begin_file(&mut self, name: &str, sample: &[String]) {
-        let objects = sample.iter().filter_map(|line| first_object(line));
-        let peers = |fields: Fields| NAME_FIELDS.into_iter().find_map(|it| vote(fields.json(it)?)?);
-        // If the lines refer to servers by number, the server in `node2.log` must be named `2` so
-        // that those references match.
-        let is_numbered =
-            objects.filter_map(peers).next().is_some_and(|it| it.parse::<u64>().is_ok());
-        let number =
-            name.rsplit(|it: char| !it.is_ascii_digit()).find_map(|it| it.parse::<u64>().ok());
-        let number = number.filter(|_| is_numbered).map(|number| number.to_string());
-        let word =
-            name.trim_end_matches(|it: char| it.is_ascii_digit()).trim_end_matches(['-', '_']);
-        self.is_default_named =
-            number.is_some() && SERVER_WORDS.iter().any(|known| word.eq_ignore_ascii_case(known));
-        let server = number.unwrap_or_else(|| name.to_owned());
-        let lines = sample.iter().filter(|line| is_raft_step(line)).take(SAMPLED_STEPS);
-        for step in lines.filter_map(|line| first_object(line)) {
-            let named = |field| step.json(field).and_then(self::name);
-            self.has_other_servers |= named("server").is_some_and(|other| other != server);
-            self.is_default_named |=
-                NAME_FIELDS.into_iter().filter_map(named).any(|peer| peer == server);
+    fn begin_file(&mut self, file: &FileName, sample: &[String]) {
+        let steps =
+            || sample.iter().filter(|line| is_step(line)).filter_map(|line| first_object(line));
+        let names_in = |step: Fields| NAME_FIELDS.map(|field| vote(step.json(field)?)?);
+        let mentioned = || steps().flat_map(names_in).flatten();
+        let first = mentioned().next();
+        // If the lines refer to servers by number, the server in `node2.log` is `2`.
+        let is_numbered = first.as_ref().is_some_and(|peer| peer.parse::<u64>().is_ok());
+        let number = file.number().filter(|_| is_numbered);
+        let server = number.map_or_else(|| file.own.clone(), |number| number.to_string());
+        let mut authors = steps().filter_map(|step| name(step.json("server")?)).peekable();
+        let is_author = authors.peek().is_some();
+        if authors.any(|author| author != server) {
+            return;
         }
-        self.default_server = Some(server);
+        let fits_peers = number.is_some() || first.is_none_or(|peer| file.is_spelled_like(&peer));
+        let is_confirmed = is_author
+            || file.is_one_servers() && fits_peers
+            || !is_numbered && mentioned().any(|peer| peer == server);
+        (self.default_server, self.is_default_guessed) = (Some(server), !is_confirmed);
     }
 
     fn read(&mut self, line: &str, _: &LineOrigin) -> Result<LineContent, TraceReason> {
@@ -119,28 +108,27 @@ impl TraceFormat for NativeFormat {
                     if let Some(mut content) = self.read_object(&fields, is_nested, &mut problem)? {
                         content.metadata.consumed = Some(start + len);
                         // After an interrupted write, a line can hold half a step followed by a
-                        // complete one. Warn about the damaged half.
-                        let truncated = problem.filter(|_| !is_nested && is_step(&line[..start]));
-                        content.metadata.notices.extend(truncated.map(Notice::Unreadable));
+                        // complete one.
+                        let half = problem.filter(|_| !is_nested);
+                        content.metadata.notices.extend(half.map(Notice::Unreadable));
                         return Ok(content);
                     }
                     parsed_until = parsed_until.max(start + len);
                 }
-                Err(error) if has_step_key(line) => {
+                Err(error) if error.is_eof() || has_step_key(line) => {
                     let reason = TraceReason::new(key!("trace-no-json"));
                     problem.get_or_insert(reason.with("column", start + error.column()));
                 }
                 Err(_) => {}
             }
         }
-        // This catches near misses such as a Python dict or doubly escaped JSON.
-        let is_almost_json = || ["'event':", "\\\"event\\\":"].iter().any(|it| line.contains(it));
-        let problem = problem.or_else(|| {
-            is_almost_json()
-                .then(|| TraceReason::new(key!("trace-no-json")).with("column", 1_usize))
-        });
-        let notices = problem.into_iter().map(Notice::Unreadable).collect();
-        Ok(LineMetadata { notices, ..LineMetadata::default() }.into())
+        // This catches the second half of a step, a Python dict and doubly escaped JSON.
+        let before_objects = &line[..object_starts(line).next().unwrap_or(line.len())];
+        let has_stray_key = before_objects.contains("\"event\":")
+            || ["'event':", "\\\"event\\\":"].iter().any(|key| line.contains(key));
+        let stray = || TraceReason::new(key!("trace-no-json")).with("column", 1_usize);
+        let problem = problem.or_else(|| has_stray_key.then(stray));
+        Ok(problem.map(LineContent::unreadable).unwrap_or_default())
     }
 }
 
@@ -184,9 +172,7 @@ impl NativeFormat {
         if !is_trace_line {
             return Ok(is_header.then(|| metadata.into()));
         }
-        let is_null = matches!(fields.get("server"), Some(Parsed::Json(Value::Null)));
-        let is_ambiguous = is_null && self.has_other_servers;
-        let default = self.default_server.clone().filter(|_| server.is_none() && !is_ambiguous);
+        let default = self.default_server.clone().filter(|_| server.is_none());
         let (Some(name), Some(Value::String(event))) = (server.and_then(name).or(default), event)
         else {
             let field = if event.is_some_and(Value::is_string) { "server" } else { "event" };
@@ -199,10 +185,7 @@ impl NativeFormat {
         let mut step =
             Step { fields, server: &name, kind, snapshot_rpc: None, notices: RefCell::default() };
         step.snapshot_rpc = step.parse_snapshot_rpc();
-        if server.is_none() && self.has_other_servers {
-            step.notice(Notice::GuessedServer(name.clone()));
-            metadata.is_server_unconfirmed = !self.is_default_named;
-        }
+        metadata.guess = (server.is_none() && self.is_default_guessed).then(FileName::guess);
         if kind.is_empty() {
             step.notice(Notice::UnknownEvent(event.clone()));
         }

@@ -13,6 +13,7 @@ use regex_lite::{Captures, Regex};
 use serde_json::{Map, Value};
 use text::key;
 
+use super::file_name::FileName;
 use super::line::{LineContent, LineOrigin, TraceFormat};
 use super::native::NativeFormat;
 use super::regex::{MAX_PATTERN_BYTES, compile};
@@ -47,6 +48,7 @@ struct Pattern {
     pattern: Regex,
     /// The line number in the pattern file.
     line_number: usize,
+    has_server: bool,
     has_matched: AtomicBool,
 }
 
@@ -218,11 +220,12 @@ struct PatternFormat {
 }
 
 impl TraceFormat for PatternFormat {
-    fn begin_file(&mut self, name: &str, sample: &[String]) {
-        const SAMPLED_LINES: usize = 200;
-        let lines = sample.iter().take(SAMPLED_LINES);
-        let lines = lines.filter_map(|line| Some(self.description.to_json(line).ok()??.1));
-        self.native.begin_file(name, &lines.collect::<Vec<_>>());
+    fn begin_file(&mut self, file: &FileName, sample: &[String]) {
+        if self.description.lines.iter().all(|pattern| pattern.has_server) {
+            return;
+        }
+        let lines = sample.iter().filter_map(|line| Some(self.description.to_json(line).ok()??.1));
+        self.native.begin_file(file, &lines.collect::<Vec<_>>());
     }
 
     /// Tries the raw line before the unwrapped one, because the user's pattern may expect the log
@@ -274,10 +277,17 @@ impl Pattern {
         for name in pattern.capture_names().flatten() {
             names.push(field(name)?.0);
         }
-        if needs_server && !names.contains(&"server") {
+        let has_server = names.contains(&"server");
+        if needs_server && !has_server {
             return Err(TraceReason::new(key!("trace-pattern-group")).with("field", "server"));
         }
-        Ok(Self { constants, pattern, line_number, has_matched: AtomicBool::new(false) })
+        Ok(Self {
+            constants,
+            pattern,
+            line_number,
+            has_server,
+            has_matched: AtomicBool::new(false),
+        })
     }
 
     fn field_ranges(&self, found: &Captures) -> RecognizedFields {

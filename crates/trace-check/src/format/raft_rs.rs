@@ -6,6 +6,7 @@ use std::collections::BTreeSet;
 
 use text::key;
 
+use super::file_name::FileName;
 use super::line::{LineContent, LineMetadata, LineOrigin, System, TraceFormat};
 use crate::model::observation::ObservedRole::{Candidate, Follower, Leader};
 use crate::model::observation::{
@@ -36,8 +37,12 @@ impl TraceFormat for RaftRsFormat {
         Some(System::RaftRs)
     }
 
-    fn begin_file(&mut self, name: &str, _: &[String]) {
-        name.clone_into(&mut self.panics.file);
+    fn begin_file(&mut self, file: &FileName, _: &[String]) {
+        self.panics.file.clone_from(&file.own);
+    }
+
+    fn step_phrases(&self) -> &'static [&'static str] {
+        &["became follower at", "became candidate at", "became leader at", "newRaft"]
     }
 
     fn read(&mut self, line: &str, _: &LineOrigin) -> Result<LineContent, TraceReason> {
@@ -149,11 +154,7 @@ impl Panics {
         if self.latest.replace(reason.clone()).as_ref() == Some(&reason) {
             return LineContent::buffered();
         }
-        let metadata = LineMetadata {
-            lost_entries: Some(reason),
-            is_server_unconfirmed: server.is_none(),
-            ..LineMetadata::default()
-        };
+        let metadata = LineMetadata { lost_entries: Some(reason), ..LineMetadata::default() };
         let server = server.unwrap_or_else(|| self.file.clone());
         let observations = vec![Observation { server, ..Observation::default() }];
         LineContent { observations, time: None, metadata }

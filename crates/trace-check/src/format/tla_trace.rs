@@ -65,8 +65,12 @@ enum TlaRpc {
 pub(super) struct TlaFormat(Specification);
 
 impl TraceFormat for TlaFormat {
+    fn forget_steps(&mut self) {
+        *self = Self::default();
+    }
+
     fn read(&mut self, line: &str, _: &LineOrigin) -> Result<LineContent, TraceReason> {
-        read_object(line, |line| self.convert(line))
+        Ok(read_object(line, "\"e\":", |line| self.convert(line)))
     }
 }
 

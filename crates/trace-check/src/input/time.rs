@@ -87,21 +87,6 @@ pub(crate) fn ambiguous_dates(text: &str) -> Vec<AmbiguousDate> {
     dates
 }
 
-/// Returns the order in which these dates all exist and lie closest together, unless there is a tie.
-fn date_order(dates: &[AmbiguousDate]) -> Option<DateOrder> {
-    let span = |order| {
-        let (mut earliest, mut latest) = (f64::MAX, f64::MIN);
-        for date in dates {
-            let Some(time) = date.midnight(order) else { return f64::INFINITY };
-            (earliest, latest) = (earliest.min(time), latest.max(time));
-        }
-        latest - earliest
-    };
-    let spans = DateOrder::ALL.map(|order| (span(order), order));
-    let is_closest = |own: f64| spans.iter().filter(|(other, _)| *other <= own).count() == 1;
-    spans.iter().find(|(span, _)| is_closest(*span)).map(|(_, order)| *order)
-}
-
 impl Timestamp<'_> {
     /// Returns whether the timestamp identifies an instant without the help of other lines.
     pub(crate) fn is_absolute(&self) -> bool {
@@ -261,8 +246,10 @@ fn midnight(year: i64, month: i64, day: i64) -> f64 {
 pub(crate) struct Clock {
     /// The time of the previous timestamp.
     now: Option<f64>,
-    /// The order of the ambiguous dates, once that is decided.
-    order: Option<DateOrder>,
+    /// The orders of [`DateOrder::ALL`] in which some ambiguous date does not exist.
+    ruled_out: [bool; 3],
+    /// Whether the remaining orders disagree about which of two dates is the earlier.
+    pub(crate) is_order_guessed: bool,
     /// The previous ambiguous date, and the time at which that day was taken to begin.
     day: Option<(AmbiguousDate, f64)>,
 }
@@ -270,19 +257,43 @@ pub(crate) struct Clock {
 impl Clock {
     /// Returns a clock for a trace that has these ambiguous dates.
     pub(crate) fn for_dates(dates: &[AmbiguousDate]) -> Self {
-        Self { order: date_order(dates), ..Self::default() }
+        let mut clock = Self::default();
+        dates.iter().for_each(|date| clock.rule_out_orders(*date));
+        if let Some(order) = clock.orders().next() {
+            let mut dates = dates.to_vec();
+            dates.sort_by_key(|date| date.midnight(order).map(|time| time as i64));
+            clock.is_order_guessed =
+                dates.windows(2).any(|pair| clock.is_disputed(pair[0], pair[1]));
+        }
+        clock
+    }
+
+    fn rule_out_orders(&mut self, date: AmbiguousDate) {
+        for (is_ruled_out, order) in self.ruled_out.iter_mut().zip(DateOrder::ALL) {
+            *is_ruled_out |= date.midnight(order).is_none();
+        }
+    }
+
+    /// Returns the orders in which all dates so far exist.
+    fn orders(self) -> impl Iterator<Item = DateOrder> {
+        DateOrder::ALL.into_iter().filter(move |order| !self.ruled_out[*order as usize])
+    }
+
+    /// Returns whether it depends on the order which of two dates is the earlier.
+    fn is_disputed(self, one: AmbiguousDate, other: AmbiguousDate) -> bool {
+        let mut results = self.orders().map(|order| one.midnight(order) < other.midnight(order));
+        results.next().is_none_or(|first| results.any(|result| result != first))
     }
 
     /// Returns the time at which a day begins. It counts from the previous date, so that time does
-    /// not jump when a later date decides the order.
+    /// not jump when a later date rules out an order.
     fn start_of(&mut self, date: AmbiguousDate) -> f64 {
-        let previous = self.day.map_or(date, |(previous, _)| previous);
-        let exists = |order: &DateOrder| date.midnight(*order).is_some();
-        self.order = self.order.filter(exists).or_else(|| date_order(&[previous, date]));
-        let order = self.order.into_iter().chain(DateOrder::ALL).find(exists);
-        let midnight = order.and_then(|order| date.midnight(order)).unwrap_or_default();
-        let shift = self.day.and_then(|(previous, start)| Some(start - previous.midnight(order?)?));
-        let start = midnight + shift.unwrap_or_default();
+        self.rule_out_orders(date);
+        let order = self.orders().next().unwrap_or(DateOrder::Month);
+        let midnight = |date: AmbiguousDate| date.midnight(order).unwrap_or_default();
+        let (previous, previous_start) = self.day.unwrap_or((date, midnight(date)));
+        self.is_order_guessed |= self.is_disputed(previous, date);
+        let start = previous_start + midnight(date) - midnight(previous);
         self.day = Some((date, start));
         start
     }

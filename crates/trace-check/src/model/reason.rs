@@ -4,7 +4,7 @@ use std::borrow::Cow;
 
 use serde::de::Error;
 use serde::{Deserialize, Deserializer, Serialize, Serializer};
-use text::{Arg, Key, Texts, key};
+use text::{Arg, Key, Texts};
 
 /// A translatable error message: a key in the translation catalog, plus the message's arguments.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
@@ -36,11 +36,6 @@ pub struct TraceError {
 }
 
 impl TraceReason {
-    /// Returns whether this is the warning about a step whose server is a guess.
-    pub(crate) fn is_guessed_server(&self) -> bool {
-        self.key == key!("trace-server-guessed")
-    }
-
     pub(crate) fn new(key: Key) -> Self {
         Self { key, args: Vec::new() }
     }

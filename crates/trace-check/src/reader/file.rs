@@ -4,16 +4,16 @@ use std::borrow::Cow;
 use std::io::{self, BufReader, Cursor, Read};
 use std::{mem, str};
 
+use decode::{
+    Decoded, MAX_DECOMPRESSED_BYTES, clean_text, decode, reject_unmarked_utf16,
+    without_byte_order_mark,
+};
 use text::key;
 
 use super::leftovers::{Leftovers, is_boot};
 use crate::format::{
-    LineContent, LineOrigin, Notice, ParsedLine, System, TraceFormat, detect_format,
+    FileName, LineContent, LineOrigin, Notice, ParsedLine, System, TraceFormat, detect_format,
     detect_line_format, guess_format,
-};
-use crate::input::decode::{
-    Decoded, MAX_DECOMPRESSED_BYTES, clean_text, decode, reject_unmarked_utf16,
-    without_byte_order_mark,
 };
 use crate::input::go_test::{self, TestResult, TestTracker};
 use crate::input::records::{MAX_LINE_BYTES, MAX_REVERSED_BYTES, Records};
@@ -33,9 +33,6 @@ const MAX_STORED_CHARS: usize = 1_000;
 
 /// The number of lines at the start of a file whose timestamps show which way time runs in it.
 const TIMED_LINES: usize = 500;
-
-/// The name used for a file without a path.
-const UNNAMED: &str = "-";
 
 /// Returns whether a file that starts with this text is in a known format. The file may still
 /// contain errors.
@@ -91,6 +88,28 @@ fn record_text(record: &[u8]) -> Cow<'_, str> {
         .map_or_else(|_| String::from_utf8_lossy(&record[..end]), Into::into)
 }
 
+/// Parses a line of an application log, unless it looks like a step but is not a whole one.
+fn read_log_line(
+    format: &mut dyn TraceFormat,
+    line: &str,
+    origin: &LineOrigin,
+) -> Result<LineContent, TraceReason> {
+    let damaged = || LineContent::unreadable(TraceReason::new(key!("trace-line-incomplete")));
+    let is_step = format.step_phrases().iter().any(|phrase| line.contains(phrase));
+    let is_open_object = line.starts_with("{\"") && !line.trim_end().ends_with('}');
+    if is_open_object || is_step && !is_balanced(line) {
+        return Ok(damaged());
+    }
+    let content = format.read(line, origin)?;
+    Ok(if is_step && content.observations.is_empty() { damaged() } else { content })
+}
+
+/// Returns whether a line closes the square brackets and quotes that it opens.
+fn is_balanced(line: &str) -> bool {
+    let count = |symbol: char| line.matches(symbol).count();
+    count('[') <= count(']') && count('"') % 2 == 0
+}
+
 fn read_error(error: &io::Error) -> TraceReason {
     match error.kind() {
         io::ErrorKind::FileTooLarge => {
@@ -107,7 +126,7 @@ fn read_error(error: &io::Error) -> TraceReason {
 pub(super) struct FileLines<'a> {
     records: Records<BufReader<Box<dyn Read + 'a>>>,
     index: usize,
-    name: String,
+    name: FileName,
     /// The parser for the file's format. Until a format is detected, this holds an error with our
     /// best guess at what kind of file it is.
     format: Result<Box<dyn TraceFormat>, TraceReason>,
@@ -132,7 +151,7 @@ pub(super) struct FileLines<'a> {
     /// events are merged or sorted.
     time: Option<f64>,
     is_reversed: bool,
-    /// The number of gaps so far where lines were left out.
+    /// The number of gaps so far, where lines were left out or are damaged.
     omissions: usize,
     has_events: bool,
 }
@@ -143,9 +162,8 @@ impl<'a> FileLines<'a> {
     pub(super) fn open(
         content: Box<dyn Read + 'a>,
         index: usize,
-        name: String,
+        name: FileName,
         format: Option<Box<dyn TraceFormat>>,
-        is_merged: bool,
     ) -> Result<Self, TraceError> {
         let read_error = |error| read_error(&error).at(1);
         let Decoded { mut text, is_verbatim } = decode(content).map_err(read_error)?;
@@ -158,7 +176,7 @@ impl<'a> FileLines<'a> {
             Some(format) => Ok(format),
             None => detect_format(&sample, &beginning)?.ok_or_else(|| guess_format(&beginning)),
         };
-        let name = if name.is_empty() { UNNAMED.to_owned() } else { name };
+        let is_merged = name.all.len() > 1;
         format.iter_mut().for_each(|format| format.begin_file(&name, &sample));
         let text: Box<dyn Read> = Box::new(Cursor::new(bytes).chain(text));
         let mut records = Records::new(BufReader::with_capacity(BUFFER_BYTES, text), &beginning);
@@ -285,6 +303,7 @@ impl<'a> FileLines<'a> {
             ));
         }
         let mut content = match &mut self.format {
+            Ok(format) if format.system().is_some() => read_log_line(&mut **format, line, origin)?,
             Ok(format) => format.read_wrapped(&raw, line, origin)?,
             Err(_) => LineContent::default(),
         };
@@ -306,13 +325,20 @@ impl<'a> FileLines<'a> {
     /// Adds what the file's earlier lines say about a line: its test, its time and the gaps before it.
     fn classify(&mut self, content: &mut LineContent, raw: &str, line: &str) {
         let metadata = &mut content.metadata;
+        if content.observations.is_empty()
+            && !metadata.is_buffered
+            && wrappers::marks_omission(line)
+        {
+            metadata.notices.push(Notice::Omission);
+        }
+        if metadata.notices.iter().any(Notice::is_gap) {
+            self.omissions += 1;
+            self.format.iter_mut().for_each(|format| format.forget_steps());
+        }
         match content.observations.last() {
             None if metadata.is_buffered => {}
-            None if wrappers::marks_omission(line) => {
-                self.omissions += 1;
-                metadata.notices.push(Notice::Omission);
-            }
             None => {
+                let test = self.tests.id.clone();
                 let is_application = self.system().is_some() && !self.tests.has_tests();
                 metadata.notices.extend(self.tests.read(line).map(|result| match result {
                     TestResult::Failed(output) if is_application && go_test::is_crash(&output) => {
@@ -320,6 +346,9 @@ impl<'a> FileLines<'a> {
                     }
                     result => Notice::Test(result),
                 }));
+                if self.tests.id != test {
+                    self.format.iter_mut().for_each(|format| format.forget_steps());
+                }
             }
             Some(last) => {
                 if is_boot(last) {
@@ -336,6 +365,9 @@ impl<'a> FileLines<'a> {
                     None => None,
                 };
                 self.time = timestamp.map(|it| self.clock.read(it)).or(self.time);
+                if self.clock.is_order_guessed && (self.time.is_some() || self.is_reversed) {
+                    metadata.guess = Some(TraceReason::new(key!("trace-dates-guessed")));
+                }
             }
         }
         if let Some((instance, step)) = metadata.instance.as_ref().zip(content.observations.last())

@@ -1,5 +1,6 @@
 //! Reads one or more files as a single sequence of parsed lines.
 
+mod clusters;
 mod file;
 mod leftovers;
 mod order;
@@ -12,10 +13,11 @@ use std::rc::Rc;
 
 use text::key;
 
+use self::clusters::Clusters;
 use self::file::FileLines;
 pub use self::file::{SNIFF_BYTES, decode_prefix, is_known};
 use self::order::{Duplicates, TimedEvent};
-use crate::format::{LineContent, LineOrigin, Notice, ParsedLine, PatternSet};
+use crate::format::{FileName, LineContent, LineOrigin, Notice, ParsedLine, PatternSet};
 use crate::input::time::{self, Clock};
 use crate::model::options::TraceOptions;
 use crate::model::reason::{TraceError, TraceReason};
@@ -75,13 +77,13 @@ impl TraceReader {
             return Err(reason.at(1).in_file(MAX_FILES));
         }
         let (names, bytes) = (server_names(&files), Rc::new(Cell::new(0)));
-        let is_merged = files.len() > 1;
         let patterns = self.patterns.map(Rc::new);
         let mut sources = Vec::new();
-        for (index, (file, name)) in files.into_iter().zip(names).enumerate() {
+        for (index, file) in files.into_iter().enumerate() {
+            let name = FileName { own: names[index].clone(), all: names.clone() };
             let content = Box::new(CountingReader { inner: file.content, bytes: bytes.clone() });
             let format = patterns.clone().map(PatternSet::into_format);
-            let lines = FileLines::open(content, index, name, format, is_merged);
+            let lines = FileLines::open(content, index, name, format);
             let lines = lines.map_err(|error| error.in_file(index))?;
             sources.push(Source::new(lines));
         }
@@ -95,9 +97,9 @@ impl TraceReader {
             clock.read(timestamp);
         }
         sources.iter_mut().for_each(|source| source.lines.clock = clock);
-        let duplicates = Duplicates::default();
+        let (duplicates, clusters) = Default::default();
         let Self { options, expects_etcd, .. } = self;
-        Ok(TraceLines { sources, duplicates, bytes, options, expects_etcd, patterns })
+        Ok(TraceLines { sources, duplicates, clusters, bytes, options, expects_etcd, patterns })
     }
 }
 
@@ -117,6 +119,7 @@ fn server_names(files: &[TraceFile]) -> Vec<String> {
         let count_matching =
             |matches: &dyn Fn(&TraceFile) -> bool| files.iter().filter(|it| matches(it)).count();
         match stem(file) {
+            _ if files.len() == 1 && file.path.is_empty() => "-".to_owned(),
             unique if count_matching(&|other| stem(other) == unique) == 1 => unique,
             _ if count_matching(&|other| other.path == file.path) == 1 => file.path.clone(),
             stem => format!("{stem}#{}", index + 1),
@@ -159,12 +162,16 @@ impl<'a> Source<'a> {
 
     /// Reads until an event is ready or the file ends. Stops early to return a line that reports no
     /// event, because such a line needs no ordering.
-    fn fill(&mut self) -> Result<Option<ParsedLine>, TraceError> {
+    fn fill(&mut self, clusters: &mut Clusters) -> Result<Option<ParsedLine>, TraceError> {
         while self.ready.is_empty() {
             if let Some(end) = &self.end {
                 return end.clone().map(|()| None);
             }
-            match self.lines.next_line() {
+            let read = self.lines.next_line();
+            if let (Ok(Some(((_, content), _))), Some(_)) = (&read, self.lines.system()) {
+                clusters.connect(content);
+            }
+            match read {
                 Ok(Some((line, _))) if line.1.observations.is_empty() => return Ok(Some(line)),
                 Ok(Some((line, time))) => {
                     let segment_start = *self.start.get_or_insert(time);
@@ -195,6 +202,7 @@ impl<'a> Source<'a> {
 pub(crate) struct TraceLines<'a> {
     sources: Vec<Source<'a>>,
     duplicates: Duplicates,
+    clusters: Clusters,
     bytes: Rc<Cell<u64>>,
     /// The options that override the trace's own.
     options: Option<TraceOptions>,
@@ -229,7 +237,9 @@ impl TraceLines<'_> {
             return Ok(only.lines.next_line()?.map(|(line, _)| line));
         }
         for (index, source) in self.sources.iter_mut().enumerate() {
-            if let Some(line) = source.fill().map_err(|error| error.in_file(index))? {
+            if let Some(line) =
+                source.fill(&mut self.clusters).map_err(|error| error.in_file(index))?
+            {
                 return Ok(Some(line));
             }
         }
@@ -238,6 +248,12 @@ impl TraceLines<'_> {
         let Some(mut event) = earliest.and_then(|source| source.ready.pop_front()) else {
             return Ok(None);
         };
+        // Application logs are read ahead for sorting, so later lines have connected the servers too.
+        let LineContent { observations, metadata, .. } = &mut event.line.1;
+        if metadata.system.is_some() {
+            metadata.cluster =
+                self.clusters.cluster_of(&observations[0].server).unwrap_or(usize::MAX);
+        }
         if self.duplicates.record(&event) {
             let content = &mut event.line.1;
             content.observations.clear();

@@ -3,7 +3,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use crate::format::ParsedLine;
+use crate::format::{LineMetadata, ParsedLine};
 use crate::model::digest::digest;
 use crate::model::observation::{ObservedEvent, ObservedRole};
 
@@ -87,8 +87,9 @@ pub(super) fn mark_restarts(events: &mut [TimedEvent]) {
     for nth in (0..events.len()).rev() {
         let content = &events[nth].line.1;
         let step = &content.observations[0];
-        let (server, term) =
-            ((content.metadata.group.clone(), step.server.clone()), step.state.term);
+        // The two lines belong together only within a test and without a gap.
+        let LineMetadata { test, omissions, group, .. } = content.metadata.clone();
+        let (server, term) = ((test, omissions, group, step.server.clone()), step.state.term);
         if step.event == ObservedEvent::Restarted {
             restarts.insert(server, nth);
         } else if let Some(restart) = restarts.remove(&server)

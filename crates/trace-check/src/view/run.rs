@@ -11,8 +11,8 @@ use super::compare::{TraceDifference, TraceDigests};
 use super::reading::{TraceChunk, TraceProgress, TraceReading};
 use super::step::ObservedStep;
 use crate::checker::engine::TraceViolation;
-use crate::checker::report::TraceReport;
-use crate::checker::rules::{RaftRule, RuleKind, listed_rules};
+use crate::checker::report::{SILENT_SERVER, TraceReport};
+use crate::checker::rules::{RaftRule, RuleKind, TIMER_RUNS_OUT, listed_rules};
 use crate::reader::{TraceFile, TraceReader};
 
 /// The part of a trace that has been read so far.
@@ -106,25 +106,36 @@ impl ObservedRun {
         &self.violations
     }
 
+    /// Returns the position and the rule that an exercise asks for: those of the first violation, or
+    /// else of the warning about a server whose timer did not run.
+    #[must_use]
+    pub fn first_fault(&self) -> Option<(usize, &'static RaftRule)> {
+        let silence = || {
+            let warning =
+                self.report.warnings.iter().find(|warning| warning.kind == SILENT_SERVER)?;
+            warning.position.zip(listed_rules().find(|rule| rule.name == TIMER_RUNS_OUT))
+        };
+        self.violations.first().map(|(position, first)| (*position, first.rule)).or_else(silence)
+    }
+
     /// Returns `count` choices for the quiz that asks which rule the trace violates. The correct
-    /// choice is the rule behind the first violation. The wrong choices are unrelated rules that
+    /// choice is that of [`Self::first_fault`]. The wrong choices are unrelated rules that
     /// the offending line does not violate. The choices are listed in the order in which the Raft
     /// paper covers them.
     #[must_use]
     pub fn rules_to_choose_from(&self, count: usize) -> Vec<&'static RaftRule> {
         /// How far apart the choices are in [`listed_rules`].
         const STRIDE: usize = 5;
-        let Some((position, first)) = self.violations.first() else {
+        let Some((position, first)) = self.first_fault() else {
             return Vec::new();
         };
-        let on_same_line = || self.violations.iter().filter(|(other, _)| other == position);
+        let on_same_line = || self.violations.iter().filter(|(other, _)| *other == position);
         let is_violated = |rule: &RaftRule| {
             rule.kind == RuleKind::CatchAll
                 || on_same_line().any(|(_, violation)| violation.rule.name == rule.name)
         };
         let rules: Vec<_> = listed_rules().collect();
-        let correct =
-            rules.iter().position(|rule| rule.name == first.rule.name).unwrap_or_default();
+        let correct = rules.iter().position(|rule| rule.name == first.name).unwrap_or_default();
         let others = (1..rules.len()).map(|nth| (correct + nth * STRIDE) % rules.len());
         let others = others.filter(|nth| !is_violated(rules[*nth])).take(count.saturating_sub(1));
         let mut chosen: Vec<usize> = others.chain([correct]).collect();

@@ -45,7 +45,7 @@ pub fn case(name: &str) -> Vec<u8> {
 }
 
 fn case_text(name: &str) -> String {
-    trace_check::decode_text(&case(name)).expect("the encoding is valid")
+    decode::decode_text(&case(name)).expect("the encoding is valid")
 }
 
 fn check_cases(reader: TraceReader, names: &[&str]) -> (TraceOutcome, String) {
@@ -196,7 +196,7 @@ fn each_server_may_have_its_own_file() {
     "#]].assert_eq(&pairs.map(|names| check_cases(TraceReader::default(), &names).1).concat());
     let joined = pairs[1].map(case).concat();
     expect![[r#"
-        joined:10 election-safety: server 192.0.2.2:8201 becomes leader of term 8, but 192.0.2.1:8201 already leads that term
+        joined:11 election-safety: server 192.0.2.2:8201 becomes leader of term 8, but 192.0.2.1:8201 already leads that term
     "#]].assert_eq(&check(TraceReader::default(), &[("joined", &joined)]).1);
 }
 

@@ -121,7 +121,7 @@ fn a_trace_with_every_field_is_fully_checked() {
     let mut partly = Vec::new();
     for (name, steps) in traces(EXERCISES) {
         let (violations, _) = check(&steps);
-        let first = violations.iter().map(|(_, line)| *line).min().expect("the trace has a bug");
+        let first = violations.iter().map(|(_, line)| *line).min().unwrap_or(steps.len());
         let (_, report) = check(&steps[..first - 1]);
         let rules = report.rules(true).filter(|rule| report.missing_for(rule.name).is_some());
         partly.extend(rules.map(|rule| format!("{name}: {}", rule.name)));

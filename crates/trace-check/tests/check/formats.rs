@@ -11,17 +11,22 @@ pub fn error_message(trace: &str) -> String {
 }
 
 #[test]
-fn an_invalid_line_of_a_generated_format_is_an_error() {
+fn an_invalid_line_of_a_generated_format_is_skipped_with_a_warning() {
     let lines = [
         r#"{"e":"Send","i":"s1"}"#,
         r#"{"e":"Send","i":"s1","i":"s2"}"#,
         r#"{"e":"Nap","i":"s1"}"#,
     ];
     expect![[r#"
-        1: missing field `m`
-        1: duplicate field `i`
-        1: invalid value for `e`"#]]
-    .assert_eq(&lines.map(error_message).join("\n"));
+        f:1 unreadable-line: this line looks like a step but was skipped: missing field `m`
+        f:1 unreadable-line: this line looks like a step but was skipped: duplicate field `i`
+        f:1 unreadable-line: this line looks like a step but was skipped: invalid value for `e`
+    "#]]
+    .assert_eq(
+        &lines
+            .map(|line| super::cases::check(TraceReader::default(), &[("f", line.as_bytes())]).1)
+            .concat(),
+    );
 }
 
 #[test]

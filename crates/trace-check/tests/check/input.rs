@@ -3,14 +3,15 @@
 
 use std::io::Write;
 
+use decode::decode_text;
 use expect_test::expect;
 use flate2::Compression;
 use flate2::write::GzEncoder;
 use serde_json::{Value, json};
 use text::Texts;
 use trace_check::{
-    MAX_FILES, ObservedRun, PatternSet, TraceReader, decode_prefix, decode_text, guess_format,
-    is_known, short_names,
+    MAX_FILES, ObservedRun, PatternSet, TraceReader, decode_prefix, guess_format, is_known,
+    short_names,
 };
 
 use super::cases::{case, check};
@@ -245,13 +246,15 @@ fn groups_are_checked_and_shown_separately() {
 #[test]
 fn hashicorp_logs_are_read_as_json_and_through_compose() {
     let lines = [
+        r#"a-1 | {"@message":"initial configuration","@module":"storage.raft","servers":"[{ID:a Address:a:8300} {ID:b Address:b:8300}]"}"#,
+        r#"b-1 | 2019/01/02 10:00:00 [WARN] raft: Heartbeat timeout from "a:8300" reached, starting election"#,
         r#"a-1 | {"@message":"entering candidate state","@module":"storage.raft","node":{},"term":4}"#,
         r#"b-1 | 2019/01/02 10:00:00 [INFO] raft: Node at 0.0.0.0:8300 [Candidate] entering Candidate state in term 4"#,
         r#"a-1 | {"@message":"election won","@module":"storage.raft","tally":2,"term":4}"#,
         r#"b-1 | 2019/01/02 10:00:01 [INFO] raft: Election won. Tally: 2"#,
     ];
     expect![[r#"
-        f:4 election-safety: server b-1 becomes leader of term 4, but a-1 already leads that term
+        f:6 election-safety: server b-1 becomes leader of term 4, but a-1 already leads that term
     "#]]
     .assert_eq(&findings(lines.join("\n")));
 }
@@ -263,7 +266,7 @@ fn an_applications_own_events_do_not_hide_its_raft_log() {
     let log = format!("{}{won}\n", format!("{application_event}\n").repeat(60));
     let files = [("a", log.as_bytes()), ("b", log.as_bytes())];
     let (_, findings) = check(TraceReader::default(), &files);
-    assert!(findings.starts_with("b:61 election-safety: server b "), "{findings}");
+    assert!(findings.contains("b:61 several-clusters: b and a "), "{findings}");
 }
 
 #[test]
@@ -346,7 +349,7 @@ fn check_against_rival(authors: &[Author], is_json: bool) -> String {
 }
 
 #[test]
-fn a_line_without_a_server_takes_the_file_name_until_a_line_names_another() {
+fn a_line_without_a_server_takes_the_file_name_unless_a_line_names_another() {
     let other = Author::Named("n3");
     let pairs = Author::ALL.into_iter().flat_map(|first| Author::ALL.map(|second| [first, second]));
     let files = pairs.flat_map(|[first, second]| Author::ALL.map(|third| [first, second, third]));
@@ -357,8 +360,7 @@ fn a_line_without_a_server_takes_the_file_name_until_a_line_names_another() {
         assert_eq!(findings.contains("`server`"), is_in_doubt, "{authors:?}:\n{findings}");
         for (author, line) in authors.into_iter().zip(1..) {
             let is_read = match author {
-                Author::Omitted => !authors[..line].contains(&other),
-                Author::Null => !authors.contains(&other),
+                Author::Omitted | Author::Null => !authors.contains(&other),
                 Author::Named(_) => true,
             };
             let has_two_leaders = findings.contains(&format!("leader of term {line}, but"));
@@ -395,69 +397,6 @@ fn assert_majority(files: &[(&str, &str)], is_majority: bool) -> String {
 }
 
 #[test]
-fn a_guessed_server_is_a_voter_only_if_a_line_names_it() {
-    let first_lines = [
-        r#"{"event":"restart"}"#,
-        r#"{"event":"init","term":0}"#,
-        r#"{"event":"receive","from":2,"term":0,"message":{"type":"RequestVote","term":0}}"#,
-    ];
-    let mentions = [
-        r#"{"server":7,"event":"restart"}"#,
-        r#"{"server":2,"event":"state","term":5,"votedFor":7}"#,
-        r#"{"server":1,"event":"send","to":7,"message":{"type":"AppendEntries","term":1}}"#,
-    ];
-    for ((servers, votes), first) in
-        tallies().flat_map(|tally| first_lines.map(|line| (tally, line)))
-    {
-        let trace = format!("{first}\n{}", election(r#""server":1,"#, servers, votes));
-        for (file, guess) in [("run.jsonl", "run"), ("run7", "7"), ("run2", "2"), ("", "-")] {
-            let findings = assert_majority(&[(file, &trace)], 2 * votes > servers);
-            assert!(findings.contains(&format!("server `{guess}`")), "{findings}");
-        }
-        for mention in mentions {
-            assert_majority(&[("run7", &format!("{trace}{mention}"))], 2 * votes > servers + 1);
-        }
-    }
-}
-
-#[test]
-fn a_line_far_into_the_file_confirms_a_guess() {
-    let start = format!(
-        "{{\"event\":\"restart\"}}\n{}",
-        "{\"server\":2,\"event\":\"state\",\"term\":0}\n".repeat(300)
-    );
-    let election = election(r#""server":1,"#, 3, 2);
-    for (fields, is_named) in [
-        (r#""server":2"#, false),
-        (r#""server":7"#, true),
-        (r#""server":3,"votedFor":7"#, true),
-        (r#""server":3,"members":[1,2,3,7]"#, true),
-    ] {
-        let trace = format!("{start}{{\"event\":\"state\",\"term\":0,{fields}}}\n{election}");
-        assert_majority(&[("run7", &trace)], !is_named);
-    }
-}
-
-#[test]
-fn a_file_that_is_named_after_a_server_adds_it_to_the_cluster() {
-    for (servers, votes) in tallies() {
-        let trace =
-            format!("{{\"event\":\"restart\"}}\n{}", election(r#""server":1,"#, servers, votes));
-        for file in ["node7.jsonl", "logs/Server-7.log", "s7"] {
-            assert_majority(&[(file, &trace)], 2 * votes > servers + 1);
-        }
-    }
-}
-
-#[test]
-fn a_guessed_candidate_keeps_its_own_vote() {
-    for (servers, votes) in tallies() {
-        let trace = election("", servers, votes) + r#"{"server":2,"event":"restart"}"#;
-        assert_majority(&[("run", &trace)], 2 * votes > servers - 1);
-    }
-}
-
-#[test]
 fn the_name_of_one_servers_file_is_a_voter_although_no_line_names_it() {
     for (servers, votes) in tallies() {
         let files =
@@ -482,41 +421,44 @@ fn commit(servers: usize, copies: usize, members: &str) -> String {
 }
 
 #[test]
-fn a_guessed_server_counts_for_a_commit_only_if_its_log_has_the_entry() {
-    let states: [(&[&str], bool); 7] = [
-        (&[r#""term":1,"log":[1]"#], true),
-        (&[r#""term":2,"log":[1,2]"#], true),
-        (&[r#""term":1,"log":[1]"#, r#""term":1"#], true),
-        (&[r#""term":1,"log":[1]"#, r#""term":2,"log":[2]"#], false),
-        (&[r#""term":2,"log":[2]"#], false),
-        (&[r#""term":1,"log":[]"#], false),
-        (&[r#""term":1"#], false),
-    ];
-    for ((servers, copies), (lines, has_entry)) in
-        tallies().flat_map(|tally| states.map(|state| (tally, state)))
-    {
-        let guess: String =
-            lines.iter().map(|state| format!("{{\"event\":\"state\",{state}}}\n")).collect();
-        let members = format!(r#","members":{:?}"#, Vec::from_iter(1..=servers));
-        for (members, guessed) in [("", usize::from(has_entry)), (&*members, 0)] {
-            let trace = format!("{guess}{}", commit(servers, copies, members));
-            let (_, findings) = check(TraceReader::default(), &[("run7", trace.as_bytes())]);
-            let (count, all) = (copies + guessed, servers + guessed);
-            let is_reported = findings.contains("commits entry 1");
-            assert_eq!(is_reported, 2 * count <= all, "{trace}{findings}");
-            let has_counts = findings.contains(&format!("only {count} of {all} logs"));
-            assert_eq!(has_counts, is_reported, "{trace}{findings}");
-        }
+fn a_server_whose_only_line_is_damaged_may_have_the_entry() {
+    for (servers, copies) in tallies() {
+        let is_accused = |first: &str, members: &str| {
+            findings(format!("{first}\n{}", commit(servers, copies, members)))
+                .contains("commits entry 1")
+        };
+        let (damaged, members) = (
+            r#"{"event":"state","log":[1]}"#,
+            format!(r#","members":{:?}"#, Vec::from_iter(1..=servers)),
+        );
+        assert_eq!(is_accused("", ""), 2 * copies <= servers);
+        assert_eq!(is_accused(damaged, &members), 2 * copies <= servers);
+        assert!(!is_accused(damaged, ""));
     }
 }
 
 #[test]
-fn a_guessed_server_does_not_replace_a_missing_acknowledgment() {
-    let trace = r#"{"event":"state","term":1,"log":[1]}
-{"server":1,"event":"candidate","term":1,"log":[]}
-{"server":1,"event":"leader","term":1,"log":[1],"commit":0}
-{"server":1,"event":"receive","from":2,"term":1,"message":{"type":"AppendEntriesReply","term":1,"success":false}}
-{"server":1,"event":"commit","term":1,"log":[1],"commit":1}"#;
-    let (_, findings) = check(TraceReader::default(), &[("node3", trace.as_bytes())]);
-    assert!(findings.contains("commits entry 1"), "{findings}");
+fn a_file_name_supports_a_violation_only_if_it_identifies_the_server() {
+    let falls = |vote: &str| {
+        format!(
+            "{{\"event\":\"state\",\"term\":5,\"votedFor\":{vote}}}\n{{\"event\":\"state\",\"term\":4}}"
+        )
+    };
+    for (files, vote, is_certain) in [
+        (&["node2.log"][..], "1", true),
+        (&["n2.log"], r#""n1""#, true),
+        (&["alice.log"], r#""alice""#, true),
+        (&["alice.log", "bob.log"], r#""bob""#, true),
+        (&["raft-1.log", "raft-2.log"], "2", true),
+        (&["run1.jsonl"], "1", false),
+        (&[""], "null", false),
+        (&["node2.log"], r#""10.0.0.1""#, false),
+        (&["alice.log", "bob.log"], "1", false),
+    ] {
+        let text = falls(vote);
+        let files: Vec<_> = files.iter().map(|name| (*name, text.as_bytes())).collect();
+        let (outcome, findings) = check(TraceReader::default(), &files);
+        assert_eq!(outcome.summary.violations > 0, is_certain, "{vote}: {findings}");
+        assert_eq!(findings.contains("ambiguous-input"), !is_certain, "{vote}: {findings}");
+    }
 }

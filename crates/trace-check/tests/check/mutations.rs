@@ -33,6 +33,8 @@ struct Site<'a> {
     earlier: &'a [Line],
     /// The server at fault, which is the line's own unless the mutation changes it.
     culprit: ServerId,
+    /// The lines to add before this one.
+    preceding: Vec<Line>,
     /// A line to add after this one, because the fault shows only then.
     next: Option<Line>,
 }
@@ -225,8 +227,12 @@ const ALL_SERVERS: [(&str, Mutation); 12] = [
     ("start an election on timeout", |site| {
         site.on("candidate")?;
         let own = site.earlier.iter().rfind(|it| it.server == site.line.server)?;
-        own.new_timeout.filter(|_| own.state.role != "leader")?;
-        site.line.time += 60_000_000;
+        let timeout = own.new_timeout.filter(|_| own.state.role != "leader")?;
+        let running = |count: u64| {
+            let time = own.time + count * timeout;
+            Line { time, event: "state", received: None, new_timeout: None, ..own.clone() }
+        };
+        (site.preceding, site.line.time) = (vec![running(1), running(2)], running(3).time);
         Some(())
     }),
 ];
@@ -570,11 +576,12 @@ fn mutated(trace: &[Line], mutate: Mutation) -> Option<(Site<'_>, String)> {
             line: line.clone(),
             earlier: &trace[..nth],
             culprit: line.server,
+            preceding: Vec::new(),
             next: None,
         };
         mutate(&mut site).map(|()| site)
     })?;
-    let lines = site.earlier.iter().chain([&site.line]).chain(&site.next);
+    let lines = site.earlier.iter().chain(&site.preceding).chain([&site.line]).chain(&site.next);
     let text = text(&lines.map(|line| line.to_json().to_string()).collect::<Vec<_>>());
     Some((site, text))
 }

@@ -62,7 +62,8 @@ fn votes_that_are_missing_from_an_excerpt_are_a_warning() {
 fn clusters_in_one_journal_are_separate() {
     let won = |logger: &str, port: u16| {
         format!(
-            "[INFO] {logger}: entering leader state: leader=\"Node at 192.0.2.9:{port} [Leader]\" term=6"
+            "[INFO] {logger}: entering leader state: leader=\"Node at 192.0.2.9:{port} [Leader]\" term=6 peer=192.0.2.8:{}",
+            port / 10
         )
     };
     let products =
@@ -72,7 +73,7 @@ fn clusters_in_one_journal_are_separate() {
     expect![[r#"
         f:4 election-safety: server 192.0.2.9:4648 becomes leader of term 6, but 192.0.2.9:4647 already leads that term [group nomad]
         f:5 election-safety: server 192.0.2.9:8301 becomes leader of term 6, but 192.0.2.9:8300 already leads that term [group consul]
-        f:10 several-clusters: 1 and d both lead term 3 but have no voter in common; if they should be one cluster, check how it was bootstrapped
+        f:10 several-clusters: 1 and d both lead term 3, but no line shows that they are in one cluster; if they should be, check their unfiltered logs and how they were bootstrapped
     "#]].assert_eq(&(explain(products.into_iter().chain(rival)).0 + &explain(etcd).0));
 }
 
@@ -108,17 +109,23 @@ fn a_second_leader_is_reported_once_whoever_names_it() {
 }
 
 #[test]
-fn followers_belong_to_one_cluster_unless_the_log_shows_otherwise() {
-    let disagree = |term| [names_leader("e", "d", term), names_leader("2", "1", term)].concat();
-    assert_eq!(kinds(&[disagree(7)]), ["election-safety"]);
-    assert_eq!(kinds(&[disagree(2), disagree(7)]), ["several-clusters"; 2]);
-    assert_eq!(kinds(&[election(["d", "e", "f"], 7), disagree(7)]), ["several-clusters"]);
+fn servers_are_one_cluster_only_if_a_line_connects_them_however_late_it_comes() {
+    let rivals = [names_leader("e", "d", 7), names_leader("2", "1", 7)].concat();
+    assert_eq!(kinds(std::slice::from_ref(&rivals)), ["several-clusters"]);
+    for link in [
+        "2 received MsgVoteResp from d at term 9",
+        "raft.node: e elected leader 1 at term 9",
+        "2 switched to configuration voters=(2 13)",
+        "newRaft 2 [peers: [2,e], term: 7, commit: 1, applied: 1, lastindex: 1, lastterm: 1]",
+    ] {
+        assert_eq!(kinds(&[rivals.clone(), vec![link.to_owned()]]), ["election-safety"], "{link}");
+    }
 }
 
 #[test]
 fn a_restored_member_may_name_other_leaders() {
     let life = |leader| [names_leader("e", leader, 2), names_leader("e", leader, 7)].concat();
-    assert_eq!(kinds(&[life("d"), life("f")]), ["term-never-falls", "state-reset"]);
+    assert_eq!(kinds(&[life("d"), life("f")]), ["state-reset"]);
 }
 
 #[test]
@@ -146,7 +153,7 @@ fn early_etcd_mistakes_the_sender_of_a_newer_reply_for_the_leader() {
 fn a_journal_of_several_hosts_names_the_servers_after_them() {
     let won = |host: &str| {
         format!(
-            r#"{host} vault[5]: {{"@message":"election won","@module":"storage.raft","term":7}}"#
+            r#"{host} vault[5]: {{"@message":"election won","@module":"storage.raft","term":7,"peer":"192.0.2.8:8201"}}"#
         )
     };
     expect![[r#"
@@ -155,7 +162,7 @@ fn a_journal_of_several_hosts_names_the_servers_after_them() {
 }
 
 #[test]
-fn a_restore_is_distinguished_from_one_wiped_member() {
+fn servers_that_start_over_get_one_warning() {
     let restarts = |servers: &[&str]| {
         let follow = |servers: &[&str], term: u8| -> Vec<String> {
             servers.iter().map(|it| format!("{it} became follower at term {term}")).collect()
@@ -165,12 +172,8 @@ fn a_restore_is_distinguished_from_one_wiped_member() {
         explain([old, follow(&["d", "e", "f"], 8), follow(servers, 1), new].concat()).0
     };
     expect![[r#"
-        f:9 term-never-falls: server d goes back from term 8 to term 1
-        f:10 term-never-falls: server e goes back from term 8 to term 1
-        f:11 term-never-falls: server f goes back from term 8 to term 1
-        f:9 state-reset: the term starts over on d, e, f, as it does after a restore from a backup. If you restored the cluster, this is expected: check the logs from before and after the restore separately. Otherwise, data was lost
-        f:9 term-never-falls: server f goes back from term 8 to term 1
-        f:9 state-reset: the term starts over on f only, so a data directory was wiped or restored. Remove such a member from the cluster, then add it again as a new one
+        f:9 state-reset: the state starts over on d, e, f, so a new run begins here. That is expected for a new cluster, a new member or a restored backup. Otherwise, a data directory was lost: remove that member from the cluster, then add it again as a new one
+        f:9 state-reset: the state starts over on f, so a new run begins here. That is expected for a new cluster, a new member or a restored backup. Otherwise, a data directory was lost: remove that member from the cluster, then add it again as a new one
     "#]].assert_eq(&(restarts(&["d", "e", "f"]) + &restarts(&["f"])));
 }
 
@@ -179,8 +182,8 @@ fn a_panic_about_lost_entries_is_explained() {
     let etcd = "panic: tocommit(512) is out of range [lastIndex(0)]. Was the raft log corrupted?";
     let tikv = "[FATAL] [\"to_commit 31 is out of range [last_index 12], raft_id: 4\"]";
     expect![[r#"
-        f:1 log-persisted: the tocommit panic means that server f lost entries that it had acknowledged: the leader says to commit entry 512, but the log ends at entry 0. Its data directory was probably wiped or rolled back. Remove the member from the cluster, then add it again with an empty data directory
-        f:1 log-persisted: the to_commit panic means that server 4 lost entries that it had acknowledged: the leader says to commit entry 31, but the log ends at entry 12. Its data directory was probably wiped or rolled back. Remove the member from the cluster, then add it again with an empty data directory
+        f:1 log-persisted: the tocommit panic means that the leader counted on entries that server f does not have: it says to commit entry 512, but the log ends at entry 0. Either this member’s data directory was wiped or rolled back, or the message was meant for another member at its address. Check the peer addresses; if they are right, remove the member and add it again with an empty data directory
+        f:1 log-persisted: the to_commit panic means that the leader counted on entries that server 4 does not have: it says to commit entry 31, but the log ends at entry 12. Either this member’s data directory was wiped or rolled back, or the message was meant for another member at its address. Check the peer addresses; if they are right, remove the member and add it again with an empty data directory
     "#]].assert_eq(&(explain([etcd]).0 + &explain([tikv]).0));
 }
 

@@ -111,7 +111,8 @@ fn tikv_elections_are_checked() {
     assert_eq!(violations(&TIKV.replace("index: 7", "index: 9")), [(6, "up-to-date-vote")]);
     assert_eq!(violations(&TIKV.replace("vote: 0", "vote: 4")), [(6, "vote-once")]);
     let other_layouts = r#"[2024-01-02T10:00:00.100Z INFO  raft::raft] became leader at term 1, raft_id: 7, term: 1
-        {"message":"became leader at term 1","term":1,"raft_id":8}"#;
+        {"message":"became leader at term 1","term":1,"raft_id":8}
+        {"message":"switched to configuration","config":"voters: {7, 8, 9}","raft_id":8}"#;
     assert_eq!(violations(other_layouts), [(2, "election-safety")]);
 }
 

@@ -65,7 +65,9 @@ const CASES: [(&str, &str); 32] = [
         "timer-runs-out",
         r#"{"server":1,"event":"follower","term":1,"time":0,"newTimeout":0.3}
            {"server":1,"event":"candidate","term":2,"time":0.5,"newTimeout":0.2}
-           {"server":1,"event":"candidate","term":3,"time":1}"#,
+           {"server":1,"event":"state","time":0.65}
+           {"server":1,"event":"state","time":0.8}
+           {"server":1,"event":"candidate","term":3,"time":0.95}"#,
     ),
     (
         "append-entries",

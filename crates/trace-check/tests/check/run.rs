@@ -46,15 +46,15 @@ fn an_error_stops_reading_and_keeps_the_earlier_lines() {
 }
 
 #[test]
-fn every_exercise_has_a_violation_and_exactly_one_correct_choice() {
+fn every_exercise_has_a_fault_and_exactly_one_correct_choice() {
     let folder = concat!(env!("CARGO_MANIFEST_DIR"), "/../../examples/lab/traces");
     for entry in fs::read_dir(folder).expect("the directory exists") {
         let path = entry.expect("the input is readable").path();
         let run = ObservedRun::of(&fs::read_to_string(&path).expect("the input is readable"));
-        let (position, violation) = run.violations().first().expect("the trace has a violation");
-        assert!(*position > 0, "{}", path.display());
+        let (position, violated) = run.first_fault().expect("the trace has a fault");
+        assert!(position > 0, "{}", path.display());
         let choices = run.rules_to_choose_from(4);
-        let right = choices.iter().filter(|rule| rule.name == violation.rule.name);
+        let right = choices.iter().filter(|rule| rule.name == violated.name);
         assert_eq!((choices.len(), right.count()), (4, 1), "{}", path.display());
     }
 }

@@ -1,13 +1,33 @@
 //! Tests the liveness rules, which cover election timers and nextIndex.
 
+use trace_check::TraceReader;
+
+use super::cases::check;
 use super::rules::violations;
 
 const TIMER_STARTS: &str =
     r#"{"server":1,"event":"follower","term":2,"votedFor":2,"time":0,"newTimeout":10}"#;
 
 fn is_overdue_after(between: &str, fields: &str) -> bool {
-    let late = format!(r#"{{"server":1,"event":"state","time":99{fields}}}"#);
-    violations(&[TIMER_STARTS, between, &late].join("\n")).contains(&(3, "timer-runs-out"))
+    let at = |time: u8| format!(r#"{{"server":1,"event":"state","time":{time}{fields}}}"#);
+    let trace = [TIMER_STARTS, between, &at(8), &at(16), &at(24)].join("\n");
+    violations(&trace).contains(&(5, "timer-runs-out"))
+}
+
+#[test]
+fn only_the_time_in_which_a_server_kept_logging_counts_against_it() {
+    let kinds = |times: &[u8]| {
+        let at = |time| format!(r#"{{"server":1,"event":"state","time":{time}}}"#);
+        let lines: Vec<String> =
+            [TIMER_STARTS.to_owned()].into_iter().chain(times.iter().map(at)).collect();
+        let (_, findings) = check(TraceReader::default(), &[("f", lines.join("\n").as_bytes())]);
+        let kinds = findings.lines().filter_map(|line| line.split([' ', ':']).nth(2));
+        kinds.collect::<Vec<_>>().join(", ")
+    };
+    assert_eq!(kinds(&[9, 18]), "");
+    assert_eq!(kinds(&[9, 18, 27, 36]), "timer-runs-out");
+    assert_eq!(kinds(&[50, 51, 100]), "silent-server");
+    assert_eq!(kinds(&[9, 50, 59, 68, 77]), "timer-runs-out, silent-server");
 }
 
 #[test]

@@ -134,8 +134,25 @@ proptest! {
         };
         let cut = cut.clamp(1, count - 1);
         let [early, late]: [String; 2] = [0..cut, cut..count].map(|range| range.map(line).collect());
-        prop_assert_eq!(findings(Some("state S{server} term {term}"), &[&late, &early]), "");
+        let found = findings(Some("state S{server} term {term}"), &[&late, &early]);
+        // A year with two digits can be taken for a day.
+        prop_assert!(found.lines().all(|line| layout > 2 && line.contains("ambiguous-input")), "{}", found);
     }
+}
+
+#[test]
+fn dates_whose_order_is_unknown_support_no_violation() {
+    let verdict = |dates: [&str; 2], terms: [u8; 2]| {
+        let line = |nth: usize| {
+            format!("{}/2025 10:00:00 raft: a became follower at term {}\n", dates[nth], terms[nth])
+        };
+        let (outcome, found) = check(reader(None), &[("f", (line(0) + &line(1)).as_bytes())]);
+        (outcome.summary.violations, found.contains("ambiguous-input"))
+    };
+    assert_eq!(verdict(["01/10", "03/09"], [5, 6]), (0, false));
+    assert_eq!(verdict(["10/01", "09/03"], [5, 6]), (0, true));
+    assert_eq!(verdict(["01/10", "03/19"], [6, 5]), (1, false));
+    assert_eq!(verdict(["01/10", "01/11"], [6, 5]), (1, false));
 }
 
 #[test]
@@ -190,7 +207,7 @@ fn servers_on_all_interfaces_differ_by_port_or_by_file() {
             )
         };
         let named = leads(1, 2).replace(&format!("{host}:1"), "10.0.0.1:1");
-        let has_rivals = |files: &[&str]| findings(None, files).contains("election-safety");
+        let has_rivals = |files: &[&str]| findings(None, files).contains("both lead term 5");
         assert!(has_rivals(&[&(leads(7, 5) + &leads(8, 5))]), "{host}");
         assert!(has_rivals(&[&(named.clone()
             + &named.replace(":1 ", ":2 ").replace("=2", "=3")

@@ -1,10 +1,11 @@
 //! Adapts a raft-rs server with in-memory storage to the differential test's `Node` interface.
 
-use slog::{Discard, Logger, o};
+use slog::{Logger, o};
 use tikv_raft::eraftpb::{Entry, Message, MessageType};
 use tikv_raft::storage::MemStorage;
 use tikv_raft::{Config, INVALID_ID, NO_LIMIT, RawNode, StateRole};
 
+use super::logged::Capture;
 use super::node::{Envelope, Kind, Node, View};
 
 /// The value written to `election_elapsed` before each step to detect a timer reset. The test never
@@ -138,7 +139,7 @@ impl Theirs {
 }
 
 fn node(config: &Config, storage: &MemStorage) -> RawNode<MemStorage> {
-    let logger = Logger::root(Discard, o!());
+    let logger = Logger::root(Capture, o!());
     RawNode::new(config, storage.clone(), &logger).expect("the config is valid")
 }
 

@@ -3,7 +3,7 @@
 //! A leader's line does not say whether a reply was sent before or after its sender's restart. It was
 //! sent before if the server never had the acknowledged entries again in that term.
 
-use crate::checker::knowledge::ObservedStep;
+use crate::checker::knowledge::CheckedStep;
 use crate::model::observation::{ObservedEvent, ObservedLog};
 
 /// How far a server's log has grown since a restart, within the term of that restart.
@@ -20,15 +20,15 @@ pub(super) enum CatchUp {
 
 impl CatchUp {
     /// Starts at the first log after a restart, if the server logs the requests that it receives.
-    pub(super) fn start(step: &ObservedStep, log: &ObservedLog) -> Self {
+    pub(super) fn start(step: &CheckedStep, log: &ObservedLog) -> Self {
         if step.before.appends_received > 0 { Self::SoFar(log.last_index()) } else { Self::Unknown }
     }
 
     /// Records a later line. `has_left` says whether a later term is on the disk.
-    pub(super) fn advance(&mut self, step: &ObservedStep, has_left: bool) {
+    pub(super) fn advance(&mut self, step: &CheckedStep, has_left: bool) {
         let Self::SoFar(reached) = *self else { return };
         let log = step.after.log.as_ref();
-        let is_hidden = step.cluster.line.has_unusable_message
+        let is_hidden = step.cluster.line.has_unusable_message()
             || matches!(step.event, ObservedEvent::Restarted | ObservedEvent::Crashed)
             || log.is_none() && step.received().and(step.leader_request()).is_some();
         let reached = log.map_or(reached, |log| log.last_index().max(reached));

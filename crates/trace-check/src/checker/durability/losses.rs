@@ -1,5 +1,6 @@
 //! Compares a server's logs with the evidence about its disk and about the commits.
 
+use std::mem;
 use std::rc::Rc;
 
 use text::key;
@@ -10,7 +11,7 @@ use super::evidence::{Evidence, LoadedLog};
 use super::majorities::{Lacked, Majorities};
 use super::unproven;
 use crate::checker::committed::CommittedLog;
-use crate::checker::knowledge::{Losses, ObservedStep};
+use crate::checker::knowledge::{CheckedStep, Losses};
 use crate::checker::rules::{LOG_PERSISTED, STATE_MACHINE_SAFETY};
 use crate::model::location::Position;
 use crate::model::observation::{ObservedEvent, ObservedLog};
@@ -21,12 +22,12 @@ pub(crate) type EarlierLoss = (&'static str, Position, TraceReason);
 
 /// Returns whether the line's term is on the disk, so that the server has left the earlier terms
 /// for good.
-fn is_term_written(step: &ObservedStep) -> bool {
-    !step.cluster.line.may_be_unwritten || step.is_restart()
+fn is_term_written(step: &CheckedStep) -> bool {
+    !step.cluster.line.may_be_unwritten() || step.is_restart()
 }
 
 /// Returns the entries that the line's log lacks, although they were committed before the line.
-pub(super) fn lacked_commits(step: &ObservedStep, earlier_commit: u64) -> Option<Lacked> {
+pub(super) fn lacked_commits(step: &CheckedStep, earlier_commit: u64) -> Option<Lacked> {
     let (log, committed) = (step.after.log.as_ref()?, &step.cluster.committed);
     // A server that has left a term cannot join one of that term's majorities any more.
     let left = step.term().filter(|_| is_term_written(step)).and_then(|term| term.checked_sub(1));
@@ -35,10 +36,33 @@ pub(super) fn lacked_commits(step: &ObservedStep, earlier_commit: u64) -> Option
 }
 
 impl Evidence {
-    /// Checks the first log that a server shows after a restart.
-    pub(super) fn check_loaded_log(
+    /// Compares a line with what must be on its server's disk.
+    pub(super) fn check_own_disk(
         &mut self,
-        step: &ObservedStep,
+        step: &CheckedStep,
+        is_ordered: bool,
+        is_interleaved: bool,
+    ) -> Losses {
+        let dated = self.date_loss(step);
+        self.follow_catch_up(step);
+        let losses = match &step.after.log {
+            Some(log) if mem::take(&mut self.awaits_log) => {
+                self.check_loaded_log(step, log, is_ordered)
+            }
+            Some(log) => {
+                // An appended excerpt can start in the current term, so this needs more evidence.
+                let while_running = self.check_running_log(step, log, is_ordered && is_interleaved);
+                Losses { while_running, ..Losses::default() }
+            }
+            None => Losses::default(),
+        };
+        Losses { in_restart: losses.in_restart.or(dated), ..losses }
+    }
+
+    /// Checks the first log that a server shows after a restart.
+    fn check_loaded_log(
+        &mut self,
+        step: &CheckedStep,
         log: &Rc<ObservedLog>,
         is_ordered: bool,
     ) -> Losses {
@@ -64,7 +88,7 @@ impl Evidence {
         }
         let acknowledged = self.disk.missing_acknowledged(log, peers).last();
         self.undated_loss = acknowledged.filter(|_| term.is_none() && is_term_written(step));
-        let position = cluster.line.position;
+        let position = cluster.position;
         self.loaded = written_term.map(|term| {
             let acknowledged = self.disk.acknowledged_below(term, Witness::Itself).collect();
             let catch_up = CatchUp::start(step, log);
@@ -77,9 +101,9 @@ impl Evidence {
     }
 
     /// Checks the log of a running server, unless it only extends the one before.
-    pub(super) fn check_running_log(
+    fn check_running_log(
         &mut self,
-        step: &ObservedStep,
+        step: &CheckedStep,
         log: &ObservedLog,
         is_ordered: bool,
     ) -> Option<u64> {
@@ -96,7 +120,7 @@ impl Evidence {
 
     /// Returns the entry that a restart without a term has lost, if this line shows that the server
     /// is still in the term in which it acknowledged the entry.
-    pub(super) fn date_loss(&mut self, step: &ObservedStep) -> Option<u64> {
+    fn date_loss(&mut self, step: &CheckedStep) -> Option<u64> {
         let term = step.term()?;
         let (_, lost) =
             self.undated_loss.take().filter(|(acknowledged_in, _)| term <= *acknowledged_in)?;
@@ -105,7 +129,7 @@ impl Evidence {
     }
 
     /// Records a line that follows the loaded log.
-    pub(super) fn follow_catch_up(&mut self, step: &ObservedStep) {
+    fn follow_catch_up(&mut self, step: &CheckedStep) {
         if let Some(LoadedLog { term, catch_up, .. }) = &mut self.loaded {
             catch_up.advance(step, step.term() > Some(*term) && is_term_written(step));
         }

@@ -43,6 +43,7 @@ pub(super) struct CommitReport<'a> {
 #[derive(Clone, Debug)]
 struct Commit {
     by: String,
+    /// The members, or no set if the trace has yet to report any.
     members: Members,
     closeness: Closeness,
     /// The servers that are not in the entry's majority.
@@ -56,6 +57,7 @@ impl Commit {
             (2 * count).cmp(&members.len())
         });
         match (self.closeness, has_membership_changed) {
+            _ if self.members.is_empty() => false,
             // Joint consensus needs a majority of each set.
             (Closeness::Same, _) => shares.any(Ordering::is_ge),
             (Closeness::Adjacent, false) => shares.all(Ordering::is_ge),
@@ -65,6 +67,19 @@ impl Commit {
             }
             (Closeness::Unknown, true) => false,
         }
+    }
+
+    /// Reports that the entry at `index` has no majority, now that `server` is ruled out too.
+    fn describe_loss(&self, index: u64, server: &str) -> TraceReason {
+        let names: BTreeSet<&str> = self.members_ruled_out().collect();
+        let reason = TraceReason::new(key!("trace-majority-lost")).with("entry", index);
+        let reason = reason.with("server", server).with("other", self.by.as_str());
+        reason.with("servers", Vec::from_iter(names).join(", "))
+    }
+
+    fn members_ruled_out(&self) -> impl Iterator<Item = &str> {
+        let is_member = |name: &&String| self.members.iter().any(|set| set.contains(*name));
+        self.ruled_out.iter().filter(is_member).map(String::as_str)
     }
 }
 
@@ -77,21 +92,37 @@ pub(super) struct Majorities {
     commits: BTreeMap<u64, Commit>,
     /// The first membership that a line reported.
     first_members: Vec<BTreeSet<String>>,
-    has_membership_changed: bool,
+    /// Whether the trace has reported another membership, or has a gap in which it could have.
+    pub(super) has_membership_changed: bool,
 }
 
 impl Majorities {
-    pub(super) fn is_empty(&self) -> bool {
-        self.commits.is_empty()
+    /// Returns whether the members are known for some commit.
+    pub(super) fn are_known(&self) -> bool {
+        self.commits.last_key_value().is_some_and(|(_, commit)| !commit.members.is_empty())
     }
 
-    /// Records the membership that a line reports, if it has one.
-    pub(super) fn record_members(&mut self, members: &[BTreeSet<String>]) {
-        if self.first_members.is_empty() {
-            self.first_members = members.to_vec();
+    /// Records the membership that a line reports, if it has one. The first one also applies to the
+    /// commits before it, so this reports the earliest of them that has lost its majority.
+    pub(super) fn record_members(&mut self, members: &[BTreeSet<String>]) -> Option<TraceReason> {
+        if members.is_empty() || !self.first_members.is_empty() {
+            self.has_membership_changed |= !members.is_empty() && members != self.first_members;
+            return None;
         }
-        self.has_membership_changed =
-            self.has_membership_changed || !members.is_empty() && members != self.first_members;
+        self.first_members = members.to_vec();
+        let (members, mut found) = (Members::from(members), None);
+        for (index, commit) in
+            self.commits.iter_mut().filter(|(_, commit)| commit.members.is_empty())
+        {
+            commit.members = members.clone();
+            if found.is_none() && commit.has_lost_majority(self.has_membership_changed) {
+                found = commit
+                    .members_ruled_out()
+                    .last()
+                    .map(|last| commit.describe_loss(*index, last));
+            }
+        }
+        found
     }
 
     /// Returns the only membership that the trace has reported so far.
@@ -100,10 +131,20 @@ impl Majorities {
         is_fixed.then_some(&self.first_members)
     }
 
-    /// Returns whether a report without acknowledgments would add anything.
-    pub(super) fn is_news(&self, index: u64, closeness: Closeness) -> bool {
-        let known = self.commits.get(&index);
-        known.is_none_or(|commit| closeness > commit.closeness)
+    /// Records a commit that a line shows without its acknowledgments, unless it adds nothing.
+    pub(super) fn record_shown(
+        &mut self,
+        index: u64,
+        by: &str,
+        reported: Option<&[BTreeSet<String>]>,
+        closeness: Closeness,
+    ) {
+        let is_news =
+            index > 0 && self.commits.get(&index).is_none_or(|known| closeness > known.closeness);
+        if is_news && (reported.is_some() || !self.has_membership_changed) {
+            let members = &reported.unwrap_or(&self.first_members).to_vec();
+            self.record(CommitReport { index, by, members, closeness, silent: Vec::new() });
+        }
     }
 
     pub(super) fn record(&mut self, report: CommitReport) {
@@ -141,13 +182,7 @@ impl Majorities {
             let was_lost = commit.has_lost_majority(has_changed);
             commit.ruled_out.push(server.to_owned());
             if found.is_none() && !was_lost && commit.has_lost_majority(has_changed) {
-                let is_member =
-                    |name: &&String| commit.members.iter().any(|set| set.contains(*name));
-                let names: BTreeSet<&str> =
-                    commit.ruled_out.iter().filter(is_member).map(String::as_str).collect();
-                let reason = TraceReason::new(key!("trace-majority-lost")).with("entry", *index);
-                let reason = reason.with("server", server).with("other", commit.by.as_str());
-                found = Some(reason.with("servers", Vec::from_iter(names).join(", ")));
+                found = Some(commit.describe_loss(*index, server));
             }
         }
         found

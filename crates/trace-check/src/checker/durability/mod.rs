@@ -15,7 +15,6 @@ mod unanswered;
 mod unproven;
 
 use std::collections::BTreeMap;
-use std::mem;
 
 use self::disk::{EarlierReplies, Prefix};
 use self::evidence::Evidence;
@@ -24,7 +23,7 @@ use self::majorities::{Closeness, CommitReport, Majorities};
 use self::order::LineOrder;
 pub(super) use self::unproven::unproven_loss;
 use super::committed::CommittedLog;
-use super::knowledge::{ClusterKnowledge, KnownServer, Losses, ObservedStep};
+use super::knowledge::{CheckedStep, ClusterKnowledge, KnownServer, Losses};
 use super::shown_commits::ShownCommits;
 use crate::model::observation::{Observation, ObservedEvent, ObservedRpc, ObservedState};
 use crate::model::reason::TraceReason;
@@ -61,8 +60,9 @@ impl Durability {
         });
     }
 
-    /// Records that requests in `term` may be missing from the trace.
-    pub(super) fn forget_requests(&mut self, term: u64) {
+    /// Records that requests in `term`, and changes of the membership, may be missing from the trace.
+    pub(super) fn skip_gap(&mut self, term: u64) {
+        self.majorities.has_membership_changed = true;
         for evidence in self.servers.values_mut() {
             evidence.requests.give_up(term);
             evidence.snapshots.give_up(term);
@@ -117,32 +117,16 @@ impl Durability {
     }
 
     /// Records a step, and returns what it shows to be lost.
-    pub(super) fn observe(&mut self, step: &ObservedStep, commits: ShownCommits) -> Losses {
-        self.majorities.record_members(&step.after.members);
+    pub(super) fn observe(&mut self, step: &CheckedStep, commits: ShownCommits) -> Losses {
+        let lost_earlier = self.majorities.record_members(&step.after.members);
         let Self { servers, majorities, order, .. } = self;
-        let (losses, is_ordered) = update(servers, step.server, |evidence| {
+        let (mut losses, is_ordered) = update(servers, step.server, |evidence| {
             let is_ordered = order.holds_for(evidence.start);
             let has_promises = self.known_commit > 0 || evidence.disk.has_acknowledgments();
-            let dated = evidence.date_loss(step);
-            evidence.follow_catch_up(step);
-            let mut losses = match &step.after.log {
-                Some(log) if mem::take(&mut evidence.awaits_log) => {
-                    evidence.check_loaded_log(step, log, is_ordered)
-                }
-                Some(log) => {
-                    // An appended excerpt can start in the current term, so this needs more evidence.
-                    let is_ordered = is_ordered && order.is_interleaved;
-                    let while_running = evidence.check_running_log(step, log, is_ordered);
-                    Losses { while_running, ..Losses::default() }
-                }
-                None => Losses::default(),
-            };
-            losses.in_restart = losses.in_restart.or(dated);
+            let mut losses = evidence.check_own_disk(step, is_ordered, order.is_interleaved);
+            (losses.has_promises, losses.has_majorities) = (has_promises, majorities.are_known());
             let earlier_commit = if is_ordered { self.known_commit } else { evidence.known_commit };
-            (losses.has_promises, losses.has_majorities) = (has_promises, !majorities.is_empty());
-            if losses.has_majorities
-                && let Some(lacked) = lacked_commits(step, earlier_commit)
-            {
+            if let Some(lacked) = lacked_commits(step, earlier_commit) {
                 losses.majority = majorities.rule_out(step.server, lacked, &mut evidence.lacked);
             }
             persisted::record_state(&mut evidence.disk, step);
@@ -154,6 +138,7 @@ impl Durability {
             }
             (losses, is_ordered)
         });
+        losses.majority = lost_earlier.or(losses.majority);
         self.record_commits(step, commits, is_ordered);
         self.record_message(step);
         losses
@@ -212,48 +197,57 @@ impl Durability {
     }
 
     /// Starts to track the majorities for a line's commits.
-    fn record_commits(&mut self, step: &ObservedStep, commits: ShownCommits, is_ordered: bool) {
-        let line = &step.cluster.line;
+    fn record_commits(&mut self, step: &CheckedStep, commits: ShownCommits, is_ordered: bool) {
         if commits.highest() > self.known_commit {
             self.known_commit = commits.highest();
-            self.order.advance(1, line.time);
+            self.order.advance(1, step.cluster.time);
         }
-        // An application log shows the members only in part, and a guessed server may be none.
-        if line.system.is_some() || line.is_server_unconfirmed {
+        // An application log shows the members only in part.
+        if step.cluster.line.system.is_some() {
             return;
         }
         if let Some(report) = counted_commit(step) {
             self.majorities.record(report);
         }
         // A server that learns of a commit from a request may be far behind with its membership.
-        let requested = commits.requested.map(|(index, request)| (index, request.from.as_str()));
-        let requested = requested.map(|(index, by)| (index, by, Closeness::Unknown));
-        let reported = step.reported_members();
-        // In a concatenation, the leader's lines about a change of members may still follow.
-        let may_lead = step.after.role.is_none() || step.is_leader();
-        let is_informed = is_ordered && (self.order.is_interleaved || may_lead);
-        // The state machine may be several changes behind the commit index.
-        let is_recent =
-            step.after.commit == Some(commits.own) || self.majorities.fixed_members().is_some();
-        let is_current = reported.is_some() && is_informed && is_recent;
-        let closeness = if is_current { Closeness::Adjacent } else { Closeness::Unknown };
-        for (index, by, closeness) in
-            requested.into_iter().chain([(commits.own, step.server, closeness)])
-        {
-            if let Some(members) = reported.or(self.majorities.fixed_members())
-                && index > 0
-                && self.majorities.is_news(index, closeness)
-            {
-                let (members, silent) = (&members.to_vec(), Vec::new());
-                self.majorities.record(CommitReport { index, by, members, closeness, silent });
-            }
+        if let Some((index, request)) = commits.requested {
+            self.majorities.record_shown(
+                index,
+                &request.from,
+                step.reported_members(),
+                Closeness::Unknown,
+            );
         }
+        let closeness = self.closeness_to_own_commit(step, commits.own, is_ordered);
+        self.majorities.record_shown(commits.own, step.server, step.reported_members(), closeness);
+    }
+
+    /// Returns how close a server's members are to those that committed its entries up to `index`.
+    ///
+    /// A change begins only after the previous one is committed, so a server's members are at most
+    /// one change away from those at its commit index.
+    fn closeness_to_own_commit(
+        &self,
+        step: &CheckedStep,
+        index: u64,
+        is_ordered: bool,
+    ) -> Closeness {
+        if step.reported_members().is_none() || !is_ordered {
+            return Closeness::Unknown;
+        }
+        // The state machine may be several changes behind the commit index.
+        if step.after.commit != Some(index) && self.majorities.fixed_members().is_none() {
+            return Closeness::Unknown;
+        }
+        // In a concatenation, the leader's lines about a change may still follow.
+        let may_lead = step.after.role.is_none() || step.is_leader();
+        if self.order.is_interleaved || may_lead { Closeness::Adjacent } else { Closeness::Unknown }
     }
 
     /// Records what a line's message proves about its sender, and what its receiver can answer.
-    fn record_message(&mut self, step: &ObservedStep) {
+    fn record_message(&mut self, step: &CheckedStep) {
         let Self { servers, order, .. } = self;
-        if let Some(term) = step.term().filter(|_| step.cluster.line.has_unusable_message) {
+        if let Some(term) = step.term().filter(|_| step.cluster.line.has_unusable_message()) {
             // The message may be a shorter request than all the others.
             for evidence in servers.values_mut() {
                 evidence.requests.record_sent(term, Prefix::default());
@@ -262,7 +256,7 @@ impl Durability {
         let Some(message) = step.event.message() else { return };
         let is_between_servers = message.from != message.to && message.rpc != ObservedRpc::Other;
         let Some(term) = message.term.filter(|_| is_between_servers) else { return };
-        order.advance(term, step.cluster.line.time);
+        order.advance(term, step.cluster.time);
         let is_ordered = update(servers, &message.from, |sender| {
             let is_ordered = order.holds_for(sender.start);
             persisted::record_message(sender, step, (message, term), is_ordered);
@@ -277,14 +271,14 @@ impl Durability {
 }
 
 /// Returns the commit that a leader makes in this step, if its members or all its replies are known.
-fn counted_commit<'a>(step: &'a ObservedStep) -> Option<CommitReport<'a>> {
+fn counted_commit<'a>(step: &'a CheckedStep) -> Option<CommitReport<'a>> {
     // A leader has counted the replicas of any entry that it has appended and now shows as committed.
     let is_watched = |index: &u64| step.before.watched_after.is_some_and(|end| end < *index);
     let is_first = step.before.commit_in_term.is_none() && step.is_same_term() && step.is_leader();
     let first_commit = step.after.commit.filter(|index| is_first && is_watched(index));
     let index = step.new_leader_commit().or(first_commit)?;
     let has_all_acks = step.has_all_acks() || step.cluster.reports_acks && is_watched(&index);
-    if !has_all_acks && step.reported_members().is_none() {
+    if !has_all_acks && step.reported_members().is_none() || step.has_unknown_members() {
         return None;
     }
     // Without `members`, the cluster may be larger, but its other servers are silent too.

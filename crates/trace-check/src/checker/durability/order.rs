@@ -4,18 +4,19 @@
 
 use crate::checker::knowledge::ClusterKnowledge;
 
-/// How a server's first line compares with the lines before it.
+/// How a server's first lines compare with the lines before them.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
 pub(super) enum Start {
     /// The server has no line yet.
     #[default]
     Unseen,
-    /// Its lines have shown neither a term nor an earlier time.
-    Undecided,
+    /// Its only line so far is in the cluster's current term or a later one.
+    InCurrentTerm,
+    /// Its first line has a later time than the commits and messages before it, if there are any.
     InOrder,
-    /// Its file was appended to the others, or it started late.
-    EarlierTerm,
     EarlierTime,
+    /// Its file may have been appended to the others, or it may have started late.
+    Doubtful,
 }
 
 /// The evidence about the order of a run's lines.
@@ -50,15 +51,18 @@ impl LineOrder {
             self.is_interleaved = start != Start::Unseen;
             server.clone_into(&mut self.previous_server);
         }
-        if !matches!(start, Start::Unseen | Start::Undecided) {
-            return start;
-        }
-        let time = cluster.line.time;
-        match term {
-            _ if time.is_some() && time < self.time => Start::EarlierTime,
-            Some(term) if term < self.term => Start::EarlierTerm,
-            Some(_) => Start::InOrder,
-            None => Start::Undecided,
+        let times = cluster.time.zip(self.time);
+        match start {
+            Start::Unseen if times.is_some_and(|(own, earlier)| own < earlier) => {
+                Start::EarlierTime
+            }
+            Start::Unseen if cluster.has_gap && times.is_none() => Start::Doubtful,
+            Start::Unseen if self.term == 0 => Start::InOrder,
+            Start::Unseen if term < Some(self.term) => Start::Doubtful,
+            Start::Unseen if times.is_some() => Start::InOrder,
+            Start::Unseen => Start::InCurrentTerm,
+            Start::InCurrentTerm => Start::Doubtful,
+            _ => start,
         }
     }
 
@@ -67,8 +71,8 @@ impl LineOrder {
         match start {
             _ if self.is_merged => false,
             Start::EarlierTime => false,
-            Start::EarlierTerm => self.is_interleaved,
-            Start::Unseen | Start::Undecided | Start::InOrder => true,
+            Start::Doubtful => self.is_interleaved,
+            Start::Unseen | Start::InCurrentTerm | Start::InOrder => true,
         }
     }
 }

@@ -3,12 +3,12 @@
 use super::disk::{KnownDisk, Prefix, Witness};
 use super::evidence::Evidence;
 use super::unanswered::UnansweredRequests;
-use crate::checker::knowledge::ObservedStep;
+use crate::checker::knowledge::CheckedStep;
 use crate::model::observation::{ObservedEntryId, ObservedMessage, ObservedRpc};
 use crate::model::options::TraceOption;
 
 /// Records the parts of a line's state that are certainly on the disk.
-pub(super) fn record_state(disk: &mut KnownDisk, step: &ObservedStep) {
+pub(super) fn record_state(disk: &mut KnownDisk, step: &CheckedStep) {
     let (after, line) = (step.after, &step.cluster.line);
     // A server leads only with its peers' votes, and gets a reply only to a request that has left.
     let has_peers =
@@ -16,7 +16,7 @@ pub(super) fn record_state(disk: &mut KnownDisk, step: &ObservedStep) {
     let is_answered = step.received().is_some_and(|reply| {
         reply.term == after.term && reply.rpc == ObservedRpc::RequestVoteReply { granted: true }
     });
-    if let Some(term) = after.term.filter(|_| line.may_be_unwritten) {
+    if let Some(term) = after.term.filter(|_| line.may_be_unwritten()) {
         if step.is_restart() {
             disk.record_vote(term, after.voted_for.as_ref().and_then(Option::as_deref));
         } else if is_answered || step.is_leader() && has_peers() {
@@ -39,8 +39,8 @@ pub(super) fn record_state(disk: &mut KnownDisk, step: &ObservedStep) {
 }
 
 /// Records a received `AppendEntries`, unless the line shows that it was rejected.
-pub(super) fn record_request(requests: &mut UnansweredRequests, step: &ObservedStep) {
-    if step.cluster.line.has_unusable_message {
+pub(super) fn record_request(requests: &mut UnansweredRequests, step: &CheckedStep) {
+    if step.cluster.line.has_unusable_message() {
         requests.give_up(step.term().or(step.before.last_known.term).unwrap_or_default());
     }
     let Some(request) = step.received() else { return };
@@ -64,7 +64,7 @@ pub(super) fn record_request(requests: &mut UnansweredRequests, step: &ObservedS
 
 /// Records a received `InstallSnapshot`. A reply acknowledges the snapshot only if the line shows it
 /// installed, because a server also replies to a chunk, and to a snapshot that it does not need.
-pub(super) fn record_snapshot(snapshots: &mut UnansweredRequests, step: &ObservedStep) {
+pub(super) fn record_snapshot(snapshots: &mut UnansweredRequests, step: &CheckedStep) {
     let received = step.received();
     let request_term = received.and_then(|request| request.term);
     let term = || step.term().or(step.before.last_known.term).max(request_term).unwrap_or_default();
@@ -78,7 +78,7 @@ pub(super) fn record_snapshot(snapshots: &mut UnansweredRequests, step: &Observe
             let end = index.map(|index| Prefix { index, term: request.last_term });
             snapshots.push(term(), end.unwrap_or_default());
         }
-        _ if step.cluster.line.has_unusable_message => snapshots.give_up(term()),
+        _ if step.cluster.line.has_unusable_message() => snapshots.give_up(term()),
         _ => {}
     }
 }
@@ -98,7 +98,7 @@ pub(super) fn request_end(rpc: &ObservedRpc) -> Prefix {
 /// sends. `is_ordered` says whether the sender's lines are in order with the others'.
 pub(super) fn record_message(
     sender: &mut Evidence,
-    step: &ObservedStep,
+    step: &CheckedStep,
     (message, term): (&ObservedMessage, u64),
     is_ordered: bool,
 ) {
@@ -135,7 +135,7 @@ pub(super) fn record_message(
 }
 
 /// Returns the term of the entry at `index` in the log of the leader whom the line's reply is for.
-fn leader_term_at(step: &ObservedStep, index: u64) -> Option<u64> {
+fn leader_term_at(step: &CheckedStep, index: u64) -> Option<u64> {
     let reply = step.event.message()?;
     if let Some(log) = step.leader_log(reply.term?) {
         return if index > log.last_index() { reply.term } else { log.term_at(index) };

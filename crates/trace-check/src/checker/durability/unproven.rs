@@ -2,13 +2,13 @@
 
 use text::key;
 
-use crate::checker::knowledge::{KnownServer, ObservedStep};
+use crate::checker::knowledge::{CheckedStep, KnownServer};
 use crate::model::observation::{ObservedLog, ObservedState};
 use crate::model::options::{TraceOption, TraceOptions};
 use crate::model::reason::TraceReason;
 
 /// Returns an entry that the server had shown or committed, and that `log` no longer has.
-pub(super) fn missing_entry(step: &ObservedStep, log: &ObservedLog) -> Option<u64> {
+pub(super) fn missing_entry(step: &CheckedStep, log: &ObservedLog) -> Option<u64> {
     let before = step.before.last_known.log.as_deref();
     // An entry of a later term is no loss: it has replaced the one that the server showed before.
     let is_reverted = |lost: &u64| log.term_at(*lost) < before.and_then(|log| log.term_at(*lost));
@@ -19,7 +19,7 @@ pub(super) fn missing_entry(step: &ObservedStep, log: &ObservedLog) -> Option<u6
 }
 
 /// Returns the index after the end of `log`, if the server had reached it before.
-pub(super) fn first_cut_off(step: &ObservedStep, log: &ObservedLog) -> Option<u64> {
+pub(super) fn first_cut_off(step: &CheckedStep, log: &ObservedLog) -> Option<u64> {
     let last = step.before.last_known.log.as_deref().map_or(0, ObservedLog::last_index);
     Some(log.last_index() + 1).filter(|next| *next <= last.max(step.before.reached))
 }

@@ -3,9 +3,10 @@
 use std::collections::{BTreeMap, BTreeSet, HashMap, HashSet};
 use std::mem::{Discriminant, discriminant};
 
-use super::{KnownLine, KnownServer, LogChange};
+use super::{KnownServer, LogChange};
 use crate::checker::committed::{CommittedEntry, CommittedLog};
-use crate::format::Applied;
+use crate::format::{Applied, LineMetadata};
+use crate::model::location::Position;
 use crate::model::observation::{ObservedEvent, ObservedMessage, ObservedRpc, ObservedState};
 use crate::model::options::{TraceOption, TraceOptions};
 
@@ -14,14 +15,12 @@ use crate::model::options::{TraceOption, TraceOptions};
 pub(crate) struct ClusterKnowledge {
     /// The names of all servers seen so far.
     pub(crate) names: BTreeSet<String>,
-    /// The same names, without those that are only guessed from a file's name.
-    pub(crate) voters: BTreeSet<String>,
+    /// Whether lines are missing before the current one. They may be the only ones to name a server.
+    pub(crate) has_gap: bool,
+    /// Whether a gap has made the membership unknown until a line reports it again.
+    pub(crate) has_lost_members: bool,
     /// The leader of each term.
     pub(crate) leaders: BTreeMap<u64, String>,
-    /// For each term whose leader was first named by another server, that server.
-    pub(crate) leader_witnesses: BTreeMap<u64, String>,
-    /// Whether two leaders of a term have turned out to belong to different clusters.
-    pub(crate) has_several_clusters: bool,
     /// The servers that appeared as the leader in a term that already had one.
     pub(crate) rival_leaders: BTreeSet<(u64, String)>,
     /// The first server to send an `AppendEntries` in each term.
@@ -58,7 +57,10 @@ pub(crate) struct ClusterKnowledge {
     pub(crate) sent: HashMap<Discriminant<ObservedRpc>, HashSet<u64>>,
     pub(crate) requests: KnownRequests,
     pub(crate) options: TraceOptions,
-    pub(crate) line: KnownLine,
+    /// The line being checked, its position, and its time if that is numeric.
+    pub(crate) line: LineMetadata,
+    pub(crate) position: Position,
+    pub(crate) time: Option<f64>,
 }
 
 /// The clients' commands and reads, by request id.
@@ -96,17 +98,10 @@ impl KnownRequests {
 }
 
 impl ClusterKnowledge {
-    pub(crate) fn register(&mut self, server: &str, event: &ObservedEvent, state: &ObservedState) {
-        if self.voters.len() < self.names.len() {
-            let named = state.voted_for.iter().flatten().chain(state.members.iter().flatten());
-            self.voters.extend(named.filter(|name| self.names.contains(*name)).cloned());
-        }
+    pub(crate) fn register(&mut self, server: &str, event: &ObservedEvent) {
         let mut add_name = |name: &str| {
-            if !self.voters.contains(name) {
+            if !self.names.contains(name) {
                 self.names.insert(name.to_owned());
-                if name != server || !self.line.is_server_unconfirmed {
-                    self.voters.insert(name.to_owned());
-                }
             }
         };
         add_name(server);
@@ -156,22 +151,13 @@ impl ClusterKnowledge {
 
     /// Returns whether the state in the current line was on the disk when the line was written.
     pub(crate) fn writes_before_logging(&self) -> bool {
-        !self.options.has(TraceOption::Etcd) && !self.line.may_be_unwritten
+        !self.options.has(TraceOption::Etcd) && !self.line.may_be_unwritten()
     }
 
     /// Records the term of a committed entry, unless another server has reported one.
     pub(crate) fn record_committed(&mut self, index: u64, term: u64, server: &str) {
         let entry = || CommittedEntry { term, by: server.to_owned() };
         self.committed.entries.entry(index).or_insert_with(entry);
-    }
-
-    /// Forgets the leaders and entries of a cluster that has started over.
-    pub(crate) fn forget_history(&mut self) {
-        self.leaders.clear();
-        self.leader_witnesses.clear();
-        self.rival_leaders.clear();
-        self.committed = CommittedLog::default();
-        self.previous_terms.clear();
     }
 
     /// Records the sender of a received `AppendEntries`.
@@ -205,10 +191,7 @@ impl ClusterKnowledge {
             return;
         };
         if let Some(leader) = self.line.leader(server, state) {
-            let first = self.leaders.entry(term).or_insert_with(|| {
-                self.leader_witnesses.extend((leader != server).then(|| (term, server.to_owned())));
-                leader.to_owned()
-            });
+            let first = self.leaders.entry(term).or_insert_with(|| leader.to_owned());
             if first != leader {
                 self.rival_leaders.insert((term, leader.to_owned()));
             }

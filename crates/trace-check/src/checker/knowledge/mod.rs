@@ -1,14 +1,12 @@
 //! Everything that the checker has learned from a trace about each server and about the cluster.
-//! The rules read it through [`ObservedStep`], which describes one event at one server.
+//! The rules read it through [`CheckedStep`], which describes one event at one server.
 
 mod change;
 mod cluster;
-mod line;
 mod server;
 mod step;
 
 pub(crate) use self::change::LogChange;
 pub(crate) use self::cluster::{ClusterKnowledge, newly_committed};
-pub(crate) use self::line::KnownLine;
 pub(crate) use self::server::{KnownServer, SenderLog};
-pub(crate) use self::step::{Losses, MAX_INITIAL_TERM, ObservedStep};
+pub(crate) use self::step::{CheckedStep, Losses};

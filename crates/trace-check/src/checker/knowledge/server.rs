@@ -3,10 +3,10 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
 
-use super::KnownLine;
 use crate::checker::applied::AppliedEntries;
 use crate::checker::states::PossibleStates;
-use crate::format::Applied;
+use crate::checker::timer::Timer;
+use crate::format::{Applied, LineMetadata};
 use crate::model::observation::{
     FinalState, ObservedEntryId, ObservedEvent, ObservedLog, ObservedMessage, ObservedRole,
     ObservedRpc, ObservedState,
@@ -53,8 +53,7 @@ pub(crate) struct KnownServer {
     pub(crate) match_indexes: BTreeMap<String, u64>,
     /// The term and last log entry in each candidate's latest `RequestVote`.
     pub(crate) vote_requests: BTreeMap<String, (Option<u64>, ObservedEntryId)>,
-    /// The time when the election timer was last reset, and the timeout that was chosen then.
-    pub(crate) timer: Option<(f64, f64)>,
+    pub(crate) timer: Option<Timer>,
     /// The number of `AppendEntries` received in the current term.
     pub(crate) appends_received: u64,
     /// The number of `AppendEntries` replies received from each follower in the current term.
@@ -146,16 +145,13 @@ impl KnownServer {
         self.match_indexes.clear();
     }
 
-    /// Forgets everything that lines missing from the trace could have changed. The term, the vote
-    /// in that term and the committed entries remain valid.
+    /// Forgets everything that lines missing from the trace could have changed, which may include
+    /// a restart. The term can only have grown, and the vote holds for that term.
     pub(crate) fn forget_recent_steps(&mut self) {
         let (term, voted_for) = (self.last_known.term, self.last_known.voted_for.take());
         *self = Self {
             last_known: ObservedState { term, voted_for, ..ObservedState::default() },
-            committed: self.committed,
-            reached: self.reached,
             max_answered_index: self.max_answered_index,
-            compared_up_to: self.compared_up_to,
             ..Self::default()
         };
     }
@@ -196,7 +192,7 @@ impl KnownServer {
         &mut self,
         event: &ObservedEvent,
         after: &ObservedState,
-        line: &KnownLine,
+        line: &LineMetadata,
         reports_restores: bool,
     ) {
         if let Some(Applied::Snapshot(index)) = line.applied {
@@ -240,13 +236,6 @@ impl KnownServer {
         FinalState { term, role, last_index, commit, applied }
     }
 
-    /// If the election timer has been running for more than twice its timeout, returns the elapsed
-    /// time and the timeout. The factor of two allows for real timers firing late.
-    pub(crate) fn overdue_timer(&self, time: Option<f64>) -> Option<(f64, f64)> {
-        let (since, timeout) = self.timer?;
-        Some((time? - since, timeout)).filter(|(waited, _)| *waited > 2.0 * timeout)
-    }
-
     /// Forgets, at a restart, the commits beyond those that must be on the disk.
     pub(crate) fn forget_commits_after(&mut self, index: u64) {
         self.committed = self.committed.min(index);
@@ -269,9 +258,10 @@ impl KnownServer {
     /// have no timer.
     pub(crate) fn update_timer(&mut self, event: &ObservedEvent, time: Option<f64>) {
         let timeout = self.last_known.new_timeout.as_ref();
-        if timeout.is_some() || self.overdue_timer(time).is_some() {
-            self.timer = time.zip(timeout.and_then(|timeout| timeout.parse().ok()));
-        }
+        self.timer = match timeout.and_then(|timeout| timeout.parse().ok()) {
+            Some(timeout) => time.map(|time| Timer::start(time, timeout)),
+            None => self.timer.and_then(|timer| timer.after_line(event, time)),
+        };
         // A line without a role does not show whether a vote has decided the election.
         let may_have_won = self.previous_line.role.is_none()
             && event

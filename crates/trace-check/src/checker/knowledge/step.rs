@@ -10,9 +10,6 @@ use crate::model::observation::{
 };
 use crate::model::reason::TraceReason;
 
-/// The highest term in which a new cluster holds its first election.
-pub(crate) const MAX_INITIAL_TERM: u64 = 2;
-
 /// The entries that a step shows to be missing.
 #[derive(Default)]
 pub(crate) struct Losses {
@@ -31,7 +28,7 @@ pub(crate) struct Losses {
 }
 
 /// One step of a server, together with everything that the checker knew before the step.
-pub(crate) struct ObservedStep<'a> {
+pub(crate) struct CheckedStep<'a> {
     pub(crate) server: &'a str,
     pub(crate) event: &'a ObservedEvent,
     pub(crate) before: &'a KnownServer,
@@ -46,7 +43,7 @@ pub(crate) struct ObservedStep<'a> {
     pub(crate) others: &'a BTreeMap<String, Box<KnownServer>>,
 }
 
-impl ObservedStep<'_> {
+impl CheckedStep<'_> {
     /// Returns the term after the step, or `None` if the line omits it. We do not fall back on the
     /// last known term, because the term may have changed since it was reported.
     pub(crate) fn term(&self) -> Option<u64> {
@@ -76,7 +73,7 @@ impl ObservedStep<'_> {
     /// Returns whether another server's last term may be one that it loses in a restart and then
     /// enters again, before it sends the line's message.
     pub(crate) fn may_sender_reuse_term(&self) -> bool {
-        self.cluster.is_merged && self.cluster.line.may_be_unwritten && self.received().is_some()
+        self.cluster.is_merged && self.cluster.line.may_be_unwritten() && self.received().is_some()
     }
 
     pub(crate) fn is_restart(&self) -> bool {
@@ -180,14 +177,6 @@ impl ObservedStep<'_> {
         self.cluster.line.leader(self.server, self.after)
     }
 
-    /// Returns whether an application log shows the server going back to an initial term, as it
-    /// does with an empty or a restored data directory.
-    pub(crate) fn starts_over(&self) -> bool {
-        let is_initial =
-            |term| term <= MAX_INITIAL_TERM && Some(term) < self.before.last_known.term;
-        self.cluster.line.system.is_some() && self.term().is_some_and(is_initial)
-    }
-
     /// Returns whether the trace has every acknowledgment that this leader received in its term.
     pub(crate) fn has_all_acks(&self) -> bool {
         self.cluster.reports_acks && self.before.saw_term_start
@@ -209,8 +198,9 @@ impl ObservedStep<'_> {
     /// not show the peer's log reliably.
     pub(crate) fn peer_has_entry(&self, peer: &str, index: u64) -> Option<bool> {
         let cluster = self.cluster;
-        // In a concatenation, further servers may still follow.
-        let knows_servers = !cluster.is_out_of_order || self.reported_members().is_some();
+        // Further servers may still follow in a concatenation, or be hidden in a gap.
+        let knows_servers =
+            !cluster.is_out_of_order && !cluster.has_gap || self.reported_members().is_some();
         let is_reliable = cluster.reports_appends && !cluster.is_merged && knows_servers;
         let known =
             self.others.get(peer).filter(|_| is_reliable && self.has_seen_all_requests(peer))?;
@@ -228,22 +218,10 @@ impl ObservedStep<'_> {
         }
     }
 
-    /// Counts the servers that are only guessed from a file's name, and whose last reported log has
-    /// this leader's entry at `index`. A reported membership overrides a guess. So does a complete
-    /// record of the acknowledgments, which would have named the server.
-    pub(crate) fn guessed_replicas(&self, index: u64) -> usize {
-        if self.reported_members().is_some() || self.has_all_acks() {
-            return 0;
-        }
-        let guessed = self.cluster.names.difference(&self.cluster.voters);
-        let logs = guessed.filter_map(|name| self.others.get(name)?.last_known.log.as_ref());
-        logs.filter(|log| self.is_entry_in(log, index)).count()
-    }
-
     /// Returns the voting servers: one set, or two during joint consensus. If the trace reports no
     /// membership, every server named so far counts as a voter.
     pub(crate) fn members(&self) -> &[BTreeSet<String>] {
-        self.reported_members().unwrap_or(std::slice::from_ref(&self.cluster.voters))
+        self.reported_members().unwrap_or(std::slice::from_ref(&self.cluster.names))
     }
 
     pub(crate) fn reported_members(&self) -> Option<&[BTreeSet<String>]> {
@@ -272,26 +250,17 @@ impl ObservedStep<'_> {
         }
     }
 
-    /// Returns whether `others` and this server form a majority. Joint consensus needs a majority
-    /// of both configurations.
-    pub(crate) fn is_majority<'a>(&self, others: impl Iterator<Item = &'a String> + Clone) -> bool {
-        self.is_majority_with(others, 0)
+    /// Returns whether it is unknown who votes, because `members` may have changed in a gap.
+    pub(crate) fn has_unknown_members(&self) -> bool {
+        self.cluster.has_lost_members && self.reported_members().is_none()
     }
 
-    /// Returns whether they form a majority together with `guessed` further members.
-    pub(crate) fn is_majority_with<'a>(
-        &self,
-        others: impl Iterator<Item = &'a String> + Clone,
-        guessed: usize,
-    ) -> bool {
-        self.members().iter().all(|members| {
-            let agrees =
-                |name: &&String| *name == self.server || others.clone().any(|it| it == *name);
-            // A server whose name is a guess has its own vote, whichever member it is.
-            let is_unlisted =
-                self.cluster.line.is_server_unconfirmed && !members.contains(self.server);
-            let count = members.iter().filter(agrees).count() + usize::from(is_unlisted);
-            (count + guessed) * 2 > members.len() + guessed
-        })
+    /// Returns whether `others` and this server may form a majority. Joint consensus needs a majority
+    /// of both configurations.
+    pub(crate) fn is_majority<'a>(&self, others: impl Iterator<Item = &'a String> + Clone) -> bool {
+        let agrees = |name: &&String| *name == self.server || others.clone().any(|it| it == *name);
+        let has_majority =
+            |members: &BTreeSet<String>| members.iter().filter(agrees).count() * 2 > members.len();
+        self.has_unknown_members() || self.members().iter().all(has_majority)
     }
 }

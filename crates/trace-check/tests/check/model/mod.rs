@@ -1,7 +1,9 @@
 //! Tests the model of the disks in both directions, on random runs of a small Raft: no correct run
 //! is accused, and every loss that a trace proves is reported.
 
+mod damage;
 mod lines;
+mod logs;
 mod server;
 mod world;
 

@@ -1,14 +1,16 @@
 //! Turns the bytes of a file into UTF-8 text. Every file that a user supplies is decoded here.
 
+mod utf16;
+
 use std::io::{self, Cursor, Read};
 
 use flate2::read::MultiGzDecoder;
 use text::{Key, key};
 
-use super::utf16::Utf16Decoder;
+use self::utf16::Utf16Decoder;
 
 /// The maximum size of a decompressed file, in bytes.
-pub(crate) const MAX_DECOMPRESSED_BYTES: u64 = 8 << 30;
+pub const MAX_DECOMPRESSED_BYTES: u64 = 8 << 30;
 
 const GZIP_MAGIC: [u8; 2] = [0x1f, 0x8b];
 
@@ -18,7 +20,7 @@ const GZIP_MAGIC: [u8; 2] = [0x1f, 0x8b];
 /// lines end in `\n` even if the file uses `\r\n` or `\r`.
 ///
 /// ```
-/// assert_eq!(trace_check::decode_text(b"\xff\xfea\0\r\0b\0").unwrap(), "a\nb");
+/// assert_eq!(decode::decode_text(b"\xff\xfea\0\r\0b\0").unwrap(), "a\nb");
 /// ```
 ///
 /// # Errors
@@ -43,18 +45,23 @@ pub fn decode_lossy(bytes: &[u8]) -> Result<String, Key> {
 }
 
 /// Removes the byte order mark, and converts all line endings to `\n`.
-pub(crate) fn clean_text(text: &str) -> String {
+#[must_use]
+pub fn clean_text(text: &str) -> String {
     without_byte_order_mark(text).replace("\r\n", "\n").replace('\r', "\n")
 }
 
 /// Removes the byte order mark from the start of a text. A converted file may have two.
-pub(crate) fn without_byte_order_mark(text: &str) -> &str {
+#[must_use]
+pub fn without_byte_order_mark(text: &str) -> &str {
     text.trim_start_matches('\u{feff}')
 }
 
-/// Fails if a file starts with ASCII characters that alternate with NULs. A crash or a log rotation
+/// Checks that a file is not UTF-16 without a byte order mark.
+///
+/// # Errors
+/// Fails if it starts with ASCII characters that alternate with NULs. A crash or a log rotation
 /// can leave NULs in a UTF-8 log too, but in one block.
-pub(crate) fn reject_unmarked_utf16(prefix: &[u8]) -> Result<(), Key> {
+pub fn reject_unmarked_utf16(prefix: &[u8]) -> Result<(), Key> {
     match prefix {
         [b'\t'..=b'~', 0, b'\t'..=b'~', 0, ..] | [0, b'\t'..=b'~', 0, b'\t'..=b'~', ..] => {
             Err(key!("file-unmarked-utf16"))
@@ -64,14 +71,18 @@ pub(crate) fn reject_unmarked_utf16(prefix: &[u8]) -> Result<(), Key> {
 }
 
 /// A file's content as UTF-8. It may start with a byte order mark, which counts in byte offsets.
-pub(crate) struct Decoded<'a> {
-    pub(crate) text: Box<dyn Read + 'a>,
+pub struct Decoded<'a> {
+    /// The text.
+    pub text: Box<dyn Read + 'a>,
     /// Whether byte offsets in the text are also offsets in the file.
-    pub(crate) is_verbatim: bool,
+    pub is_verbatim: bool,
 }
 
 /// Wraps a file in streaming gzip and UTF-16 decoders, if it needs them.
-pub(crate) fn decode<'a>(file: Box<dyn Read + 'a>) -> io::Result<Decoded<'a>> {
+///
+/// # Errors
+/// Fails if the start of the file cannot be read.
+pub fn decode<'a>(file: Box<dyn Read + 'a>) -> io::Result<Decoded<'a>> {
     let (mut prefix, mut text) = peek(file)?;
     let is_compressed = prefix.starts_with(&GZIP_MAGIC);
     if is_compressed {

@@ -1,0 +1,64 @@
+//! Follows the servers of an application log through recoveries.
+//!
+//! A recovered server may reuse terms and indexes, while the old cluster may still be running. So
+//! it moves to a new generation, which is checked as a run of its own.
+
+use std::collections::BTreeMap;
+
+use crate::format::{LineMetadata, Recovery};
+use crate::model::observation::Observation;
+
+/// The term of a new cluster's first election. A server that goes back this far may have started
+/// over in another cluster, and its log does not show whether it has.
+const MAX_INITIAL_TERM: u64 = 2;
+
+/// The generations of one Raft group, numbered from 0.
+#[derive(Default)]
+pub(super) struct Generations {
+    /// Each server's generation, and its latest term in that generation.
+    servers: BTreeMap<String, (usize, u64)>,
+    latest: usize,
+    /// The recovery that began the latest generation. It is cleared by the first leader, after
+    /// which a recovered server may belong to yet another cluster.
+    open_to: Option<Recovery>,
+    has_terms: bool,
+}
+
+impl Generations {
+    /// Returns the generation of a line, and the recovery by which its server has left another.
+    pub(super) fn place(
+        &mut self,
+        step: &Observation,
+        line: &LineMetadata,
+    ) -> (usize, Option<Recovery>) {
+        let known = self.servers.get(&step.server).copied();
+        let goes_back = known
+            .zip(step.state.term)
+            .is_some_and(|((_, before), term)| term <= MAX_INITIAL_TERM && term < before);
+        let recovery = line.recovery.clone().or(goes_back.then_some(Recovery::NewState));
+        // Every server starts with a new state once.
+        let is_first_start = known.is_none() || !self.has_terms;
+        let recovery = recovery.filter(|kind| *kind != Recovery::NewState || !is_first_start);
+        let (generation, term) = match (known, &recovery) {
+            (Some(known), None) => known,
+            (None, None) if self.latest == 0 => (0, 0),
+            // A server that appears after a recovery may be in the old cluster or in the new one.
+            (None, None) => (self.enter(&Recovery::NewState, None), 0),
+            (_, Some(kind)) => (self.enter(kind, known.map(|(generation, _)| generation)), 0),
+        };
+        self.servers.insert(step.server.clone(), (generation, step.state.term.unwrap_or(term)));
+        self.has_terms |= step.state.term.is_some();
+        if generation == self.latest && line.leader(&step.server, &step.state).is_some() {
+            self.open_to = None;
+        }
+        (generation, recovery)
+    }
+
+    /// Returns the generation that a server enters when it leaves `left` by `recovery`.
+    fn enter(&mut self, recovery: &Recovery, left: Option<usize>) -> usize {
+        if self.open_to.as_ref() != Some(recovery) || left == Some(self.latest) {
+            (self.latest, self.open_to) = (self.latest + 1, Some(recovery.clone()));
+        }
+        self.latest
+    }
+}
