@@ -96,6 +96,27 @@ fn a_replaced_file_keeps_its_permissions_and_its_symbolic_link() {
     assert_eq!(permissions.mode() & 0o777, 0o640);
 }
 
+#[cfg(unix)]
+#[test]
+fn standard_output_is_written_directly_even_if_it_is_a_file() {
+    use std::io::{Read, Seek, Write};
+
+    let (dir, script) = (empty_dir("standard-output"), file("direct.raft", SCRIPT));
+    for name in ["/dev/stdout", "/dev/fd/1"] {
+        let options = fs::File::options().read(true).append(true).create(true).clone();
+        let mut out = options.open(dir.join("out")).expect("the directory is writable");
+        fs::remove_file(dir.join("out")).expect("the file exists");
+        out.write_all(b"earlier\n").expect("the file is writable");
+        let stdout = out.try_clone().expect("the file is open");
+        let status = program(&["trace", &script, "--out", name]).stdout(stdout).status();
+        assert!(status.expect("the program starts").success());
+        let mut written = String::new();
+        out.rewind().and_then(|()| out.read_to_string(&mut written)).expect("the file is readable");
+        assert_eq!(written, format!("earlier\n{}", run_cli(&["trace", &script]).out));
+        assert_eq!(fs::read_dir(&dir).expect("the directory exists").count(), 0);
+    }
+}
+
 #[test]
 fn untraceable_input_is_reported() {
     let output = run_cli_with_input(&["trace", "-"], b"set max-entries 2\n");
