@@ -14,7 +14,7 @@ use std::time::{Duration, Instant};
 use std::{env, fs, io, process};
 
 use futures_util::{SinkExt, StreamExt};
-use room::{FromHost, PROTOCOL, Poll, RoomAction, RoomQuestion, RoomToken, ToHost};
+use room::{FromHost, LessonPage, PROTOCOL, Poll, RoomAction, RoomQuestion, RoomToken, ToHost};
 use tokio::net::{TcpListener, TcpStream};
 use tokio::sync::{broadcast, mpsc};
 use tokio::time;
@@ -197,7 +197,7 @@ async fn measure(
     for action in 0..ACTIONS {
         pace.tick().await;
         let text = if is_host {
-            let question = RoomQuestion::Page { lesson: marker(action), page: 0 };
+            let question = RoomQuestion::Page(LessonPage { lesson: marker(action), page: 0 });
             let poll = Poll { question, choices: 2, several: false };
             let id = (action / rooms) as u64 + 1;
             serde_json::to_string(&ToHost::Do { id, action: RoomAction::StartPoll(poll) })?
@@ -257,7 +257,12 @@ async fn measure_votes(server: &Server, participants: usize) -> BenchResult<()> 
             };
             bytes += submit(phone, number, vote).await?;
         }
-        let reveal = RoomAction::Reveal { correct: Some([1].into()) };
+        let reveal = RoomAction::Reveal {
+            question,
+            correct: Some([1].into()),
+            tapped_ms: None,
+            concealed_ms: None,
+        };
         bytes += submit(&mut presenter, 2 * number + 1, reveal).await?;
         for phone in &mut phones {
             bytes += read_through(phone, r#""reveal""#).await?;
