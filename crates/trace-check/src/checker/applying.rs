@@ -25,18 +25,22 @@ pub(super) fn apply_in_order(step: &CheckedStep) -> Option<TraceReason> {
     }
     let log = step.log()?;
     let is_command = |(at, term): &(u64, u64)| {
+        if may_have_configurations(step) {
+            return step.cluster.applied_indexes.contains(at);
+        }
         !step.cluster.options.has(TraceOption::NoOp) || step.term_at(at - 1) == Some(*term)
     };
+    // With request IDs, a skipped entry could be a duplicate command.
+    let may_skip = matches!(step.event, ObservedEvent::Applied(..));
     let mut skipped = log.entries_from(reached + 1).take_while(|(at, _)| *at < index);
-    let (skipped, _) = skipped.find(is_command).filter(|_| !may_skip_any_entry(step))?;
+    let (skipped, _) = skipped.find(is_command).filter(|_| !may_skip)?;
     Some(out_of_order(index, skipped))
 }
 
-/// Returns whether the server may skip entries other than no-ops. If the apply event has a request
-/// ID, a skipped entry could be a duplicate command. If the server reports its membership, it could
-/// be a configuration entry.
-fn may_skip_any_entry(step: &CheckedStep) -> bool {
-    matches!(step.event, ObservedEvent::Applied(..)) || !step.before.last_known.members.is_empty()
+/// Returns whether the server reports its membership. An entry that no server has applied could then
+/// be a configuration.
+fn may_have_configurations(step: &CheckedStep) -> bool {
+    !step.before.last_known.members.is_empty()
 }
 
 /// Checks that the state machine is restored from a snapshot before it skips the entries that the
@@ -52,8 +56,9 @@ pub(super) fn restores_snapshot(step: &CheckedStep) -> Option<TraceReason> {
     let has_command = if let ObservedEvent::Applied(..) = step.event {
         let mut commands = step.cluster.requests.commands.range(reached + 1..=last);
         step.cluster.reports_snapshots && commands.next().is_some()
-    } else if may_skip_any_entry(step) {
-        false
+    } else if may_have_configurations(step) {
+        let mut commands = step.cluster.applied_indexes.range(reached + 1..=last);
+        step.cluster.reports_snapshots && commands.next().is_some()
     } else {
         // A term has at most one no-op, so any further entry is a command.
         let last_term = [last, index].into_iter().find_map(|it| step.term_at(it));

@@ -431,6 +431,7 @@ impl TraceChecker {
             applied_index.or(known.just_applied).filter(|_| after.commit.is_none());
         if let Some(index) = applied_index {
             known.applied_entries.apply(index, reached, position);
+            self.cluster.applied_indexes.insert(index);
         }
         if violations.iter().any(|(at, it)| {
             it.rule.name == APPLY_IN_ORDER && at.event_index == position.event_index

@@ -55,6 +55,8 @@ pub(crate) struct ClusterKnowledge {
     pub(crate) is_complete: bool,
     /// In a complete trace, the digests of all sent messages, by RPC type.
     pub(crate) sent: HashMap<Discriminant<ObservedRpc>, HashSet<u64>>,
+    /// The entries that some state machine has applied, which are therefore commands.
+    pub(crate) applied_indexes: BTreeSet<u64>,
     pub(crate) requests: KnownRequests,
     pub(crate) options: TraceOptions,
     /// The line being checked, its position, and its time if that is numeric.
