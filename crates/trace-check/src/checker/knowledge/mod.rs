@@ -5,6 +5,7 @@ mod change;
 mod cluster;
 mod server;
 mod step;
+pub(super) mod timer;
 
 pub(crate) use self::change::LogChange;
 pub(crate) use self::cluster::{ClusterKnowledge, newly_committed};

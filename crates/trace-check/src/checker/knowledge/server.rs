@@ -3,9 +3,9 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
 
+use super::timer::Timer;
 use crate::checker::applied::AppliedEntries;
 use crate::checker::states::PossibleStates;
-use crate::checker::timer::Timer;
 use crate::format::{Applied, LineMetadata};
 use crate::model::observation::{
     FinalState, ObservedEntryId, ObservedEvent, ObservedLog, ObservedMessage, ObservedRole,
