@@ -143,8 +143,7 @@ impl Session<'_> {
         let room = self.presenter.client.room();
         for (you, phone) in (1..).map(ParticipantId).zip(&mut self.phones) {
             phone.read_until(|client| client.room().number == room.number);
-            let view = |room: &room::Room| room::Room { joined_count: 0, ..room.seen_by(you) };
-            assert_eq!(view(phone.client.room()), view(room));
+            assert_eq!(phone.client.room().seen_by(you), room.seen_by(you));
         }
     }
 }

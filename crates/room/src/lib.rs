@@ -40,10 +40,11 @@ pub use model::custom_lesson::{PagePart, SharedPage, SharedText, TextPart};
 pub use model::journal::Journal;
 pub use model::member::ParticipantId;
 pub use model::moves::{Fault, Move};
+pub use model::participant::Participant;
 pub use model::question::{LessonPage, Poll, ReplyQuestion, RoomQuestion};
 pub use model::rejection::RoomRejection;
 pub use model::run_text::{RunEdit, RunText};
-pub use model::state::{Participant, Room, RoomGroup, SeatRequest};
+pub use model::state::{Room, RoomGroup, SeatRequest};
 pub use model::token::RoomToken;
 pub use model::votes::{AskedQuestion, GradedVote, Votes};
 pub use protocol::{

@@ -131,7 +131,7 @@ fn assert_screens_agree(class: &Class) {
         match client.participant_id().filter(|_| !client.is_presenter()) {
             Some(you) => {
                 // The last entries may be the votes of others, and a phone keeps what a snapshot omits.
-                let view = |room: &Room| Room { number: 0, joined_count: 0, ..room.seen_by(you) };
+                let view = |room: &Room| Room { number: 0, ..room.seen_by(you) };
                 assert_eq!(view(client.room()), view(room(class)));
             }
             None => assert_eq!(client.room(), room(class)),

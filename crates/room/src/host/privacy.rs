@@ -11,7 +11,8 @@ use std::sync::Arc;
 use crate::model::action::{Ranks, RoomAction, RoomEntry};
 use crate::model::journal::Journal;
 use crate::model::member::ParticipantId;
-use crate::model::state::{Participant, Room};
+use crate::model::participant::Participant;
+use crate::model::state::Room;
 use crate::model::votes::AskedQuestion;
 
 /// The participants who get an entry.
@@ -144,6 +145,7 @@ impl Room {
         Self {
             // The count of actions would show how many have voted.
             action_count: 0,
+            joined_count: 0,
             participants: self.participants.iter().filter_map(participant).collect(),
             presenters: self.presenters.clone(),
             answering: self.answering.clone(),

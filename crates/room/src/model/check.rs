@@ -5,10 +5,11 @@ use std::collections::BTreeSet;
 use super::action::{GroupView, RoomAction, RoomSeat};
 use super::custom_lesson::{PagePart, SharedPage, SharedText, TextPart};
 use super::member::{ParticipantId, check_name};
+use super::participant::Participant;
 use super::question::{LessonPage, RoomQuestion};
 use super::rejection::RoomRejection;
 use super::run_text::RunText;
-use super::state::{Participant, Room, RoomGroup};
+use super::state::{Room, RoomGroup};
 use crate::limits::{
     MAX_ACTIONS_PER_PARTICIPANT, MAX_ACTIONS_PER_ROOM, MAX_ANSWER_BYTES, MAX_CHOICES,
     MAX_EXTRA_PRESENTERS, MAX_GROUPS, MAX_ID_BYTES, MAX_PAGES_BYTES, MAX_PARTICIPANTS,

@@ -6,6 +6,7 @@ pub mod custom_lesson;
 pub mod journal;
 pub mod member;
 pub mod moves;
+pub mod participant;
 mod polls;
 pub mod question;
 pub mod rejection;

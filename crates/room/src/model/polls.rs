@@ -3,8 +3,9 @@
 use std::collections::BTreeSet;
 
 use super::member::ParticipantId;
+use super::participant::Participant;
 use super::question::RoomQuestion;
-use super::state::{Participant, Room};
+use super::state::Room;
 use super::votes::{AskedQuestion, GradedVote, Votes};
 
 impl Room {

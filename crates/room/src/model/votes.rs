@@ -5,8 +5,8 @@ use std::collections::{BTreeMap, BTreeSet};
 use serde::{Deserialize, Serialize};
 
 use super::member::ParticipantId;
+use super::participant::Participant;
 use super::question::Poll;
-use super::state::Participant;
 
 /// One vote of each participant.
 pub type Votes<'a> = BTreeMap<ParticipantId, &'a BTreeSet<u8>>;

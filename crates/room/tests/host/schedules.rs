@@ -233,11 +233,7 @@ impl World {
             match page.client.participant_id().filter(|_| index >= PRESENTERS) {
                 Some(you) => {
                     // The last entries may be private.
-                    let view = |room: &room::Room| room::Room {
-                        number: 0,
-                        joined_count: 0,
-                        ..room.seen_by(you)
-                    };
+                    let view = |room: &room::Room| room::Room { number: 0, ..room.seen_by(you) };
                     assert_eq!(view(page.client.room()), view(&room));
                 }
                 None => assert_eq!(*page.client.room(), room, "page {index}"),

@@ -152,7 +152,7 @@ proptest! {
         }
         let room = sim.room();
         // The last entries may be private.
-        let view = |room: &Room| Room { number: 0, joined_count: 0, ..room.seen_by(ParticipantId(2)) };
+        let view = |room: &Room| Room { number: 0, ..room.seen_by(ParticipantId(2)) };
         prop_assert!(sim.is_closed(&observer) || view(client.room()) == view(&room));
         sim.kill();
         prop_assert_eq!(sim.room(), room, "the stored room matches the broadcast one");
