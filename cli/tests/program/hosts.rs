@@ -61,31 +61,33 @@ fn two_hosts_share_a_room_and_survive_the_loss_of_one() {
     let (mut anna, mut boris) =
         (Participant::join(&first, &code, 2), Participant::join(&second, &code, 3));
     // The second host must admit Boris even though the room has only just been opened on the first.
-    anna.read_until(&first, 2);
-    boris.read_until(&second, 2);
+    anna.read_until(&first, 1);
+    boris.read_until(&second, 1);
     let mut carl = second.connect();
     carl.send(&enter(&code, 4));
     carl.code();
 
     // Both hosts accept actions concurrently. The first is killed with an action in flight.
     let carl = thread::spawn(move || rename(carl));
+    let mut last_question = 0;
     for id in 1..=ACTIONS {
         if id == ACTIONS / 2 {
-            anna.read_until(&first, id);
+            anna.read_until(&first, last_question);
             presenter.send(&room::ToHost::Do { id, action: ask(id) });
             first.kill();
             presenter = second.connect();
             presenter.send(&enter(&code, 1));
         }
-        presenter.submit(id, ask(id));
+        last_question = presenter.submit(id, ask(id));
     }
     carl.join().expect("every action is accepted");
 
-    let room = fetch_room(&second, &code, 5);
-    assert_eq!(room.number, 4 + 2 * ACTIONS, "four joins plus the actions");
+    // A participant does not get the others' entries, so end with one that everyone gets.
+    let last = presenter.submit(ACTIONS + 1, RoomAction::Lock(true));
+    assert_eq!(last, 3 + 2 * ACTIONS + 1, "three joins plus the actions");
     let everything = fetch_room(&second, &code, 1);
     for participant in [&mut anna, &mut boris] {
-        participant.read_until(&second, room.number);
+        participant.read_until(&second, last);
         let you = participant.client.participant_id().expect("it has joined");
         assert_eq!(participant.client.room().seen_by(you), everything.seen_by(you));
         let questions = participant

@@ -42,10 +42,12 @@ fn concurrent_actions_are_neither_lost_nor_duplicated() {
         let threads: Vec<_> = writers.iter_mut().map(|it| scope.spawn(|| write(it))).collect();
         threads.into_iter().flat_map(|it| it.join().expect("the writer finishes")).collect()
     });
-    let acknowledged: BTreeMap<u64, RoomAction> = results.iter().cloned().collect();
+    let mut acknowledged: BTreeMap<u64, RoomAction> = results.iter().cloned().collect();
     assert_eq!(acknowledged.len(), results.len(), "two actions were given the same entry number");
 
-    let last = u64::from(WRITERS) * (1 + ACTIONS_EACH);
+    // A participant does not get the others' entries, so end with one that everyone gets.
+    let last = u64::from(WRITERS) * (1 + ACTIONS_EACH) + 1;
+    acknowledged.insert(presenter.submit(&ask(1)), ask(1));
     presenter.read_until(last);
     let room = presenter.client.room().clone();
     assert_eq!(room.number, last);

@@ -300,8 +300,8 @@ mod tests {
         let mut ledger = Ledger::default();
         winners(&mut ledger, &RACE[..1]);
         assert_eq!(process(&mut ledger, (5, Entries, 3)), Verdict::Gap);
-        let newer = "raft-workshop/3 entries 1\n{}";
-        assert_eq!(process_payload(&mut ledger, 6, newer, false), Verdict::Unreadable);
+        let newer = format!("{MAGIC}{} entries 1\n{{}}", FORMAT + 1);
+        assert_eq!(process_payload(&mut ledger, 6, &newer, false), Verdict::Unreadable);
     }
 
     #[test]
