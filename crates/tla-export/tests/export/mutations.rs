@@ -7,7 +7,7 @@ use serde_json::{Map, Value, json};
 use super::line::Line;
 use super::play::lines;
 use super::raft_tla::{Model, check};
-use super::replay::first_violation;
+use super::replay::{first_rejected_line, first_violation};
 
 const SERVERS: usize = 3;
 
@@ -110,9 +110,9 @@ fn model_and_checker_reject_every_field_mutation_at_the_same_line() {
                 panic!("{}: {path}: {}", nth + 1, texts[nth]);
             };
             let rejected = nth + accepted + 1;
-            let verdict = match first_violation(&texts[..rejected]) {
-                Some((found, _)) if found == rejected => ("the same line", true),
-                _ => (explain_mismatch(&path, &lines[nth]), first_violation(&texts).is_some()),
+            let verdict = match first_rejected_line(&texts[..rejected]) {
+                Some(found) if found == rejected => ("the same line", true),
+                _ => (explain_mismatch(&path, &lines[nth]), first_rejected_line(&texts).is_some()),
             };
             *verdicts.entry(verdict).or_default() += 1;
         }

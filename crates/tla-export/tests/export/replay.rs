@@ -11,6 +11,7 @@ use serde_json::Value;
 use test_support::cases::cases;
 use test_support::schedule::{RandomAction, Schedule, leader_churn, schedules};
 use tla_export::{Record, Tracer};
+use trace_check::{TraceFile, TraceReader};
 
 use super::line::{Line, State};
 use super::raft_tla::Model;
@@ -82,6 +83,22 @@ pub fn first_violation(lines: &[impl Display]) -> Option<(usize, &'static str)> 
     let error =
         trace_check::check(&mut trace.as_bytes(), found).err().filter(|_| !lines.is_empty());
     first.or(error.map(|error| (error.line, "format")))
+}
+
+/// Returns the first line that `raft-workshop check` reports as a violation or as unreadable.
+pub fn first_rejected_line(lines: &[String]) -> Option<usize> {
+    let trace = lines.join("\n") + "\n";
+    let mut bytes = trace.as_bytes();
+    let mut rejected = Vec::new();
+    let files = vec![TraceFile::new("", &mut bytes)];
+    let outcome = trace_check::check_files(TraceReader::default(), files, |finding, _| {
+        rejected.push(finding.violation.line)
+    });
+    let unreadable =
+        outcome.report.warnings.iter().filter(|warning| warning.kind == "unreadable-line");
+    rejected.extend(unreadable.filter_map(|warning| Some(warning.location?.line)));
+    rejected.extend(outcome.error.map(|error| error.line));
+    rejected.into_iter().min()
 }
 
 impl Replayed {
