@@ -1,5 +1,6 @@
 //! Embeds the web page in release binaries. If `dist/` is not up to date, builds the page first.
-//! Also lists the built-in lessons, so that `play` can check the links in a custom lesson.
+//! Also embeds the English texts, and lists the built-in lessons, so that `play` can check the links
+//! in a custom lesson.
 //!
 //! Most of the logic is in `static_site::build`, where it can be tested.
 
@@ -11,8 +12,8 @@ use static_site::build::embed::{self, BUILD_NOTICE, NO_PAGE_VARIABLE, Source, UN
 use static_site::build::stamp::{self, Stamp};
 
 fn main() -> ExitCode {
-    if let Err(error) = write_lesson_ids() {
-        eprintln!("error: cannot list the built-in lessons: {error}");
+    if let Err(error) = write_lesson_ids().and_then(|()| write_english()) {
+        eprintln!("error: cannot read the built-in lessons and texts: {error}");
         return ExitCode::FAILURE;
     }
     match write_file_list() {
@@ -36,6 +37,13 @@ fn write_lesson_ids() -> io::Result<()> {
     ids.sort_unstable();
     let out = PathBuf::from(env::var_os("OUT_DIR").unwrap_or_default());
     fs::write(out.join("lesson-ids.txt"), ids.join("\n"))
+}
+
+/// Writes `en.ftl`, the English text catalog.
+fn write_english() -> io::Result<()> {
+    println!("cargo::rerun-if-changed=../static/texts/en");
+    let out = PathBuf::from(env::var_os("OUT_DIR").unwrap_or_default());
+    fs::write(out.join("en.ftl"), text::Locale::English.catalog())
 }
 
 /// Writes `page.rs`, the list of embedded files.

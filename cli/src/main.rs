@@ -81,6 +81,7 @@ impl Subcommands {
 }
 
 fn main() -> ExitCode {
+    text::provide_english(include_str!(concat!(env!("OUT_DIR"), "/en.ftl")));
     Cli::parse().command.run().unwrap_or_else(|error| output::report_error(&error))
 }
 

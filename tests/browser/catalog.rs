@@ -10,7 +10,7 @@ use std::path::Path;
 use std::sync::LazyLock;
 
 use lesson::{Catalog, Lesson};
-use text::{Arg, CHINESE, Key, RUSSIAN, Texts};
+use text::{Arg, Key, Locale, Texts};
 
 /// Formats a catalog message: `t!("seat-take", server = "S3")`, or in another language,
 /// `t!("ru" => "button-lessons")`. An unknown key is a compile error.
@@ -39,7 +39,11 @@ pub(crate) use {pattern, t};
 pub fn format(lang: &str, key: Key, args: &[(&str, String)]) -> &'static str {
     static TEXTS: LazyLock<[Texts; 3]> = LazyLock::new(|| {
         let parse = |lang, source| Texts::from_ftl(lang, source).expect("the catalog is valid");
-        [Texts::english(), parse("ru", RUSSIAN), parse("zh", CHINESE)]
+        [
+            Texts::english(),
+            parse("ru", Locale::Russian.catalog()),
+            parse("zh", Locale::Chinese.catalog()),
+        ]
     });
     let texts = TEXTS.iter().find(|texts| texts.lang() == lang).expect("the language is known");
     let to_arg = |value: &str| value.parse().map_or_else(|_| Arg::of(value), Arg::Number);

@@ -14,6 +14,7 @@ mod cli;
 mod dist;
 mod fuzz;
 mod hooks;
+mod keys;
 mod package;
 mod project;
 mod serve;
@@ -65,6 +66,12 @@ const COMMANDS: &[XtaskCommand] = &[
         arguments: "FILE [--trace OUT] [--format json]",
         about: "Run a script, lesson or saved run and print its transcript (`raft-workshop play`)",
         run: cli::play,
+    },
+    XtaskCommand {
+        name: "keys",
+        arguments: "",
+        about: "Update the list of text keys after you add or remove a text or an argument",
+        run: keys::run,
     },
     XtaskCommand {
         name: "lessons",

@@ -193,3 +193,10 @@ fn an_endless_file_is_rejected_at_the_size_limit() {
     "#]]
     .assert_eq(&collect_errors(&[&["play", "/dev/zero"]]));
 }
+
+/// Without its own copy, the binary would read the texts from the checkout that it was built in.
+#[test]
+fn the_binary_contains_the_english_texts() {
+    let binary = std::fs::read(env!("CARGO_BIN_EXE_raft-workshop")).expect("it can be read");
+    assert!(String::from_utf8_lossy(&binary).contains("\nbutton-crash-leader = Crash leader\n"));
+}

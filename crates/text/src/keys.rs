@@ -28,7 +28,11 @@ macro_rules! key {
     ($name:literal) => {{
         const KEY: $crate::Key = match $crate::Key::find($name) {
             Some(key) => key,
-            None => panic!(concat!("static/texts/en has no text ", $name)),
+            None => panic!(concat!(
+                "no text is named ",
+                $name,
+                "; if it is new, run `cargo xtask keys`"
+            )),
         };
         KEY
     }};

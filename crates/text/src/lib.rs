@@ -25,11 +25,11 @@ mod width;
 pub use self::arg::Arg;
 pub use self::case::{to_lowercase, to_lowercase_char};
 #[cfg(feature = "ftl")]
-pub use self::fluent::compile::{TextError, tables};
+pub use self::fluent::catalogs::provide_english;
+#[cfg(feature = "ftl")]
+pub use self::fluent::compile::{TextError, check_syntax, tables};
 #[cfg(feature = "ftl")]
 pub use self::fluent::deferred::is_deferred;
-#[cfg(feature = "ftl")]
-pub use self::fluent::sources::{CHINESE, ENGLISH, RUSSIAN};
 pub use self::keys::Key;
 pub use self::locale::Locale;
 pub use self::table::TableError;

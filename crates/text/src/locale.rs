@@ -2,27 +2,13 @@
 
 use super::plural::{self, PluralRule};
 
-/// Concatenates the Fluent files in one language's directory under `static/texts`.
-#[cfg(feature = "ftl")]
-macro_rules! catalog {
-    ($language:literal) => {
-        catalog!($language:
-            "errors" "events" "exam" "experiment" "files" "flight" "games" "keys" "lessons" "logs"
-            "messages" "panels" "presenter" "props" "rooms" "scripts" "seat" "sharing" "stage" "steps"
-            "talk" "timeline" "traces"
-        )
-    };
-    ($language:literal: $($area:literal)*) => {
-        concat!($(include_str!(concat!("../../../static/texts/", $language, "/", $area, ".ftl")), "\n"),*)
-    };
-}
-
 /// A supported language.
 ///
 /// To add a language:
 ///
 /// 1. Add a variant here and to [`Locale::all`], and fill in the `match` arms that the compiler
-///    then asks for. Add a rule to `plural.rs` if none of the existing ones fits.
+///    then asks for. Lengthen the array in `fluent/catalogs.rs`, and add a rule to `plural.rs` if
+///    none of the existing ones fits.
 /// 2. Translate `static/texts/en` and `static/lessons/en` into directories named after the language
 ///    code, and translate `static/glossary/en.md` into a file that is also named after the code.
 /// 3. Add the language code and the translated startup messages to `index.html`. Add the translated
@@ -79,17 +65,6 @@ impl Locale {
             Self::English => "English",
             Self::Russian => "Русский",
             Self::Chinese => "中文",
-        }
-    }
-
-    /// Returns the Fluent source of the language's catalog.
-    #[cfg(feature = "ftl")]
-    #[must_use]
-    pub const fn catalog(self) -> &'static str {
-        match self {
-            Self::English => catalog!("en"),
-            Self::Russian => catalog!("ru"),
-            Self::Chinese => catalog!("zh"),
         }
     }
 

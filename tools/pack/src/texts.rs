@@ -3,8 +3,8 @@
 
 use std::{fs, path::Path};
 
-use anyhow::{Context, Result, anyhow, bail};
-use text::{Locale, TextError};
+use anyhow::{Context, Result, anyhow};
+use text::Locale;
 
 /// Writes the tables to `texts/` in the directory `page`.
 ///
@@ -15,7 +15,8 @@ pub fn write(page: &Path) -> Result<()> {
     fs::create_dir_all(&dir).with_context(|| format!("cannot create {}", dir.display()))?;
     for language in Locale::all() {
         let lang = language.code();
-        let tables = text::tables(lang, &read_catalog(lang)?)
+        check_files(lang)?;
+        let tables = text::tables(lang, language.catalog())
             .map_err(|error| anyhow!("static/texts/{lang}: {error}"))?;
         for (name, table) in [lang.to_owned(), format!("{lang}-later")].iter().zip(tables) {
             fs::write(dir.join(name).with_extension("txt"), table)?;
@@ -24,11 +25,10 @@ pub fn write(page: &Path) -> Result<()> {
     Ok(())
 }
 
-/// Concatenates a language's Fluent files. Each file is first parsed on its own, so that a syntax
-/// error is reported with the right file name and line number.
-fn read_catalog(lang: &str) -> Result<String> {
+/// Parses each of a language's Fluent files on its own, so that a syntax error is reported with the
+/// right file name and line number.
+fn check_files(lang: &str) -> Result<()> {
     let dir = Path::new("static/texts").join(lang);
-    let mut catalog = String::new();
     for file in fs::read_dir(&dir).with_context(|| format!("cannot list {}", dir.display()))? {
         let path = file?.path();
         if path.extension() != Some("ftl".as_ref()) {
@@ -36,11 +36,7 @@ fn read_catalog(lang: &str) -> Result<String> {
         }
         let source =
             fs::read_to_string(&path).with_context(|| format!("cannot read {}", path.display()))?;
-        if let Err(error @ TextError::Syntax { .. }) = text::tables(lang, &source) {
-            bail!("{}: {error}", path.display());
-        }
-        catalog += &source;
-        catalog.push('\n');
+        text::check_syntax(&source).with_context(|| path.display().to_string())?;
     }
-    Ok(catalog)
+    Ok(())
 }

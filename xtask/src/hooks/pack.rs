@@ -1,6 +1,6 @@
 //! `cargo xtask lessons` and `cargo xtask texts`, which run `tools/pack`.
 //!
-//! If xtask linked that code, every command would wait for the simulator to compile. An edited text
+//! If xtask linked that code, every command would wait for the simulator to compile. A new text
 //! would also make a hook replace the running xtask, which Windows does not allow.
 
 use anyhow::Result;

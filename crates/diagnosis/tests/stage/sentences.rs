@@ -63,7 +63,7 @@ const RARE_CASES: &[&str] = &[
 /// the names of the sentences.
 fn marked_texts() -> (Texts, BTreeSet<String>) {
     let (mut catalog, mut names, mut current) = (String::new(), BTreeSet::new(), None);
-    let source = text::ENGLISH.replace(" =\n    ", " = ");
+    let source = text::Locale::English.catalog().replace(" =\n    ", " = ");
     for line in source.lines() {
         let mut line = line.to_owned();
         if !line.starts_with(' ') {

@@ -10,7 +10,6 @@ use fluent_syntax::unicode::unescape_unicode_to_string;
 
 use super::deferred::is_deferred;
 use super::pattern::{self, Pattern, PatternPart, VariantKey};
-use super::sources::ENGLISH;
 use crate::keys::{COUNT, Key};
 use crate::locale::Locale;
 use crate::table::{self, SELECTOR};
@@ -41,8 +40,10 @@ pub enum TextError {
     },
     /// This key is defined twice.
     Duplicate(String),
-    /// This key is unused: it is not in the English catalog, so no code can refer to it.
+    /// This key is not in `keys.txt`, so no code can refer to it.
     Unused(String),
+    /// This key is in `keys.txt`, but not in the English catalog.
+    Missing(String),
     /// A text references a text that does not exist.
     NoSuchText {
         /// The key of the referencing text.
@@ -69,7 +70,10 @@ impl fmt::Display for TextError {
             Self::Syntax { line, message } => write!(f, "line {line}: {message}"),
             Self::Unsupported { key, part } => write!(f, "{key}: {part} are not supported"),
             Self::Duplicate(key) => write!(f, "{key} is defined twice"),
-            Self::Unused(key) => write!(f, "{key} is not in the English catalog"),
+            Self::Unused(key) => {
+                write!(f, "{key} is not a key; define it in English, and run `cargo xtask keys`")
+            }
+            Self::Missing(key) => write!(f, "{key} has no English text; run `cargo xtask keys`"),
             Self::NoSuchText { key, named } => {
                 write!(f, "{key} references the unknown text {named}")
             }
@@ -88,11 +92,12 @@ impl Texts {
     ///
     /// # Panics
     ///
-    /// Panics if `static/texts/en` was invalid at compile time. A test checks that it is valid.
+    /// Panics if `static/texts/en` is invalid. A test checks that it is valid.
     #[must_use]
     pub fn english() -> Self {
-        static TABLES: LazyLock<[String; 2]> =
-            LazyLock::new(|| tables("en", ENGLISH).expect("the English catalog is valid"));
+        static TABLES: LazyLock<[String; 2]> = LazyLock::new(|| {
+            tables("en", Locale::English.catalog()).unwrap_or_else(|error| panic!("{error}"))
+        });
         Self::from_tables(TABLES.clone())
     }
 
@@ -118,18 +123,15 @@ impl Texts {
 ///
 /// # Errors
 ///
-/// Returns an error if the language is unknown or the catalog is invalid.
-///
-/// # Panics
-///
-/// Panics if `static/texts/en` was invalid at compile time. A test checks that it is valid.
+/// Returns an error if the language is unknown, or if this catalog or the English one is invalid.
 pub fn tables(lang: &str, source: &str) -> Result<[String; 2], TextError> {
     if Locale::from_tag(lang).is_none() {
         return Err(TextError::UnknownLanguage(lang.to_owned()));
     }
-    let english = english();
+    let translations = read(source)?;
+    let english = english()?;
     let mut patterns = english.clone();
-    for (slot, translation) in patterns.iter_mut().zip(read(source)?) {
+    for (slot, translation) in patterns.iter_mut().zip(translations) {
         if let Some(translation) = translation {
             *slot = translation;
         }
@@ -156,13 +158,23 @@ pub fn tables(lang: &str, source: &str) -> Result<[String; 2], TextError> {
     Ok([table(false), table(true)])
 }
 
+/// Checks that a file is valid Fluent.
+///
+/// # Errors
+///
+/// Returns the first syntax error.
+pub fn check_syntax(source: &str) -> Result<(), TextError> {
+    parse_runtime(source).map(drop).map_err(|(_, errors)| syntax_error(source, &errors))
+}
+
 /// Returns the English patterns, indexed by key.
-fn english() -> Vec<Pattern> {
-    let patterns = read(ENGLISH).expect("the English catalog is valid");
-    let patterns = patterns.into_iter().collect::<Option<Vec<_>>>();
-    let patterns = patterns.expect("every key has an English text");
-    check_cycles(&patterns).expect("the English catalog has no cycles");
-    patterns
+fn english() -> Result<Vec<Pattern>, TextError> {
+    let mut patterns = Vec::new();
+    for (key, pattern) in Key::all().zip(read(Locale::English.catalog())?) {
+        patterns.push(pattern.ok_or_else(|| TextError::Missing(key.name().to_owned()))?);
+    }
+    check_cycles(&patterns)?;
+    Ok(patterns)
 }
 
 /// Parses a catalog into patterns, indexed by key.

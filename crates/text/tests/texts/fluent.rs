@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 
 use fluent_bundle::{FluentArgs, FluentBundle, FluentResource, FluentValue};
-use text::{Arg, ENGLISH, Key, Locale, Texts, key};
+use text::{Arg, Key, Locale, Texts, key};
 
 /// Creates a Fluent bundle that does not wrap arguments in bidi isolation marks.
 fn bundle(lang: &str, source: &str) -> FluentBundle<FluentResource> {
@@ -42,7 +42,8 @@ fn texts_and_fluent(language: Locale) -> (Texts, FluentBundle<FluentResource>) {
 /// variant keys after `[`.
 fn words_after(prefix: char) -> BTreeSet<&'static str> {
     let ends_word = |c: char| !c.is_ascii_alphanumeric() && c != '-';
-    ENGLISH
+    Locale::English
+        .catalog()
         .split(prefix)
         .skip(1)
         .filter_map(|rest| rest.split(ends_word).next())

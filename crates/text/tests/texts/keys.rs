@@ -5,7 +5,7 @@ use std::fs;
 use std::path::{Path, PathBuf};
 
 use expect_test::expect;
-use text::{ENGLISH, Key, Texts, key};
+use text::{Key, Locale, Texts, key};
 
 /// The macro call that precedes a text's key in the source code.
 const KEY_MACRO: &str = "key!(";
@@ -44,7 +44,8 @@ fn used(code: &str) -> impl Iterator<Item = &str> {
 fn every_text_is_used() {
     let code = code();
     let used: BTreeSet<&str> = code.iter().flat_map(|code| used(code)).collect();
-    let is_referenced = |key: &Key| ENGLISH.contains(&format!("{{ {} }}", key.name()));
+    let is_referenced =
+        |key: &Key| Locale::English.catalog().contains(&format!("{{ {} }}", key.name()));
     let unused = Key::all().filter(|key| !used.contains(key.name()) && !is_referenced(key));
     let unused: Vec<Key> = unused.collect();
     assert!(unused.is_empty(), "unused texts: {unused:#?}");

@@ -1,6 +1,6 @@
 //! Checks that an English text has a singular form for every count that can be 1.
 
-use text::ENGLISH;
+use text::Locale;
 
 /// The nouns that the texts count.
 const NOUNS: &str = "acknowledgments actions answers branches bytes candidates characters \
@@ -77,7 +77,7 @@ fn counts_without_singular(catalog: &str) -> Vec<String> {
 
 #[test]
 fn every_count_has_a_singular_form() {
-    assert_eq!(counts_without_singular(ENGLISH), [""; 0], "add a [one] variant");
+    assert_eq!(counts_without_singular(Locale::English.catalog()), [""; 0], "add a [one] variant");
 }
 
 #[test]

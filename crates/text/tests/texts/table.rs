@@ -6,11 +6,12 @@ use std::sync::LazyLock;
 
 use expect_test::expect;
 use proptest::prelude::*;
-use text::{Arg, ENGLISH, Key, RUSSIAN, TableError, TextError, Texts, is_deferred, key, tables};
+use text::{Arg, Key, Locale, TableError, TextError, Texts, is_deferred, key, tables};
 
 fn english() -> String {
-    static TABLES: LazyLock<[String; 2]> =
-        LazyLock::new(|| tables("en", ENGLISH).expect("the English catalog is valid"));
+    static TABLES: LazyLock<[String; 2]> = LazyLock::new(|| {
+        tables("en", Locale::English.catalog()).expect("the English catalog is valid")
+    });
     TABLES[0].clone()
 }
 
@@ -31,13 +32,15 @@ fn format_all(texts: &Texts) {
 
 #[test]
 fn the_two_tables_together_have_every_text() {
-    let [first, deferred] = tables("ru", RUSSIAN).expect("the Russian catalog is valid");
+    let [first, deferred] =
+        tables("ru", Locale::Russian.catalog()).expect("the Russian catalog is valid");
     let texts = Texts::from_table(first).expect("the first table is valid");
     assert_eq!(texts.lang(), "ru");
     expect!["Шаг"].assert_eq(&texts.get(key!("button-step")));
     let missing = || Key::all().filter(|key| texts.get(*key).is_empty());
     assert!(missing().all(|key| is_deferred(key.name())) && missing().count() > 300);
-    let [_, english] = tables("en", ENGLISH).expect("the English catalog is valid");
+    let [_, english] =
+        tables("en", Locale::English.catalog()).expect("the English catalog is valid");
     texts.complete(english).expect_err("the languages differ");
     texts.complete(deferred).expect("the deferred table is valid");
     assert_eq!(missing().count(), 0);

@@ -9,7 +9,7 @@ use fluent_syntax::ast::{
     Entry, Expression, InlineExpression, Pattern, PatternElement, VariantKey,
 };
 use fluent_syntax::parser::parse;
-use text::{Arg, ENGLISH, Locale, Texts, key};
+use text::{Arg, Locale, Texts, key};
 
 /// All CLDR plural categories.
 const FORMS: [&str; 6] = ["zero", "one", "two", "few", "many", "other"];
@@ -94,7 +94,8 @@ fn names(source: &'static str) -> BTreeMap<String, Names> {
 
 /// Returns the English source of a text, to show what needs translating.
 fn english(key: &str) -> String {
-    let mut lines = ENGLISH.lines().skip_while(|line| !line.starts_with(&format!("{key} =")));
+    let mut lines =
+        Locale::English.catalog().lines().skip_while(|line| !line.starts_with(&format!("{key} =")));
     let first = lines.next().unwrap_or_default().to_owned();
     lines
         .take_while(|line| line.starts_with([' ', '}']))
@@ -126,7 +127,7 @@ fn the_language_directories_match_the_supported_languages() {
 
 #[test]
 fn every_language_has_exactly_the_english_keys() {
-    let all = names(ENGLISH);
+    let all = names(Locale::English.catalog());
     for (lang, source) in translations() {
         Texts::from_ftl(lang, source).unwrap_or_else(|error| panic!("{lang}: {error}"));
         let translated = names(source);
@@ -141,7 +142,7 @@ fn every_language_has_exactly_the_english_keys() {
 
 #[test]
 fn translations_use_the_same_variables_as_english() {
-    let all = names(ENGLISH);
+    let all = names(Locale::English.catalog());
     for (lang, source) in translations() {
         let mut problems = String::new();
         for (key, translated) in names(source) {
@@ -188,7 +189,7 @@ fn variant_problem(
 
 #[test]
 fn selectors_have_the_english_variants_or_all_required_plural_forms() {
-    let all = names(ENGLISH);
+    let all = names(Locale::English.catalog());
     for (lang, source) in translations() {
         let forms = plural_forms(lang);
         let mut problems = String::new();
