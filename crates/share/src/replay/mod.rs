@@ -106,55 +106,84 @@ pub(crate) fn reconcile(
 ) -> Result<Option<ReplayWarning>, ReplayError> {
     // A legacy run has no checksum, so we check the replay against its waypoints instead.
     let evidence = if stamp.is_legacy() { &*waypoints } else { &[] };
-    let mut trial = Trial::run(run, evidence, max_work);
+    let trial = Trial::run(run, evidence, max_work);
     if let Err(error) = trial.end
         && !is_recoverable(error, &trial, stamp)
     {
         return Err(error);
     }
-    let mut may_differ = match stamp.checksum {
-        Some(_) => false,
-        None if stamp.rules.is_none_or(|rules| rules == 2) => trial.hit_corrected_rule,
-        None => stamp.rules != Some(RULES_VERSION),
+    let may_differ = stamp.checksum.is_none() && may_depend_on_old_rules(&trial, stamp);
+    let mut best = Attempt { run: run.clone(), trial, stickiness_off: false, may_differ };
+    if may_predate_stickiness(&best.trial, stamp) {
+        best = best.or_without_stickiness(evidence, stamp, max_work);
+    }
+    let Some(fidelity) = best.fidelity(stamp) else { return Ok(None) };
+    let (adapted, skipped) = match fidelity {
+        Fidelity::Retimed => retime(&best.run, waypoints, max_work)?,
+        _ => (best.run, Vec::new()),
     };
+    *run = adapted;
+    let stickiness_off = best.stickiness_off;
+    Ok(Some(ReplayWarning { stickiness_off, skipped, ..stamp.warning(fidelity) }))
+}
 
-    // Under rules version 1, a server granted votes to other members even while it had a leader.
-    // Today, `leader-stickiness off` comes closest to that behavior. So we replay a legacy run with
-    // that setting too, and use whichever replay matches the recording for longer. If there is a
-    // tie, we turn stickiness off only for a run that is known to be from version 1. If the tied
-    // replays end in different states, we also warn the user.
-    let mut adapted = run.clone();
-    let mut stickiness_off = false;
-    if stamp.is_legacy() && (!trial.matches_recording() || stamp.rules != Stamp::RULES_2.rules) {
-        let candidate = without_stickiness(run);
-        let other = Trial::run(&candidate, evidence, max_work);
-        let is_ambiguous =
-            other.matches_until == trial.matches_until && checksum(&other) != checksum(&trial);
-        may_differ |= is_ambiguous;
-        let wins_ties =
-            stamp.rules == Stamp::RULES_1.rules && (is_ambiguous || !trial.matches_recording());
-        if other.matches_until > trial.matches_until
-            || (wins_ties && other.matches_until == trial.matches_until)
-        {
-            (adapted, trial, stickiness_off, may_differ) = (candidate, other, true, true);
+/// One way to replay a saved run, and its result.
+struct Attempt {
+    run: Run,
+    trial: Trial,
+    /// Whether the run was adapted by turning leader stickiness off.
+    stickiness_off: bool,
+    /// Whether the replay may differ from the recording, even if nothing shows that it does.
+    may_differ: bool,
+}
+
+impl Attempt {
+    /// Replays the run with leader stickiness off too, and returns the attempt that matches the
+    /// recording for longer. Under rules version 1, a server granted votes even while it had a leader.
+    fn or_without_stickiness(
+        self,
+        evidence: &[Waypoint<'_>],
+        stamp: Stamp,
+        max_work: usize,
+    ) -> Self {
+        let run = without_stickiness(&self.run);
+        let trial = Trial::run(&run, evidence, max_work);
+        let is_tie = trial.matches_until == self.trial.matches_until;
+        let is_ambiguous = is_tie && checksum(&trial) != checksum(&self.trial);
+        let is_version_1 = stamp.rules == Stamp::RULES_1.rules;
+        let wins_tie = is_version_1 && (is_ambiguous || !self.trial.matches_recording());
+        if trial.matches_until > self.trial.matches_until || (is_tie && wins_tie) {
+            Self { run, trial, stickiness_off: true, may_differ: true }
+        } else {
+            Self { may_differ: self.may_differ || is_ambiguous, ..self }
         }
     }
 
-    let mut skipped = Vec::new();
-    let fidelity = if trial.end.is_err() {
-        (adapted, skipped) = retime(&adapted, waypoints, max_work)?;
-        Fidelity::Retimed
-    } else if !trial.matches_recording()
-        || (stamp.checksum.is_some() && stamp.checksum != checksum(&trial))
-    {
-        Fidelity::Differs
-    } else if may_differ {
-        Fidelity::MayDiffer
-    } else {
-        return Ok(None);
-    };
-    *run = adapted;
-    Ok(Some(ReplayWarning { stickiness_off, skipped, ..stamp.warning(fidelity) }))
+    /// Returns how the replay departs from the recording, or `None` if it is the same.
+    fn fidelity(&self, stamp: Stamp) -> Option<Fidelity> {
+        let has_other_outcome = stamp.checksum.is_some() && stamp.checksum != checksum(&self.trial);
+        if self.trial.end.is_err() {
+            Some(Fidelity::Retimed)
+        } else if !self.trial.matches_recording() || has_other_outcome {
+            Some(Fidelity::Differs)
+        } else {
+            self.may_differ.then_some(Fidelity::MayDiffer)
+        }
+    }
+}
+
+/// Returns whether a rule that has changed since the run was saved may affect its replay.
+fn may_depend_on_old_rules(trial: &Trial, stamp: Stamp) -> bool {
+    match stamp.rules {
+        None | Some(2) => trial.hit_corrected_rule,
+        Some(rules) => rules != RULES_VERSION,
+    }
+}
+
+/// Returns whether the run may have been recorded before servers had leader stickiness.
+fn may_predate_stickiness(trial: &Trial, stamp: Stamp) -> bool {
+    let is_confirmed_version_2 = stamp.rules == Stamp::RULES_2.rules && trial.matches_recording();
+    stamp.is_legacy() && !is_confirmed_version_2
 }
 
 /// Returns the best-effort replay of a room's run, and its warning. Moves the shown `position` and
