@@ -76,9 +76,10 @@ fn lessons_in(lang: &str) -> Result<BTreeMap<String, Lesson>> {
             continue;
         }
         let slug = path.file_stem().unwrap_or_default().to_string_lossy().into_owned();
-        let text = fs::read_to_string(&path)?;
-        // Some editors on Windows start a file with a byte order mark.
-        match read(&slug, text.trim_start_matches('\u{feff}')) {
+        let Ok(text) = decode::decode_text(&fs::read(&path)?) else {
+            bail!("{}: the file is not UTF-8", path.display());
+        };
+        match read(&slug, &text) {
             Ok(lesson) => lessons.insert(slug, lesson),
             Err(error) => bail!("{}:{error}", path.display()),
         };
