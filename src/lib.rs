@@ -12,8 +12,8 @@
 //!
 //! The first load has the main view: the stage, logs, narration, inspector, timeline and controls.
 //! Everything else is [deferred](app::deferred) to separate WebAssembly files. The presenter's
-//! window, the search worker, the lesson parser and the [`trace_viewer`] viewer are separate binaries in
-//! `src/bin/`; see [`ui::entry`].
+//! window, the search worker, the lesson parser and the [trace viewer](trace_viewer) are separate
+//! binaries in `src/bin/`; see [`ui::entry`].
 
 pub mod app;
 pub mod diagram;

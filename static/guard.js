@@ -6,7 +6,7 @@ if (globalThis.opening) {
   // Every event, timer and promise enters the binary through a closure.
   const guardClosures = (make) => (data, vtable, invoke) => make(data, vtable, (...args) => {
     // `index.html` moves its report into a dialog, whichever binary has failed.
-    hasStopped ||= Boolean(document.getElementById("opening-say")?.closest("dialog"));
+    hasStopped ||= Boolean(document.getElementById("opening-box")?.closest("dialog"));
     if (hasStopped) return;
     try {
       return invoke(...args);

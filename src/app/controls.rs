@@ -166,7 +166,7 @@ fn ClusterButtons(props: &ClusterButtonsProps) -> Html {
     let cluster = &props.cluster;
     let reason = |action| reason_to_disable(&shared.texts, cluster, &action);
     html! {
-        <div class="actions-world" role="group" aria-label={shared.text(key!("actions-world"))}>
+        <div class="actions-faults" role="group" aria-label={shared.text(key!("actions-faults"))}>
             <Button class="danger" name={shared.text(key!("button-crash-leader"))} key_name="C" action="crash-leader"
                 reason={reason(ClusterAction::CrashLeader)}
                 onclick={shared.callback(ClusterAction::CrashLeader)} />

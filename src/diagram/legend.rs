@@ -21,7 +21,7 @@ const SYMBOLS: [(Sample, Key); 17] = [
     (Sample::Committed, key!("diagram-symbol-committed")),
     (Sample::Received, key!("diagram-symbol-received")),
     (Sample::Lost, key!("diagram-symbol-lost")),
-    (Sample::Duplicate, key!("diagram-symbol-copy")),
+    (Sample::Duplicate, key!("diagram-symbol-duplicate")),
     (Sample::InFlight, key!("diagram-symbol-in-flight")),
     (Sample::Client, key!("diagram-symbol-client")),
     (Sample::Partition, key!("diagram-symbol-partition")),

@@ -88,5 +88,5 @@ fn describe_message(shared: &Shared, arrow: &Arrow, rows: &[Row]) -> Html {
         ("end", end.into()),
         ("time", ended_at.map(|at| explain::time(&shared.texts, at)).unwrap_or_default().into()),
     ];
-    html! { <><b>{ shared.texts.with(key!("diagram-way"), &args) }</b><p>{ text.label }</p></> }
+    html! { <><b>{ shared.texts.with(key!("diagram-journey"), &args) }</b><p>{ text.label }</p></> }
 }

@@ -132,7 +132,7 @@ fn status(shared: &Shared, lab: &Lab) -> Html {
         <div class="experiment-status">
             { progress }
             <p class="experiment-error" role="alert">{ lab.failure().map(|failure| with_program_link(&labels::failure(texts, failure))) }</p>
-            <p class="only-heard" role="status">{ result.map(|series| labels::summary(texts, series)) }</p>
+            <p class="visually-hidden" role="status">{ result.map(|series| labels::summary(texts, series)) }</p>
         </div>
     }
 }

@@ -129,7 +129,7 @@ fn distribution(shared: &Shared, series: &[Rc<Series>]) -> Html {
         html! { <tr><th scope="row">{ format!("{name} {differences}") }</th>{ for PERCENTILES.map(cell) }</tr> }
     };
     html! {
-        <div class="only-heard">
+        <div class="visually-hidden">
             <table>
                 <caption>{ shared.text(key!("experiment-distribution")) }</caption>
                 <thead><tr>

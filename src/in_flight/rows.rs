@@ -107,6 +107,6 @@ fn tag(cluster: &Cluster, envelope: &Envelope) -> Option<Key> {
         () if receiver.is_some_and(Node::is_crashed) => Some(key!("flight-down")),
         () if is_blocked && receiver.is_some_and(Node::is_paused) => Some(key!("flight-paused")),
         () if is_blocked => Some(key!("flight-delayed")),
-        () => matches!(envelope.origin, Origin::CopyOf(_)).then_some(key!("message-copy")),
+        () => matches!(envelope.origin, Origin::CopyOf(_)).then_some(key!("message-is-duplicate")),
     }
 }

@@ -79,7 +79,7 @@ pub(super) fn PageText(props: &PageTextProps) -> Html {
                     { for body.iter().map(block) }
                     if shows_explanation {
                         <div class="explanation" data-explanation="">
-                            <b class="only-heard">{ shared.text(key!("lesson-explanation")) }</b>
+                            <b class="visually-hidden">{ shared.text(key!("lesson-explanation")) }</b>
                             { markdown::blocks(&explanation) }
                         </div>
                     }

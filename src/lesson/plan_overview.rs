@@ -76,7 +76,7 @@ pub fn PlanOverview(props: &PlanOverviewProps) -> Html {
                         if page > 0 { { shared.texts.with(key!("lessons-page"), &[("page", (page + 1).into())]) }{ " · " } }
                         { shared.texts.with(key!("lessons-minutes"), &minutes) }
                     </small>
-                    if is_done { <span class="only-heard">{ shared.text(key!("plan-done")) }</span> }
+                    if is_done { <span class="visually-hidden">{ shared.text(key!("plan-done")) }</span> }
                 </button>
             </li>
         }

@@ -53,7 +53,7 @@ fn RoleStrip(props: &RoleStripProps) -> Html {
         let roles = [("from", name(arrow.from?)), ("to", name(arrow.to))];
         Some(html! {
             <li class={classes!("role-way", shape, is_taken.then_some("taken"))} style={columns}>
-                <span class="only-heard">{ shared.texts.with(key!("inspector-change"), &roles) }{ ": " }</span>
+                <span class="visually-hidden">{ shared.texts.with(key!("inspector-change"), &roles) }{ ": " }</span>
                 <span class="role-why">{ shared.text(explain::transition_key(arrow.from, arrow.to)) }</span>
             </li>
         })

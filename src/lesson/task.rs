@@ -102,6 +102,6 @@ pub(super) fn TaskAnnouncer(props: &TaskAnnouncerProps) -> Html {
         }
     };
     html! {
-        <p class="only-heard" aria-live="polite" data-task-announcement="">{ for props.task.iter().map(sentence) }</p>
+        <p class="visually-hidden" aria-live="polite" data-task-announcement="">{ for props.task.iter().map(sentence) }</p>
     }
 }

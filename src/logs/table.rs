@@ -27,12 +27,12 @@ pub fn table(
                 { column.index }
                 if column.conflict {
                     <span aria-hidden="true">{ "≠" }</span>
-                    <span class="only-heard">{ " " }{ texts.get(key!("logs-conflict")) }</span>
+                    <span class="visually-hidden">{ " " }{ texts.get(key!("logs-conflict")) }</span>
                 } else if column.index == committed {
                     <span aria-hidden="true">{ "✓" }</span>
                 }
                 if is_committed {
-                    <span class="only-heard">{ " " }{ texts.get(key!("logs-committed")) }</span>
+                    <span class="visually-hidden">{ " " }{ texts.get(key!("logs-committed")) }</span>
                 }
             </th>
         }
@@ -43,7 +43,7 @@ pub fn table(
     let marked = columns.iter().filter(|column| column.index <= committed).count();
     html! {
         <table class="log-table">
-            <caption class="only-heard">{ texts.get(key!("logs-title")) }</caption>
+            <caption class="visually-hidden">{ texts.get(key!("logs-title")) }</caption>
             if marked > 0 {
                 <colgroup><col />{ for (0..marked).map(|_| html! { <col class="cluster-committed" /> }) }</colgroup>
             }
@@ -76,7 +76,7 @@ pub(super) fn clickable_cell(
     html! {
         <td key={index} data-index={index.to_string()} title={description.clone()} {class} {onclick}>
             { content }
-            if let Some(description) = description { <span class="only-heard">{ description }</span> }
+            if let Some(description) = description { <span class="visually-hidden">{ description }</span> }
         </td>
     }
 }

@@ -58,7 +58,7 @@ impl Subject {
             Self::Rejected(rejected) => {
                 let (command, rejection) = &**rejected;
                 let step = undo_label(texts, &UndoLabel::Command(command.clone().into()));
-                let headline = texts.with(key!("walkthrough-refuses"), &[("step", step.into())]);
+                let headline = texts.with(key!("walkthrough-rejects"), &[("step", step.into())]);
                 Narration {
                     headline,
                     reason: explain::rejection(texts, rejection),

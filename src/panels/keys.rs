@@ -21,7 +21,7 @@ pub const KEYS: [(Key, &[(&str, Key)]); 8] = [
         ],
     ),
     (
-        key!("actions-world"),
+        key!("actions-faults"),
         &[
             ("C", key!("button-crash-leader")),
             ("N", key!("button-split")),

@@ -67,7 +67,7 @@ pub(super) fn RuleList(props: &RulesProps) -> Html {
             </button>
         }
     };
-    let reason = props.disabled.is_empty().then(|| shared.text(key!("rules-none-broken")));
+    let reason = props.disabled.is_empty().then(|| shared.text(key!("rules-none-disabled")));
     html! {
         <>
             <div class="rules-tabs" role="tablist" aria-labelledby="panel-title">
@@ -122,7 +122,7 @@ fn row(shared: &Shared, rule: BreakableRule, is_disabled: bool) -> Html {
     html! {
         <div class={classes!("rule", is_disabled.then_some("broken"))} data-rule={rule.name()}>
             <Toggle name={explain::rule_name(&shared.texts, rule)} on={!is_disabled}
-                state={is_disabled.then(|| shared.text(key!("rule-broken")))} described_by={id.clone()}
+                state={is_disabled.then(|| shared.text(key!("rule-is-disabled")))} described_by={id.clone()}
                 onclick={shared.callback(ClusterAction::ToggleRule(rule))} />
             <p {id}>
                 { requirement }{ " " }<span class="rule-section">{ rule.section() }</span>

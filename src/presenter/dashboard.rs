@@ -337,12 +337,12 @@ fn cluster_summary(props: &DashboardProps, report: &StageReport) -> Html {
             }
         };
         html! {
-            <li key={server.clone()} class="presenter-sheet">
+            <li key={server.clone()} class="presenter-server">
                 <b>{ server }</b>
                 <span>{ symbol }{ " " }{ state }</span>
                 <span>{ props.text(key!("card-term")) }{ " " }<b>{ term }</b></span>
                 <code>{ log }</code>
-                <span class="presenter-acts" role="group" aria-label={server.clone()}>
+                <span class="presenter-server-actions" role="group" aria-label={server.clone()}>
                     if *is_crashed {
                         { button(key!("server-restart"), Icon::Restart, "restart") }
                     } else {
@@ -451,7 +451,7 @@ fn controls(props: &DashboardProps, report: &StageReport) -> Html {
                 <span class="presenter-time">{ props.texts.with(key!("presenter-time"),
                     &[("ms", (report.time / 1_000).into())]) }</span>
             </div>
-            <div role="group" aria-label={props.text(key!("actions-world"))}>
+            <div role="group" aria-label={props.text(key!("actions-faults"))}>
                 { plain(key!("button-crash-leader"), "C", PresenterCommand::CrashLeader) }
                 { button(props.text(key!("split-leader-alone")), None, PresenterCommand::Split) }
                 { button(props.text(key!("split-leader-minority")), None, PresenterCommand::LeaderInMinority) }
@@ -482,7 +482,7 @@ fn navigation(props: &DashboardProps, report: &StageReport, offline: Option<Attr
         }
     };
     html! {
-        <div role="group" aria-label={props.text(key!("presenter-way"))}>
+        <div role="group" aria-label={props.text(key!("presenter-outline"))}>
             <Button name={props.text(key!("lesson-back"))} icon={Icon::Back} key_name="PageUp"
                 reason={offline.clone()} onclick={props.send(PresenterCommand::Backward)} />
             if let Some(name) = report.forward.clone() {

@@ -119,7 +119,7 @@ fn args(texts: &Texts, cast: Cast) -> [(&'static str, Arg); 8] {
         ("players", cast.players.into()),
         ("last", format!("S{}", cast.players).into()),
         ("majority", all.majority().into()),
-        ("standing", servers(cast.candidates())),
+        ("candidates", servers(cast.candidates())),
         ("old", servers(old)),
         ("new", servers(new)),
         ("count", old.len().into()),

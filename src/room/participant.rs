@@ -70,7 +70,7 @@ pub fn ParticipantView(props: &ParticipantViewProps) -> Html {
                 <div class="header-buttons"><Languages onchoose={onlanguage} /></div>
             </header>
             <aside class="side">
-                <p class="room-said" role="status">{ notice(&shared, &room) }</p>
+                <p class="room-notice" role="status">{ notice(&shared, &room) }</p>
                 { assumptions_banner(&shared.texts, state, &shown) }
                 { disabled_rules(&shared, cluster) }
                 if let Some(RoomRole::Seat(seat)) = role {
@@ -206,8 +206,8 @@ fn Outbox(props: &OutboxProps) -> Html {
         let onclick =
             Callback::from(move |_: MouseEvent| room.ask(RoomAction::Deliver { message: id }));
         let name = format!("{} → {}", envelope.message.kind().name(), envelope.to);
-        let label = shared.texts.with(key!("room-hand"), &[("note", name.clone().into())]);
-        let reason = is_requested(id).then(|| shared.text(key!("room-handed")));
+        let label = shared.texts.with(key!("room-deliver"), &[("message", name.clone().into())]);
+        let reason = is_requested(id).then(|| shared.text(key!("room-delivery-requested")));
         html! { <li key={id}><Button class="main" name={label} {reason} {onclick} /></li> }
     };
     html! {

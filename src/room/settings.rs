@@ -158,7 +158,7 @@ fn assign_seats_button(
     let onclick = Callback::from(move |_: MouseEvent| {
         state.ask(RoomAction::Seat(random_seats(&people, servers, groups)));
     });
-    html! { <Button name={shared.text(key!("room-lots"))} reason={no_participants} {onclick} /> }
+    html! { <Button name={shared.text(key!("room-assign-servers"))} reason={no_participants} {onclick} /> }
 }
 
 /// Renders a participant with their seat and score.

@@ -32,13 +32,13 @@ pub(super) fn render_input(shared: &Shared, turn: &Turn) -> Html {
             let value = (texts.get(key!("seat-field-value")), html! { { value.to_string() } });
             input_card(
                 &texts.get(key!("seat-request")),
-                &texts.with(key!("seat-client-way"), &to),
+                &texts.with(key!("seat-client-route"), &to),
                 vec![value],
             )
         }
         SeatInput::Read => input_card(
             &texts.get(key!("seat-read")),
-            &texts.with(key!("seat-client-way"), &to),
+            &texts.with(key!("seat-client-route"), &to),
             Vec::new(),
         ),
     }
@@ -63,7 +63,7 @@ pub fn message_card(shared: &Shared, envelope: &Envelope) -> Html {
         <article class={classes!("seat-paper", term_class(message.term()))}
             aria-label={shared.text(key!("seat-message"))}>
             <h3>{ message.kind().name() }</h3>
-            <p>{ shared.texts.with(key!("seat-way"), &args) }</p>
+            <p>{ shared.texts.with(key!("seat-route"), &args) }</p>
             <dl class="holds">{ for fields(shared, message).into_iter().map(row) }</dl>
         </article>
     }
@@ -207,7 +207,8 @@ fn facts(shared: &Shared, turn: &Turn, server: &Server) -> Vec<(String, Html)> {
 fn leader_contact(shared: &Shared, cluster: &Cluster, server: &Server) -> Option<(String, Html)> {
     let (leader, at) = (server.known_leader()?, server.volatile().leader_contact_at?);
     let ms = cluster.now().saturating_sub(at) / 1_000;
-    let text =
-        shared.texts.with(key!("seat-heard-ago"), &[("leader", leader.into()), ("ms", ms.into())]);
-    Some((shared.texts.get(key!("seat-heard")), html! { { text } }))
+    let text = shared
+        .texts
+        .with(key!("seat-leader-contact-ago"), &[("leader", leader.into()), ("ms", ms.into())]);
+    Some((shared.texts.get(key!("seat-leader-contact")), html! { { text } }))
 }

@@ -82,7 +82,7 @@ fn comparison_item(
                     { question_text(shared, question.topic) }
                 </p>
                 if let Some((answer, _)) = wrong {
-                    <p><del>{ labeled(key!("seat-said"), answer) }</del></p>
+                    <p><del>{ labeled(key!("seat-your-answer"), answer) }</del></p>
                 }
                 <p><b>{ labeled(key!("seat-does"), correct) }</b><small>{ section }</small></p>
             </div>

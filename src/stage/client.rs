@@ -93,8 +93,8 @@ fn describe(texts: &Texts, event: &ClientActivity) -> String {
     let fits = |text: &str| layout::text_length(text) <= MAX_RESULT_LENGTH;
     let ending = |result: &Values| result.clone().ending(fits).quoted(texts);
     let (key, value) = match &event.message {
-        ClientRpc::Request(value) => (key!("client-asks"), value.clone()),
-        ClientRpc::Retry(_, value) => (key!("client-asks-again"), value.clone()),
+        ClientRpc::Request(value) => (key!("client-request"), value.clone()),
+        ClientRpc::Retry(_, value) => (key!("client-request-retried"), value.clone()),
         ClientRpc::Read => (key!("client-reads"), String::new()),
         ClientRpc::Redirect(leader) => (key!("client-sent-on"), leader.to_string()),
         ClientRpc::NoLeader => (key!("client-no-leader"), String::new()),

@@ -88,7 +88,7 @@ pub fn Overlay(props: &OverlayProps) -> Html {
     });
     html! {
         <>
-            <p class="only-heard" aria-live="polite" aria-atomic="true" data-selection="">{ announcement }</p>
+            <p class="visually-hidden" aria-live="polite" aria-atomic="true" data-selection="">{ announcement }</p>
             <div class="card-shortcuts">{ for cluster.nodes().iter().filter_map(shortcut) }</div>
             if let Some(server) = open {
                 <ServerMenu cluster={cluster.clone()} {server} is_user_controlled={seats.contains(server)} />

@@ -62,7 +62,8 @@ fn tag_key(scene: &Scene<'_>, flight: &Flight) -> Option<Key> {
         () if next == Some(flight.envelope.id) => Some(key!("message-next")),
         () if flight.recedes() => None,
         () if is_held_for_long => Some(key!("message-waiting")),
-        () => matches!(flight.envelope.origin, Origin::CopyOf(_)).then_some(key!("message-copy")),
+        () => matches!(flight.envelope.origin, Origin::CopyOf(_))
+            .then_some(key!("message-is-duplicate")),
     }
 }
 

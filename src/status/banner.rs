@@ -61,7 +61,7 @@ pub fn Banner(props: &BannerProps) -> Html {
         ("count", names.len().into()),
         ("instead", consequence.as_str().into()),
     ];
-    let sentence = shared.texts.with(key!("banner-broken"), &rules);
+    let sentence = shared.texts.with(key!("banner-disabled"), &rules);
     let (summary, consequence) =
         sentence.split_at(sentence.find(&consequence).unwrap_or(sentence.len()));
     let is_brief = props.in_lesson || props.assumptions.is_some();

@@ -134,7 +134,7 @@ pub(crate) fn notice_text(texts: &Texts, notice: &Notice) -> String {
         Notice::NoEarlierCommand => texts.get(key!("notice-no-earlier-command")),
         Notice::NothingToUndo => texts.get(key!("notice-nothing-to-undo")),
         Notice::NothingToRedo => texts.get(key!("notice-nothing-to-redo")),
-        Notice::NoSuchMoment => texts.get(key!("notice-no-such-moment")),
+        Notice::NoSuchMoment => texts.get(key!("notice-no-such-event")),
         Notice::Run(error) => {
             with_sentence(key!("notice-run"), explain::sentence(texts, &(*error).into()))
         }

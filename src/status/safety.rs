@@ -77,7 +77,7 @@ pub fn Safety(props: &SafetyProps) -> Html {
         html! {
             <li key={property.name()} data-property={property.name()} data-holds={holds.to_string()}>
                 { symbol(holds) }
-                <b>{ name }</b><span class="only-heard">{ state }</span>
+                <b>{ name }</b><span class="visually-hidden">{ state }</span>
                 <small>{ sentence }</small>
                 { rules_of(Some(property), true) }
             </li>

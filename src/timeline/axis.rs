@@ -71,16 +71,16 @@ fn band(shared: &Shared, band: &Band, strip: Strip, end: f64) -> Html {
         }
     };
     let (mut election, leadership) = band_labels(shared, band);
-    let reign = (band.elected, band.reign.end.min(band.to));
+    let in_office = (band.elected, band.in_office.end.min(band.to));
     // Right after an election, only its own part has room to name the term.
-    if !leadership.is_empty() && fitting_label(&leadership, reign, strip, end).is_none() {
+    if !leadership.is_empty() && fitting_label(&leadership, in_office, strip, end).is_none() {
         election = term_labels(shared, band);
     }
     html! {
         <span class={classes!("timeline-band", term_class(*band.terms.end()))}
             style={format!("left: {:.1}px; width: {:.1}px", band.from, band.to - band.from)}>
             { part("timeline-election", (band.from, band.elected), &election) }
-            { part("timeline-led", reign, &leadership) }
+            { part("timeline-led", in_office, &leadership) }
             if band.vacant < band.to {
                 { part("timeline-vacant", (band.vacant, band.to), &[shared.texts.get(key!("timeline-no-leader"))]) }
             }
@@ -127,7 +127,7 @@ fn term_labels(shared: &Shared, band: &Band) -> Vec<String> {
 
 /// Renders the thin line that continues a leader's bar while it has not heard of the next term.
 fn stale_leader(band: &Band) -> Option<Html> {
-    let (from, to) = (band.reign.start.max(band.to), band.reign.end);
+    let (from, to) = (band.in_office.start.max(band.to), band.in_office.end);
     (to > from).then(|| {
         html! {
             <span class={classes!("timeline-stale", term_class(*band.terms.end()))}
@@ -276,7 +276,7 @@ fn marker_label(shared: &Shared, marker: &MarkGroup) -> String {
 fn flag_label(shared: &Shared, flag: &Flag) -> String {
     let name = ("name", flag.name.to_string().into());
     let at = ("time", explain::time(&shared.texts, flag.at).into());
-    shared.texts.with(key!("timeline-parting"), &[name, at])
+    shared.texts.with(key!("timeline-divergence"), &[name, at])
 }
 
 fn icon(kind: MarkKind) -> Icon {

@@ -183,7 +183,7 @@ fn CourseList(props: &CourseListProps) -> Html {
                 <p>{ texts.get(key!("trace-own-about")) }</p>
                 <pre>{ EXAMPLE }</pre>
                 <label class="button">{ texts.get(key!("trace-open")) }
-                    <input type="file" multiple=true class="only-heard" {onchange} /></label>
+                    <input type="file" multiple=true class="visually-hidden" {onchange} /></label>
             </div>
         </div>
     }

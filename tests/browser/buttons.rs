@@ -75,7 +75,7 @@ fn disabled_buttons_give_the_right_reasons() {
     check(&page, None, "Heal network", t!("rejection-nothing-to-heal"));
     check(&page, None, t!("button-slower"), t!("speed-slowest"));
     page.click("Force split vote");
-    check(&page, None, "Force split vote", t!("rejection-split-vote-under-way"));
+    check(&page, None, "Force split vote", t!("rejection-split-vote-in-progress"));
 
     let page = Page::open("seed=42&speed=5");
     let leader = page.wait_for_leader().name;

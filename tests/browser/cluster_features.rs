@@ -149,7 +149,7 @@ fn a_banner_shows_until_all_rules_are_restored() {
     page.press(&["Escape"]);
     let banner = text_of(&page, ".banner");
     assert!(
-        pattern!("banner-broken", count = 1).is_in(&banner)
+        pattern!("banner-disabled", count = 1).is_in(&banner)
             && banner.contains(t!("rule-vote-once")),
         "{banner}"
     );

@@ -105,7 +105,7 @@ fn the_clicker_skips_routine_messages_until_the_switch_is_turned_off() {
     page.click("Crash leader");
     page.press(&["PageDown"]);
     page.until("the last heartbeat lands", |page| {
-        pattern!("event-hears-last").matches(&narration(page))
+        pattern!("event-receives-last-heartbeat").matches(&narration(page))
     });
     page.press(&["PageDown"]);
     page.until("a server times out", |page| page.count("[data-narration=timeout]") == 1);

@@ -105,7 +105,10 @@ fn a_message_can_be_duplicated() {
     assert_eq!(without(&after, copy.id), before.messages);
     assert_eq!(copy, Message { id: copy.id, ..message });
     let label = page.message(copy.id).label();
-    assert!(pattern!("label-copy", note = format!("#{}", message.id)).matches(&label), "{label}");
+    assert!(
+        pattern!("label-duplicate", message = format!("#{}", message.id)).matches(&label),
+        "{label}"
+    );
 }
 
 #[test]

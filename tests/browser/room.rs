@@ -169,7 +169,7 @@ fn phones_play_servers_across_reloads_and_a_host_restart() {
     presenter.click(t!("room-remove-confirm"));
     spectator.until("Eve is removed", |page| page.body().contains(t!("room-sent-out")));
 
-    presenter.click(t!("room-lots"));
+    presenter.click(t!("room-assign-servers"));
     for phone in &phones {
         phone.until("the phone has a seat", |page| room_status(page).0 == "seat");
     }
@@ -514,7 +514,7 @@ fn a_latecomer_takes_a_free_seat_until_everyone_is_unseated() {
     let (presenter, code) = open_room(&host, "servers=3&seed=7");
     let ann = join(&host, &code, "Ann");
     wait_for_participants(&presenter, 1);
-    presenter.click(t!("room-lots"));
+    presenter.click(t!("room-assign-servers"));
     let bob = join(&host, &code, "Bob");
     let free = bob.find("region", t!("room-free"));
     bob.until("two seats are free", |_| free.buttons().len() == 2);
@@ -548,7 +548,7 @@ fn a_diverged_page_warns_its_user_and_the_presenter() {
 }
 
 fn send_to_s2_button(phone: &Page) -> Element<'_> {
-    phone.find("button", t!("room-hand", note = "AppendEntries → S2"))
+    phone.find("button", t!("room-deliver", message = "AppendEntries → S2"))
 }
 
 /// If a player delivers a message earlier than the lesson's script does, the delivery is held back
@@ -559,7 +559,7 @@ fn an_early_delivery_does_not_derail_a_game() {
     let (presenter, code) = open_room(&host, "seed=7&lesson=game-1&page=2");
     let phones: Vec<Page> = ["Ann", "Bob", "Eve"].map(|name| join(&host, &code, name)).into();
     wait_for_participants(&presenter, 3);
-    presenter.click(t!("room-lots"));
+    presenter.click(t!("room-assign-servers"));
     presenter.click(t!("room-back-to-stage"));
     let is_s1 = |phone: &&Page| phone.body().contains(t!("room-you-are", server = "S1"));
     presenter.until("a phone plays S1", |_| phones.iter().any(|phone| is_s1(&phone)));
@@ -582,7 +582,7 @@ fn an_early_delivery_does_not_derail_a_game() {
     let before = room_status(&presenter).1;
     send_to_s2_button(leader).click();
     leader.until("the delivery is pending", |page| !send_to_s2_button(page).is_enabled());
-    assert_eq!(send_to_s2_button(leader).description(), t!("room-handed"));
+    assert_eq!(send_to_s2_button(leader).description(), t!("room-delivery-requested"));
     assert_eq!(room_status(&presenter).1, before, "the game has not reached this delivery");
     presenter.press(&["PageDown"]);
     presenter.until("S2 is asked", |_| phones.iter().any(has_question));
@@ -825,7 +825,7 @@ fn a_phone_downloads_the_tools_only_when_it_opens_one() {
     assert!(has_tools(&presenter) && !has_tools(&phone));
     phone.block_urls(&["*_tools.wasm"]);
     phone.select_view(t!("view-diagram"));
-    phone.until("the download is announced", |page| page.body().contains(t!("deferred-coming")));
+    phone.until("the download is announced", |page| page.body().contains(t!("deferred-loading")));
     phone.block_urls(&[]);
     phone.until("the diagram is shown", |page| page.count(".diagram") == 1);
     presenter.press(&["ArrowRight"]);

@@ -193,7 +193,7 @@ fn an_embedded_page_has_only_the_stage_the_logs_and_the_clock() {
     let rendered = embedded(&fresh(3));
     assert_eq!(rendered.all("[data-server]").len(), 3);
     assert_eq!(rendered.all("[data-log-row]").len(), 3);
-    assert!(!rendered.has("header, .side > :not(.only-heard), .timeline, .actions"));
+    assert!(!rendered.has("header, .side > :not(.visually-hidden), .timeline, .actions"));
     let buttons = rendered.all("footer button").into_iter().map(name);
     assert_eq!(
         buttons.collect::<Vec<_>>(),

@@ -197,7 +197,7 @@ fn client_requests_and_replies_are_shown() {
     );
     assert_eq!(
         rendered.plain_text(".client-traffic"),
-        en!("client-asks", value = "a", server = leader)
+        en!("client-request", value = "a", server = leader)
     );
     let state = step(state, 8);
     let rendered = page(&state);
@@ -262,13 +262,13 @@ fn every_disabled_rule_is_shown_in_the_banner_until_it_is_restored() {
     }
     let closed = apply(state.clone(), [UiAction::Close]);
     let names = BreakableRule::ALL.map(|rule| explain::rule_name(&texts, rule));
-    let expected = en!("banner-broken", count = names.len(), rules = names.join("; "));
+    let expected = en!("banner-disabled", count = names.len(), rules = names.join("; "));
     assert_eq!(page(&closed).plain_text(".banner p"), expected);
     let state = apply(state, [ClusterAction::RestoreAllRules]);
     assert!(!page(&state).has(".banner"));
     assert!(page(&state).all("[role=switch]").into_iter().all(|switch| {
         switch.attr("aria-checked") == Some("true")
-            && !plain_text(switch).ends_with(en!("rule-broken"))
+            && !plain_text(switch).ends_with(en!("rule-is-disabled"))
     }));
 }
 

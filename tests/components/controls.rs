@@ -40,7 +40,7 @@ fn the_buttons_form_named_groups() {
         ]
     );
     let groups: Vec<String> = rendered.all("[role=group]").into_iter().map(name).collect();
-    assert_eq!(groups, [en!("actions-clock"), en!("speed-label"), en!("actions-world")]);
+    assert_eq!(groups, [en!("actions-clock"), en!("speed-label"), en!("actions-faults")]);
 }
 
 #[test]

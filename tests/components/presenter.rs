@@ -127,7 +127,7 @@ fn the_window_shows_the_servers_and_any_violation() {
     let alarm = Some("S1 and S2 both led term 2.".into());
     let rendered = dashboard(following(StageReport { servers, violation: alarm, ..at("a", 1, 0) }));
     assert_eq!(rendered.plain_text(".presenter-alarm"), "S1 and S2 both led term 2.");
-    let summaries = rendered.all_texts(".presenter-sheet");
+    let summaries = rendered.all_texts(".presenter-server");
     expect![[r#"
         [
             "S1★ leaderterm 2a@1",

@@ -34,7 +34,7 @@ fn all_properties_hold_at_first() {
         assert!(plain_text(indicator).starts_with('✓'));
     }
     rendered.assert_snapshot("safety");
-    assert_eq!(rendered.all_texts("li .only-heard"), [en!("property-label-holds"); 6]);
+    assert_eq!(rendered.all_texts("li .visually-hidden"), [en!("property-label-holds"); 6]);
     assert_eq!(
         rendered.button(en!("safety-holds")).attr("popovertarget"),
         rendered.attr("ul", "id")
@@ -50,7 +50,7 @@ fn a_violation_is_shown_by_symbol_and_text() {
     assert_eq!(item.attr("data-property"), Some(Property::ElectionSafety.name()));
     assert!(plain_text(item).starts_with('✕'));
     assert_eq!(
-        rendered.plain_text("[data-holds=false] .only-heard"),
+        rendered.plain_text("[data-holds=false] .visually-hidden"),
         en!("property-label-violated")
     );
     assert_eq!(name(rendered.one(".safety-chip.violated")), en!("safety-violated"));

@@ -41,7 +41,7 @@ fn a_prompt_shows_the_message_the_server_and_the_questions() {
     let rendered = render(&with_prompt());
     assert_eq!(rendered.plain_text("#seat-title"), en!("seat-title", server = s(3)));
     let cards = rendered.all_texts(".seat-paper");
-    let route = en!("seat-way", from = s(1), to = s(3));
+    let route = en!("seat-route", from = s(1), to = s(3));
     assert_eq!(cards[0], format!("RequestVote{route}term1lastLogIndex0lastLogTerm0"));
     assert!(cards[1].contains("currentTerm0votedFornonelog[]empty"), "{}", cards[1]);
     assert_eq!(
@@ -86,7 +86,7 @@ fn the_verdict_shows_what_raft_does_and_why() {
     );
     let answers = rendered.all_texts(".seat-answers > li");
     let (wrong, question) = (en!("seat-wrong"), en!("seat-ask-response"));
-    let given = en!("seat-said", answer = en!("seat-no", kind = "RequestVote"));
+    let given = en!("seat-your-answer", answer = en!("seat-no", kind = "RequestVote"));
     let correct = en!("seat-does", answer = en!("seat-yes", kind = "RequestVote"));
     assert_eq!(answers[0], format!("✗{wrong} · {question}{given}{correct} · §5.2, §5.4.1"));
     assert!(answers[1].starts_with(&format!("✓{}", en!("seat-right"))), "{}", answers[1]);
@@ -128,7 +128,7 @@ fn choice_names(rendered: &Rendered) -> Vec<String> {
 fn a_client_request_is_shown_with_its_choices() {
     let rendered = render(&apply(with_leader_s1(), [ClusterAction::Request(None)]));
     let cards = rendered.all_texts(".seat-paper");
-    let route = en!("seat-client-way", server = s(1));
+    let route = en!("seat-client-route", server = s(1));
     assert_eq!(cards[0], [en!("seat-request"), route, en!("seat-field-value"), "a"].concat());
     expect!["State of S1roleleadercurrentTerm1votedForS1log[]emptycommitIndex0known leaderS1"]
         .assert_eq(&cards[1]);
@@ -165,7 +165,7 @@ fn a_client_request_is_shown_with_its_choices() {
 #[test]
 fn a_read_and_an_election_timeout_are_labelled() {
     let read = render(&apply(with_leader_s1(), [ClusterAction::Read(Some(s(2)))]));
-    let route = en!("seat-client-way", server = s(2));
+    let route = en!("seat-client-route", server = s(2));
     assert_eq!(read.all_texts(".seat-paper")[0], [en!("seat-read"), route].concat());
     assert_eq!(choice_names(&read)[0], en!("seat-client-make-sure"));
     let timeout =

@@ -128,7 +128,7 @@ fn the_selected_message_is_announced() {
 #[test]
 fn a_duplicate_is_tagged() {
     let rendered = page(&held(3, [Command::Timeout(s(1)), Command::Duplicate(EnvelopeId(2))]));
-    assert_eq!(rendered.plain_text(".message-tag[data-tag-of='3']"), en!("message-copy"));
+    assert_eq!(rendered.plain_text(".message-tag[data-tag-of='3']"), en!("message-is-duplicate"));
 }
 
 #[test]

@@ -1,7 +1,7 @@
 //! Exam questions about Raft logs, in the style of the paper's Figures 7 and 8.
 //!
 //! No answer is hard-coded. To build a question, we run a simulated cluster through a scenario of
-//! elections, client requests and partial replication (see [`Reigns`]). The question asks about the
+//! elections, client requests and partial replication (see [`LeaderTerms`]). The question asks about the
 //! resulting logs, and we find the answer by simulating what the servers do next. For logs that
 //! cannot occur, the answer names the Raft guarantee that they violate.
 //!
@@ -33,7 +33,7 @@ pub use judge::{ImpossibleLogs, check_logs};
 pub use plan::{ExamPlan, MAX_QUESTIONS, PlanError};
 pub use questions::balanced::next_number;
 pub use questions::curated::CURATED_COUNT;
-pub use scenario::leaders::{NoReigns, Reign, Reigns};
+pub use scenario::leaders::{InvalidLeaderTerms, LeaderTerm, LeaderTerms};
 pub use scenario::replication::Copies;
 pub use scenario::simulation::Election;
 pub use score::{ExamScore, ParseScoreError};

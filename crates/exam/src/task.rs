@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 use raft::{EntryId, Index, ServerId, ServerSet, Term};
 
 use super::judge::{ImpossibleLogs, check_logs, most_replicated, next_elections, safe_up_to};
-use crate::scenario::leaders::Reigns;
+use crate::scenario::leaders::LeaderTerms;
 use crate::scenario::replication::Copies;
 use crate::scenario::simulation::{Election, LAST_PART, Simulation};
 
@@ -121,16 +121,16 @@ impl Task {
         self.script.as_ref()?.split_once(LAST_PART)
     }
 
-    /// Builds a question about the logs that result from `reigns`. Returns `None` if one of the
+    /// Builds a question about the logs that result from `leader_terms`. Returns `None` if one of the
     /// leaders cannot be elected or if `is_suitable` rejects the logs.
-    pub(super) fn from_reigns(
+    pub(super) fn from_leader_terms(
         question: ExamQuestion,
         servers: usize,
-        reigns: &Reigns,
+        leader_terms: &LeaderTerms,
         is_suitable: fn(&[Vec<Term>]) -> bool,
     ) -> Option<Self> {
         let mut simulation = Simulation::new(servers).ok()?;
-        let past_elections = simulation.play(reigns).ok()?;
+        let past_elections = simulation.play(leader_terms).ok()?;
         if past_elections.iter().any(|election| !election.is_won(servers))
             || !is_suitable(&simulation.logs())
         {

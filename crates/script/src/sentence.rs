@@ -148,7 +148,7 @@ impl From<RunError> for Sentence {
             RunError::Command(number, rejection) => {
                 rejected(key!("run-action"), number as u64, rejection)
             }
-            RunError::Step(number, rejection) => rejected(key!("run-moment"), number, rejection),
+            RunError::Step(number, rejection) => rejected(key!("run-event"), number, rejection),
         }
     }
 }
@@ -161,7 +161,7 @@ fn start_sentence(error: StartError) -> Sentence {
         StartError::Time => Sentence::of(key!("start-time")),
         StartError::Partition => Sentence::of(key!("start-partitions")),
         StartError::Envelope(envelope) => {
-            Sentence::with(key!("start-message"), [("note", envelope.0.into())])
+            Sentence::with(key!("start-message"), [("message", envelope.0.into())])
         }
         StartError::TooMany => Sentence::of(key!("start-too-many")),
         StartError::Invariant(server, _) => {

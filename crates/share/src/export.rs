@@ -238,7 +238,7 @@ impl ScriptWriter {
             return self.push(&Instruction::BootUnchecked(*server, persistent.clone()));
         }
         let lines = script_line::to_lines(&action.command, &settings);
-        let lines = lines.ok_or_else(|| self.error(Sentence::of(key!("error-no-words"))))?;
+        let lines = lines.ok_or_else(|| self.error(Sentence::of(key!("error-no-script-form"))))?;
         lines.iter().try_for_each(|line| self.push(line))?;
         self.position += u64::from(action.is_step());
         Ok(())

@@ -95,8 +95,7 @@ pub enum LinkError {
     TooMuchWork,
     /// The run cannot be replayed.
     Run(RunError),
-    /// One of the run's actions (recorded commands) cannot be encoded. The field is the action's
-    /// number, counting from 1.
+    /// The command with this number, counting from 1, cannot be encoded.
     Unencodable(usize),
 }
 
@@ -116,7 +115,7 @@ impl LinkError {
                 Sentence::with(key!("link-too-long"), [("most", MAX_LINK_CHARS.into())])
             }
             Self::TooManySteps => {
-                Sentence::with(key!("link-too-many-moments"), [("most", MAX_LINK_STEPS.into())])
+                Sentence::with(key!("link-too-many-events"), [("most", MAX_LINK_STEPS.into())])
             }
             Self::TooMuchWork => Sentence::of(key!("link-too-much-work")),
             Self::Run(error) => {

@@ -43,7 +43,7 @@ pub fn Deferred(props: &DeferredProps) -> Html {
 #[component]
 fn Loading() -> Html {
     let shared = use_shared();
-    html! { <p class="deferred" role="status">{ shared.text(key!("deferred-coming")) }</p> }
+    html! { <p class="deferred" role="status">{ shared.text(key!("deferred-loading")) }</p> }
 }
 
 /// Properties of [`LoadError`].

@@ -45,7 +45,7 @@ fn item(shared: &Shared, received: &Received) -> Html {
     let is_reply = received.envelope.message.kind().is_reply();
     let (class, symbol, key) = match received.outcome {
         // A reply does not ask for anything, so it cannot be accepted or rejected.
-        MessageOutcome::Accepted if is_reply => ("noted", "·", key!("inspector-noted")),
+        MessageOutcome::Accepted if is_reply => ("noted", "·", key!("inspector-processed")),
         MessageOutcome::Accepted => ("accepted", "✓", key!("inspector-accepted")),
         MessageOutcome::Rejected => ("refused", "✗", key!("inspector-rejected")),
         MessageOutcome::Ignored => ("ignored", "–", key!("inspector-ignored")),

@@ -98,7 +98,7 @@ fn condition(shared: &Shared, arrow: &RoleArrow, roles: &Roles, last: Option<Tra
         <li class={classes!("condition", arrow.is_left.then_some("left"), taken.then_some("taken"))}
             style={position_style(arrow.label, roles)}>
             <span>
-                <span class="only-heard">{ description }{ ": " }</span>{ shared.text(key) }
+                <span class="visually-hidden">{ description }{ ": " }</span>{ shared.text(key) }
             </span>
         </li>
     }

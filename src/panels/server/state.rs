@@ -36,7 +36,7 @@ pub(super) fn ServerState(props: &StateProps) -> Html {
         <>
             <h3>{ shared.text(key!("inspector-written")) }</h3>
             { list(&persistent) }
-            <h3>{ shared.text(key!("inspector-head")) }</h3>
+            <h3>{ shared.text(key!("inspector-volatile")) }</h3>
             { list(&volatile) }
             if node.is_crashed() {
                 <p class="panel-reason">{ shared.text(key!("inspector-forgotten")) }</p>

@@ -74,7 +74,7 @@ pub(super) fn Frame(props: &FrameProps) -> Html {
             <h1 class={classes!("phone-status", props.is_turn.then_some("turn"))} aria-live="polite">
                 { &props.status }
             </h1>
-            <p class="room-said" role="status">{ notice(&shared, &room) }</p>
+            <p class="room-notice" role="status">{ notice(&shared, &room) }</p>
             <div class="phone-body scrolls">{ props.children.clone() }</div>
         </main>
     }

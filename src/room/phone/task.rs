@@ -223,7 +223,7 @@ pub(super) fn correction(
         html! {
             <section class="phone-correction">
                 <h2>{ prose(shared.text(question_and_rule(topic).0)) }</h2>
-                <p><del>{ line(key!("seat-said"), &decision.given) }</del></p>
+                <p><del>{ line(key!("seat-your-answer"), &decision.given) }</del></p>
                 <p><b>{ line(key!("seat-does"), &decision.question.correct) }</b></p>
                 <p>{ prose(rule_text(shared, topic, is_joint(before, server))) }</p>
             </section>

@@ -52,7 +52,7 @@ pub fn TraceComparison(props: &TraceComparisonProps) -> Html {
     html! {
         <div>
             <label class="button">{ texts.get(key!("trace-compare")) }
-                <input type="file" multiple=true class="only-heard" {onchange} /></label>
+                <input type="file" multiple=true class="visually-hidden" {onchange} /></label>
         </div>
     }
 }

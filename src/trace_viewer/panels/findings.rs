@@ -112,7 +112,7 @@ pub(crate) fn safety_properties(texts: &Texts, run: &ObservedRun, at: usize) -> 
         html! {
             <li class="property" data-property={name} data-holds={holds} title={description}>
                 <span class="property-sign" aria-hidden="true">{ symbol }</span>{ texts.get(property) }
-                <span class="only-heard">{ texts.get(state) }</span>
+                <span class="visually-hidden">{ texts.get(state) }</span>
             </li>
         }
     };

@@ -6,7 +6,7 @@
 ## [startup]
 
 rejection-no-such-server = There is no server { $server }.
-rejection-no-such-message = Message { $note } is no longer in flight.
+rejection-no-such-message = Message { $message } is no longer in flight.
 rejection-stopped = The run has stopped because { $property } is violated.
 rejection-already-running = A server’s initial state can be set only before the first event.
 rejection-is-crashed = { $server } is down.
@@ -17,8 +17,8 @@ rejection-is-leader = { $server } is a leader, so it has no election timer.
 rejection-is-not-leader = { $server } is not a leader, so it cannot send heartbeats.
 rejection-no-leader = There is no leader right now.
 rejection-no-leader-for-change = There is no leader right now. A change of members is a log entry, so it too needs a leader and a majority of the current voters.
-rejection-receiver-paused = Message { $note } cannot be delivered until { $server } resumes.
-rejection-held-back = Message { $note } is delayed until the split vote ends.
+rejection-receiver-paused = Message { $message } cannot be delivered until { $server } resumes.
+rejection-held-back = Message { $message } is delayed until the split vote ends.
 rejection-too-many-messages = At most { $most } { $most ->
     [one] message
    *[other] messages
@@ -57,7 +57,7 @@ rejection-split-vote-no-rival = A split vote needs two candidates, but only one 
 rejection-split-vote-no-tie = An election that starts now would not end in a tie. Let the cluster settle, or heal the network.
 rejection-split-vote-lease = While the leader’s lease may be valid, servers ignore vote requests. Crash the leader or turn off leases.
 rejection-no-other-majority = The other side could not elect a leader: too few of the other voters are running and connected.
-rejection-split-vote-under-way = A split vote is already in progress.
+rejection-split-vote-in-progress = A split vote is already in progress.
 rejection-not-a-voter = { $server } is not a voting member, so it cannot start an election.
 rejection-change-not-leader = Only a leader can change the membership.
 rejection-change-no-members = A cluster needs at least one member.
@@ -69,16 +69,16 @@ rejection-change-nothing-committed = The leader must commit an entry in term { $
 rejection-learner-votes = { $server } is already a voter. Demote it to make it a learner.
 rejection-learner-no-vote = { $server } is not a voter, so it cannot be demoted.
 rejection-no-learner = { $server } is not a learner.
-rejection-change-handing-over = Leadership is being transferred to { $target }. Try again afterwards.
+rejection-change-during-transfer = Leadership is being transferred to { $target }. Try again afterwards.
 rejection-next-server = The next server to be added must be { $server }.
 rejection-transfer-not-leader = { $server } is not a leader, so it cannot transfer leadership.
 rejection-transfer-to-itself = { $server } is already the leader.
 rejection-transfer-not-a-voter = { $target } is not a voting member, so it cannot become leader.
-rejection-transfer-under-way = { $server } is already transferring leadership to { $target }.
+rejection-transfer-in-progress = { $server } is already transferring leadership to { $target }.
 rejection-nothing-to-compact = { $server } has applied no entries since its last snapshot.
 rejection-no-configuration = { $server } cannot take a snapshot: it knows no configuration for its applied entries yet.
-rejection-is-broken = The rule “{ $rule }” is already disabled.
-rejection-is-not-broken = The rule “{ $rule }” is not disabled.
+rejection-already-disabled = The rule “{ $rule }” is already disabled.
+rejection-not-disabled = The rule “{ $rule }” is not disabled.
 rejection-too-many-clients = At most { $most } client { $most ->
     [one] request
    *[other] requests
@@ -110,7 +110,7 @@ rejection-settings-pipeline = The pipeline depth must be from 1 to { $most } mes
 notice-nothing-before = This is the start of the run.
 notice-nothing-to-undo = There is nothing to undo.
 notice-nothing-to-redo = There is nothing to redo.
-notice-no-such-moment = There is no such event in that direction.
+notice-no-such-event = There is no such event in that direction.
 notice-took-back = Undone: { $what }.
 notice-did-again = Redone: { $what }.
 notice-new-branch = Started { $begun }. To return to { $kept }, open Branches (F).

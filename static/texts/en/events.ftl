@@ -67,7 +67,7 @@ figure-commit = matchIndex ≥ { $index } on { $have } of { $all }, log[{ $index
 figure-no-commit = entry’s term { $theirs } ≠ currentTerm { $ours }: do not commit
 figure-follow-commit = leaderCommit { $theirs } > commitIndex { $ours }: commitIndex = { $index }
 figure-back-up = success = false: nextIndex = { $index }
-figure-broken = { $condition } (rule disabled)
+figure-disabled = { $condition } (rule disabled)
 
 ## Elections
 
@@ -80,9 +80,9 @@ event-campaigns-alone = { $server } is elected leader of term { $term }: its own
 event-retry-votes = { $server } resends RequestVote: it has no reply from { $silent }.
 event-retry-pre-votes = { $server } resends PreVote: it has no reply from { $silent }.
 event-retry-nobody = { $server } resends nothing: no retry is due.
-event-asks-first = { $server } times out and starts a pre-vote for term { $term }: it heard from no leader.
-event-asks-first-untimed = { $server } times out and starts a pre-vote for term { $term }: it keeps its current term until it knows that it can win.
-event-asks-first-again = { $server } repeats its pre-vote for term { $term }: it did not get a majority in time.
+event-starts-pre-vote = { $server } times out and starts a pre-vote for term { $term }: it heard from no leader.
+event-starts-pre-vote-untimed = { $server } times out and starts a pre-vote for term { $term }: it keeps its current term until it knows that it can win.
+event-repeats-pre-vote = { $server } repeats its pre-vote for term { $term }: it did not get a majority in time.
 event-pre-votes =
     { $subjects ->
         [several] { $server } grant { $candidate } a pre-vote for term { $term }: they have no active leader, and { $candidate }’s log is up to date.
@@ -99,7 +99,7 @@ event-rejects-leader-alive =
 event-sticks-to-leader =
     { $subjects ->
         [several] { $server } ignore { $from }’s RequestVote for term { $term }: they recently heard from leader { $leader }
-       *[single] { $server } ignores { $from }’s { message-word } for term { $term }: { $leads ->
+       *[single] { $server } ignores { $from }’s { message-kind } for term { $term }: { $leads ->
             [yes] it is the leader itself
            *[no] it recently heard from leader { $leader }
         }
@@ -131,7 +131,7 @@ event-rejects-stale =
     { $server } { $subjects ->
         [several] reject
        *[single] rejects
-    } { $from }’s { message-word }: term { $theirs } is stale, and a server in term { $ours } rejects every older term.
+    } { $from }’s { message-kind }: term { $theirs } is stale, and a server in term { $ours } rejects every older term.
 event-rejects-begun =
     { $subjects ->
         [several] { $server } deny { $from } a pre-vote: term { $ours } has already begun.
@@ -200,7 +200,7 @@ event-follows =
         [several] recognize
        *[single] recognizes
     } { $leader } as the leader of term { $term }: followers learn who won from the winner’s own messages.
-event-gives-way =
+event-becomes-follower =
     { $role ->
         [leader] Leader { $server }
         [candidate] Candidate { $server }
@@ -222,12 +222,12 @@ event-heartbeat = { $server } sends heartbeats: they assert its leadership of te
 event-heartbeat-commit = { $server } sends heartbeats: they announce that the log is committed up to index { $index }.
 event-heartbeat-entries = { $server } sends AppendEntries for term { $term }: it includes entries for { $lacking }, because a leader resends whatever is unacknowledged.
 event-heartbeat-nobody = { $server } sends no heartbeats: it is the only member.
-event-hears =
+event-receives-heartbeat =
     { $subjects ->
         [several] { $server } receive a heartbeat from { $leader }: they reset their election timers.
        *[single] { $server } receives a heartbeat from { $leader }: it resets its election timer.
     }
-event-hears-last = { $server } receives a last message from { $leader }: it was already in flight. No later heartbeat from { $leader } resets its election timer.
+event-receives-last-heartbeat = { $server } receives a last message from { $leader }: it was already in flight. No later heartbeat from { $leader } resets its election timer.
 event-retry-entries = { $server } resends entries: { $silent } did not acknowledge them, so it tries again.
 event-takes = { $server } appends “{ $values }” at index { $index }: the client waits until { $quorum ->
         [joint] majorities of both C-old and C-new acknowledge
@@ -236,17 +236,17 @@ event-takes = { $server } appends “{ $values }” at index { $index }: the cli
 event-takes-alone = { $server } appends the client’s command “{ $values }” at index { $index }.
 event-sends-on = { $server } redirects the client with “{ $values }” to { $leader }, its last known leader: only a leader accepts commands.
 event-knows-no-leader = { $server } rejects the request “{ $values }”: it knows of no leader, so the client must retry.
-event-is-handing-over = { $server } rejects the request “{ $values }”: it is transferring leadership, so the client must retry.
-event-asks-known = { $server } replies to “{ $values }” immediately: it has already applied the command with this client ID and request number.
-event-asks-unanswered = { $server } does not respond to the request “{ $values }”.
-event-asks-again = The client retries “{ $values }” at { $server }: { $cause ->
+event-rejects-write-during-transfer = { $server } rejects the request “{ $values }”: it is transferring leadership, so the client must retry.
+event-request-already-applied = { $server } replies to “{ $values }” immediately: it has already applied the command with this client ID and request number.
+event-request-unanswered = { $server } does not respond to the request “{ $values }”.
+event-client-retries = The client retries “{ $values }” at { $server }: { $cause ->
         [rejected] its last attempt was rejected
        *[timeout] the request timed out
     }. It keeps its ID, { $session }.
 event-takes-again = { $server } appends “{ $values }” at index { $index }: the client got no successful reply and retried its command.
 event-client-sent-on = { $server } redirects the client’s retry to { $leader }: only the leader accepts commands.
 event-client-known = { $server } answers the retry without applying it: it has already applied the command with this client ID and request number.
-event-client-handing-over = { $server } rejects the request: it is transferring leadership.
+event-rejects-client-during-transfer = { $server } rejects the request: it is transferring leadership.
 event-client-no-leader = { $server } rejects the request: it knows of no leader.
 event-skips = { $server } { $subjects ->
         [several] skip
@@ -387,19 +387,19 @@ event-reads-here = { $server } receives a follower read: it asks { $leader } for
 event-reads-unanswered = { $server } does not respond to a read.
 event-read-answered = { $server } returns { event-result }: a majority has confirmed its leadership, which rules out a newer leader’s writes.
 event-read-unanswered = The client gets no reply to its read from { $server }.
-event-index-asked = { $server } receives { $follower }’s request for the read index: { $check ->
+event-read-index-requested = { $server } receives { $follower }’s request for the read index: { $check ->
         [none] it answers without confirming its leadership
         [lease] it must confirm its leadership or hold a lease
        *[quorum] it confirms its leadership before answering
     }.
-event-index-asked-early = { $server } delays { $follower }’s request for the read index: it must first commit an entry from its own term.
+event-read-index-requested-early = { $server } delays { $follower }’s request for the read index: it must first commit an entry from its own term.
 event-index-received = { $server } receives read index { $index } from { $leader }: it answers once it has applied the log that far.
 event-read-answered-here = { $server } returns { event-result }: it applied its log up to a commitIndex requested from the { $check ->
         [none] leader
         [lease] leader, which must confirm its leadership or hold a lease
        *[quorum] leader, which must first confirm its leadership
     }.
-event-asked-to-read = { $server } receives a read.
+event-read-requested = { $server } receives a read.
 event-reads-again = The client retries its read at { $server }: { $cause ->
         [rejected] its last attempt was rejected
        *[timeout] the request timed out
@@ -414,12 +414,12 @@ event-confirmed = { $server } receives { $follower }’s confirmation: a read wa
 
 ## Membership changes (§6), snapshots (§7) and leadership transfer
 
-event-asked-for-members =
+event-members-requested =
     { $server } is asked to change the membership: { $count ->
         [0] the new members are { $members }
        *[other] the new members are { $members }, with { $joined } starting empty
     }.
-event-asked-for-learner =
+event-learner-requested =
     { $server } is asked to { $change ->
         [add] add { $target } as a learner: it will receive the log, but not vote
         [remove] remove the learner { $target }
@@ -447,8 +447,8 @@ event-members-received = { $server } adopts the configuration that it received: 
 event-members-back = { $server } reverts to the members { $old }: the newer configuration entry was truncated.
 event-candidate-leaves = Candidate { $server } steps down despite its votes: it is no longer a voter.
 event-leaves-cluster = Leader { $server } steps down: the new configuration is committed, and it is not a voter in it.
-event-not-a-voter = { $server } ignores { $from }’s { message-word }: it is not a voting member.
-event-lease-may-hold = { $server } ignores { $from }’s { message-word }: a leader that it recently confirmed may still hold a lease.
+event-not-a-voter = { $server } ignores { $from }’s { message-kind }: it is not a voting member.
+event-lease-may-hold = { $server } ignores { $from }’s { message-kind }: a leader that it recently confirmed may still hold a lease.
 event-takes-snapshot = { $server } takes a snapshot up to index { $last }: it saves the applied state and discards those entries from its own log.
 event-sends-snapshot = { $server } sends { $follower } its snapshot up to index { $last }: it has discarded the entries that it would send next.
 event-stores-chunk =
@@ -467,14 +467,14 @@ event-next-chunk =
 event-chunk-missing = { $server } rejects { $from }’s snapshot chunk: it stores chunks only in order, and an earlier chunk is missing.
 event-transfer = { $server } starts transferring leadership to { $target }: it stops accepting commands, and waits until { $target }’s log is up to date.
 event-transfer-now = { $server } starts transferring leadership to { $target }: it stops accepting commands.
-event-hands-over = { $server } sends TimeoutNow to { $target }: their logs now match.
+event-sends-timeout-now = { $server } sends TimeoutNow to { $target }: their logs now match.
 event-transfer-ended = { $server } aborts the leadership transfer: { $target } did not take over in time.
 event-loses-quorum = Leader { $server } steps down: it has not heard from a majority, and the optional check quorum rule is on.
 event-keeps-quorum = { $server } remains the leader: a majority is still responding.
 
 ## Late, duplicated and lost messages
 
-message-word =
+message-kind =
     { $kind ->
         [request-vote] RequestVote
         [vote] vote
@@ -489,9 +489,9 @@ message-word =
         [read-index] ReadIndex
        *[rejected] rejection
     }
-message-way = { $from }’s { message-word } to { $to }
+message-route = { $from }’s { message-kind } to { $to }
 
-event-ignores-late = { $server } ignores { $from }’s late { message-word }
+event-ignores-late = { $server } ignores { $from }’s late { message-kind }
 event-late-term = { event-ignores-late }: term { $theirs } is stale, and the current term is { $ours }.
 event-late-pre-vote = { event-ignores-late }: term { $ours } has already begun.
 event-late-election =
@@ -503,7 +503,7 @@ event-late-election =
     }.
 event-late-leadership = { event-ignores-late }: it is not the leader.
 event-late-match = { event-ignores-late }: their logs are known to match up to index { $match }.
-event-late-place =
+event-outdated-rejection =
     { event-ignores-late }: { $index ->
         [0] it answers a request from an earlier term
        *[other] nextIndex has changed since index { $index } was rejected
@@ -513,37 +513,37 @@ event-late-read = { event-ignores-late }: that read is no longer waiting for it.
 event-late-read-index = { $server } already has the read index: it ignores { $from }’s extra reply, and waits until that index is applied.
 event-stale-request = { $server } ignores { $from }’s reply: it answers no request of term { $term }, so it confirms nothing.
 event-leads-itself = { $server } ignores the message: it is the leader of term { $term } itself, so no correct server sent this.
-event-leads-too = { $server } ignores { $from }’s { message-word }: both are leaders of term { $term }.
-event-is-copy = (The network duplicated this message.)
+event-leads-too = { $server } ignores { $from }’s { message-kind }: both are leaders of term { $term }.
+event-is-duplicate = (The network duplicated this message.)
 event-is-forged = (The message was injected.)
 event-both = { $first } { $second }
-event-lost-by-chance =
+event-lost-at-random =
     { $subjects ->
         [several] The messages to { $servers } are lost: the network dropped them at random.
-       *[single] { message-way } is lost: the network dropped it at random.
+       *[single] { message-route } is lost: the network dropped it at random.
     }
 event-lost-at-partition =
     { $subjects ->
         [several] The messages to { $servers } are lost: the network is partitioned.
-       *[single] { message-way } is lost: the network between them is partitioned.
+       *[single] { message-route } is lost: the network between them is partitioned.
     }
 event-lost-receiver-crashed =
     { $subjects ->
         [several] The messages to { $servers } are lost: a server that is down receives nothing.
-       *[single] { message-way } is lost: { $to } is down.
+       *[single] { message-route } is lost: { $to } is down.
     }
 event-lost-dropped =
     { $subjects ->
         [several] The messages to { $servers } are dropped: no server is notified.
-       *[single] { message-way } is dropped: neither server is notified.
+       *[single] { message-route } is dropped: neither server is notified.
     }
-event-copied = { message-way } is duplicated: two copies are in flight.
+event-duplicated = { message-route } is duplicated: two copies are in flight.
 event-doubled =
     The network duplicates { $count ->
         [1] message
        *[other] messages
-    } { $notes }.
-event-forged = A message is injected into the network: { message-way }.
+    } { $messages }.
+event-forged = A message is injected into the network: { message-route }.
 event-cluster-full =
     { $server } cannot send { $count ->
         [1] a message
@@ -583,8 +583,8 @@ event-disk-not-durable = { $server } { $phase ->
 event-disk-failed = { $server } stops: a disk write failed, and it must not acknowledge what it has not persisted.
 event-disk-lost = { $server } loses { $what }: the write had not reached the disk.
 event-deviates = { $server } is overridden: it will handle its next request as instructed, regardless of Raft’s rules.
-event-overridden-no = { $server } rejects { $from }’s { message-word }: it was instructed to, and it skipped Raft’s checks.
-event-overridden-silence = { $server } does not answer { $from }’s { message-word }: it was instructed to ignore it.
+event-overridden-no = { $server } rejects { $from }’s { message-kind }: it was instructed to, and it skipped Raft’s checks.
+event-overridden-silence = { $server } does not answer { $from }’s { message-kind }: it was instructed to ignore it.
 event-wiped = { $server }’s disk is wiped: its term, vote and log are lost.
 event-wiped-running = { $server }’s disk is wiped: it restarts without its term, vote and log.
 event-wiped-voter = { $server }’s disk is wiped, which is unsafe because Raft relies on disks: its term, vote and log are lost.
@@ -608,7 +608,7 @@ event-set-messages = Enabled: { $setting }, with up to { $value } { $value ->
        *[other] requests
     } in flight.
 event-set-ms = Enabled: { $setting }, { $value } ms.
-event-broken = The rule “{ $rule }” is disabled. { $instead }
+event-rule-disabled = The rule “{ $rule }” is disabled. { $instead }
 event-restored = The rule “{ $rule }” is restored. { $demand }
 event-timer-set = { $server }’s election timer is set manually: it expires in { $ms } ms unless a message resets it.
 event-split =
@@ -677,7 +677,7 @@ behavior-counts-copy = { $server } assumes that { $follower } stores its log up 
 behavior-applies-again = { $server } applies “{ $values }” at index { $id }
 behavior-takes-again = { $server } appends “{ $values }” at index { $index }
 behavior-members = { $server } switches directly to the members { $old }
-behavior-lets-in = { $server } starts adding { $newcomers }
+behavior-adds-servers = { $server } starts adding { $newcomers }
 behavior-one-server = { $server } changes the members to { $new }
 behavior-loses-vote = { $server } crashes and loses its term and vote
 behavior-loses-entries = { $server } crashes and loses { $what }
@@ -689,7 +689,7 @@ explanation-newer-term = a higher term must make it a follower
 explanation-no-majority = it has no majority
 explanation-no-answers = no majority has confirmed it
 explanation-older-term = index { $id } is from an earlier term
-explanation-few-copies = no majority has acknowledged the entry
+explanation-few-replicas = no majority has acknowledged the entry
 explanation-other-entry = { $leader } has a different entry there
 explanation-lacks-it = { $follower } acknowledged an entry that it lacks
 explanation-gap = { $follower }’s log ended before index { $prev }
@@ -698,8 +698,8 @@ explanation-no-conflict = nothing in the request conflicts with its log
 explanation-applied = it has already applied command { $session }
 explanation-no-joint = it skips the joint configuration
 explanation-on-paper = both must be persisted
-explanation-asked-nobody = it has not confirmed its leadership
-explanation-asked-no-leader = it has not asked the leader for the read index
+explanation-leadership-unconfirmed = it has not confirmed its leadership
+explanation-no-read-index = it has not asked the leader for the read index
 explanation-nothing-of-term = it has not committed an entry from its own term
 explanation-nothing-committed = it had not yet committed an entry from term { $term }
 explanation-on-disk = the log must be persisted
@@ -708,11 +708,11 @@ explanation-on-disk = the log must be persisted
 
 ## [deferred]
 
-caption-rule-broken = rule disabled
+caption-rule-disabled = rule disabled
 caption-campaigns = candidate in term { $term } · election timeout
 caption-retry = resends · no reply from { $servers }
 caption-retry-nobody = nothing to resend
-caption-asks-first = starts a pre-vote for term { $term }
+caption-starts-pre-vote = starts a pre-vote for term { $term }
 caption-pre-votes = pre-vote for { $candidate } · no active leader
 caption-counts-pre-vote = { $votes } { $votes ->
         [one] pre-vote
@@ -748,7 +748,7 @@ caption-leads = leader of term { $term } · { $votes } of { $members } { $member
 caption-adopts = moves to term { $term }
 caption-steps-down = steps down · higher term { $term }
 caption-follows = follows { $leader } · leader of term { $term }
-caption-hears = heartbeat from { $leader } · timer reset
+caption-receives-heartbeat = heartbeat from { $leader } · timer reset
 caption-heartbeat = sends heartbeats
 caption-heartbeat-nobody = no heartbeats · no followers
 caption-network-full = nothing sent · { $queue ->
@@ -773,7 +773,7 @@ caption-late-pre-vote = ignores { $from } · term { $ours } has begun
 caption-late-election = ignores { $from } · the election is over
 caption-late-leadership = ignores { $from } · not the leader
 caption-late-match = ignores { $from } · matchIndex is already { $match }
-caption-late-place = ignores { $from } · outdated rejection
+caption-outdated-rejection = ignores { $from } · outdated rejection
 caption-leads-itself = ignores { $from } · leads this term itself
 caption-catches-up = new servers catch up first
 caption-joint = uses C-old,new · two majorities
@@ -797,9 +797,9 @@ caption-next-chunk = next chunk for { $follower } · offset { $received }
 caption-chunk-missing = rejects the chunk · gap at offset { $received }
 caption-late-snapshot = ignores { $from } · outdated snapshot
 caption-transfer = transfers leadership to { $target }
-caption-hands-over = sends TimeoutNow to { $target }
+caption-sends-timeout-now = sends TimeoutNow to { $target }
 caption-transfer-ended = aborts the transfer · timed out
-caption-is-handing-over = rejects the client · transferring leadership
+caption-rejects-during-transfer = rejects the client · transferring leadership
 caption-loses-quorum = steps down · no majority responds
 caption-keeps-quorum = remains leader · a majority responds
 caption-skips = skips index { $id } · already applied
@@ -810,7 +810,7 @@ caption-reads-later = delays the read · no commit in its term
 caption-read-answered = serves the read · leadership confirmed
 caption-read-answered-here = serves the read · read index applied
 caption-read-by-lease = serves the read · valid lease
-caption-asks-index = asks { $leader } for the read index
+caption-requests-read-index = asks { $leader } for the read index
 caption-index-requested = read index is { $index }
 caption-confirms = confirms leader { $leader }
 caption-confirmed = confirmed by { $follower }
@@ -827,7 +827,7 @@ caption-write-will-fail = next write will fail
 caption-restarted = restarts from its persistent state
 caption-paused = paused · incoming messages wait
 caption-resumed = resumes
-caption-booted = starts from a preset state
+caption-preset-state = starts from a preset state
 caption-timer-set = timer set manually · { $ms } ms
 
 ## The data of a disk write, as the object of “persists” or “loses”

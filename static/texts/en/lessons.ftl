@@ -207,11 +207,11 @@ task-request-of = Send the client request “{ $value }” to { $server }.
 task-read = Send a read request.
 task-read-of = Send a read request to { $server }.
 task-read-here = Send a read that { $server } serves itself.
-task-deliver = Deliver { $notes }.
-task-drop = Drop { $notes }.
-task-duplicate = Duplicate { $notes }.
-task-message = the message { $notes }
-task-newest-message = the newest message { $notes }
+task-deliver = Deliver { $messages }.
+task-drop = Drop { $messages }.
+task-duplicate = Duplicate { $messages }.
+task-message = the message { $messages }
+task-newest-message = the newest message { $messages }
 task-messages-from = all messages from { $server }
 task-messages-to = all messages to { $server }
 task-all-messages = all messages
@@ -241,7 +241,7 @@ task-learner =
        *[demote] Demote { $server } to a learner.
     }
 task-transfer = Transfer leadership from { $from } to { $to }.
-task-break = Disable the rule “{ $rule }”.
+task-disable = Disable the rule “{ $rule }”.
 task-restore = Restore the rule “{ $rule }”.
 task-hold = Turn on “Hold messages”.
 task-flow = Turn off “Hold messages”.

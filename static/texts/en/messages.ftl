@@ -49,7 +49,7 @@ dot-entries =
 ## The description for screen readers. The fields have their names from the paper.
 
 label-message = { $title } from { $from } to { $to }: { $detail }
-label-copy = { $label }. A duplicate of message { $note }
+label-duplicate = { $label }. A duplicate of message { $message }
 label-forged = { $label }. Forged
 
 ## The legend of the dots

@@ -4,7 +4,7 @@
 
 ## [startup]
 
-banner-broken =
+banner-disabled =
     { $count ->
         [one] Rule disabled: “{ $rules }”. { $instead }
        *[other] { $count } rules disabled: { $rules }.
@@ -29,7 +29,7 @@ assumption-rules = { $count ->
         [1] The rule “{ $rules }” was disabled. Raft relies on it.
        *[other] The rules “{ $rules }” were disabled. Raft relies on them.
     }
-assumption-booted = A script set the starting state. Raft is safe only in states that it can reach itself.
+assumption-preset-state = A script set the starting state. Raft is safe only in states that it can reach itself.
 assumption-continued = The starting state came from an earlier run, which may have broken Raft’s assumptions.
 assumption-several = Raft’s guarantee covers none of this.
 
@@ -119,14 +119,14 @@ inspector-changed-before =
     }
 inspector-no-such = n/a
 inspector-written = Persistent state (survives a crash)
-inspector-head = Volatile state (lost in a crash)
+inspector-volatile = Volatile state (lost in a crash)
 inspector-forgotten = The crash erased the volatile state.
 inspector-timer-left = The election timeout expires in { $ms } ms.
 inspector-received = Received messages
 inspector-received-none = No recent messages.
 inspector-from = from { $from }
 inspector-accepted = accepted
-inspector-noted = processed
+inspector-processed = processed
 inspector-rejected = rejected
 inspector-ignored = ignored
 inspector-roles = Role transitions
@@ -140,8 +140,8 @@ inspector-no-change = No recent transitions.
 transition-starts = starts up
 transition-campaigns = times out, starts election
 transition-campaigns-again = times out, new election
-transition-asks-first = times out, starts pre-vote
-transition-asks-again = times out, new pre-vote
+transition-starts-pre-vote = times out, starts pre-vote
+transition-repeats-pre-vote = times out, new pre-vote
 transition-pre-voted = receives pre-votes from majority
 transition-wins = receives votes from majority of servers
 transition-gives-up = discovers current leader or new term
@@ -157,7 +157,7 @@ fact-commit = commitIndex
 fact-applied = lastApplied
 fact-machine = state machine
 fact-incoming = incoming snapshot
-fact-heard = last leader contact
+fact-leader-contact = last leader contact
 fact-leader = known leader
 fact-timer = election timeout
 fact-retry = next retry
@@ -370,8 +370,8 @@ rules-liveness = Liveness
 rules-liveness-about = The cluster elects a leader sooner or later (§5.2).
 rules-title = Rules
 rules-help = Disable a rule to see what goes wrong without it.
-rules-none-broken = No rule is disabled.
-rule-broken = disabled
+rules-none-disabled = No rule is disabled.
+rule-is-disabled = disabled
 
 ## A walkthrough of a failure, and of the same schedule with the rule. $statement is a rule-statement-….
 

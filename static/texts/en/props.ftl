@@ -105,7 +105,7 @@ props-help-reply = If a reply has a higher term, adopt it and become a follower.
 
 ## The games. Each line of a list is one item, and each game must fit on one page.
 ## There are $players servers, from S1 to $last, and $majority of them form a majority.
-## In game 3, $standing are the simultaneous candidates. In game 5, the membership changes from $old
+## In game 3, $candidates are the simultaneous candidates. In game 5, the membership changes from $old
 ## to $new; there are $count old members, and $half of them form a majority.
 
 props-rules-game = Game { $number }
@@ -180,7 +180,7 @@ props-game-3-needs =
     one die
 props-game-3-steps =
     Keep your sheets. Everyone becomes a follower and moves to the same new term, with no vote cast.
-    { $standing } time out at the same moment. Each increments its term, votes for itself and sends everyone a RequestVote.
+    { $candidates } time out at the same moment. Each increments its term, votes for itself and sends everyone a RequestVote.
     The host chooses which note reaches each voter first, and gives the voters to the candidates in turn.
     Reply as in game 2: the first request gets your vote. Candidates reject each other, because they voted for themselves.
     The candidates count their votes. Nobody has { $majority } of { $players }, so this term has no leader. Raft allows that.

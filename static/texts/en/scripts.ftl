@@ -41,7 +41,7 @@ error-what-times = a range of durations, such as 150ms..300ms
 error-what-share = a percentage such as 10%
 error-what-text = a string in double quotes, such as "{ $example }"
 error-what-entry = an entry (value@term) such as a@1
-error-what-place = a log position (index@term) such as 4@2
+error-what-position = a log position (index@term) such as 4@2
 error-what-arrow = an arrow, as in S1->S2
 error-what-messages = a message selector such as #12, S1->S2, newest S1->S2 or all
 error-what-members = a list of members such as S1,S2 or S1,S2/S2,S3
@@ -50,7 +50,7 @@ error-no-server-name = invalid server { $word }: servers are named S1 to S9
 error-out-of-range = { $found } is out of range: expected { $min } to { $max }
 error-open-text = the string has no closing quote
 error-bookmark-name = the name of a bookmark must have 1 to { $most } bytes
-error-said-twice = `{ $name }` is given more than once
+error-given-twice = `{ $name }` is given more than once
 error-two-answers = the reply has more than one result
 error-state-without-term = `boot` needs a term, such as `term 7`
 error-message-without-term = a forged message needs a term, such as `term 2`
@@ -65,7 +65,7 @@ error-run-too-long = the duration of `run` must be 0 to { $most } h; use several
 error-not-settled = messages are still in flight after { $count } deliveries
 error-vote-not-over = the split vote has not ended after { $count } steps
 error-no-messages = no message is in flight
-error-no-such-messages = no message in flight matches { $notes }
+error-no-such-messages = no message in flight matches { $messages }
 error-unreachable = Raft cannot reach this state: { $why }; use `boot!` to start from it anyway
 # These fill in { $why } in error-unreachable: the Raft invariant that the booted state violates.
 unreachable-two-leaders = the entries of term { $term } start at two different positions, but a term has at most one leader (Election Safety)
@@ -112,9 +112,9 @@ actual-not-over = term { $term } has not ended
 actual-no-messages = there are none
 actual-one-message = there is 1
 actual-messages = there are { $count }
-actual-no-such-message = no message in flight matches { $notes }
-actual-these-messages = found only { $notes }
-actual-these-messages-and-more = found only { $notes }; and { $more } more
+actual-no-such-message = no message in flight matches { $messages }
+actual-these-messages = found only { $messages }
+actual-these-messages-and-more = found only { $messages }; and { $more } more
 actual-time = the time is { $time }
 actual-timer = the election timer of { $server } has { $time } left
 actual-no-timer = { $server } is the leader and has no election timer
@@ -124,8 +124,8 @@ actual-snapshot = the snapshot of { $server } ends at index { $index }
 actual-written = { $server } has persisted its log up to index { $index }
 actual-read = the last read returned { $values }
 actual-no-read = no read has completed
-actual-broken = the rule { $rule } is disabled
-actual-not-broken = the rule { $rule } is enabled
+actual-disabled = the rule { $rule } is disabled
+actual-enabled = the rule { $rule } is enabled
 actual-safe = no safety property is violated
 
 ## [startup]
@@ -136,7 +136,7 @@ error-not-one-action = `{ $command }` is not a single action that a run can stor
 error-only-set = only `set` commands can span several lines
 error-actions-out-of-order = the actions are out of order
 error-goes-on-after-violation = the run continues after a safety violation
-error-no-words = the next action cannot be written as a script line
+error-no-script-form = the next action cannot be written as a script line
 
 ## [deferred]
 
@@ -208,4 +208,4 @@ search-omits-liveness = liveness
 
 ## [startup]
 
-walkthrough-refuses = The rule refuses the next step: { $step }.
+walkthrough-rejects = The rule refuses the next step: { $step }.

@@ -22,12 +22,12 @@ keys-seat-answer = While playing a server: submit or continue
 seat-title = What does { $server } do?
 seat-message = Incoming message
 seat-state = State of { $server }
-seat-way = from { $from } to { $to }
+seat-route = from { $from } to { $to }
 seat-timeout = Election timeout
 seat-timeout-why = { $server } has not heard from a leader in time.
 seat-request = Client request
 seat-read = Client read
-seat-client-way = from a client to { $server }
+seat-client-route = from a client to { $server }
 seat-field-value = command
 seat-field-match = log matches up to index
 seat-field-conflict = conflicting term starts at
@@ -40,8 +40,8 @@ seat-no-entries = none (heartbeat)
 seat-log-empty = empty
 seat-nobody = none
 seat-nobody-known = unknown
-seat-heard = last message from a leader
-seat-heard-ago = { $leader }, { $ms } ms ago
+seat-leader-contact = last message from a leader
+seat-leader-contact-ago = { $leader }, { $ms } ms ago
 
 ## Questions
 
@@ -94,7 +94,7 @@ seat-result = { $server }: { $right } of { $asked } correct
 seat-shown = What { $server } does
 seat-right = Correct
 seat-wrong = Incorrect
-seat-said = Your answer: { $answer }
+seat-your-answer = Your answer: { $answer }
 seat-does = Raft: { $answer }
 seat-read-index = In the paper, the leader confirms its leadership with a round of heartbeats (AppendEntries). ReadIndex is this simulator’s own message for that round, so both answers are correct.
 seat-why = Explanation

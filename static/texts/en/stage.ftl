@@ -49,7 +49,7 @@ button-more-controls = More controls
 button-inspector = Show the inspector
 present-exit = Exit projector view
 actions-clock = Playback
-actions-world = Faults and requests
+actions-faults = Faults and requests
 speed-label = Speed
 speed-auto = Speed: Auto
 speed-fixed =
@@ -147,7 +147,7 @@ timer-next = times out next
 message-next = next
 message-waiting = held
 overflow-messages = +{ $count } not shown
-message-copy = duplicate
+message-is-duplicate = duplicate
 
 ## The sides of a partition, and the quorums of a membership change
 
@@ -187,8 +187,8 @@ client-pending = “{ $value }” pending at { $server }
 client-pending-read = read pending at { $server }
 client-will-retry = “{ $value }” awaits a retry
 client-will-retry-read = read awaits a retry
-client-asks = write “{ $value }” → { $server }
-client-asks-again = retry “{ $value }” → { $server }
+client-request = write “{ $value }” → { $server }
+client-request-retried = retry “{ $value }” → { $server }
 client-reads = read → { $server }
 client-sent-on = { $server } redirects to { $leader }
 client-no-leader = ✕ { $server } knows no leader
@@ -282,7 +282,7 @@ number-seconds = { $seconds } s
 
 ## The second download
 
-deferred-coming = Loading the rest of the page…
+deferred-loading = Loading the rest of the page…
 deferred-needed = This part of the page has not loaded yet
 deferred-missing = Part of the page could not be loaded. The panels and lessons are unavailable, and the run is not saved. Check your connection and any content blocker, then try again.
 deferred-again = Try again

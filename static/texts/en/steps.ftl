@@ -334,7 +334,7 @@ step-fate-undecided = in fact not committed so far
 ## Whether a log entry is safe
 
 entry-name = “{ $value }” at index { $index }
-entry-copies = { $have } of { $members } { $set ->
+entry-replicas = { $have } of { $members } { $set ->
         [old] voters in C-old
         [new] voters in C-new
        *[only] voters
@@ -352,11 +352,11 @@ entry-outvoted = { entry-name } can still be lost: { $server } lacks it, and cou
         [later] , once enough servers recover or reconnect.
        *[now] .
     }
-entry-unwritten = { entry-name } can still be lost: it is on disk at { entry-copies }, and crashes would erase the other copies.
+entry-unwritten = { entry-name } can still be lost: it is on disk at { entry-replicas }, and crashes would erase the other copies.
 entry-unprotected = { entry-name } may still be lost: Raft guarantees nothing with a safety rule disabled or a faulty server.
 entry-committed-unprotected = { entry-name } is committed, but unprotected: a disabled rule or a faulty server has voided Raft’s guarantee.
-entry-unproven = { entry-name } may still be lost: it is stored on { entry-copies }, but a leader without it is not ruled out yet.
-entry-too-few = { entry-name } may still be lost: it is stored on { entry-copies }, and a majority is { $needed }.
+entry-unproven = { entry-name } may still be lost: it is stored on { entry-replicas }, but a leader without it is not ruled out yet.
+entry-too-few = { entry-name } may still be lost: it is stored on { entry-replicas }, and a majority is { $needed }.
 entry-title = Can “{ $value }” be lost? Index { $index }, term { $term }
 entry-on-majority = On disk at a majority
 entry-on-minority = Not on disk at a majority
@@ -370,7 +370,7 @@ entry-rival = A server that lacks it can win
 entry-leader = The leader lacks it
 entry-conflict = Every future leader has a conflicting entry
 entry-no-guarantee = A future leader might lack it
-entry-needs-copies = A leader must first replicate it to a majority
+entry-needs-replicas = A leader must first replicate it to a majority
 entry-needs-replies = The leader commits it when a majority has acknowledged it
 entry-needs-newer = A leader that has it must first commit an entry of its own term
 

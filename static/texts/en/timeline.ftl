@@ -38,7 +38,7 @@ diagram-image-description = A space-time diagram of { $servers } { $servers ->
     [one] server
    *[other] servers
   }, showing events { $first } to { $last }. Time runs downward.
-diagram-forged = forged: { $note }
+diagram-forged = forged: { $message }
 diagram-commit = commit { $index }
 diagram-term = term { $term }
 diagram-entry = index { $index } (term { $term })
@@ -50,8 +50,8 @@ diagram-loss =
        *[dropped] dropped
     }
 # The label of an arrow between a client and a server, and its short form.
-diagram-said =
-    { $said ->
+diagram-client-message =
+    { $kind ->
         [asks] request “{ $value }”
         [asks-again] retry “{ $value }”
         [reads] read
@@ -63,8 +63,8 @@ diagram-said =
         [read-stale] ✗ stale read
        *[unanswered] ✗ no reply
     }
-diagram-said-short =
-    { $said ->
+diagram-client-message-short =
+    { $kind ->
         [asks] { $value }
         [asks-again] { $value }
         [reads] ?
@@ -75,7 +75,7 @@ diagram-said-short =
         [read-stale] ✗
        *[unanswered] ✗
     }
-diagram-way =
+diagram-journey =
     { $end ->
         [received] sent { $sent } · received { $time }
         [lost] sent { $sent } · lost { $time }
@@ -89,7 +89,7 @@ diagram-symbol-wrote = entry appended
 diagram-symbol-committed = commitIndex advanced
 diagram-symbol-received = message delivered
 diagram-symbol-lost = message lost
-diagram-symbol-copy = duplicate or forged message
+diagram-symbol-duplicate = duplicate or forged message
 diagram-symbol-in-flight = message in flight
 diagram-symbol-client = client request or reply
 diagram-symbol-partition = network partition
@@ -119,7 +119,7 @@ timeline-mark-many = { $what }, { $time }; { $more } more { $more ->
   } up to { $until }
 timeline-fork = This branch starts here, { $time }
 timeline-event = event { $number }
-timeline-parting = Switch to { $name }, which diverges at { $time }
+timeline-divergence = Switch to { $name }, which diverges at { $time }
 timeline-scale = Timeline scale
 timeline-fitted = Auto scale
 timeline-by-time = By time
@@ -170,7 +170,7 @@ undo-wipe = wiping { $server }’s disk
 undo-fail-write = failing a disk write on { $server }
 undo-write = completing a disk write on { $server }
 undo-transfer = transferring leadership to { $server }
-undo-break = disabling “{ $rule }”
+undo-disable = disabling “{ $rule }”
 undo-restore = restoring “{ $rule }”
 undo-restore-all = restoring all rules
 undo-settings = changing a setting
@@ -208,7 +208,7 @@ mark-split = Network partitioned into { $sides } { $sides ->
 mark-cut = Link { $from } → { $to } cut
 mark-healed = Network healed
 mark-link-healed = Link { $from } → { $to } restored
-mark-asked = Client request to { $server }
+mark-request = Client request to { $server }
 mark-committed = { $server } committed up to index { $index }
 mark-rejected = { $server } rejected a request
 mark-members = Membership change requested on { $server }

@@ -56,7 +56,7 @@ figure-commit = matchIndex ≥ { $index } у { $have } из { $all }, log[{ $ind
 figure-no-commit = терм записи { $theirs } ≠ currentTerm { $ours }: не фиксировать
 figure-follow-commit = leaderCommit { $theirs } > commitIndex { $ours }: commitIndex = { $index }
 figure-back-up = success = false: nextIndex = { $index }
-figure-broken = { $condition } (правило отключено)
+figure-disabled = { $condition } (правило отключено)
 
 ## Elections
 
@@ -67,9 +67,9 @@ event-campaigns-alone = { $server } избран лидером терма { $te
 event-retry-votes = { $server } повторяет RequestVote: нет ответа от { $silent }.
 event-retry-pre-votes = { $server } повторяет PreVote: нет ответа от { $silent }.
 event-retry-nobody = { $server } ничего не отправляет повторно.
-event-asks-first = { $server } начинает pre-vote для терма { $term }: таймаут истёк, а лидера не слышно.
-event-asks-first-untimed = { $server } начинает pre-vote для терма { $term } по таймауту: он не повысит терм, пока не узнает, что может победить.
-event-asks-first-again = { $server } повторяет pre-vote для терма { $term }: за время таймаута он не набрал большинства.
+event-starts-pre-vote = { $server } начинает pre-vote для терма { $term }: таймаут истёк, а лидера не слышно.
+event-starts-pre-vote-untimed = { $server } начинает pre-vote для терма { $term } по таймауту: он не повысит терм, пока не узнает, что может победить.
+event-repeats-pre-vote = { $server } повторяет pre-vote для терма { $term }: за время таймаута он не набрал большинства.
 event-pre-votes =
     { $subjects ->
         [several] { $server } поддерживают { $candidate } в pre-vote для терма { $term }: действующего лидера они не знают, а журнал { $candidate } актуален.
@@ -86,7 +86,7 @@ event-rejects-leader-alive =
 event-sticks-to-leader =
     { $subjects ->
         [several] { $server } игнорируют RequestVote терма { $term } от { $from }: они недавно получали сообщения от лидера { $leader }.
-       *[single] { $server } игнорирует { message-word } терма { $term } от { $from }: { $leads ->
+       *[single] { $server } игнорирует { message-kind } терма { $term } от { $from }: { $leads ->
             [yes] он сам лидер
            *[no] он недавно получал сообщения от лидера { $leader }
         }.
@@ -181,7 +181,7 @@ event-follows =
         [several] признают
        *[single] признаёт
     } { $leader } лидером терма { $term }: о победителе фолловеры узнают из его же сообщений.
-event-gives-way =
+event-becomes-follower =
     { $role ->
         [leader] Лидер { $server }
         [candidate] Кандидат { $server }
@@ -203,12 +203,12 @@ event-heartbeat = { $server } рассылает heartbeat: так он подт
 event-heartbeat-commit = { $server } рассылает heartbeat: они сообщают, что журнал зафиксирован до индекса { $index }.
 event-heartbeat-entries = { $server } рассылает AppendEntries в терме { $term }: для { $lacking } в них есть записи, ведь лидер повторяет всё неподтверждённое.
 event-heartbeat-nobody = { $server } не рассылает heartbeat: в составе только он.
-event-hears =
+event-receives-heartbeat =
     { $subjects ->
         [several] { $server } получают heartbeat от { $leader }: они сбрасывают таймеры выборов.
        *[single] { $server } получает heartbeat от { $leader }: он сбрасывает таймер выборов.
     }
-event-hears-last = { $server } получает последнее сообщение от { $leader }: оно уже было в пути. Больше { $leader } не сбросит его таймер выборов.
+event-receives-last-heartbeat = { $server } получает последнее сообщение от { $leader }: оно уже было в пути. Больше { $leader } не сбросит его таймер выборов.
 event-retry-entries = { $server } повторно отправляет записи: нет подтверждения от { $silent }.
 event-takes = { $server } добавляет «{ $values }» по индексу { $index }: клиент ждёт подтверждения от { $quorum ->
         [joint] большинства и в C-old, и в C-new
@@ -217,17 +217,17 @@ event-takes = { $server } добавляет «{ $values }» по индексу
 event-takes-alone = { $server } добавляет команду клиента «{ $values }» по индексу { $index }.
 event-sends-on = { $server } перенаправляет клиента с «{ $values }» к { $leader }, последнему известному лидеру: команды принимает только лидер.
 event-knows-no-leader = { $server } отклоняет запрос «{ $values }»: лидер ему неизвестен, клиенту нужно повторить запрос.
-event-is-handing-over = { $server } отклоняет запрос «{ $values }»: он передаёт лидерство, клиенту нужно повторить запрос.
-event-asks-known = { $server } сразу отвечает на «{ $values }»: команду с тем же ID клиента и номером запроса он уже применил.
-event-asks-unanswered = { $server } не отвечает на запрос «{ $values }».
-event-asks-again = Клиент повторяет запрос «{ $values }» к { $server }: { $cause ->
+event-rejects-write-during-transfer = { $server } отклоняет запрос «{ $values }»: он передаёт лидерство, клиенту нужно повторить запрос.
+event-request-already-applied = { $server } сразу отвечает на «{ $values }»: команду с тем же ID клиента и номером запроса он уже применил.
+event-request-unanswered = { $server } не отвечает на запрос «{ $values }».
+event-client-retries = Клиент повторяет запрос «{ $values }» к { $server }: { $cause ->
         [rejected] прошлую попытку отклонили
        *[timeout] истёк таймаут
     }. Идентификатор прежний, { $session }.
 event-takes-again = { $server } добавляет «{ $values }» по индексу { $index }: клиент не получил успешного ответа и повторил команду.
 event-client-sent-on = { $server } перенаправляет повторный запрос к { $leader }: команды принимает только лидер.
 event-client-known = { $server } отвечает на повтор, не применяя его: команду с тем же ID клиента и номером запроса он уже применил.
-event-client-handing-over = { $server } отклоняет запрос: он передаёт лидерство.
+event-rejects-client-during-transfer = { $server } отклоняет запрос: он передаёт лидерство.
 event-client-no-leader = { $server } отклоняет запрос: лидер ему неизвестен.
 event-skips = { $server } { $subjects ->
         [several] пропускают
@@ -364,19 +364,19 @@ event-reads-here = { $server } обслуживает чтение как фол
 event-reads-unanswered = { $server } не отвечает на запрос на чтение.
 event-read-answered = { $server } возвращает { event-result }: большинство подтвердило его лидерство, значит, записей более нового лидера он не пропустил.
 event-read-unanswered = Клиент не получает от { $server } ответа на чтение.
-event-index-asked = { $server } получает от { $follower } запрос индекса чтения: { $check ->
+event-read-index-requested = { $server } получает от { $follower } запрос индекса чтения: { $check ->
         [none] он отвечает, не подтверждая лидерство
         [lease] он обязан подтвердить лидерство или иметь аренду
        *[quorum] прежде чем ответить, он подтверждает лидерство
     }.
-event-index-asked-early = { $server } откладывает запрос индекса чтения от { $follower }: сначала он должен зафиксировать запись своего терма.
+event-read-index-requested-early = { $server } откладывает запрос индекса чтения от { $follower }: сначала он должен зафиксировать запись своего терма.
 event-index-received = { $server } получает от { $leader } индекс чтения { $index }: он ответит, когда применит журнал до этого индекса.
 event-read-answered-here = { $server } возвращает { event-result }: он применил журнал до commitIndex, запрошенного у { $check ->
         [none] лидера
         [lease] лидера, а тот обязан подтвердить лидерство или иметь аренду
        *[quorum] лидера, а тот обязан сначала подтвердить лидерство
     }.
-event-asked-to-read = { $server } получает запрос на чтение.
+event-read-requested = { $server } получает запрос на чтение.
 event-reads-again = Клиент повторяет чтение на { $server }: { $cause ->
         [rejected] прошлую попытку отклонили
        *[timeout] истёк таймаут
@@ -391,12 +391,12 @@ event-confirmed = { $server } получает подтверждение от {
 
 ## Membership changes (§6), snapshots (§7) and leadership transfer
 
-event-asked-for-members =
+event-members-requested =
     { $server } получает запрос на смену состава: { $count ->
         [0] новый состав — { $members }
        *[other] новый состав — { $members }; у { $joined } журнал пока пуст
     }.
-event-asked-for-learner =
+event-learner-requested =
     { $server } получает запрос { $change ->
         [add] добавить { $target } как ученика: он будет получать журнал, но не голосовать
         [remove] удалить ученика { $target }
@@ -424,7 +424,7 @@ event-members-received = { $server } переходит на полученну�
 event-members-back = { $server } возвращается к составу { $old }: запись с новой конфигурацией усечена.
 event-candidate-leaves = Кандидат { $server } становится фолловером, хотя набрал голоса: он больше не входит в состав.
 event-leaves-cluster = { $server } слагает полномочия: запись C-new зафиксирована, а он в этот состав не входит.
-event-not-a-voter = { $server } игнорирует { message-word } от { $from }: у него нет права голоса.
+event-not-a-voter = { $server } игнорирует { message-kind } от { $from }: у него нет права голоса.
 event-lease-may-hold = { $server } игнорирует { $from }: у лидера, которого он недавно подтвердил, ещё может действовать аренда.
 event-takes-snapshot = { $server } делает снапшот до записи { $last }: он сохраняет применённое состояние и удаляет эти записи из своего журнала.
 event-sends-snapshot = { $server } отправляет { $follower } снапшот до записи { $last }: следующих по очереди записей в журнале уже нет.
@@ -440,14 +440,14 @@ event-next-chunk =
 event-chunk-missing = { $server } отклоняет фрагмент снапшота от { $from }: фрагменты принимаются по порядку, а более раннего у него нет.
 event-transfer = { $server } начинает передачу лидерства серверу { $target }: он перестаёт принимать команды и ждёт, пока { $target } получит недостающие записи.
 event-transfer-now = { $server } начинает передачу лидерства серверу { $target }: он перестаёт принимать команды.
-event-hands-over = { $server } отправляет { $target } TimeoutNow: их журналы теперь совпадают.
+event-sends-timeout-now = { $server } отправляет { $target } TimeoutNow: их журналы теперь совпадают.
 event-transfer-ended = { $server } отменяет передачу лидерства: { $target } не стал лидером вовремя.
 event-loses-quorum = { $server } слагает полномочия: большинство не отвечает, а необязательная проверка кворума включена.
 event-keeps-quorum = { $server } остаётся лидером: большинство по-прежнему отвечает.
 
 ## Late, duplicated and lost messages
 
-message-word =
+message-kind =
     { $kind ->
         [request-vote] RequestVote
         [vote] голос
@@ -462,8 +462,8 @@ message-word =
         [read-index] ReadIndex
        *[rejected] отказ
     }
-message-way = { message-word } от { $from } к { $to }
-event-ignores-late = { $server } игнорирует запоздавший { message-word } от { $from }
+message-route = { message-kind } от { $from } к { $to }
+event-ignores-late = { $server } игнорирует запоздавший { message-kind } от { $from }
 event-late-term = { event-ignores-late }: терм { $theirs } устарел, текущий терм — { $ours }.
 event-late-pre-vote = { event-ignores-late }: терм { $ours } уже начался.
 event-late-election =
@@ -475,7 +475,7 @@ event-late-election =
     }.
 event-late-leadership = { event-ignores-late }: он не лидер.
 event-late-match = { event-ignores-late }: уже известно, что журналы совпадают до индекса { $match }.
-event-late-place =
+event-outdated-rejection =
     { event-ignores-late }: { $index ->
         [0] это ответ на запрос прошлого терма
        *[other] после отказа по индексу { $index } nextIndex уже изменился
@@ -485,37 +485,37 @@ event-late-read = { event-ignores-late }: это чтение уже не ждё
 event-late-read-index = { $server } уже знает индекс чтения: { $from } ответил повторно, а чтение ждёт применения журнала до этого индекса.
 event-stale-request = { $server } игнорирует ответ { $from }: он не относится к запросам терма { $term } и ничего не подтверждает.
 event-leads-itself = { $server } игнорирует сообщение: он сам лидер терма { $term }, исправный сервер такого не отправил бы.
-event-leads-too = { $server } игнорирует { message-word } от { $from }: оба — лидеры терма { $term }.
-event-is-copy = (Сеть продублировала сообщение.)
+event-leads-too = { $server } игнорирует { message-kind } от { $from }: оба — лидеры терма { $term }.
+event-is-duplicate = (Сеть продублировала сообщение.)
 event-is-forged = (Сообщение создано вручную.)
 event-both = { $first } { $second }
-event-lost-by-chance =
+event-lost-at-random =
     { $subjects ->
         [several] Сообщения для { $servers } потеряны: случайная потеря в сети.
-       *[single] Потерян { message-way }: случайная потеря в сети.
+       *[single] Потерян { message-route }: случайная потеря в сети.
     }
 event-lost-at-partition =
     { $subjects ->
         [several] Сообщения для { $servers } потеряны: сеть разделена.
-       *[single] Потерян { message-way }: сеть между ними разделена.
+       *[single] Потерян { message-route }: сеть между ними разделена.
     }
 event-lost-receiver-crashed =
     { $subjects ->
         [several] Сообщения для { $servers } потеряны: упавший сервер ничего не получает.
-       *[single] Потерян { message-way }: { $to } не работает.
+       *[single] Потерян { message-route }: { $to } не работает.
     }
 event-lost-dropped =
     { $subjects ->
         [several] Сообщения для { $servers } отброшены: ни один сервер об этом не узнает.
-       *[single] Отброшен { message-way }: ни один из серверов об этом не узнает.
+       *[single] Отброшен { message-route }: ни один из серверов об этом не узнает.
     }
-event-copied = Продублирован { message-way }: в пути две копии.
+event-duplicated = Продублирован { message-route }: в пути две копии.
 event-doubled =
     Сеть дублирует { $count ->
         [1] сообщение
        *[other] сообщения
-    } { $notes }.
-event-forged = В сеть вручную добавлено сообщение: { message-way }.
+    } { $messages }.
+event-forged = В сеть вручную добавлено сообщение: { message-route }.
 event-cluster-full =
     { $server } не может отправить { $count ->
         [1] сообщение
@@ -555,8 +555,8 @@ event-disk-not-durable = { $server } { $phase ->
 event-disk-failed = { $server } останавливается: запись на диск не удалась, а подтверждать несохранённое нельзя.
 event-disk-lost = { $server } теряет { $what }: данные не успели попасть на диск.
 event-deviates = { $server } переведён на ручное управление: следующий запрос он обработает, как вы укажете, без учёта правил Raft.
-event-overridden-no = { $server } отклоняет { message-word } от { $from }: ответ задан вручную, проверки Raft пропущены.
-event-overridden-silence = { $server } не отвечает на { message-word } от { $from }: ему указано проигнорировать запрос.
+event-overridden-no = { $server } отклоняет { message-kind } от { $from }: ответ задан вручную, проверки Raft пропущены.
+event-overridden-silence = { $server } не отвечает на { message-kind } от { $from }: ему указано проигнорировать запрос.
 event-wiped = Диск { $server } стёрт: терм, голос и журнал потеряны.
 event-wiped-running = Диск { $server } стёрт: сервер перезапускается без терма, голоса и журнала.
 event-wiped-voter = Диск { $server } стёрт, а это небезопасно, ведь Raft полагается на диски: терм, голос и журнал потеряны.
@@ -573,7 +573,7 @@ event-switched-off = Выключено: { $setting }.
 event-set-entries = Включено: { $setting }, число записей — { $value }.
 event-set-messages = Включено: { $setting }, запросов в пути — не больше { $value }.
 event-set-ms = Включено: { $setting }, { $value } мс.
-event-broken = Правило «{ $rule }» отключено. { $instead }
+event-rule-disabled = Правило «{ $rule }» отключено. { $instead }
 event-restored = Правило «{ $rule }» снова действует. { $demand }
 event-timer-set = Таймер выборов { $server } задан вручную: он истечёт через { $ms } мс, если его не сбросит сообщение.
 event-split =
@@ -641,7 +641,7 @@ behavior-counts-copy = { $server } считает, что { $follower } хран
 behavior-applies-again = { $server } применяет «{ $values }» из записи { $id }
 behavior-takes-again = { $server } добавляет «{ $values }» по индексу { $index }
 behavior-members = { $server } сразу переходит к составу { $old }
-behavior-lets-in = { $server } начинает добавлять { $newcomers }
+behavior-adds-servers = { $server } начинает добавлять { $newcomers }
 behavior-one-server = { $server } меняет состав на { $new }
 behavior-loses-vote = { $server } падает и теряет терм и голос
 behavior-loses-entries = { $server } падает и теряет { $what }
@@ -653,7 +653,7 @@ explanation-newer-term = при более высоком терме он обя
 explanation-no-majority = у него нет большинства
 explanation-no-answers = большинство этого не подтвердило
 explanation-older-term = запись { $id } относится к прошлому терму
-explanation-few-copies = большинство не подтвердило эту запись
+explanation-few-replicas = большинство не подтвердило эту запись
 explanation-other-entry = у { $leader } там другая запись
 explanation-lacks-it = { $follower } подтвердил запись, которой у него нет
 explanation-gap = журнал { $follower } не доходил до записи { $prev }
@@ -662,19 +662,19 @@ explanation-no-conflict = запрос не конфликтует с его ж�
 explanation-applied = команду { $session } он уже применил
 explanation-no-joint = он пропускает совместную конфигурацию
 explanation-on-paper = их нужно сохранять на диск
-explanation-asked-nobody = он не подтвердил своё лидерство
-explanation-asked-no-leader = он не запросил у лидера индекс чтения
+explanation-leadership-unconfirmed = он не подтвердил своё лидерство
+explanation-no-read-index = он не запросил у лидера индекс чтения
 explanation-nothing-of-term = он не зафиксировал ни одной записи своего терма
 explanation-nothing-committed = до этого он не зафиксировал ни одной записи терма { $term }
 explanation-on-disk = журнал нужно сохранять на диск
 
 ## Captions in the sequence diagram: at most 60 characters, with ` · ` before the reason
 
-caption-rule-broken = правило отключено
+caption-rule-disabled = правило отключено
 caption-campaigns = кандидат в терме { $term } · таймаут выборов
 caption-retry = повтор · нет ответа от { $servers }
 caption-retry-nobody = повторять нечего
-caption-asks-first = начинает pre-vote для терма { $term }
+caption-starts-pre-vote = начинает pre-vote для терма { $term }
 caption-pre-votes = pre-vote за { $candidate } · лидера нет
 caption-counts-pre-vote = pre-vote: { $votes } · нужно { $majority }
 caption-counts-joint = C-old { $votes }, нужно { $majority } · C-new { $newvotes }, нужно { $newmajority }
@@ -701,7 +701,7 @@ caption-leads = лидер терма { $term } · голосов { $votes } и�
 caption-adopts = переходит в терм { $term }
 caption-steps-down = становится фолловером · терм { $term } выше
 caption-follows = признаёт { $leader } · лидер терма { $term }
-caption-hears = heartbeat от { $leader } · таймер сброшен
+caption-receives-heartbeat = heartbeat от { $leader } · таймер сброшен
 caption-heartbeat = рассылает heartbeat
 caption-heartbeat-nobody = без heartbeat · нет фолловеров
 caption-network-full = не отправлено · { $queue ->
@@ -726,7 +726,7 @@ caption-late-pre-vote = игнорирует { $from } · терм { $ours } у�
 caption-late-election = игнорирует { $from } · выборы закончились
 caption-late-leadership = игнорирует { $from } · не лидер
 caption-late-match = игнорирует { $from } · matchIndex уже { $match }
-caption-late-place = игнорирует { $from } · устаревший отказ
+caption-outdated-rejection = игнорирует { $from } · устаревший отказ
 caption-leads-itself = игнорирует { $from } · сам лидер этого терма
 caption-catches-up = новые серверы догоняют лидера
 caption-joint = переходит на C-old,new · два большинства
@@ -742,9 +742,9 @@ caption-next-chunk = следующий фрагмент для { $follower } ·
 caption-chunk-missing = отклоняет фрагмент · пропуск на смещении { $received }
 caption-late-snapshot = игнорирует { $from } · устаревший снапшот
 caption-transfer = передаёт лидерство { $target }
-caption-hands-over = отправляет { $target } TimeoutNow
+caption-sends-timeout-now = отправляет { $target } TimeoutNow
 caption-transfer-ended = отменяет передачу · таймаут
-caption-is-handing-over = отказ клиенту · передаёт лидерство
+caption-rejects-during-transfer = отказ клиенту · передаёт лидерство
 caption-loses-quorum = слагает полномочия · большинство молчит
 caption-keeps-quorum = остаётся лидером · большинство отвечает
 caption-skips = пропускает запись { $id } · уже применена
@@ -755,7 +755,7 @@ caption-reads-later = чтение ждёт · нет коммита в своё
 caption-read-answered = отвечает на чтение · лидерство подтверждено
 caption-read-answered-here = отвечает на чтение · индекс чтения применён
 caption-read-by-lease = отвечает на чтение · аренда действует
-caption-asks-index = запрашивает у { $leader } индекс чтения
+caption-requests-read-index = запрашивает у { $leader } индекс чтения
 caption-index-requested = индекс чтения — { $index }
 caption-confirms = подтверждает лидера { $leader }
 caption-confirmed = подтверждение от { $follower }
@@ -772,7 +772,7 @@ caption-write-will-fail = следующая запись не удастся
 caption-restarted = перезапуск с сохранённым состоянием
 caption-paused = приостановлен · сообщения ждут
 caption-resumed = возобновляет работу
-caption-booted = запуск с заданным состоянием
+caption-preset-state = запуск с заданным состоянием
 caption-timer-set = таймер задан вручную · { $ms } мс
 
 ## The data of a disk write, as the object of “persists” or “loses”

@@ -188,11 +188,11 @@ task-request-of = Отправьте серверу { $server } запрос к�
 task-read = Отправьте запрос на чтение.
 task-read-of = Отправьте серверу { $server } запрос на чтение.
 task-read-here = Отправьте запрос на чтение, который { $server } обслужит сам.
-task-deliver = Доставьте { $notes }.
-task-drop = Потеряйте { $notes }.
-task-duplicate = Продублируйте { $notes }.
-task-message = сообщение { $notes }
-task-newest-message = самое новое сообщение { $notes }
+task-deliver = Доставьте { $messages }.
+task-drop = Потеряйте { $messages }.
+task-duplicate = Продублируйте { $messages }.
+task-message = сообщение { $messages }
+task-newest-message = самое новое сообщение { $messages }
 task-messages-from = все сообщения от { $server }
 task-messages-to = все сообщения для { $server }
 task-all-messages = все сообщения
@@ -224,7 +224,7 @@ task-learner =
        *[demote] Переведите { $server } в ученики.
     }
 task-transfer = Передайте лидерство от { $from } к { $to }.
-task-break = Отключите правило «{ $rule }».
+task-disable = Отключите правило «{ $rule }».
 task-restore = Верните правило «{ $rule }».
 task-hold = Включите «Задержать сообщения».
 task-flow = Выключите «Задержать сообщения».

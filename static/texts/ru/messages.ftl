@@ -48,7 +48,7 @@ dot-entries =
 ## The description for screen readers. The fields have their names from the paper.
 
 label-message = { $title } от { $from } к { $to }: { $detail }
-label-copy = { $label }. Дубликат сообщения { $note }
+label-duplicate = { $label }. Дубликат сообщения { $message }
 label-forged = { $label }. Подделка
 
 legend-vote-request = RequestVote: отправитель просит отдать за него голос.

@@ -2,7 +2,7 @@
 
 ## The banner. $instead is one of the instead-… sentences.
 
-banner-broken =
+banner-disabled =
     { $count ->
         [1] Отключено правило «{ $rules }». { $instead }
        *[other] Отключены правила ({ $count }): { $rules }.
@@ -26,10 +26,10 @@ assumption-rules = { $count ->
         [1] Правило «{ $rules }» отключали. Оно необходимо.
        *[other] Правила «{ $rules }» отключали. Они необходимы.
     }
-assumption-booted = Начальное состояние задал скрипт. Raft безопасен лишь в достижимых состояниях.
+assumption-preset-state = Начальное состояние задал скрипт. Raft безопасен лишь в достижимых состояниях.
 assumption-continued = Начальное состояние взято из прогона, где допущения Raft могли быть нарушены.
 assumption-several = Всё это вне гарантий Raft.
-rule-broken = отключено
+rule-is-disabled = отключено
 
 ## Network partitions
 
@@ -109,14 +109,14 @@ inspector-changed-before =
     }
 inspector-no-such = —
 inspector-written = Персистентное состояние (переживает сбой)
-inspector-head = Состояние в памяти (теряется при сбое)
+inspector-volatile = Состояние в памяти (теряется при сбое)
 inspector-forgotten = Состояние в памяти потеряно при сбое.
 inspector-timer-left = Таймаут выборов истечёт через { $ms } мс.
 inspector-received = Полученные сообщения
 inspector-received-none = Недавних сообщений нет.
 inspector-from = от { $from }
 inspector-accepted = принято
-inspector-noted = обработано
+inspector-processed = обработано
 inspector-rejected = отклонено
 inspector-ignored = проигнорировано
 inspector-roles = Смена ролей
@@ -127,8 +127,8 @@ inspector-no-change = Роль в последнее время не менял�
 transition-starts = запускается
 transition-campaigns = таймаут, начинает выборы
 transition-campaigns-again = таймаут, новые выборы
-transition-asks-first = таймаут, начинает pre-vote
-transition-asks-again = таймаут, новый pre-vote
+transition-starts-pre-vote = таймаут, начинает pre-vote
+transition-repeats-pre-vote = таймаут, новый pre-vote
 transition-pre-voted = получает большинство в pre-vote
 transition-wins = получает голоса большинства серверов
 transition-gives-up = узнаёт о лидере или о новом терме
@@ -144,7 +144,7 @@ fact-commit = commitIndex
 fact-applied = lastApplied
 fact-machine = автомат
 fact-incoming = входящий снапшот
-fact-heard = последняя связь с лидером
+fact-leader-contact = последняя связь с лидером
 fact-leader = известный лидер
 fact-timer = таймаут выборов
 fact-retry = следующий повтор
@@ -233,7 +233,7 @@ timing-slow-heartbeat = Heartbeat слишком редок: он идёт ра�
 
 rules-title = Правила
 rules-help = Отключите правило и посмотрите, что сломается.
-rules-none-broken = Отключённых правил нет.
+rules-none-disabled = Отключённых правил нет.
 rule-vote-once = Один голос за терм
 rule-statement-vote-once = В каждом терме сервер голосует не более чем за одного кандидата.
 rule-disabled-vote-once = Теперь серверы голосуют за нескольких кандидатов в одном терме.

@@ -95,7 +95,7 @@ props-help-reply = Если в ответе терм выше, примите е
 
 ## The games. Each line of a list is one item, and each game must fit on one page.
 ## There are $players servers, from S1 to $last, and $majority of them form a majority.
-## In game 3, $standing are the simultaneous candidates. In game 5, the membership changes from $old
+## In game 3, $candidates are the simultaneous candidates. In game 5, the membership changes from $old
 ## to $new; there are $count old members, and $half of them form a majority.
 
 props-rules-game = Игра { $number }
@@ -170,7 +170,7 @@ props-game-3-needs =
     один кубик
 props-game-3-steps =
     Листы остаются прежними. Все становятся фолловерами и переходят в один и тот же новый терм, не голосуя.
-    У { $standing } таймаут истекает одновременно. Каждый увеличивает терм, голосует за себя и рассылает RequestVote.
+    У { $candidates } таймаут истекает одновременно. Каждый увеличивает терм, голосует за себя и рассылает RequestVote.
     Ведущий выбирает, чья записка придёт каждому первой, и отдаёт голосующих кандидатам по очереди.
     Отвечайте как в игре 2: голос получает первый запрос. Кандидаты отказывают друг другу, ведь они голосовали за себя.
     Кандидаты считают голоса. Никто не набрал { $majority } из { $players }, и терм остаётся без лидера. Raft это допускает.

@@ -46,7 +46,7 @@ error-what-times = диапазон длительностей, например
 error-what-share = значение в процентах, например 10%
 error-what-text = строка в двойных кавычках, например "{ $example }"
 error-what-entry = запись, value@term, например a@1
-error-what-place = позиция в журнале, index@term, например 4@2
+error-what-position = позиция в журнале, index@term, например 4@2
 error-what-arrow = стрелка, как в S1->S2
 error-what-messages = селектор сообщений, например #12, S1->S2, newest S1->S2 или all
 error-what-members = состав, например S1,S2 или S1,S2/S2,S3
@@ -55,7 +55,7 @@ error-no-server-name = недопустимый сервер { $word }: серв
 error-out-of-range = { $found } вне допустимого диапазона: от { $min } до { $max }
 error-open-text = у строки нет закрывающей кавычки
 error-bookmark-name = длина названия закладки в байтах должна быть от 1 до { $most }
-error-said-twice = `{ $name }` указано несколько раз
+error-given-twice = `{ $name }` указано несколько раз
 error-two-answers = результат ответа указан несколько раз
 error-state-without-term = для `boot` нужен терм, например `term 7`
 error-message-without-term = в поддельном сообщении нужен терм, например `term 2`
@@ -83,7 +83,7 @@ error-vote-not-over = { $count ->
    *[other] выборы с разделёнными голосами не кончились и за { $count } шагов
 }
 error-no-messages = в пути нет ни одного сообщения
-error-no-such-messages = в пути нет сообщений, подходящих под { $notes }
+error-no-such-messages = в пути нет сообщений, подходящих под { $messages }
 error-unreachable = это состояние недостижимо в Raft: { $why }; чтобы всё равно начать с него, используйте `boot!`
 # These fill in { $why } in error-unreachable: the Raft invariant that the booted state violates.
 unreachable-two-leaders = записи терма { $term } начинаются в двух разных местах, а лидер у терма не больше чем один (безопасность выборов, Election Safety)
@@ -131,9 +131,9 @@ actual-messages = { $count ->
     [few] в пути { $count } сообщения
    *[other] в пути { $count } сообщений
 }
-actual-no-such-message = в пути нет сообщений, подходящих под { $notes }
-actual-these-messages = в пути только { $notes }
-actual-these-messages-and-more = в пути только { $notes } и ещё { $more }
+actual-no-such-message = в пути нет сообщений, подходящих под { $messages }
+actual-these-messages = в пути только { $messages }
+actual-these-messages-and-more = в пути только { $messages } и ещё { $more }
 actual-time = сейчас { $time }
 actual-timer = на таймере выборов { $server } осталось { $time }
 actual-no-timer = { $server } — лидер, и таймера выборов у него нет
@@ -143,8 +143,8 @@ actual-snapshot = снапшот { $server } доходит до индекса 
 actual-written = на диске { $server } журнал записан до индекса { $index }
 actual-read = последнее чтение вернуло { $values }
 actual-no-read = ни одно чтение не завершилось
-actual-broken = правило { $rule } отключено
-actual-not-broken = правило { $rule } включено
+actual-disabled = правило { $rule } отключено
+actual-enabled = правило { $rule } включено
 actual-safe = ни одно свойство безопасности не нарушено
 error-no-command = ожидается команда
 error-goes-on = этот прогон начинается с середины другого, а в скрипте это выразить нельзя; сохраните его в файл
@@ -152,7 +152,7 @@ error-not-one-action = `{ $command }` не является отдельным �
 error-only-set = несколько строк допустимы только для команд `set`
 error-actions-out-of-order = нарушен порядок действий
 error-goes-on-after-violation = прогон продолжается после того, как нарушено свойство
-error-no-words = следующее действие нельзя записать строкой скрипта
+error-no-script-form = следующее действие нельзя записать строкой скрипта
 lesson-error-too-long = в уроке не больше { $most } КБ
 lesson-error-too-many-pages =
     { $most ->
@@ -223,4 +223,4 @@ search-omits-pipelining = конвейерная репликация
 search-omits-timers = повторы RPC и проверка кворума
 search-omits-liveness = живость
 
-walkthrough-refuses = Правило запрещает следующий шаг: «{ $step }».
+walkthrough-rejects = Правило запрещает следующий шаг: «{ $step }».

@@ -20,12 +20,12 @@ keys-seat-answer = В игре за сервер: ответить или про
 seat-title = Что сделает { $server }?
 seat-message = Входящее сообщение
 seat-state = Состояние { $server }
-seat-way = от { $from } к { $to }
+seat-route = от { $from } к { $to }
 seat-timeout = Таймаут выборов
 seat-timeout-why = { $server } не дождался сообщения от лидера.
 seat-request = Запрос клиента
 seat-read = Запрос на чтение
-seat-client-way = от клиента к { $server }
+seat-client-route = от клиента к { $server }
 seat-field-value = команда
 seat-field-match = журнал совпадает до индекса
 seat-field-conflict = конфликтующий терм начинается с
@@ -38,8 +38,8 @@ seat-no-entries = нет (heartbeat)
 seat-log-empty = пусто
 seat-nobody = никто
 seat-nobody-known = неизвестен
-seat-heard = последнее сообщение лидера
-seat-heard-ago = { $leader }, { $ms } мс назад
+seat-leader-contact = последнее сообщение лидера
+seat-leader-contact-ago = { $leader }, { $ms } мс назад
 
 ## Questions
 
@@ -92,7 +92,7 @@ seat-result = { $server }: верно { $right } из { $asked }
 seat-shown = Что делает { $server }
 seat-right = Верно
 seat-wrong = Неверно
-seat-said = Ваш ответ: { $answer }
+seat-your-answer = Ваш ответ: { $answer }
 seat-does = Raft: { $answer }
 seat-read-index = В статье лидер подтверждает лидерство раундом heartbeat-сообщений (AppendEntries). ReadIndex — собственное сообщение этого симулятора для такого раунда, поэтому верны оба ответа.
 seat-why = Объяснение

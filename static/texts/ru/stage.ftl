@@ -47,7 +47,7 @@ button-more-controls = Другие кнопки
 button-inspector = Показать инспектор
 present-exit = Выйти из показа
 actions-clock = Воспроизведение
-actions-world = Сбои и запросы
+actions-faults = Сбои и запросы
 speed-label = Скорость
 speed-auto = Темп: авто
 speed-fixed =
@@ -146,7 +146,7 @@ timer-next = истечёт первым
 message-next = далее
 message-waiting = ждёт
 overflow-messages = +{ $count } не показано
-message-copy = дубль
+message-is-duplicate = дубль
 
 ## The sides of a partition, and the quorums of a membership change
 
@@ -183,8 +183,8 @@ client-pending = «{ $value }» ждёт на { $server }
 client-pending-read = чтение ждёт на { $server }
 client-will-retry = «{ $value }» ждёт повтора
 client-will-retry-read = чтение ждёт повтора
-client-asks = запись «{ $value }» → { $server }
-client-asks-again = повтор «{ $value }» → { $server }
+client-request = запись «{ $value }» → { $server }
+client-request-retried = повтор «{ $value }» → { $server }
 client-reads = чтение → { $server }
 client-sent-on = { $server } направляет к { $leader }
 client-no-leader = ✕ { $server } не знает лидера
@@ -272,7 +272,7 @@ number-seconds = { $seconds } с
 
 ## The second download
 
-deferred-coming = Загружается остальная часть страницы…
+deferred-loading = Загружается остальная часть страницы…
 deferred-needed = Эта часть страницы ещё не загрузилась
 deferred-missing = Часть страницы не загрузилась. Панели и уроки недоступны, а прогон не сохраняется. Проверьте соединение и блокировщик содержимого и попробуйте снова.
 deferred-again = Повторить попытку

@@ -323,7 +323,7 @@ step-fate-undecided = на деле пока не зафиксирована
 ## Whether a log entry is safe
 
 entry-name = Запись { $index } («{ $value }»)
-entry-copies = { $have } из { $members } { $set ->
+entry-replicas = { $have } из { $members } { $set ->
         [old] в C-old
         [new] в C-new
        *[only] серверов
@@ -341,11 +341,11 @@ entry-outvoted = { entry-name } ещё может пропасть: её нет 
         [later] , когда нужные серверы снова станут доступны.
        *[now] .
     }
-entry-unwritten = { entry-name } ещё может пропасть: на диске она есть у { entry-copies }, а остальные копии не переживут сбоя.
+entry-unwritten = { entry-name } ещё может пропасть: на диске она есть у { entry-replicas }, а остальные копии не переживут сбоя.
 entry-unprotected = { entry-name }, возможно, ещё пропадёт: с отключённым правилом или неисправным сервером Raft ничего не гарантирует.
 entry-committed-unprotected = { entry-name } зафиксирована, но не защищена: из-за отключённого правила или неисправного сервера гарантия Raft не действует.
-entry-unproven = { entry-name }, возможно, ещё пропадёт: она есть у { entry-copies }, но лидер без неё пока не исключён.
-entry-too-few = { entry-name }, возможно, ещё пропадёт: она есть у { entry-copies }, а большинство — { $needed }.
+entry-unproven = { entry-name }, возможно, ещё пропадёт: она есть у { entry-replicas }, но лидер без неё пока не исключён.
+entry-too-few = { entry-name }, возможно, ещё пропадёт: она есть у { entry-replicas }, а большинство — { $needed }.
 entry-title = Может ли «{ $value }» пропасть? Индекс { $index }, терм { $term }
 entry-on-majority = На диске у большинства
 entry-on-minority = Нет на диске у большинства
@@ -359,7 +359,7 @@ entry-rival = Сервер без неё может победить
 entry-leader = Её нет у лидера
 entry-conflict = У всех будущих лидеров другая запись
 entry-no-guarantee = У будущего лидера её может не быть
-entry-needs-copies = Сначала лидер должен реплицировать её на большинство
+entry-needs-replicas = Сначала лидер должен реплицировать её на большинство
 entry-needs-replies = Лидер зафиксирует её, когда ответит большинство
 entry-needs-newer = Сначала лидер, у которого она есть, должен зафиксировать запись своего терма
 

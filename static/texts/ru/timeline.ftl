@@ -30,7 +30,7 @@ diagram-save-png = Сохранить в PNG
 diagram-not-saved = Браузеру не удалось создать изображение.
 diagram-image-title = Raft: { $run }
 diagram-image-description = Пространственно-временная диаграмма событий { $first }–{ $last }. Серверов: { $servers }. Время идёт сверху вниз.
-diagram-forged = подделка: { $note }
+diagram-forged = подделка: { $message }
 diagram-commit = коммит { $index }
 diagram-term = терм { $term }
 diagram-entry = индекс { $index } (терм { $term })
@@ -42,8 +42,8 @@ diagram-loss =
        *[dropped] отброшено
     }
 # The label of an arrow between a client and a server, and its short form.
-diagram-said =
-    { $said ->
+diagram-client-message =
+    { $kind ->
         [asks] запрос «{ $value }»
         [asks-again] повтор «{ $value }»
         [reads] чтение
@@ -55,8 +55,8 @@ diagram-said =
         [read-stale] ✗ устаревшие данные
        *[unanswered] ✗ нет ответа
     }
-diagram-said-short =
-    { $said ->
+diagram-client-message-short =
+    { $kind ->
         [asks] { $value }
         [asks-again] { $value }
         [reads] ?
@@ -67,7 +67,7 @@ diagram-said-short =
         [read-stale] ✗
        *[unanswered] ✗
     }
-diagram-way =
+diagram-journey =
     { $end ->
         [received] отправлено { $sent } · получено { $time }
         [lost] отправлено { $sent } · потеряно { $time }
@@ -81,7 +81,7 @@ diagram-symbol-wrote = запись добавлена
 diagram-symbol-committed = commitIndex вырос
 diagram-symbol-received = сообщение доставлено
 diagram-symbol-lost = сообщение потеряно
-diagram-symbol-copy = дубликат или подделка
+diagram-symbol-duplicate = дубликат или подделка
 diagram-symbol-in-flight = сообщение в пути
 diagram-symbol-client = запрос клиента или ответ
 diagram-symbol-partition = разделение сети
@@ -112,7 +112,7 @@ timeline-mark-many = { $what }, { $time }; ещё { $more } { $more ->
   } до { $until }
 timeline-fork = Здесь начинается эта ветка, { $time }
 timeline-event = событие { $number }
-timeline-parting = Открыть «{ $name }»: расхождение в { $time }
+timeline-divergence = Открыть «{ $name }»: расхождение в { $time }
 timeline-scale = Масштаб шкалы времени
 timeline-fitted = Автомасштаб
 timeline-by-time = По времени
@@ -163,7 +163,7 @@ undo-wipe = стирание диска { $server }
 undo-fail-write = сбой записи на диск { $server }
 undo-write = завершение записи на диск { $server }
 undo-transfer = передача лидерства серверу { $server }
-undo-break = отключение правила «{ $rule }»
+undo-disable = отключение правила «{ $rule }»
 undo-restore = возврат правила «{ $rule }»
 undo-restore-all = возврат всех правил
 undo-settings = изменение настройки
@@ -202,7 +202,7 @@ mark-split = Сеть разделена на { $sides } { $sides ->
 mark-cut = Связь { $from } → { $to } оборвана
 mark-healed = Сеть восстановлена
 mark-link-healed = Связь { $from } → { $to } восстановлена
-mark-asked = Запрос клиента к { $server }
+mark-request = Запрос клиента к { $server }
 mark-committed = { $server } зафиксировал записи до индекса { $index }
 mark-rejected = { $server } отклонил запрос
 mark-members = На { $server } запрошена смена состава

@@ -56,7 +56,7 @@ figure-commit = { $all } 台中有 { $have } 台 matchIndex ≥ { $index }，log
 figure-no-commit = 条目的任期 { $theirs } ≠ currentTerm { $ours }：不提交
 figure-follow-commit = leaderCommit { $theirs } > commitIndex { $ours }：commitIndex = { $index }
 figure-back-up = success = false：nextIndex = { $index }
-figure-broken = { $condition }（规则已关闭）
+figure-disabled = { $condition }（规则已关闭）
 
 ## Elections
 
@@ -67,9 +67,9 @@ event-campaigns-alone = { $server } 当选任期 { $term } 的领导者：它自
 event-retry-votes = { $server } 重发 RequestVote：尚未收到 { $silent } 的回复。
 event-retry-pre-votes = { $server } 重发 PreVote：尚未收到 { $silent } 的回复。
 event-retry-nobody = { $server } 此刻没有需要重发的消息。
-event-asks-first = { $server } 超时，发起任期 { $term } 的预投票：它没有收到领导者的消息。
-event-asks-first-untimed = { $server } 超时，发起任期 { $term } 的预投票：确认能当选之前，它不增加任期。
-event-asks-first-again = { $server } 再次发起任期 { $term } 的预投票：它在超时前没有获得多数票。
+event-starts-pre-vote = { $server } 超时，发起任期 { $term } 的预投票：它没有收到领导者的消息。
+event-starts-pre-vote-untimed = { $server } 超时，发起任期 { $term } 的预投票：确认能当选之前，它不增加任期。
+event-repeats-pre-vote = { $server } 再次发起任期 { $term } 的预投票：它在超时前没有获得多数票。
 event-pre-votes =
     { $subjects ->
         [several] { $server } 同意 { $candidate } 在任期 { $term } 的预投票：它们没有活跃的领导者，且 { $candidate } 的日志足够新。
@@ -86,7 +86,7 @@ event-rejects-leader-alive =
 event-sticks-to-leader =
     { $subjects ->
         [several] { $server } 忽略 { $from } 在任期 { $term } 的 RequestVote 请求：它们刚收到过领导者 { $leader } 的消息。
-       *[single] { $server } 忽略 { $from } 在任期 { $term } 的{ message-word }：{ $leads ->
+       *[single] { $server } 忽略 { $from } 在任期 { $term } 的{ message-kind }：{ $leads ->
             [yes] 它自己就是领导者
            *[no] 它刚收到过领导者 { $leader } 的消息
         }。
@@ -150,7 +150,7 @@ event-steps-down =
        *[request] 请求
     }中更高的任期 { $term }。
 event-follows = { $server } 承认 { $leader } 是任期 { $term } 的领导者：跟随者从当选者发来的消息得知选举结果。
-event-gives-way =
+event-becomes-follower =
     { $role ->
         [leader] 领导者 { $server }
         [candidate] 候选人 { $server }
@@ -172,12 +172,12 @@ event-heartbeat = { $server } 发送心跳：以维持它在任期 { $term } 的
 event-heartbeat-commit = { $server } 发送心跳：通知跟随者日志已提交到索引 { $index }。
 event-heartbeat-entries = { $server } 发送任期 { $term } 的 AppendEntries：发给 { $lacking } 的带有条目，因为领导者会一直重发未确认的条目。
 event-heartbeat-nobody = { $server } 不发送心跳：它是唯一的成员。
-event-hears =
+event-receives-heartbeat =
     { $subjects ->
         [several] { $server } 收到 { $leader } 的心跳：它们重置选举计时器。
        *[single] { $server } 收到 { $leader } 的心跳：它重置选举计时器。
     }
-event-hears-last = { $server } 收到 { $leader } 的最后一条消息：它早已在传输中。此后 { $leader } 的心跳不会再重置它的选举计时器。
+event-receives-last-heartbeat = { $server } 收到 { $leader } 的最后一条消息：它早已在传输中。此后 { $leader } 的心跳不会再重置它的选举计时器。
 event-retry-entries = { $server } 重发条目：尚未收到 { $silent } 的确认，所以再次尝试。
 event-takes = { $server } 在索引 { $index } 追加“{ $values }”：客户端要等{ $quorum ->
         [joint] 新旧两个配置各自的多数派
@@ -186,17 +186,17 @@ event-takes = { $server } 在索引 { $index } 追加“{ $values }”：客户�
 event-takes-alone = { $server } 在索引 { $index } 追加客户端命令“{ $values }”。
 event-sends-on = { $server } 把发送“{ $values }”的客户端重定向到它最后所知的领导者 { $leader }：只有领导者接受命令。
 event-knows-no-leader = { $server } 拒绝请求“{ $values }”：它不知道领导者是谁，客户端需要重试。
-event-is-handing-over = { $server } 拒绝请求“{ $values }”：它正在转移领导权，客户端需要重试。
-event-asks-known = { $server } 立即回复“{ $values }”：客户端 ID 和请求编号相同的命令已经应用过。
-event-asks-unanswered = { $server } 没有回复请求“{ $values }”。
-event-asks-again = 客户端向 { $server } 重试“{ $values }”：{ $cause ->
+event-rejects-write-during-transfer = { $server } 拒绝请求“{ $values }”：它正在转移领导权，客户端需要重试。
+event-request-already-applied = { $server } 立即回复“{ $values }”：客户端 ID 和请求编号相同的命令已经应用过。
+event-request-unanswered = { $server } 没有回复请求“{ $values }”。
+event-client-retries = 客户端向 { $server } 重试“{ $values }”：{ $cause ->
         [rejected] 上一次尝试被拒绝
        *[timeout] 请求已超时
     }。请求编号仍是 { $session }。
 event-takes-again = { $server } 在索引 { $index } 追加“{ $values }”：客户端没有收到成功的回复，于是重试了该命令。
 event-client-sent-on = { $server } 把客户端的重试重定向到 { $leader }：只有领导者接受命令。
 event-client-known = { $server } 直接回复重试而不再应用：客户端 ID 和请求编号相同的命令已经应用过。
-event-client-handing-over = { $server } 拒绝请求：它正在转移领导权。
+event-rejects-client-during-transfer = { $server } 拒绝请求：它正在转移领导权。
 event-client-no-leader = { $server } 拒绝请求：它不知道领导者是谁。
 event-skips = { $server } 跳过索引 { $index } 的重复命令：重试带有相同的客户端 ID 和请求编号，因此只应用一次。
 event-silent = { $server } 没有回复：客户端需要重试。
@@ -283,19 +283,19 @@ event-reads-here = { $server } 收到跟随者读请求：它向 { $leader } 询
 event-reads-unanswered = { $server } 没有回复读请求。
 event-read-answered = { $server } 返回{ event-result }：多数派已确认它的领导权，因此不会漏掉新领导者的写入。
 event-read-unanswered = 客户端没有收到 { $server } 对读请求的回复。
-event-index-asked = { $server } 收到 { $follower } 的读索引请求：{ $check ->
+event-read-index-requested = { $server } 收到 { $follower } 的读索引请求：{ $check ->
         [none] 它不确认领导权就回复
         [lease] 它必须确认领导权或持有租约
        *[quorum] 它先确认领导权再回复
     }。
-event-index-asked-early = { $server } 推迟 { $follower } 的读索引请求：它必须先提交一个本任期的条目。
+event-read-index-requested-early = { $server } 推迟 { $follower } 的读索引请求：它必须先提交一个本任期的条目。
 event-index-received = { $server } 从 { $leader } 收到读索引 { $index }：日志应用到该索引后即可回复。
 event-read-answered-here = { $server } 返回{ event-result }：它向领导者问到 commitIndex 并已应用到{ $check ->
         [none] 该位置
         [lease] 该位置，而领导者回答前必须确认领导权或持有租约
        *[quorum] 该位置，而领导者回答前必须先确认领导权
     }。
-event-asked-to-read = { $server } 收到读请求。
+event-read-requested = { $server } 收到读请求。
 event-reads-again = 客户端向 { $server } 重试读请求：{ $cause ->
         [rejected] 上一次尝试被拒绝
        *[timeout] 请求已超时
@@ -310,12 +310,12 @@ event-confirmed = { $server } 收到 { $follower } 的确认：读请求要等�
 
 ## Membership changes (§6), snapshots (§7) and leadership transfer
 
-event-asked-for-members =
+event-members-requested =
     { $server } 收到成员变更请求：{ $count ->
         [0] 新成员为 { $members }
        *[other] 新成员为 { $members }，其中 { $joined } 从空日志开始
     }。
-event-asked-for-learner =
+event-learner-requested =
     { $server } 收到请求，要{ $change ->
         [add] 把 { $target } 添加为学习者：它会接收日志，但不参与投票
         [remove] 移除学习者 { $target }
@@ -343,7 +343,7 @@ event-members-received = { $server } 采用收到的配置：有投票权的是 
 event-members-back = { $server } 把成员恢复为 { $old }：较新的配置条目已被截断。
 event-candidate-leaves = 候选人 { $server } 虽获得选票仍退为跟随者：它已不是投票成员。
 event-leaves-cluster = { $server } 退位：C-new 已提交，而它不在其中。
-event-not-a-voter = { $server } 忽略 { $from } 的{ message-word }：它不是有投票权的成员。
+event-not-a-voter = { $server } 忽略 { $from } 的{ message-kind }：它不是有投票权的成员。
 event-lease-may-hold = { $server } 忽略 { $from }：它刚确认过的领导者可能仍持有租约。
 event-takes-snapshot = { $server } 生成到索引 { $last } 为止的快照：它保存已应用的状态，并从自己的日志中丢弃这些条目。
 event-sends-snapshot = { $server } 向 { $follower } 发送到索引 { $last } 为止的快照：接下来要发送的条目已被丢弃。
@@ -359,14 +359,14 @@ event-next-chunk =
 event-chunk-missing = { $server } 拒绝 { $from } 的快照分块：分块只能按顺序保存，而它缺少前面的分块。
 event-transfer = { $server } 开始把领导权转移给 { $target }：它停止接受命令，并等待 { $target } 的日志补齐。
 event-transfer-now = { $server } 开始把领导权转移给 { $target }：它停止接受命令。
-event-hands-over = { $server } 向 { $target } 发送 TimeoutNow：两者的日志已经一致。
+event-sends-timeout-now = { $server } 向 { $target } 发送 TimeoutNow：两者的日志已经一致。
 event-transfer-ended = { $server } 中止领导权转移：{ $target } 没有及时接任。
 event-loses-quorum = 领导者 { $server } 退位：它收不到多数派的回复，且开启了可选的法定人数检查。
 event-keeps-quorum = { $server } 仍是领导者：多数派仍在回复。
 
 ## Late, duplicated and lost messages
 
-message-word =
+message-kind =
     { $kind ->
         [request-vote] { " " }RequestVote 请求
         [vote] 选票
@@ -381,8 +381,8 @@ message-word =
         [read-index] { " " }ReadIndex 消息
        *[rejected] 拒绝回复
     }
-message-way = { $from } 发给 { $to } 的{ message-word }
-event-ignores-late = { $server } 忽略 { $from } 迟到的{ message-word }
+message-route = { $from } 发给 { $to } 的{ message-kind }
+event-ignores-late = { $server } 忽略 { $from } 迟到的{ message-kind }
 event-late-term = { event-ignores-late }：任期 { $theirs } 已过期，当前任期是 { $ours }。
 event-late-pre-vote = { event-ignores-late }：任期 { $ours } 已经开始。
 event-late-election =
@@ -394,7 +394,7 @@ event-late-election =
     }。
 event-late-leadership = { event-ignores-late }：它不是领导者。
 event-late-match = { event-ignores-late }：已知两者的日志到索引 { $match } 都一致。
-event-late-place =
+event-outdated-rejection =
     { event-ignores-late }：{ $index ->
         [0] 它回复的是之前任期的请求
        *[other] 索引 { $index } 被拒绝之后 nextIndex 已经变了
@@ -404,33 +404,33 @@ event-late-read = { event-ignores-late }：那次读取已不需要这条消息�
 event-late-read-index = { $server } 已有读索引：{ $from } 的回复是重复的，读取仍在等待日志应用到该索引。
 event-stale-request = { $server } 忽略 { $from } 的回复：它不对应任期 { $term } 的任何请求，因此不能确认任何事。
 event-leads-itself = { $server } 忽略这条消息：它自己就是任期 { $term } 的领导者，正常的服务器不会发出这条消息。
-event-leads-too = { $server } 忽略 { $from } 的{ message-word }：两者都是任期 { $term } 的领导者。
-event-is-copy = （网络把这条消息复制了多份。）
+event-leads-too = { $server } 忽略 { $from } 的{ message-kind }：两者都是任期 { $term } 的领导者。
+event-is-duplicate = （网络把这条消息复制了多份。）
 event-is-forged = （这条消息是人为注入的。）
 event-both = { $first }{ $second }
-event-lost-by-chance =
+event-lost-at-random =
     { $subjects ->
         [several] 发给 { $servers } 的消息丢失：网络随机丢包。
-       *[single] { message-way }丢失：网络随机丢包。
+       *[single] { message-route }丢失：网络随机丢包。
     }
 event-lost-at-partition =
     { $subjects ->
         [several] 发给 { $servers } 的消息丢失：存在网络分区。
-       *[single] { message-way }丢失：两者之间存在网络分区。
+       *[single] { message-route }丢失：两者之间存在网络分区。
     }
 event-lost-receiver-crashed =
     { $subjects ->
         [several] 发给 { $servers } 的消息丢失：已崩溃的服务器收不到任何消息。
-       *[single] { message-way }丢失：{ $to } 已崩溃。
+       *[single] { message-route }丢失：{ $to } 已崩溃。
     }
 event-lost-dropped =
     { $subjects ->
         [several] 发给 { $servers } 的消息被丢弃：没有服务器会得到通知。
-       *[single] { message-way }被丢弃：双方都不会得到通知。
+       *[single] { message-route }被丢弃：双方都不会得到通知。
     }
-event-copied = { message-way }被重复发送：现在有两份在传输中。
-event-doubled = 网络重复发送了消息 { $notes }。
-event-forged = 一条消息被注入网络：{ message-way }。
+event-duplicated = { message-route }被重复发送：现在有两份在传输中。
+event-doubled = 网络重复发送了消息 { $messages }。
+event-forged = 一条消息被注入网络：{ message-route }。
 event-cluster-full =
     { $server } 无法发送{ $count ->
         [1] 消息
@@ -470,8 +470,8 @@ event-disk-not-durable = { $server } { $phase ->
 event-disk-failed = { $server } 停止运行：磁盘写入失败，而它不能确认尚未持久化的内容。
 event-disk-lost = { $server } 丢失了{ $what }：数据还没有写到磁盘。
 event-deviates = { $server } 被人为接管：它将按指定方式处理下一个请求，不受 Raft 规则约束。
-event-overridden-no = { $server } 拒绝 { $from } 的{ message-word }：这是人为指定的，它没有执行 Raft 的检查。
-event-overridden-silence = { $server } 不回复 { $from } 的{ message-word }：它被指定忽略这个请求。
+event-overridden-no = { $server } 拒绝 { $from } 的{ message-kind }：这是人为指定的，它没有执行 Raft 的检查。
+event-overridden-silence = { $server } 不回复 { $from } 的{ message-kind }：它被指定忽略这个请求。
 event-wiped = { $server } 的磁盘被清空：任期、投票和日志全部丢失。
 event-wiped-running = { $server } 的磁盘被清空：它重启后没有任期、投票和日志。
 event-wiped-voter = { $server } 的磁盘被清空，这不安全，因为 Raft 依赖磁盘：任期、投票和日志全部丢失。
@@ -488,7 +488,7 @@ event-switched-off = 已关闭：{ $setting }。
 event-set-entries = 已启用：{ $setting }，{ $value } 个条目。
 event-set-messages = 已启用：{ $setting }，最多 { $value } 个请求同时传输。
 event-set-ms = 已启用：{ $setting }，{ $value } ms。
-event-broken = 规则“{ $rule }”已关闭。{ $instead }
+event-rule-disabled = 规则“{ $rule }”已关闭。{ $instead }
 event-restored = 规则“{ $rule }”已恢复。{ $demand }
 event-timer-set = { $server } 的选举计时器被手动设定：除非有消息将它重置，否则 { $ms } ms 后超时。
 event-split =
@@ -556,7 +556,7 @@ behavior-counts-copy = { $server } 认定 { $follower } 已复制到索引 { $ma
 behavior-applies-again = { $server } 应用索引 { $id }的“{ $values }”
 behavior-takes-again = { $server } 在索引 { $index } 追加“{ $values }”
 behavior-members = { $server } 直接把成员改为 { $old }
-behavior-lets-in = { $server } 开始添加 { $newcomers }
+behavior-adds-servers = { $server } 开始添加 { $newcomers }
 behavior-one-server = { $server } 把成员改为 { $new }
 behavior-loses-vote = { $server } 崩溃并丢失了任期和投票
 behavior-loses-entries = { $server } 崩溃并丢失了{ $what }
@@ -568,7 +568,7 @@ explanation-newer-term = 遇到更高的任期必须退为跟随者
 explanation-no-majority = 它没有获得多数票
 explanation-no-answers = 多数派没有确认
 explanation-older-term = 索引 { $id }属于之前的任期
-explanation-few-copies = 多数派并未确认该条目
+explanation-few-replicas = 多数派并未确认该条目
 explanation-other-entry = 领导者 { $leader } 在该位置的条目不同
 explanation-lacks-it = 跟随者 { $follower } 确认了自己没有的条目
 explanation-gap = 跟随者 { $follower } 的日志还不到索引 { $prev }
@@ -577,19 +577,19 @@ explanation-no-conflict = 请求与它的日志并无冲突
 explanation-applied = 它已经应用过命令 { $session }
 explanation-no-joint = 它跳过了联合配置
 explanation-on-paper = 两者都必须持久化
-explanation-asked-nobody = 它没有确认自己的领导权
-explanation-asked-no-leader = 它没有向领导者询问读索引
+explanation-leadership-unconfirmed = 它没有确认自己的领导权
+explanation-no-read-index = 它没有向领导者询问读索引
 explanation-nothing-of-term = 它还没有提交本任期的条目
 explanation-nothing-committed = 此前它还没有提交任期 { $term } 的条目
 explanation-on-disk = 日志必须持久化
 
 ## Captions in the sequence diagram: at most 60 characters, with ` · ` before the reason
 
-caption-rule-broken = 规则已关闭
+caption-rule-disabled = 规则已关闭
 caption-campaigns = 任期 { $term } 的候选人 · 选举超时
 caption-retry = 重发 · { $servers } 未回复
 caption-retry-nobody = 无需重发
-caption-asks-first = 发起任期 { $term } 的预投票
+caption-starts-pre-vote = 发起任期 { $term } 的预投票
 caption-pre-votes = 同意 { $candidate } 的预投票 · 没有活跃的领导者
 caption-counts-pre-vote = { $votes } 张预投票 · 需要 { $majority }
 caption-counts-joint = C-old { $votes }，需要 { $majority } · C-new { $newvotes }，需要 { $newmajority }
@@ -616,7 +616,7 @@ caption-leads = 任期 { $term } 的领导者 · { $members } 票中得 { $votes
 caption-adopts = 进入任期 { $term }
 caption-steps-down = 退为跟随者 · 更高的任期 { $term }
 caption-follows = 跟随 { $leader } · 任期 { $term } 的领导者
-caption-hears = 收到 { $leader } 的心跳 · 重置计时器
+caption-receives-heartbeat = 收到 { $leader } 的心跳 · 重置计时器
 caption-heartbeat = 发送心跳
 caption-heartbeat-nobody = 不发送心跳 · 没有跟随者
 caption-network-full = 未发送 · { $queue ->
@@ -641,7 +641,7 @@ caption-late-pre-vote = 忽略 { $from } · 任期 { $ours } 已开始
 caption-late-election = 忽略 { $from } · 选举已结束
 caption-late-leadership = 忽略 { $from } · 不是领导者
 caption-late-match = 忽略 { $from } · matchIndex 已是 { $match }
-caption-late-place = 忽略 { $from } · 过期的拒绝
+caption-outdated-rejection = 忽略 { $from } · 过期的拒绝
 caption-leads-itself = 忽略 { $from } · 自己就是本任期的领导者
 caption-catches-up = 新服务器先追赶日志
 caption-joint = 采用 C-old,new · 两个多数派
@@ -657,9 +657,9 @@ caption-next-chunk = 向 { $follower } 发送下一分块 · 偏移 { $received 
 caption-chunk-missing = 拒绝分块 · 偏移 { $received } 处缺失
 caption-late-snapshot = 忽略 { $from } · 快照已过期
 caption-transfer = 把领导权转移给 { $target }
-caption-hands-over = 向 { $target } 发送 TimeoutNow
+caption-sends-timeout-now = 向 { $target } 发送 TimeoutNow
 caption-transfer-ended = 中止转移 · 已超时
-caption-is-handing-over = 拒绝客户端 · 正在转移领导权
+caption-rejects-during-transfer = 拒绝客户端 · 正在转移领导权
 caption-loses-quorum = 退位 · 多数派没有回复
 caption-keeps-quorum = 仍是领导者 · 多数派有回复
 caption-skips = 跳过索引 { $id } · 已应用过
@@ -670,7 +670,7 @@ caption-reads-later = 推迟读取 · 本任期尚无提交
 caption-read-answered = 回复读请求 · 领导权已确认
 caption-read-answered-here = 回复读请求 · 已应用到读索引
 caption-read-by-lease = 回复读请求 · 租约有效
-caption-asks-index = 向 { $leader } 询问读索引
+caption-requests-read-index = 向 { $leader } 询问读索引
 caption-index-requested = 读索引为 { $index }
 caption-confirms = 确认领导者 { $leader }
 caption-confirmed = { $follower } 已确认
@@ -687,7 +687,7 @@ caption-write-will-fail = 下一次写入将失败
 caption-restarted = 从持久状态重启
 caption-paused = 已暂停 · 消息排队等待
 caption-resumed = 恢复运行
-caption-booted = 以预设状态启动
+caption-preset-state = 以预设状态启动
 caption-timer-set = 手动设定计时器 · { $ms } ms
 
 ## The data of a disk write, as the object of “persists” or “loses”

@@ -183,11 +183,11 @@ task-request-of = 向 { $server } 发送客户端请求“{ $value }”。
 task-read = 发送读请求。
 task-read-of = 向 { $server } 发送读请求。
 task-read-here = 发送一个由 { $server } 自己处理的读请求。
-task-deliver = 投递{ $notes }。
-task-drop = 丢弃{ $notes }。
-task-duplicate = 重复发送{ $notes }。
-task-message = 消息 { $notes }
-task-newest-message = 最新的消息 { $notes }
+task-deliver = 投递{ $messages }。
+task-drop = 丢弃{ $messages }。
+task-duplicate = 重复发送{ $messages }。
+task-message = 消息 { $messages }
+task-newest-message = 最新的消息 { $messages }
 task-messages-from = 来自 { $server } 的所有消息
 task-messages-to = 发往 { $server } 的所有消息
 task-all-messages = 所有消息
@@ -213,7 +213,7 @@ task-learner =
        *[demote] 把 { $server } 降为学习者。
     }
 task-transfer = 把领导权从 { $from } 转移给 { $to }。
-task-break = 关闭规则“{ $rule }”。
+task-disable = 关闭规则“{ $rule }”。
 task-restore = 恢复规则“{ $rule }”。
 task-hold = 开启“暂扣消息”。
 task-flow = 关闭“暂扣消息”。

@@ -43,7 +43,7 @@ dot-entries = { $count } 个条目
 ## The description for screen readers. The fields have their names from the paper.
 
 label-message = { $title }，从 { $from } 到 { $to }：{ $detail }
-label-copy = { $label }。消息 { $note } 的副本
+label-duplicate = { $label }。消息 { $message } 的副本
 label-forged = { $label }。伪造的消息
 
 legend-vote-request = RequestVote：发送方请求投票。

@@ -2,7 +2,7 @@
 
 ## The banner. $instead is one of the instead-… sentences.
 
-banner-broken =
+banner-disabled =
     { $count ->
         [1] 已关闭规则“{ $rules }”。{ $instead }
        *[other] 已关闭 { $count } 条规则：{ $rules }。
@@ -20,10 +20,10 @@ assumption-injected = 曾有消息被注入网络。Raft 假定没有人伪造�
 assumption-drift = 启用租约读期间，时钟快慢不一。租约依赖准确的时钟。
 assumption-stickiness = 启用租约读期间，领导者粘性曾被关闭。没有它，租约不安全。
 assumption-rules = 本次运行曾关闭规则“{ $rules }”。Raft 假定其规则始终生效。
-assumption-booted = 初始状态由脚本设定。Raft 只在自身可达的状态下保证安全。
+assumption-preset-state = 初始状态由脚本设定。Raft 只在自身可达的状态下保证安全。
 assumption-continued = 初始状态来自之前的一次运行，那次运行可能已违反 Raft 的假设。
 assumption-several = 这些都不在 Raft 的保证范围内。
-rule-broken = 已关闭
+rule-is-disabled = 已关闭
 
 ## Network partitions
 
@@ -98,14 +98,14 @@ inspector-changed-nothing = 最近没有变化。
 inspector-changed-before = 没有变化。最近一次变化在 { $count } 个事件之前：
 inspector-no-such = 不适用
 inspector-written = 持久状态（崩溃后保留）
-inspector-head = 易失状态（崩溃后丢失）
+inspector-volatile = 易失状态（崩溃后丢失）
 inspector-forgotten = 易失状态已在崩溃中丢失。
 inspector-timer-left = 距选举超时还有 { $ms } 毫秒。
 inspector-received = 收到的消息
 inspector-received-none = 最近没有消息。
 inspector-from = 来自 { $from }
 inspector-accepted = 已接受
-inspector-noted = 已处理
+inspector-processed = 已处理
 inspector-rejected = 已拒绝
 inspector-ignored = 已忽略
 inspector-roles = 角色转换
@@ -116,8 +116,8 @@ inspector-no-change = 最近没有角色转换。
 transition-starts = 启动
 transition-campaigns = 超时，发起选举
 transition-campaigns-again = 超时，重新选举
-transition-asks-first = 超时，发起预投票
-transition-asks-again = 超时，重新预投票
+transition-starts-pre-vote = 超时，发起预投票
+transition-repeats-pre-vote = 超时，重新预投票
 transition-pre-voted = 获得多数派的预投票
 transition-wins = 获得多数派的选票
 transition-gives-up = 发现领导者或新任期
@@ -133,7 +133,7 @@ fact-commit = commitIndex
 fact-applied = lastApplied
 fact-machine = 状态机
 fact-incoming = 正在接收的快照
-fact-heard = 上次收到领导者消息
+fact-leader-contact = 上次收到领导者消息
 fact-leader = 已知的领导者
 fact-timer = 选举超时
 fact-retry = 下次重试
@@ -222,7 +222,7 @@ timing-slow-heartbeat = 心跳太稀疏：每 { $interval } 毫秒才发一次�
 
 rules-title = 规则
 rules-help = 关闭一条规则，看看会出什么问题。
-rules-none-broken = 没有已关闭的规则。
+rules-none-disabled = 没有已关闭的规则。
 rule-vote-once = 每个任期只投一票
 rule-statement-vote-once = 服务器在一个任期内最多投票给一个候选人。
 rule-disabled-vote-once = 现在服务器会在同一任期内投票给多个候选人。

@@ -91,7 +91,7 @@ props-help-reply = 如果回复的任期更高，采用它并成为跟随者；�
 
 ## The games. Each line of a list is one item, and each game must fit on one page.
 ## There are $players servers, from S1 to $last, and $majority of them form a majority.
-## In game 3, $standing are the simultaneous candidates. In game 5, the membership changes from $old
+## In game 3, $candidates are the simultaneous candidates. In game 5, the membership changes from $old
 ## to $new; there are $count old members, and $half of them form a majority.
 
 props-rules-game = 游戏 { $number }
@@ -166,7 +166,7 @@ props-game-3-needs =
     一个骰子
 props-game-3-steps =
     保留状态表。所有人成为跟随者，进入同一个新任期，都不投票。
-    { $standing } 同时超时。它们各自把任期加一，投票给自己，并向其他人发送 RequestVote。
+    { $candidates } 同时超时。它们各自把任期加一，投票给自己，并向其他人发送 RequestVote。
     主持人决定每个人先收到哪张纸条，把投票者轮流分给各个候选人。
     像游戏 2 那样回复：先到的请求得到选票。候选人已投给自己，所以互相拒绝。
     候选人计票。没有人得到 { $players } 票中的 { $majority } 票，本任期没有领导者。Raft 允许这种情况。

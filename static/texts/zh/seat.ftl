@@ -20,12 +20,12 @@ keys-seat-answer = 扮演服务器时：提交答案或继续
 seat-title = { $server } 会怎么做？
 seat-message = 收到的消息
 seat-state = { $server } 的状态
-seat-way = { $from } 发给 { $to }
+seat-route = { $from } 发给 { $to }
 seat-timeout = 选举超时
 seat-timeout-why = { $server } 未能及时收到领导者的消息。
 seat-request = 客户端请求
 seat-read = 客户端读请求
-seat-client-way = 客户端发给 { $server }
+seat-client-route = 客户端发给 { $server }
 seat-field-value = 命令
 seat-field-match = 日志匹配至索引
 seat-field-conflict = 冲突任期始于
@@ -38,8 +38,8 @@ seat-no-entries = 无（心跳）
 seat-log-empty = 空
 seat-nobody = 无
 seat-nobody-known = 未知
-seat-heard = 上次收到领导者消息
-seat-heard-ago = { $leader }，{ $ms } ms 前
+seat-leader-contact = 上次收到领导者消息
+seat-leader-contact-ago = { $leader }，{ $ms } ms 前
 
 ## Questions
 
@@ -92,7 +92,7 @@ seat-result = { $server }：{ $asked } 题答对 { $right } 题
 seat-shown = { $server } 的做法
 seat-right = 正确
 seat-wrong = 错误
-seat-said = 你的答案：{ $answer }
+seat-your-answer = 你的答案：{ $answer }
 seat-does = Raft：{ $answer }
 seat-read-index = 论文中，领导者通过一轮心跳（AppendEntries）确认领导权。ReadIndex 是本模拟器为这一轮确认专设的消息，因此两个答案都正确。
 seat-why = 解释

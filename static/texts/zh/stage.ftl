@@ -47,7 +47,7 @@ button-more-controls = 更多操作
 button-inspector = 显示检查器
 present-exit = 退出演示
 actions-clock = 播放控制
-actions-world = 故障与请求
+actions-faults = 故障与请求
 speed-label = 速度
 speed-auto = 速度：自动
 speed-fixed =
@@ -137,7 +137,7 @@ timer-next = 最先超时
 message-next = 下一条
 message-waiting = 暂扣
 overflow-messages = 另有 { $count } 条未显示
-message-copy = 副本
+message-is-duplicate = 副本
 
 ## The sides of a partition, and the quorums of a membership change
 
@@ -174,8 +174,8 @@ client-pending = “{ $value }”等待 { $server }
 client-pending-read = 读请求等待 { $server }
 client-will-retry = “{ $value }”等待重试
 client-will-retry-read = 读请求等待重试
-client-asks = 写入“{ $value }”→ { $server }
-client-asks-again = 重试“{ $value }”→ { $server }
+client-request = 写入“{ $value }”→ { $server }
+client-request-retried = 重试“{ $value }”→ { $server }
 client-reads = 读取 → { $server }
 client-sent-on = { $server } 重定向到 { $leader }
 client-no-leader = ✕ { $server } 不知谁是领导者
@@ -263,7 +263,7 @@ number-seconds = { $seconds } s
 
 ## The second download
 
-deferred-coming = 正在加载页面的其余部分…
+deferred-loading = 正在加载页面的其余部分…
 deferred-needed = 页面的这一部分尚未加载
 deferred-missing = 页面的一部分加载失败。面板和课程不可用，运行记录也不会保存。请检查网络连接和内容拦截器后重试。
 deferred-again = 重试

@@ -299,7 +299,7 @@ step-fate-undecided = 实际尚未提交
 ## Whether a log entry is safe
 
 entry-name = 索引 { $index } 的“{ $value }”
-entry-copies = { $set ->
+entry-replicas = { $set ->
         [old] C-old 的
         [new] C-new 的
        *[only] 集群
@@ -316,11 +316,11 @@ entry-outvoted = { entry-name }仍可能丢失：{ $server } 没有它，却{ $w
         [0] 凭自己的一票
        *[other] 凭 { $servers } 的选票
     }赢得选举。
-entry-unwritten = { entry-name }仍可能丢失：只有{ entry-copies }已将它写入磁盘，其余副本会在崩溃时消失。
+entry-unwritten = { entry-name }仍可能丢失：只有{ entry-replicas }已将它写入磁盘，其余副本会在崩溃时消失。
 entry-unprotected = { entry-name }或许仍会丢失：关闭了安全规则或有服务器行为异常时，Raft 不作任何保证。
 entry-committed-unprotected = { entry-name }已提交，但不受保护：关闭规则或服务器行为异常使 Raft 的保证失效。
-entry-unproven = { entry-name }或许仍会丢失：它存于{ entry-copies }，但还不能排除出现缺少它的领导者。
-entry-too-few = { entry-name }或许仍会丢失：它存于{ entry-copies }，而多数派需要 { $needed } 台。
+entry-unproven = { entry-name }或许仍会丢失：它存于{ entry-replicas }，但还不能排除出现缺少它的领导者。
+entry-too-few = { entry-name }或许仍会丢失：它存于{ entry-replicas }，而多数派需要 { $needed } 台。
 entry-title = “{ $value }”会丢失吗？索引 { $index }，任期 { $term }
 entry-on-majority = 已写入多数派的磁盘
 entry-on-minority = 未写入多数派的磁盘
@@ -334,7 +334,7 @@ entry-rival = 缺少它的服务器可以当选
 entry-leader = 领导者没有它
 entry-conflict = 今后的每个领导者都有与它冲突的条目
 entry-no-guarantee = 今后的领导者可能没有它
-entry-needs-copies = 领导者必须先把它复制到多数派
+entry-needs-replicas = 领导者必须先把它复制到多数派
 entry-needs-replies = 多数派确认后，领导者才会提交它
 entry-needs-newer = 持有它的领导者必须先提交一个自己任期的条目
 

@@ -30,7 +30,7 @@ diagram-save-png = 保存为 PNG
 diagram-not-saved = 此浏览器无法生成图片。
 diagram-image-title = Raft：{ $run }
 diagram-image-description = { $servers } 台服务器的时空图，显示第 { $first } 到 { $last } 个事件。时间自上而下。
-diagram-forged = 伪造：{ $note }
+diagram-forged = 伪造：{ $message }
 diagram-commit = 提交 { $index }
 diagram-term = 任期 { $term }
 diagram-entry = 索引 { $index }（任期 { $term }）
@@ -42,8 +42,8 @@ diagram-loss =
        *[dropped] 已丢弃
     }
 # The label of an arrow between a client and a server, and its short form.
-diagram-said =
-    { $said ->
+diagram-client-message =
+    { $kind ->
         [asks] 请求“{ $value }”
         [asks-again] 重试“{ $value }”
         [reads] 读取
@@ -55,8 +55,8 @@ diagram-said =
         [read-stale] ✗ 过期数据
        *[unanswered] ✗ 无回复
     }
-diagram-said-short =
-    { $said ->
+diagram-client-message-short =
+    { $kind ->
         [asks] { $value }
         [asks-again] { $value }
         [reads] ?
@@ -67,7 +67,7 @@ diagram-said-short =
         [read-stale] ✗
        *[unanswered] ✗
     }
-diagram-way =
+diagram-journey =
     { $end ->
         [received] { $sent } 发送 · { $time } 收到
         [lost] { $sent } 发送 · { $time } 丢失
@@ -81,7 +81,7 @@ diagram-symbol-wrote = 追加条目
 diagram-symbol-committed = commitIndex 前进
 diagram-symbol-received = 消息已投递
 diagram-symbol-lost = 消息丢失
-diagram-symbol-copy = 重复或伪造的消息
+diagram-symbol-duplicate = 重复或伪造的消息
 diagram-symbol-in-flight = 传输中的消息
 diagram-symbol-client = 客户端请求或回复
 diagram-symbol-partition = 网络分区
@@ -108,7 +108,7 @@ timeline-mark = { $what }，{ $time }
 timeline-mark-many = { $what }，{ $time }；到 { $until } 为止还有 { $more } 个事件
 timeline-fork = 此分支从这里开始，{ $time }
 timeline-event = 事件 { $number }
-timeline-parting = 切换到“{ $name }”（在 { $time } 分叉）
+timeline-divergence = 切换到“{ $name }”（在 { $time } 分叉）
 timeline-scale = 时间轴刻度
 timeline-fitted = 自动刻度
 timeline-by-time = 按时间
@@ -159,7 +159,7 @@ undo-wipe = 清空 { $server } 的磁盘
 undo-fail-write = 让 { $server } 写盘失败
 undo-write = 完成 { $server } 的写盘
 undo-transfer = 把领导权转移给 { $server }
-undo-break = 关闭“{ $rule }”
+undo-disable = 关闭“{ $rule }”
 undo-restore = 恢复“{ $rule }”
 undo-restore-all = 恢复全部规则
 undo-settings = 更改设置
@@ -194,7 +194,7 @@ mark-split = 网络分成 { $sides } 个分区
 mark-cut = 链路 { $from } → { $to } 被切断
 mark-healed = 网络已恢复
 mark-link-healed = 链路 { $from } → { $to } 已恢复
-mark-asked = 客户端向 { $server } 发送请求
+mark-request = 客户端向 { $server } 发送请求
 mark-committed = { $server } 提交到索引 { $index }
 mark-rejected = { $server } 拒绝了请求
 mark-members = 向 { $server } 请求成员变更

@@ -56,11 +56,11 @@ pub fn a_crash_in_the_projector_view(engine: Engine) {
     window.until(crashed);
     trap(&window, IN_KEY_HANDLER, 'r');
     let hidden_height: u32 = window.script(
-        "const report = find('dialog .opening-say');
+        "const report = find('dialog .opening-box');
          return report.scrollHeight - report.clientHeight;",
     );
     assert!(hidden_height <= 1, "{hidden_height} px of the report are cut off");
-    assert!(window.rects("dialog .opening-say")[0].fits(PROJECTOR));
+    assert!(window.rects("dialog .opening-box")[0].fits(PROJECTOR));
     window.checkpoint("crash");
     reload(&window);
     window.until(&format!("find('.presented') && {crashed}"));

@@ -438,7 +438,7 @@ pub fn timeline(texts: &Texts, state: &AppState) -> Checked {
     let strip = Strip { width: events as f64 * EVENT_PX, marker: 1e6, font: 1e6 };
     let cursor = (state.position() as f64 + 0.5) * EVENT_PX;
     let bands = TimelineLayout::new(texts, run, window, strip).bands;
-    let bars = bands.iter().filter(|band| band.reign.contains(&cursor));
+    let bars = bands.iter().filter(|band| band.in_office.contains(&cursor));
     let claim: ServerSet = bars.flat_map(|band| band.leaders.iter()).collect();
     let leads = |node: &&Node| node.server().is_some_and(raft::Server::is_leader);
     require!(claim == cluster.nodes().iter().filter(leads).map(Node::id).collect(), claim);

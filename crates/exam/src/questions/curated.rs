@@ -32,7 +32,7 @@ use ExamQuestion::{CanOccur, CanWin, IsSafe};
 enum Curated {
     /// A question about the logs that a sequence of leaders leaves behind. The fields are the
     /// figure number in the paper (if any), the question, the cluster size and the text form of the
-    /// [`Reigns`](crate::Reigns).
+    /// [`LeaderTerms`](crate::LeaderTerms).
     AfterLeaders(Option<&'static str>, ExamQuestion, usize, &'static str),
     /// Logs that cannot occur.
     Impossible(&'static [&'static [Term]]),
@@ -91,8 +91,11 @@ pub const CURATED_COUNT: u64 = ALL.len() as u64;
 /// Returns the curated question with this number, or `None` if there is no such question.
 pub(crate) fn curated(number: u64) -> Option<Task> {
     match ALL.get(usize::try_from(number).ok()?)? {
-        AfterLeaders(figure, question, servers, reigns) => {
-            let task = Task::from_reigns(*question, *servers, &reigns.parse().ok()?, |_| true)?;
+        AfterLeaders(figure, question, servers, leader_terms) => {
+            let task =
+                Task::from_leader_terms(*question, *servers, &leader_terms.parse().ok()?, |_| {
+                    true
+                })?;
             Some(Task { figure: *figure, ..task })
         }
         Impossible(logs) => {

@@ -6,7 +6,7 @@ use rand_pcg::Pcg32;
 use rand_pcg::rand_core::Rng;
 
 use crate::judge::ImpossibleLogs;
-use crate::scenario::leaders::{Reign, Reigns};
+use crate::scenario::leaders::{LeaderTerm, LeaderTerms};
 use crate::scenario::replication::Copies;
 use crate::task::{ExamQuestion, Justification, Task};
 use crate::topic::Topic;
@@ -70,8 +70,8 @@ impl Generator {
 
     fn after_leaders(&mut self, question: ExamQuestion) -> Option<Task> {
         let servers = self.cluster_size();
-        let reigns = self.reigns(servers);
-        Task::from_reigns(question, servers, &reigns, is_worth_asking)
+        let leader_terms = self.leader_terms(servers);
+        Task::from_leader_terms(question, servers, &leader_terms, is_worth_asking)
     }
 
     /// Generates impossible logs. We take the logs from a simulated run and change the term of one
@@ -102,18 +102,19 @@ impl Generator {
         Task::from_replication(Copies { servers, stored, confirmed, reelected })
     }
 
-    fn reigns(&mut self, servers: usize) -> Reigns {
+    fn leader_terms(&mut self, servers: usize) -> LeaderTerms {
         let count = 3 + self.below(2);
-        let mut reigns: Vec<Reign> = (0..count).map(|_| self.reign(servers)).collect();
+        let mut leader_terms: Vec<LeaderTerm> =
+            (0..count).map(|_| self.leader_term(servers)).collect();
         // All logs start with the same entry, as in the paper's figures.
-        let first = &mut reigns[0];
+        let first = &mut leader_terms[0];
         first.entries = first.entries.max(1);
         let others = ServerSet::first(servers).without(first.leader);
         first.reached = others.iter().map(|follower| (follower, 1)).collect();
-        Reigns(reigns)
+        LeaderTerms(leader_terms)
     }
 
-    fn reign(&mut self, servers: usize) -> Reign {
+    fn leader_term(&mut self, servers: usize) -> LeaderTerm {
         let all: Vec<_> = ServerSet::first(servers).iter().collect();
         let leader = all[self.below(servers)];
         let entries = self.below(3);
@@ -123,7 +124,7 @@ impl Generator {
                 reached.push((follower, 1 + self.below(5) as Index));
             }
         }
-        Reign { leader, entries, reached }
+        LeaderTerm { leader, entries, reached }
     }
 }
 
@@ -147,9 +148,9 @@ mod tests {
         let (mut later_leaders, mut safe_entries) = (0, 0);
         for _ in 0..300 {
             let servers = generator.cluster_size();
-            let reigns = generator.reigns(servers);
+            let leader_terms = generator.leader_terms(servers);
             let mut simulation = Simulation::new(servers).expect("the cluster size is valid");
-            let past_elections = simulation.play(&reigns).unwrap_or_default();
+            let past_elections = simulation.play(&leader_terms).unwrap_or_default();
             if past_elections.is_empty()
                 || past_elections.iter().any(|election| !election.is_won(servers))
             {
@@ -165,13 +166,15 @@ mod tests {
             let safe_prefix = &logs[first.slot()][..safe as usize];
             safe_entries += safe_prefix.len();
             for _ in 0..5 {
-                let reign = generator.reign(servers);
+                let leader_term = generator.leader_term(servers);
                 let next = simulation
                     .clone()
-                    .elect(reign.leader)
+                    .elect(leader_term.leader)
                     .expect("any server can start an election");
                 if next.is_won(servers) {
-                    simulation.play(&Reigns(vec![reign])).expect("the winner can replicate");
+                    simulation
+                        .play(&LeaderTerms(vec![leader_term]))
+                        .expect("the winner can replicate");
                     let leader_log = &simulation.logs()[next.leader.slot()];
                     assert!(
                         leader_log.starts_with(safe_prefix),

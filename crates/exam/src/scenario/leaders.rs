@@ -7,7 +7,7 @@ use raft::{Index, MAX_SERVERS, ServerId, ServerSet};
 
 /// One leader's term: the server is elected, appends entries and replicates part of its log.
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub struct Reign {
+pub struct LeaderTerm {
     /// The leader of the term.
     pub leader: ServerId,
     /// The number of client requests that the leader appends.
@@ -23,21 +23,25 @@ pub struct Reign {
 /// replicates its log up to index 2 to all servers. Then S3 becomes leader, appends one entry and
 /// replicates its log up to index 3 to S2.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
-pub struct Reigns(pub Vec<Reign>);
+pub struct LeaderTerms(pub Vec<LeaderTerm>);
 
-/// The error for text that is not a valid [`Reigns`].
+/// The error for text that is not a valid [`LeaderTerms`].
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub struct NoReigns;
+pub struct InvalidLeaderTerms;
 
-impl FromStr for Reigns {
-    type Err = NoReigns;
+impl FromStr for LeaderTerms {
+    type Err = InvalidLeaderTerms;
 
-    fn from_str(text: &str) -> Result<Self, NoReigns> {
-        text.split('|').map(parse_reign).collect::<Option<_>>().map(Self).ok_or(NoReigns)
+    fn from_str(text: &str) -> Result<Self, InvalidLeaderTerms> {
+        text.split('|')
+            .map(parse_leader_term)
+            .collect::<Option<_>>()
+            .map(Self)
+            .ok_or(InvalidLeaderTerms)
     }
 }
 
-fn parse_reign(text: &str) -> Option<Reign> {
+fn parse_leader_term(text: &str) -> Option<LeaderTerm> {
     let mut words = text.split_whitespace();
     let (leader, entries) = words.next()?.split_once('+')?;
     let leader = parse_server(leader)?;
@@ -51,7 +55,7 @@ fn parse_reign(text: &str) -> Option<Reign> {
         let index = index.parse().ok()?;
         reached.extend(followers.iter().map(|follower| (follower, index)));
     }
-    Some(Reign { leader, entries: entries.parse().ok()?, reached })
+    Some(LeaderTerm { leader, entries: entries.parse().ok()?, reached })
 }
 
 fn parse_server(word: &str) -> Option<ServerId> {

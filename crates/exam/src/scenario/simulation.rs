@@ -4,7 +4,7 @@ use cluster::{ClientEvent, Cluster, Event, EventKind, Node, ServerEvent};
 use raft::{Effect, Index, ServerId, ServerSet, Term};
 use script::{Condition, Fact, Runner, Sentence, parse_line};
 
-use super::leaders::{Reign, Reigns};
+use super::leaders::{LeaderTerm, LeaderTerms};
 
 /// The maximum number of AppendEntries requests sent to bring a follower up to date. The leader
 /// backs up one entry per request.
@@ -72,15 +72,15 @@ impl Simulation {
 
     /// Simulates the terms in order and returns the election that began each one. Stops as soon as
     /// a candidate loses its election.
-    pub(crate) fn play(&mut self, reigns: &Reigns) -> Result<Vec<Election>, Sentence> {
+    pub(crate) fn play(&mut self, leader_terms: &LeaderTerms) -> Result<Vec<Election>, Sentence> {
         let mut elections = Vec::new();
-        for reign in &reigns.0 {
-            let election = self.elect(reign.leader)?;
+        for leader_term in &leader_terms.0 {
+            let election = self.elect(leader_term.leader)?;
             elections.push(election);
             if !election.is_won(self.cluster().nodes().len()) {
                 break;
             }
-            self.lead(reign)?;
+            self.lead(leader_term)?;
         }
         Ok(elections)
     }
@@ -129,15 +129,15 @@ impl Simulation {
         Ok(())
     }
 
-    /// Makes the newly elected leader append entries and replicate its log as `reign` describes.
-    fn lead(&mut self, reign: &Reign) -> Result<(), Sentence> {
+    /// Makes the newly elected leader append entries and replicate its log as `leader_term` describes.
+    fn lead(&mut self, leader_term: &LeaderTerm) -> Result<(), Sentence> {
         let before = self.logs();
-        for _ in 0..reign.entries {
-            self.request(reign.leader)?;
+        for _ in 0..leader_term.entries {
+            self.request(leader_term.leader)?;
         }
-        for (follower, index) in &reign.reached {
+        for (follower, index) in &leader_term.reached {
             if self.cluster().node(*follower).is_some() {
-                self.replicate(reign.leader, *follower, *index)?;
+                self.replicate(leader_term.leader, *follower, *index)?;
             }
         }
         if self.logs() != before {

@@ -333,7 +333,7 @@ impl Narrator<'_> {
         reaction: &Reaction<'_>,
         id: EntryId,
     ) -> Option<RuleViolation> {
-        let too_few = key!("explanation-few-copies");
+        let too_few = key!("explanation-few-replicas");
         // A configuration takes effect at the entry that contains it.
         let appended = reaction.effects.appended.iter().filter(|(at, _)| at.index <= id.index);
         let members = match appended.filter_map(|(_, payload)| payload.members()).next_back() {
@@ -479,9 +479,9 @@ impl Narrator<'_> {
         let is_sole_voter = node.is_leader()
             && node.configuration().has_quorum(only_itself, BrokenRules::default());
         let reason = if node.is_leader() {
-            key!("explanation-asked-nobody")
+            key!("explanation-leadership-unconfirmed")
         } else {
-            key!("explanation-asked-no-leader")
+            key!("explanation-no-read-index")
         };
         // A follower that has waited for a message asked its leader before the rule was disabled.
         let has_asked = !node.is_leader() && matches!(reaction.cause, Cause::Envelope(_));

@@ -84,7 +84,7 @@ impl<'a> Narrator<'a> {
     pub(crate) fn remark(&self, envelope: &Envelope) -> Option<String> {
         match envelope.origin {
             Origin::Sent(_) => None,
-            Origin::CopyOf(_) => Some(self.texts.get(key!("event-is-copy"))),
+            Origin::CopyOf(_) => Some(self.texts.get(key!("event-is-duplicate"))),
             Origin::Forged => Some(self.texts.get(key!("event-is-forged"))),
         }
     }

@@ -19,7 +19,7 @@ pub fn broken_assumptions(texts: &Texts, broken: &BrokenAssumptions) -> Option<S
     let rules = [("rules", names.join("; ").into()), ("count", names.len().into())];
     let sentences = [
         broken.is_continued.then(|| texts.get(key!("assumption-continued"))),
-        broken.is_booted.then(|| texts.get(key!("assumption-booted"))),
+        broken.is_booted.then(|| texts.get(key!("assumption-preset-state"))),
         about(key!("assumption-erased"), broken.erased),
         about(key!("assumption-lost-writes"), broken.lost_writes),
         about(key!("assumption-overridden"), broken.overridden),

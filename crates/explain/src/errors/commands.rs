@@ -27,7 +27,7 @@ pub fn rejection(texts: &Texts, rejection: &Rejection) -> String {
             texts.with(key!("rejection-no-such-server"), &[("server", server.into())])
         }
         Rejection::NoSuchEnvelope(envelope) => {
-            texts.with(key!("rejection-no-such-message"), &[("note", text::Arg::of(envelope))])
+            texts.with(key!("rejection-no-such-message"), &[("message", text::Arg::of(envelope))])
         }
         Rejection::Stopped(violated) => texts
             .with(key!("rejection-stopped"), &[("property", property(texts, violated).0.into())]),
@@ -53,10 +53,10 @@ pub fn rejection(texts: &Texts, rejection: &Rejection) -> String {
         Rejection::NoLeader => texts.get(key!("rejection-no-leader")),
         Rejection::ReceiverPaused(envelope, server) => texts.with(
             key!("rejection-receiver-paused"),
-            &[("note", text::Arg::of(envelope)), ("server", server.into())],
+            &[("message", text::Arg::of(envelope)), ("server", server.into())],
         ),
         Rejection::HeldBack(envelope) => {
-            texts.with(key!("rejection-held-back"), &[("note", text::Arg::of(envelope))])
+            texts.with(key!("rejection-held-back"), &[("message", text::Arg::of(envelope))])
         }
         Rejection::TooManyEnvelopes => {
             texts.with(key!("rejection-too-many-messages"), &[("most", MAX_ENVELOPES.into())])
@@ -92,7 +92,7 @@ pub fn rejection(texts: &Texts, rejection: &Rejection) -> String {
         Rejection::SplitVoteNoMajority => texts.get(key!("rejection-split-vote-no-majority")),
         Rejection::SplitVoteNoCandidate => texts.get(key!("rejection-split-vote-no-candidate")),
         Rejection::SplitVotePreVote => texts.get(key!("rejection-split-vote-pre-vote")),
-        Rejection::SplitVoteInProgress => texts.get(key!("rejection-split-vote-under-way")),
+        Rejection::SplitVoteInProgress => texts.get(key!("rejection-split-vote-in-progress")),
         Rejection::NotAVoter(server) => {
             texts.with(key!("rejection-not-a-voter"), &[("server", server.into())])
         }
@@ -107,11 +107,10 @@ pub fn rejection(texts: &Texts, rejection: &Rejection) -> String {
         Rejection::NoConfiguration(server) => {
             texts.with(key!("rejection-no-configuration"), &[("server", server.into())])
         }
-        Rejection::IsBroken(rule) => {
-            texts.with(key!("rejection-is-broken"), &[("rule", rule_name(texts, rule).into())])
-        }
+        Rejection::IsBroken(rule) => texts
+            .with(key!("rejection-already-disabled"), &[("rule", rule_name(texts, rule).into())]),
         Rejection::IsNotBroken(rule) => {
-            texts.with(key!("rejection-is-not-broken"), &[("rule", rule_name(texts, rule).into())])
+            texts.with(key!("rejection-not-disabled"), &[("rule", rule_name(texts, rule).into())])
         }
         Rejection::TooManyClients => {
             texts.with(key!("rejection-too-many-clients"), &[("most", MAX_CLIENTS.into())])
@@ -155,7 +154,7 @@ fn membership_change_rejection(texts: &Texts, rejection: ChangeRejection) -> Str
             texts.with(key!("rejection-change-nothing-committed"), &[("term", term.into())])
         }
         ChangeRejection::TransferInProgress(target) => {
-            texts.with(key!("rejection-change-handing-over"), &[("target", target.into())])
+            texts.with(key!("rejection-change-during-transfer"), &[("target", target.into())])
         }
     }
 }
@@ -172,7 +171,7 @@ fn transfer_rejection(texts: &Texts, server: ServerId, rejection: TransferReject
             texts.with(key!("rejection-transfer-not-a-voter"), &[("target", target.into())])
         }
         TransferRejection::InProgress(target) => texts.with(
-            key!("rejection-transfer-under-way"),
+            key!("rejection-transfer-in-progress"),
             &[("server", server.into()), ("target", target.into())],
         ),
     }

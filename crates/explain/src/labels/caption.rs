@@ -95,7 +95,10 @@ impl Caption {
     fn with_rule_disabled(self, texts: &Texts) -> Self {
         let behavior = self.text.split(REASON_SEPARATOR).next().unwrap_or_default();
         Self {
-            text: format!("{behavior}{REASON_SEPARATOR}{}", texts.get(key!("caption-rule-broken"))),
+            text: format!(
+                "{behavior}{REASON_SEPARATOR}{}",
+                texts.get(key!("caption-rule-disabled"))
+            ),
             ..self
         }
     }
@@ -186,7 +189,7 @@ fn side_effect_caption(texts: &Texts, reaction: &Reaction<'_>) -> Option<Caption
         return Some(Caption::for_rule(Rule::TakeSnapshot, text));
     }
     if let Some(target) = effects.timeout_now_target() {
-        let text = texts.with(key!("caption-hands-over"), &[("target", target.into())]);
+        let text = texts.with(key!("caption-sends-timeout-now"), &[("target", target.into())]);
         return Some(Caption::for_rule(Rule::TransferLeadership, text));
     }
     if !effects.reads_answered.is_empty() {
@@ -215,7 +218,8 @@ fn read_caption(texts: &Texts, reaction: &Reaction<'_>) -> Caption {
             Caption::for_rule(Rule::RedirectClient, text)
         }
         (None, None) if let Some(leader) = reaction.effects.read_index_source => {
-            let text = texts.with(key!("caption-asks-index"), &[("leader", leader.into())]);
+            let text =
+                texts.with(key!("caption-requests-read-index"), &[("leader", leader.into())]);
             Caption::for_rule(Rule::ReadIndex, text)
         }
         (None, None) => unserved_client_caption(texts, reaction),
@@ -239,7 +243,7 @@ fn timer_caption(texts: &Texts, reaction: &Reaction<'_>, timer: Timer) -> Captio
                 && reaction.effects.candidate_term.is_none() =>
         {
             let term = ("term", reaction.effects.pre_vote_term.unwrap_or_default().into());
-            Caption::for_rule(Rule::PreVote, texts.with(key!("caption-asks-first"), &[term]))
+            Caption::for_rule(Rule::PreVote, texts.with(key!("caption-starts-pre-vote"), &[term]))
         }
         Timer::Election if reaction.effects.candidate_term.is_none() => {
             Caption::for_rule(Rule::ElectionTimeout, texts.get(key!("caption-may-not-campaign")))
@@ -303,7 +307,7 @@ fn request_caption(texts: &Texts, reaction: &Reaction<'_>, value: Value) -> Capt
     if reaction.effects.is_transferring {
         return Caption::for_rule(
             Rule::TransferLeadership,
-            texts.get(key!("caption-is-handing-over")),
+            texts.get(key!("caption-rejects-during-transfer")),
         );
     }
     let Some(leader) = reaction.effects.redirected_to else {
@@ -461,7 +465,7 @@ fn append_entries_caption(texts: &Texts, reaction: &Reaction<'_>, envelope: &Env
             .with(key!("caption-follows"), &[leader, ("term", envelope.message.term().into())]);
         return Caption::for_rule(Rule::RecognizeLeader, text);
     }
-    Caption::for_rule(Rule::Heartbeat, texts.with(key!("caption-hears"), &[leader]))
+    Caption::for_rule(Rule::Heartbeat, texts.with(key!("caption-receives-heartbeat"), &[leader]))
 }
 
 fn commit_caption(texts: &Texts, reaction: &Reaction<'_>, rule: Rule) -> Option<Caption> {
@@ -528,7 +532,7 @@ fn external_event_caption(texts: &Texts, event: &Event) -> Option<(ServerId, Cap
         OperatorEvent::Paused(server) => plain_caption(server, key!("caption-paused")),
         OperatorEvent::Resumed(server) => plain_caption(server, key!("caption-resumed")),
         OperatorEvent::Joined(server) => plain_caption(server, key!("caption-joined")),
-        OperatorEvent::Booted(server) => plain_caption(server, key!("caption-booted")),
+        OperatorEvent::Booted(server) => plain_caption(server, key!("caption-preset-state")),
         OperatorEvent::TimerSet(server, in_us) => {
             let args = [("ms", crate::format::ms(texts, *in_us))];
             Some((*server, Caption::new(texts.with(key!("caption-timer-set"), &args))))

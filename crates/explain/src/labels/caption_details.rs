@@ -45,7 +45,7 @@ pub(super) fn rejection(
         Reason::AlreadyMatched(index) => {
             texts.with(key!("caption-late-match"), &[from, ("match", index.into())])
         }
-        Reason::AlreadyBackedUp(_) => texts.with(key!("caption-late-place"), &[from]),
+        Reason::AlreadyBackedUp(_) => texts.with(key!("caption-outdated-rejection"), &[from]),
         Reason::ReceiverIsLeader => texts.with(key!("caption-leads-itself"), &[from]),
         Reason::LeaderAlive(leader) => {
             texts.with(key!("caption-leader-alive"), &[from, ("leader", leader.into())])

@@ -35,7 +35,9 @@ pub fn mark(texts: &Texts, kind: MarkKind) -> String {
         MarkKind::LinkHealed(from, to) => {
             texts.with(key!("mark-link-healed"), &[("from", from.into()), ("to", to.into())])
         }
-        MarkKind::Requested(server) => texts.with(key!("mark-asked"), &[("server", server.into())]),
+        MarkKind::Requested(server) => {
+            texts.with(key!("mark-request"), &[("server", server.into())])
+        }
         MarkKind::Committed(server, index) => texts
             .with(key!("mark-committed"), &[("server", server.into()), ("index", index.into())]),
         MarkKind::Rejected(server) => {

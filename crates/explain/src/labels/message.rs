@@ -55,9 +55,10 @@ pub fn message_label(texts: &Texts, envelope: &Envelope) -> MessageLabel {
     let label = texts.with(key!("label-message"), &args);
     let label = match envelope.origin {
         Origin::Sent(_) => label,
-        Origin::CopyOf(original) => {
-            texts.with(key!("label-copy"), &[("label", label.into()), ("note", Arg::of(original))])
-        }
+        Origin::CopyOf(original) => texts.with(
+            key!("label-duplicate"),
+            &[("label", label.into()), ("message", Arg::of(original))],
+        ),
         Origin::Forged => texts.with(key!("label-forged"), &[("label", label.into())]),
     };
     MessageLabel {

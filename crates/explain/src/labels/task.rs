@@ -23,7 +23,7 @@ pub fn sentence(texts: &Texts, command: &Instruction) -> String {
                 MessageOp::Drop => key!("task-drop"),
                 MessageOp::Duplicate => key!("task-duplicate"),
             };
-            texts.with(key, &[("notes", messages(texts, selector).into())])
+            texts.with(key, &[("messages", messages(texts, selector).into())])
         }
         Instruction::Set(Setting::LatencyOf(server, latency)) => {
             let key = if latency.is_some() { key!("task-far") } else { key!("task-near") };
@@ -46,7 +46,7 @@ pub fn sentence(texts: &Texts, command: &Instruction) -> String {
 fn messages(texts: &Texts, selector: &Selector) -> String {
     let (is_newest, filter) = match selector {
         Selector::Number(envelope) => {
-            return texts.with(key!("task-message"), &[("notes", envelope.to_string().into())]);
+            return texts.with(key!("task-message"), &[("messages", envelope.to_string().into())]);
         }
         Selector::Newest(filter) => (true, filter),
         Selector::Matching(filter) => (false, filter),
@@ -55,7 +55,7 @@ fn messages(texts: &Texts, selector: &Selector) -> String {
     let messages = match (filter.from, filter.to) {
         (Some(from), Some(to)) => {
             let key = if is_newest { key!("task-newest-message") } else { key!("task-message") };
-            texts.with(key, &[("notes", format!("{from} → {to}").into())])
+            texts.with(key, &[("messages", format!("{from} → {to}").into())])
         }
         (Some(from), None) => with_server(key!("task-messages-from"), from),
         (None, Some(to)) => with_server(key!("task-messages-to"), to),

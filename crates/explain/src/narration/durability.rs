@@ -79,7 +79,7 @@ pub fn inspect_entry(texts: &Texts, claim: &Durability) -> Inspection {
     };
     let next = match (claim.prospect, claim.commitment) {
         (Prospect::Lost(_), _) | (_, Commitment::Committed(_)) => None,
-        (_, Commitment::TooFewCopies) => Some(key!("entry-needs-copies")),
+        (_, Commitment::TooFewCopies) => Some(key!("entry-needs-replicas")),
         (_, Commitment::Unacknowledged) => Some(key!("entry-needs-replies")),
         (_, Commitment::NoLeader) => Some(key!("entry-needs-newer")),
     };

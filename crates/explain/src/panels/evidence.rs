@@ -214,7 +214,7 @@ impl EvidenceBuilder<'_> {
 
     fn with_rule_disabled(&self, evidence: Evidence) -> Evidence {
         let condition = evidence.condition.and_then(|condition| {
-            self.format(key!("figure-broken"), &[("condition", condition.into())])
+            self.format(key!("figure-disabled"), &[("condition", condition.into())])
         });
         Evidence { condition, ..evidence }
     }

@@ -101,8 +101,10 @@ pub fn transition_key(from: Option<RoleKind>, to: RoleKind) -> Key {
     match (from, to) {
         (None, _) => key!("transition-starts"),
         (Some(RoleKind::PreCandidate), RoleKind::Candidate) => key!("transition-pre-voted"),
-        (Some(RoleKind::PreCandidate), RoleKind::PreCandidate) => key!("transition-asks-again"),
-        (Some(_), RoleKind::PreCandidate) => key!("transition-asks-first"),
+        (Some(RoleKind::PreCandidate), RoleKind::PreCandidate) => {
+            key!("transition-repeats-pre-vote")
+        }
+        (Some(_), RoleKind::PreCandidate) => key!("transition-starts-pre-vote"),
         (Some(RoleKind::Candidate), RoleKind::Candidate) => key!("transition-campaigns-again"),
         (Some(_), RoleKind::Candidate) => key!("transition-campaigns"),
         (Some(_), RoleKind::Leader) => key!("transition-wins"),
@@ -186,7 +188,7 @@ impl VariableCollector<'_> {
             self.add(key!("fact-incoming"), received);
         }
         if let Some(at) = volatile.leader_contact_at {
-            self.add_time(key!("fact-heard"), at);
+            self.add_time(key!("fact-leader-contact"), at);
         }
     }
 

@@ -40,13 +40,15 @@ pub(crate) fn request(
     let (rule, key) = match reaction.effects.redirected_to {
         Some(_) => (Rule::RedirectClient, key!("event-sends-on")),
         None if reaction.effects.is_transferring => {
-            (Rule::TransferLeadership, key!("event-is-handing-over"))
+            (Rule::TransferLeadership, key!("event-rejects-write-during-transfer"))
         }
         None if reaction.effects.knows_no_leader => {
             (Rule::RedirectClient, key!("event-knows-no-leader"))
         }
-        None if reaction.effects.has_cached_reply => (Rule::Deduplicate, key!("event-asks-known")),
-        None => (Rule::RedirectClient, key!("event-asks-unanswered")),
+        None if reaction.effects.has_cached_reply => {
+            (Rule::Deduplicate, key!("event-request-already-applied"))
+        }
+        None => (Rule::RedirectClient, key!("event-request-unanswered")),
     };
     let [server, values] = args;
     let leader =
@@ -70,7 +72,7 @@ pub(crate) fn retried_request(
         ("session", retry.session.to_string().into()),
         cause_arg(retry.cause),
     ];
-    let retry_text = narrator.texts.with(key!("event-asks-again"), &args);
+    let retry_text = narrator.texts.with(key!("event-client-retries"), &args);
     let mut lines = vec![Explanation::for_rule(Rule::Deduplicate, retry_text).notable()];
     let effects = &reaction.effects;
     if let Some((id, _)) = effects.appended.first() {
@@ -81,7 +83,7 @@ pub(crate) fn retried_request(
         Some(_) => (Rule::RedirectClient, key!("event-client-sent-on")),
         None if effects.has_cached_reply => (Rule::Deduplicate, key!("event-client-known")),
         None if effects.is_transferring => {
-            (Rule::TransferLeadership, key!("event-client-handing-over"))
+            (Rule::TransferLeadership, key!("event-rejects-client-during-transfer"))
         }
         None if effects.knows_no_leader => (Rule::RedirectClient, key!("event-client-no-leader")),
         None => return lines,
@@ -153,7 +155,7 @@ pub(crate) fn read(
         narrator.early_read(reaction).is_some() || narrator.unconfirmed_read(reaction).is_some();
     let (rule, key) = match (effects.read_accepted, effects.redirected_to) {
         (Some(Some(_)), _) if violates_rule || effects.lease_ends_at.is_some() => {
-            (Rule::ReadIndex, key!("event-asked-to-read"))
+            (Rule::ReadIndex, key!("event-read-requested"))
         }
         (Some(Some(_)), _)
             if !effects.reads_answered.is_empty()
@@ -318,8 +320,8 @@ fn read_index_request(
         return lines;
     }
     let key = match reaction.effects.read_accepted {
-        Some(None) => key!("event-index-asked-early"),
-        _ => key!("event-index-asked"),
+        Some(None) => key!("event-read-index-requested-early"),
+        _ => key!("event-read-index-requested"),
     };
     let check = ("check", leadership_check(narrator).into());
     let args = [("server", reaction.server.into()), ("follower", envelope.from.into()), check];

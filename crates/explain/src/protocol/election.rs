@@ -68,9 +68,9 @@ fn pre_vote_started(narrator: &Narrator<'_>, reaction: &Reaction<'_>, term: Term
     let was_pre_candidate = narrator.role_of(reaction.server) == Some(RoleKind::PreCandidate);
     let server = ("server", reaction.server.into());
     let key = match has_waited(narrator, reaction) {
-        true if was_pre_candidate => key!("event-asks-first-again"),
-        true => key!("event-asks-first"),
-        false => key!("event-asks-first-untimed"),
+        true if was_pre_candidate => key!("event-repeats-pre-vote"),
+        true => key!("event-starts-pre-vote"),
+        false => key!("event-starts-pre-vote-untimed"),
     };
     let text = narrator.texts.with(key, &[server, ("term", term.into())]);
     Explanation::for_rule(Rule::PreVote, text).notable()

@@ -90,7 +90,9 @@ fn operator(narrator: &Narrator<'_>, event: &OperatorEvent, step: &[Event]) -> O
             let args = [("from", (*from).into()), ("to", (*to).into())];
             Some(Explanation::new(texts.with(key!("event-link-healed"), &args)).notable())
         }
-        OperatorEvent::Broken(rule) => Some(rule_toggled(narrator, *rule, key!("event-broken"))),
+        OperatorEvent::Broken(rule) => {
+            Some(rule_toggled(narrator, *rule, key!("event-rule-disabled")))
+        }
         OperatorEvent::Restored(rule) => {
             Some(rule_toggled(narrator, *rule, key!("event-restored")))
         }
@@ -152,7 +154,7 @@ fn client(narrator: &Narrator<'_>, event: &ClientEvent) -> Option<Explanation> {
 
 fn lost(narrator: &Narrator<'_>, envelope: &Envelope, loss: Loss) -> Explanation {
     let key = match loss {
-        Loss::Random => key!("event-lost-by-chance"),
+        Loss::Random => key!("event-lost-at-random"),
         Loss::Partition => key!("event-lost-at-partition"),
         Loss::ReceiverCrashed => key!("event-lost-receiver-crashed"),
         Loss::Dropped => key!("event-lost-dropped"),
@@ -170,7 +172,7 @@ fn lost(narrator: &Narrator<'_>, envelope: &Envelope, loss: Loss) -> Explanation
 fn duplicated(narrator: &Narrator<'_>, envelope: EnvelopeId) -> Option<Explanation> {
     let original = narrator.before?.network().envelope(envelope)?;
     Some(
-        Explanation::new(narrator.texts.with(key!("event-copied"), &message_args(original)))
+        Explanation::new(narrator.texts.with(key!("event-duplicated"), &message_args(original)))
             .notable(),
     )
 }

@@ -102,7 +102,7 @@ pub(crate) fn sentence(
             format(key!("event-late-match"), &[("match", index.into())])
         }
         Reason::AlreadyBackedUp(index) => {
-            format(key!("event-late-place"), &[("index", index.into())])
+            format(key!("event-outdated-rejection"), &[("index", index.into())])
         }
         // With all rules enabled, a term has at most one leader, so a message from a second leader
         // must be forged.

@@ -122,11 +122,11 @@ pub(crate) fn append_entries(
     if lines.is_empty() {
         lines.push(Explanation::for_rule(
             Rule::Heartbeat,
-            narrator.for_receivers(key!("event-hears"), &args),
+            narrator.for_receivers(key!("event-receives-heartbeat"), &args),
         ));
     }
     if lines.iter().all(|line| !line.is_notable) && is_last_from_leader(narrator, envelope) {
-        lines[0].text = narrator.texts.with(key!("event-hears-last"), &args);
+        lines[0].text = narrator.texts.with(key!("event-receives-last-heartbeat"), &args);
     }
     lines
 }
@@ -187,7 +187,7 @@ fn found_leader(
     ];
     match reaction.effects.stepped_down {
         Some(rule) => {
-            Explanation::for_rule(rule, narrator.texts.with(key!("event-gives-way"), &args))
+            Explanation::for_rule(rule, narrator.texts.with(key!("event-becomes-follower"), &args))
                 .notable()
         }
         None => Explanation::for_rule(

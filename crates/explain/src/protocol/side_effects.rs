@@ -42,7 +42,7 @@ pub(crate) fn explain(narrator: &Narrator<'_>, reaction: &Reaction<'_>) -> Vec<E
         let args = [("server", reaction.server.into()), ("newcomers", learners)];
         lines.push(narrator.explain_violations(
             Rule::ChangeOneServer,
-            key!("behavior-lets-in"),
+            key!("behavior-adds-servers"),
             &args,
             vec![violation],
         ));
@@ -58,7 +58,7 @@ pub(crate) fn explain(narrator: &Narrator<'_>, reaction: &Reaction<'_>) -> Vec<E
     );
     lines.extend(effects.timeout_now_target().map(|target| {
         let args = [("server", reaction.server.into()), ("target", target.into())];
-        let text = narrator.texts.with(key!("event-hands-over"), &args);
+        let text = narrator.texts.with(key!("event-sends-timeout-now"), &args);
         Explanation::for_rule(Rule::TransferLeadership, text).notable()
     }));
     lines
@@ -228,7 +228,7 @@ pub(crate) fn learner_request(
 ) -> Vec<Explanation> {
     let args =
         [("server", reaction.server.into()), ("target", target.into()), learner_change(change)];
-    let text = narrator.texts.with(key!("event-asked-for-learner"), &args);
+    let text = narrator.texts.with(key!("event-learner-requested"), &args);
     let request_line = Explanation::for_rule(Rule::ChangeMembers, text).notable();
     let lines = [request_line].into_iter().chain(violating_commit(narrator, reaction));
     lines.chain(catch_up(narrator, reaction)).collect()
@@ -246,7 +246,7 @@ pub(crate) fn membership_request(
         ("joined", servers(narrator.texts, reaction.effects.joined).into()),
         ("count", reaction.effects.joined.len().into()),
     ];
-    let text = narrator.texts.with(key!("event-asked-for-members"), &args);
+    let text = narrator.texts.with(key!("event-members-requested"), &args);
     let mut lines = vec![Explanation::for_rule(Rule::ChangeMembers, text).notable()];
     lines.extend(violating_commit(narrator, reaction));
     lines.extend(catch_up(narrator, reaction));

@@ -177,7 +177,7 @@ impl Narrator<'_> {
         if !effects.duplicated.is_empty() {
             let messages =
                 format::list(self.texts, effects.duplicated.iter().map(ToString::to_string));
-            let args = [("notes", messages.into()), ("count", effects.duplicated.len().into())];
+            let args = [("messages", messages.into()), ("count", effects.duplicated.len().into())];
             lines.push(Explanation::new(self.texts.with(key!("event-doubled"), &args)));
         }
         for unsent in effects.unsent.chunk_by(PartialEq::eq) {

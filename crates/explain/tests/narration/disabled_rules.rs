@@ -347,7 +347,7 @@ fn a_caption_keeps_its_violation_if_the_server_acts_again_in_the_step() {
 /// rule is explained as a violation. Returns the number of such steps.
 fn check_violations(schedule: &Schedule, rule: BreakableRule) -> usize {
     let texts = Texts::english();
-    let marker = texts.get(key!("caption-rule-broken"));
+    let marker = texts.get(key!("caption-rule-disabled"));
     let mut cluster = schedule.cluster();
     cluster.apply(&Command::Break(rule), &mut Vec::new()).expect("the rule was enabled");
     let mut violations = 0;

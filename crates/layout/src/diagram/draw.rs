@@ -222,7 +222,7 @@ impl Drawing<'_> {
             ));
         }
         let forged = matches!(arrow.envelope.origin, Origin::Forged).then(|| {
-            let args = [("note", title.as_str().into())];
+            let args = [("message", title.as_str().into())];
             self.texts.with(key!("diagram-forged"), &args)
         });
         let variants = forged.into_iter().chain([
@@ -297,9 +297,9 @@ impl Drawing<'_> {
         };
         let text = |key: Key| {
             self.texts
-                .with(key, &[("said", message.name().into()), ("value", value.clone().into())])
+                .with(key, &[("kind", message.name().into()), ("value", value.clone().into())])
         };
-        [text(key!("diagram-said")), text(key!("diagram-said-short"))]
+        [text(key!("diagram-client-message")), text(key!("diagram-client-message-short"))]
     }
 
     fn draw_symbols(&self, row: &Row, shapes: &mut Vec<Shape>, labels: &mut Vec<Shape>) {

@@ -72,11 +72,11 @@ fn term(canvas: &mut Canvas<'_>, texts: &Texts, band: &Band) {
     let leader = texts.with(key!("share-picture-leader"), &[("leaders", leaders.clone().into())]);
     let outline = Stroke::new(color, 2.5);
     let dotted = Stroke::new(Color::Muted, 2.0).dashed(2.5, 4.0);
-    let reign = (band.elected, band.reign.end.min(band.to));
+    let in_office = (band.elected, band.in_office.end.min(band.to));
     let vacancy = texts.get(key!("timeline-no-leader"));
     let parts = [
         ((band.from, band.elected), Color::Background, outline, color, vec![election]),
-        (reign, color, outline, Color::Background, vec![leader, leaders]),
+        (in_office, color, outline, Color::Background, vec![leader, leaders]),
         ((band.vacant, band.to), Color::Background, dotted, Color::Muted, vec![vacancy]),
     ];
     for ((from, to), fill, stroke, ink, labels) in parts {
@@ -93,7 +93,7 @@ fn outdated_leaders(canvas: &mut Canvas<'_>, texts: &Texts, bands: &[Band]) -> f
     // The right end of each row of bars.
     let mut rows: Vec<f64> = Vec::new();
     for band in bands {
-        let (from, to) = (band.reign.start.max(band.to), band.reign.end);
+        let (from, to) = (band.in_office.start.max(band.to), band.in_office.end);
         if to - from < REM {
             continue;
         }

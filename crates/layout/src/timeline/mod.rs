@@ -261,7 +261,7 @@ pub struct Band {
     pub elected: f64,
     /// The x coordinates from the election until the term's leader crashed or stepped down. The range
     /// extends beyond the right edge while the leader has not heard of the next term.
-    pub reign: Range<f64>,
+    pub in_office: Range<f64>,
     /// The x coordinate from which no server leads although the term had a leader, or the right edge.
     pub vacant: f64,
     /// The servers that were elected.
@@ -557,7 +557,7 @@ fn bands(spans: &[TermSpan], window: TimelineWindow, strip: Strip) -> Vec<Band> 
                 from: last.from,
                 to,
                 elected: to,
-                reign: to..to,
+                in_office: to..to,
                 vacant: to,
                 leaders,
                 is_over,
@@ -571,7 +571,7 @@ fn bands(spans: &[TermSpan], window: TimelineWindow, strip: Strip) -> Vec<Band> 
             // A candidate can win after the next term has already begun, so clamp to the band's
             // end.
             elected: span.elected.map_or(to, |at| x(at).min(to)),
-            reign: span.elected.map_or(to..to, |at| x(at)..x(span.led_until)),
+            in_office: span.elected.map_or(to..to, |at| x(at)..x(span.led_until)),
             vacant: span.elected.map_or(to, |_| x(led_until).min(to)),
             leaders: span.leaders,
             is_over: span.to.is_some(),

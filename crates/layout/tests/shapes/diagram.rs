@@ -642,7 +642,7 @@ fn user_input_is_escaped() {
     let texts: Vec<&str> = xml.descendants().filter_map(|node| node.text()).collect();
     assert!(texts.contains(&"</title><script>alert(1)</script>&amp;"), "{texts:?}");
     let request = [("said", "asks".into()), ("value", "<b>&'".into())];
-    let request = Texts::english().with(key!("diagram-said"), &request);
+    let request = Texts::english().with(key!("diagram-client-message"), &request);
     assert!(texts.contains(&request.as_str()), "{texts:?}");
     // The strip on the page is escaped too.
     let (rows, english) = (run.rows(0..run.branch().len()), Texts::english());

@@ -399,7 +399,7 @@ impl Fact {
             Self::Broken(rule) => {
                 let is_disabled = cluster.settings().raft.broken.contains(*rule);
                 let key =
-                    if is_disabled { key!("actual-broken") } else { key!("actual-not-broken") };
+                    if is_disabled { key!("actual-disabled") } else { key!("actual-enabled") };
                 Sentence::with(key, [("rule", rule.name().into())])
             }
             Self::Safe | Self::Violated(_) => match cluster.violation() {
@@ -606,11 +606,11 @@ fn describe_messages(cluster: &Cluster, filter: MessageFilter) -> Sentence {
         .collect();
     if texts.is_empty() {
         let envelopes = filter.to_string().into();
-        return Sentence::with(key!("actual-no-such-message"), [("notes", envelopes)]);
+        return Sentence::with(key!("actual-no-such-message"), [("messages", envelopes)]);
     }
     let more = texts.len().saturating_sub(MAX_LISTED_MESSAGES);
     texts.truncate(MAX_LISTED_MESSAGES);
-    let envelopes = ("notes", texts.join("; ").into());
+    let envelopes = ("messages", texts.join("; ").into());
     match more {
         0 => Sentence::with(key!("actual-these-messages"), [envelopes]),
         more => Sentence::with(

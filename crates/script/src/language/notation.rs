@@ -1,7 +1,5 @@
 //! The script notation for numbers, durations and messages. Commands, conditions and transcripts
 //! share it, so text from a transcript can be pasted into a script.
-//!
-//! The script language calls a message a *note*, as in [`MessageFilter`].
 
 use std::fmt;
 

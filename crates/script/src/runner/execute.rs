@@ -630,7 +630,7 @@ fn no_matching_message(filter: MessageFilter) -> Sentence {
     if filter == MessageFilter::default() {
         Sentence::of(key!("error-no-messages"))
     } else {
-        Sentence::with(key!("error-no-such-messages"), [("notes", filter.to_string().into())])
+        Sentence::with(key!("error-no-such-messages"), [("messages", filter.to_string().into())])
     }
 }
 

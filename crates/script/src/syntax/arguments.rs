@@ -131,7 +131,7 @@ fn set_once<T>(
 }
 
 fn duplicate_field(name: &str) -> Sentence {
-    Sentence::with(key!("error-said-twice"), [("name", name.into())])
+    Sentence::with(key!("error-given-twice"), [("name", name.into())])
 }
 
 /// A field of the persistent state in a `boot` line.

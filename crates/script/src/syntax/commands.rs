@@ -326,7 +326,7 @@ commands! {
         read: |cursor| apply(Command::Break(rule(cursor)?)),
         print: (" {}", broken.name()),
         button: ButtonLocation::Rules, key!("button-rules"),
-        undo: key!("undo-break"), task: key!("task-break"), with: (rule = Sentence::Rule(broken)),
+        undo: key!("undo-disable"), task: key!("task-disable"), with: (rule = Sentence::Rule(broken)),
     }
     Command::Restore(restored) => {
         name: "restore",

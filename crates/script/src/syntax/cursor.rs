@@ -312,7 +312,7 @@ impl<'a> Cursor<'a> {
         let id = item.split_once('@').and_then(|(index, term)| {
             Some(EntryId { index: parse_digits(index)?, term: parse_digits(term)? })
         });
-        let id = id.ok_or_else(|| self.expected(key!("error-what-place")))?;
+        let id = id.ok_or_else(|| self.expected(key!("error-what-position")))?;
         self.skip(item);
         Ok(id)
     }

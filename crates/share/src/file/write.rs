@@ -136,7 +136,7 @@ fn action_fields(run: &Run) -> Result<Vec<String>, FileError> {
     let mut fields = Vec::new();
     for (nth, action) in run.commands.iter().enumerate() {
         let inexpressible =
-            || FileError::new(format!("acts[{nth}].do"), Sentence::of(key!("file-no-words")));
+            || FileError::new(format!("acts[{nth}].do"), Sentence::of(key!("file-no-script-form")));
         let lines = script_line::to_lines(&action.command, &settings).ok_or_else(inexpressible)?;
         let lines: Vec<String> = lines.iter().map(|line| quoted(&line.stored_line())).collect();
         let command_json = match &lines[..] {

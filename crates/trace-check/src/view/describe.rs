@@ -47,7 +47,9 @@ impl ObservedStep {
             ObservedEvent::Applied(id, index) => {
                 format_request(key!("trace-event-applied"), id, *index)
             }
-            ObservedEvent::ReadReceived(id) => format_request(key!("trace-event-asked"), id, 0),
+            ObservedEvent::ReadReceived(id) => {
+                format_request(key!("trace-event-read-received"), id, 0)
+            }
             ObservedEvent::Answered(id, index) => {
                 format_request(key!("trace-event-answered"), id, *index)
             }
