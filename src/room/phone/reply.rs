@@ -1,5 +1,8 @@
 //! A phone's view of the vote on how a server replies to a message in a lesson.
 
+use std::collections::BTreeSet;
+use std::rc::Rc;
+
 use app_state::AppState;
 use app_state::sync::ReplyVote;
 use cluster::{Cluster, Command};
@@ -29,46 +32,62 @@ pub(super) fn reply_screen(
     let client = room.client()?;
     let (vote, poll) = (reply_vote(&client)?, client.room().poll.as_ref()?);
     let (question, names) = reply_wording(&shared.texts, &vote);
-    let (chosen, is_revealed) = (own_vote(&client), client.room().is_revealed());
-    let correct = client.room().correct().and_then(|it| names.get(usize::from(*it.first()?)));
-    let choice = |(nth, name): (u8, &String)| {
-        let vote = RoomAction::Vote {
-            question: poll.question.clone(),
-            chosen: [nth].into(),
-            tapped_ms: None,
-        };
-        html! {
-            <Button name={name.clone()} pressed={chosen.is_some_and(|it| it.contains(&nth))} onclick={room.submit(vote)} />
-        }
+    let first = |choices: &BTreeSet<u8>| choices.first().copied();
+    let (chosen, correct) =
+        (own_vote(&client).and_then(first), client.room().correct().and_then(first));
+    let name_of = |choice: Option<u8>| names.get(usize::from(choice?));
+    let before = state.and_then(|state| cluster_before(state, &vote));
+    let button = |(choice, name): (u8, &String)| {
+        let question = poll.question.clone();
+        let action = RoomAction::Vote { question, chosen: [choice].into(), tapped_ms: None };
+        html! { <Button name={name.clone()} pressed={chosen == Some(choice)} onclick={room.submit(action)} /> }
     };
-    let branch = state.map(|state| state.history().branch());
-    let branch = branch.filter(|branch| vote.position <= branch.len());
-    let before = branch.map(|branch| branch.seek(vote.position));
-    let wrong = chosen
-        .and_then(|it| names.get(usize::from(*it.first()?)))
-        .filter(|it| Some(*it) != correct);
-    let line = |key, answer: &String| shared.texts.with(key, &[("answer", answer.clone().into())]);
     Some(html! {
         <>
             { before.as_ref().and_then(|cluster| situation(shared, cluster, &vote)) }
             <div class="phone-question" role="group" aria-labelledby="phone-reply">
                 <h2 id="phone-reply">{ prose(question) }</h2>
-                if !is_revealed { <div class="phone-choices">{ for (0..).zip(&names).map(choice) }</div> }
+                if !client.room().is_revealed() {
+                    <div class="phone-choices">{ for (0..).zip(&names).map(button) }</div>
+                }
             </div>
             <div role="status">
-                if let Some(correct) = correct {
-                    <div class={if wrong.is_some() { "phone-correction" } else { "phone-right" }}>
-                        if let Some(wrong) = wrong { <p><del>{ line(key!("seat-said"), wrong) }</del></p> }
-                        <p><b>{ line(key!("room-missed-answer"), correct) }</b></p>
-                        { for before.and_then(|cluster| reasons(shared, &cluster, &vote)).unwrap_or_default() }
-                        if let Some((_, rule)) = vote.topic().map(question_and_rule) { <p class="phone-label">{ prose(shared.text(rule)) }</p> }
-                    </div>
+                if let Some(correct) = name_of(correct) {
+                    { feedback(shared, &vote, before.as_deref(), name_of(chosen), correct) }
                 }
                 <VoteReceipt />
             </div>
             { variables(shared) }
         </>
     })
+}
+
+/// Returns the cluster just before the message is delivered, if the run has reached that point.
+fn cluster_before(state: &AppState, vote: &ReplyVote) -> Option<Rc<Cluster>> {
+    let branch = state.history().branch();
+    (vote.position <= branch.len()).then(|| branch.seek(vote.position))
+}
+
+/// Renders the participant's answer if it is wrong, then the correct answer, its reasons and its rule.
+fn feedback(
+    shared: &Shared,
+    vote: &ReplyVote,
+    before: Option<&Cluster>,
+    chosen: Option<&String>,
+    correct: &String,
+) -> Html {
+    let wrong = chosen.filter(|chosen| *chosen != correct);
+    let line = |key, answer: &String| shared.texts.with(key, &[("answer", answer.clone().into())]);
+    let reasons = before.and_then(|cluster| reasons(shared, cluster, vote)).unwrap_or_default();
+    let rule = vote.topic().map(question_and_rule).map(|(_, rule)| shared.text(rule));
+    html! {
+        <div class={if wrong.is_some() { "phone-correction" } else { "phone-right" }}>
+            if let Some(wrong) = wrong { <p><del>{ line(key!("seat-your-answer"), wrong) }</del></p> }
+            <p><b>{ line(key!("room-missed-answer"), correct) }</b></p>
+            { for reasons }
+            if let Some(rule) = rule { <p class="phone-label">{ prose(rule) }</p> }
+        </div>
+    }
 }
 
 /// Describes what the server does with the message, and why.
@@ -81,7 +100,8 @@ fn reasons(shared: &Shared, before: &Cluster, vote: &ReplyVote) -> Option<Vec<Ht
 /// Renders the server and the message as they were before the delivery.
 fn situation(shared: &Shared, cluster: &Cluster, vote: &ReplyVote) -> Option<Html> {
     let mut envelopes = cluster.network().envelopes().iter();
-    let envelope = envelopes.find(|it| it.id == vote.message && it.to == vote.server)?;
+    let envelope =
+        envelopes.find(|envelope| envelope.id == vote.message && envelope.to == vote.server)?;
     let input = Input::Message(envelope.clone());
     Some(html! {
         <>
