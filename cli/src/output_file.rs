@@ -62,7 +62,7 @@ impl Write for OutputFile {
 }
 
 fn open(path: &Path) -> io::Result<Destination> {
-    // This also refuses a read-only file, which renaming would replace, and a loop of links.
+    // This also rejects a read-only file, which renaming would replace, and a loop of links.
     let existing = match File::options().append(true).open(path) {
         Err(error) if error.kind() == ErrorKind::NotFound => None,
         opened => Some(opened?),

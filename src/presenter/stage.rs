@@ -324,7 +324,7 @@ fn execute(latest: &Latest, command: &PresenterCommand) -> bool {
     true
 }
 
-/// Returns the reason why the stage has refused the script lines that it has just received.
+/// Returns the reason why the stage has rejected the script lines that it has just received.
 fn refusal(latest: &Latest, is_executed: bool) -> Option<String> {
     let (state, texts) = (latest.current.emit(()), &latest.shared.texts);
     if !is_executed {

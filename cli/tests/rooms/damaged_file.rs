@@ -102,7 +102,7 @@ fn damage_to_the_last_write_never_loses_an_action_in_silence() {
 }
 
 /// Flips one bit in each page in use, in each of redb's two commits, and in the byte that selects the
-/// commit. The host must then either refuse the file or have the room's last question.
+/// commit. The host must then either reject the file or have the room's last question.
 fn assert_damage_loses_nothing(killed: &Host, code: &str, question: u64) {
     const HEADER_OFFSETS: [usize; 3] = [9, 80, 208];
     let store = fs::read(killed.store()).expect("the store is readable");

@@ -30,8 +30,8 @@ pub struct BrokenAssumptions {
 }
 
 impl BrokenAssumptions {
-    /// Returns those in the first `position` steps of a branch that can matter for `property`.
-    /// Whatever follows a violation is left out.
+    /// Returns the assumptions that are broken in the first `position` steps of a branch and can
+    /// matter for `property`. Whatever follows a violation is left out.
     #[must_use]
     pub fn of(branch: &Branch, position: u64, property: Property) -> Self {
         let past = Past::new(branch, position);

@@ -18,7 +18,7 @@ pub fn is_idle(cluster: &Cluster) -> bool {
     // The next heartbeats may announce a commit, or reach a server that has fallen behind.
     let mut next_round = cluster.clone();
     for leader in cluster.leaders() {
-        // Only a run that has stopped rejects this, and nothing more happens in it.
+        // This is rejected only if the run has stopped, in which case nothing more happens.
         let _ = next_round.apply(&Command::Heartbeat(leader.id()), &mut Vec::new());
     }
     !has_news(&next_round)

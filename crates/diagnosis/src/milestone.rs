@@ -1,5 +1,4 @@
-//! Classifies simulation steps ([`RecordedStep`]s) by importance, so that the narration can favor the
-//! important ones.
+//! Classifies [`RecordedStep`]s by importance, so that the narration can favor the important ones.
 
 use cluster::history::RecordedStep;
 use cluster::{Event, EventKind, Loss, NetworkEvent, OperatorEvent};

@@ -23,7 +23,7 @@ pub enum PresenterMessage {
     Report(String, Box<StageReport>),
     /// The named stage is closing or reloading.
     Left(String),
-    /// The named stage has run or refused the lines of a [`PresenterCommand::Play`].
+    /// The named stage has run or rejected the lines of a [`PresenterCommand::Play`].
     Played(String, PlayOutcome),
     /// A command for the named stage. Without a name, it only asks every stage for a report.
     Command(Option<String>, PresenterCommand),
@@ -34,7 +34,7 @@ pub enum PresenterMessage {
 pub struct PlayOutcome {
     /// The lines, as they were sent.
     pub lines: String,
-    /// The reason why the stage has refused them, if it has.
+    /// The reason why the stage has rejected them, if it has.
     pub refusal: Option<String>,
 }
 

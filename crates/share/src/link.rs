@@ -161,7 +161,7 @@ impl From<FrameError> for LinkError {
 /// Encodes a run as a URL fragment, including the `#`.
 ///
 /// # Errors
-/// Fails if the run exceeds a limit, cannot be replayed, or has an action that links cannot encode.
+/// Fails if the run exceeds a limit, cannot be replayed, or has a command that links cannot encode.
 /// Attachments that do not fit are never left out.
 pub fn to_fragment(saved: &Saved) -> Result<String, LinkError> {
     let mut sections = vec![saved.attachments.to_bytes()];

@@ -652,9 +652,9 @@ impl Branch {
         })
     }
 
-    /// Checks that recording `command` at `position` would not exceed a limit. Steps do not count
-    /// as commands. Commands after `position` do not count either, because the new branch would not
-    /// include them.
+    /// Checks that recording `command` at `position` would not exceed a limit. [`Command::Step`]
+    /// does not count as a command. Commands after `position` do not count either, because the new
+    /// branch would not include them.
     ///
     /// # Errors
     /// Returns the limit that the run would exceed.
@@ -668,8 +668,8 @@ impl Branch {
             return Err(RunError::TooLong);
         }
         let actions = actions_before(&self.actions, position);
-        // Recording a command stores up to two commands: the command itself and a change of clock
-        // mode. If there is room for both, skip the seek that the exact count requires.
+        // Recording adds up to two commands to the run: this one and a change of clock mode. If
+        // there is room for both, skip the seek that the exact count requires.
         if actions + 2 <= MAX_COMMANDS {
             return Ok(());
         }

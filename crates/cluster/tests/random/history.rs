@@ -1,5 +1,4 @@
-//! Every step (simulation step) of a recorded history can be reached by seeking, and matches a
-//! fresh replay.
+//! Every step of a recorded history can be reached by seeking, and matches a fresh replay.
 
 use std::rc::Rc;
 

@@ -143,7 +143,7 @@ fn lost_write(write: &Request, cluster: &Cluster) -> ClientRpc {
 }
 
 /// Extracts the client request or reply from an event, along with the server involved. Returns
-/// `None` if the event is neither a request nor a reply. The event belongs to `moment`.
+/// `None` if the event is neither a request nor a reply. The event belongs to `step`.
 pub(crate) fn client_message(
     kind: &EventKind,
     step: &RecordedStep,

@@ -6,7 +6,7 @@
 //! width. Items that are too close together are merged, so the number of shapes is bounded by the
 //! width no matter how long the run is.
 //!
-//! A [`TimelineUnit`] maps the simulation steps, which are also called *moments*, to the axis.
+//! A [`TimelineUnit`] maps the simulation steps to the axis.
 
 mod unit;
 
@@ -304,7 +304,7 @@ pub struct Tick {
 /// here, or the current branch splits off from its parent.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct ForkPoint {
-    /// The number of moments that the two branches share.
+    /// The number of steps that the two branches share.
     pub position: u64,
     /// The virtual time.
     pub at: Micros,

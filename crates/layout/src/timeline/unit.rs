@@ -46,12 +46,12 @@ pub enum TimelineUnit {
 pub enum SeekTarget {
     /// A virtual time.
     Time(Micros),
-    /// A number of moments.
+    /// A number of steps.
     Step(u64),
 }
 
 impl TimelineUnit {
-    /// Returns a moment's position on the axis.
+    /// Returns a step's position on the axis.
     #[must_use]
     pub fn position(&self, step_index: u64, at: Micros) -> Micros {
         match self {
@@ -100,7 +100,7 @@ impl Knot {
 pub struct FittedAxis {
     /// The start of the run and its key events.
     knots: Rc<Vec<Knot>>,
-    /// The last recorded moment.
+    /// The last recorded step.
     end: Knot,
 }
 

@@ -44,7 +44,7 @@ impl RecordedRun {
         if after.apply(command, &mut events).is_err() {
             return false;
         }
-        // As on the page, a change of mode is recorded with the next moment.
+        // As on the page, a change of mode is recorded with the next step.
         if *command == Command::Hold {
             self.cluster = Rc::new(after);
             return true;

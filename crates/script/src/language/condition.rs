@@ -69,7 +69,7 @@ pub enum Fact {
     Next(ServerId, ServerId, Number),
     /// The term has ended without a leader.
     Leaderless(Number),
-    /// The number of in-flight messages that match the filter. Scripts call a message a `note`.
+    /// The number of in-flight messages that match the filter.
     MessageCount(MessageFilter, Number),
     /// At least one in-flight message matches the filter and has all these fields.
     Message(MessageFilter, Vec<Field>),

@@ -343,8 +343,8 @@ fn values(cursor: &mut Cursor<'_>) -> Result<Vec<Value>, Sentence> {
 }
 
 /// The fields of a message that a `forge` line injects. The term is required. A reply to
-/// RequestVote, PreVote or AppendEntries also needs a result (`granted`, `accepted` or `refused`).
-/// Every other field defaults to zero, empty or false.
+/// RequestVote, PreVote or AppendEntries also needs a result (`granted`, `denied`, `accepted` or
+/// `rejected`). Every other field defaults to zero, empty or false.
 #[derive(Default)]
 struct MessageFields {
     term: Term,
@@ -583,14 +583,14 @@ fn terms(cursor: &mut Cursor<'_>) -> Result<Vec<Term>, Sentence> {
     Ok(terms)
 }
 
-/// Parses the rest of `notes 4`, `notes S1->S2 1` or `notes S2->S1 AppendEntriesReply 1`.
+/// Parses the rest of `messages 4`, `messages S1->S2 1` or `messages S2->S1 AppendEntriesReply 1`.
 fn message_count(cursor: &mut Cursor<'_>) -> Result<Fact, Sentence> {
     let filtered = cursor.at_server() || cursor.peek() == "*";
     let filter = if filtered { filter(cursor)? } else { MessageFilter::default() };
     Ok(Fact::MessageCount(filter, cursor.number()?))
 }
 
-/// Parses the rest of `note S2->S1 AppendEntriesReply term 1 accepted match 3`.
+/// Parses the rest of `message S2->S1 AppendEntriesReply term 1 accepted match 3`.
 fn message_pattern(cursor: &mut Cursor<'_>) -> Result<Fact, Sentence> {
     let filter = filter(cursor)?;
     let fields = match filter.kind {

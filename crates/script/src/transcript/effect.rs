@@ -1,4 +1,4 @@
-//! Words what a server did during a step, and why it rejected or ignored a message.
+//! Describes what a server did during a step, and why it rejected or ignored a message.
 
 use raft::{
     CatchUpEnd, Configuration, Effect, MessageKind, Reason, Rule, ServerId, StepEvent, Tallies,

@@ -160,8 +160,8 @@ pub enum StoreError {
     Damaged,
     /// The text would be larger than [`MAX_STORE_BYTES`].
     TooLarge,
-    /// An action (a recorded command) cannot be encoded. The fields are the branch and the action's
-    /// number in that branch, counting from 1.
+    /// A command cannot be encoded. The fields are the branch and the command's number in that
+    /// branch, counting from 1.
     Unencodable(BranchId, usize),
 }
 
@@ -312,7 +312,7 @@ impl Stored {
     /// out first.
     ///
     /// # Errors
-    /// Fails if no branch fits, or if an action cannot be encoded.
+    /// Fails if no branch fits, or if a command cannot be encoded.
     pub fn to_text(&self, history: Option<&History>) -> Result<StoreText, StoreError> {
         let (mut branches, mut left_out) = (Vec::new(), Vec::new());
         for branch in &self.branches {
