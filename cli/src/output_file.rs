@@ -62,16 +62,41 @@ impl Write for OutputFile {
 }
 
 fn open(path: &Path) -> io::Result<Destination> {
+    let target = link_target(path);
+    #[cfg(unix)]
+    if let Some(stream) = standard_stream(&target) {
+        return stream.map(Destination::Direct);
+    }
+    if path.to_string_lossy().ends_with(std::path::is_separator) {
+        return Err(ErrorKind::IsADirectory.into());
+    }
     // This also rejects a read-only file, which renaming would replace, and a loop of links.
     let existing = match File::options().append(true).open(path) {
         Err(error) if error.kind() == ErrorKind::NotFound => None,
         opened => Some(opened?),
     };
-    let target = link_target(path);
+    let options = &mut AtomicWriteFile::options();
+    // Fail rather than take the file away from its owner.
+    #[cfg(unix)]
+    atomic_write_file::unix::OpenOptionsExt::preserve_owner(options, true);
     match existing {
         Some(file) if is_descriptor(&target) || !target.is_file() => Ok(Destination::Direct(file)),
-        _ => AtomicWriteFile::open(target).map(Destination::Ordinary),
+        _ => options.open(target).map(Destination::Ordinary),
     }
+}
+
+/// Duplicates standard output or standard error, if `path` stands for it. Opening the path instead
+/// would give the file a second offset, and the two would overwrite each other.
+#[cfg(unix)]
+fn standard_stream(path: &Path) -> Option<io::Result<File>> {
+    use std::os::fd::AsFd;
+
+    let descriptor = match path.to_str()? {
+        "/dev/fd/1" | "/proc/self/fd/1" => io::stdout().as_fd().try_clone_to_owned(),
+        "/dev/fd/2" | "/proc/self/fd/2" => io::stderr().as_fd().try_clone_to_owned(),
+        _ => return None,
+    };
+    Some(descriptor.map(File::from))
 }
 
 fn is_descriptor(path: &Path) -> bool {

@@ -103,16 +103,17 @@ fn standard_output_is_written_directly_even_if_it_is_a_file() {
 
     let (dir, script) = (empty_dir("standard-output"), file("direct.raft", SCRIPT));
     for name in ["/dev/stdout", "/dev/fd/1"] {
-        let options = fs::File::options().read(true).append(true).create(true).clone();
+        let options = fs::File::options().read(true).write(true).create_new(true).clone();
         let mut out = options.open(dir.join("out")).expect("the directory is writable");
         fs::remove_file(dir.join("out")).expect("the file exists");
         out.write_all(b"earlier\n").expect("the file is writable");
         let stdout = out.try_clone().expect("the file is open");
         let status = program(&["trace", &script, "--out", name]).stdout(stdout).status();
         assert!(status.expect("the program starts").success());
+        out.write_all(b"later\n").expect("the file is writable");
         let mut written = String::new();
         out.rewind().and_then(|()| out.read_to_string(&mut written)).expect("the file is readable");
-        assert_eq!(written, format!("earlier\n{}", run_cli(&["trace", &script]).out));
+        assert_eq!(written, format!("earlier\n{}later\n", run_cli(&["trace", &script]).out));
         assert_eq!(fs::read_dir(&dir).expect("the directory exists").count(), 0);
     }
 }
