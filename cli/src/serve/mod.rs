@@ -71,7 +71,7 @@ Examples:
   raft-workshop serve --lan --address 192.168.0.7
   raft-workshop serve --port 8099 --dir dist --rooms /var/lib/raft-workshop/rooms
   raft-workshop serve --lan --port 443 --cert fullchain.pem --key privkey.pem
-  raft-workshop serve --lan --nats nats://10.0.0.5:4222
+  raft-workshop serve --lan --nats nats://raft:PASSWORD@10.0.0.5:4222
 
 Exit codes: 2 if it cannot bind the port, or cannot read the web app, the certificate or the room
 store. Otherwise it runs until it is stopped. Rooms survive a restart.";
@@ -103,6 +103,10 @@ fn read_site(directory: &Path) -> Result<Site> {
     ensure!(directory.is_dir(), "cannot serve {name}: no such directory");
     let site = Site::read(directory).with_context(|| format!("cannot read {name}"))?;
     ensure!(site.has_page(), "no index.html in {name}; build the web app with `cargo xtask dist`");
+    ensure!(
+        directory.join("_headers").is_file(),
+        "cannot serve {name}: it has no _headers, which lists the page's files"
+    );
     Ok(site)
 }
 
