@@ -39,7 +39,10 @@ impl PollLabels {
     /// Describes a question.
     pub(super) fn new(shared: &Shared, lessons: LessonTexts<'_>, question: &RoomQuestion) -> Self {
         let texts = &shared.texts;
-        let found = question.page().and_then(|id| lessons.room.lesson_with(lessons.library, id));
+        let found = question.page().and_then(|id| {
+            let custom = lessons.room.session()?.custom_page_for_review(id);
+            custom.map(|page| (page, 0)).or_else(|| lessons.room.lesson_with(lessons.library, id))
+        });
         let locate = |id: &LessonPage| {
             let title = found.as_ref().map_or(&id.lesson, |(lesson, _)| &lesson.title).clone();
             let custom =

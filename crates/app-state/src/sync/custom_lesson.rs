@@ -3,7 +3,6 @@
 
 use std::cell::RefCell;
 use std::rc::Rc;
-use std::sync::Arc;
 
 use lesson::{FROM_A_FILE, Lesson};
 use room::{LessonPage, Room, RoomAction, RoomQuestion, RoomToken, SharedPage, SharedText};
@@ -107,36 +106,35 @@ pub(super) fn next_page_part(reading: &Reading, room: &Room, key: RoomToken) -> 
     })
 }
 
-/// A page's ID, its packed text, and a lesson that has only this page.
-type UnpackedPage = (LessonPage, Arc<str>, Rc<Lesson>);
+/// A page, and a lesson that has only this page.
+type UnpackedPage = (SharedPage, Rc<Lesson>);
 
-/// The pages of custom lessons that this tab has unpacked.
+/// The pages of custom lessons that this tab has unpacked, ending with the latest.
 #[derive(Default)]
 pub(super) struct Pages(RefCell<Vec<UnpackedPage>>);
 
 impl Pages {
     /// Returns a lesson that has only this page. While an update is incomplete, it is the previous version.
-    pub(super) fn get(&self, room: &Room, id: &LessonPage) -> Option<Rc<Lesson>> {
+    pub(super) fn get(&self, page: &SharedPage) -> Option<Rc<Lesson>> {
+        let Some(text) = page.content.get() else { return self.unpacked(&page.id) };
         let mut unpacked = self.0.borrow_mut();
-        let is_new =
-            |text: &&Arc<str>| !unpacked.iter().any(|(known, old, _)| known == id && old == *text);
-        if let Some(text) = room.page(id)?.content.get().filter(is_new) {
-            let lesson =
-                lesson::unpack(text).ok()?.pop().filter(|lesson| lesson.pages.len() == 1)?;
-            unpacked.retain(|(known, ..)| known != id);
-            unpacked.push((
-                id.clone(),
-                text.clone(),
-                Rc::new(Lesson { slug: FROM_A_FILE.to_owned(), ..lesson }),
-            ));
+        let is_same_form =
+            |known: &SharedPage| (&known.id, known.is_answered) == (&page.id, page.is_answered);
+        let known =
+            unpacked.iter().find(|(known, _)| is_same_form(known) && known.content == page.content);
+        if let Some((_, lesson)) = known {
+            return Some(lesson.clone());
         }
-        drop(unpacked);
-        self.unpacked(id)
+        let lesson = lesson::unpack(text).ok()?.pop().filter(|lesson| lesson.pages.len() == 1)?;
+        let lesson = Rc::new(Lesson { slug: FROM_A_FILE.to_owned(), ..lesson });
+        unpacked.retain(|(known, _)| !is_same_form(known));
+        unpacked.push((page.clone(), lesson.clone()));
+        Some(lesson)
     }
 
     /// Returns the latest result of [`Self::get`]. The code of the first paint uses this, so that it needs no
     /// parser.
     pub(super) fn unpacked(&self, id: &LessonPage) -> Option<Rc<Lesson>> {
-        self.0.borrow().iter().find(|(known, ..)| known == id).map(|(.., lesson)| lesson.clone())
+        self.0.borrow().iter().rfind(|(known, _)| known.id == *id).map(|(_, lesson)| lesson.clone())
     }
 }

@@ -3,6 +3,7 @@
 
 use std::collections::BTreeSet;
 
+use cluster::{Event, EventKind, NetworkEvent};
 use lesson::seat::Topic;
 use room::{Client, LessonPage, Poll, RoomAction, RoomQuestion, RoomToken};
 
@@ -82,7 +83,10 @@ pub(super) fn poll_action(
     else {
         return withdraw;
     };
-    if room.poll.as_ref() == Some(&poll) {
+    // The same reply may now be at another position in the run.
+    if room.poll.as_ref() == Some(&poll)
+        && ReplyVote::asked_in(room) == ReplyVote::of(&poll.question)
+    {
         return None;
     }
     let has_votes =
@@ -157,13 +161,18 @@ fn reply_question(
     let question = turn.questions().iter().find(|it| it.topic == topic)?;
     let choices = vote.choices();
     let correct = choices.iter().position(|it| *it == question.correct)?;
-    if let Some(reading) =
-        state.lessons().open_reading().filter(|reading| reading.lesson().is_custom())
-    {
-        let step = vote.position.saturating_sub(reading.opening_position()?);
-        vote.id =
-            Some(key?.disguise(vote.page.page ^ (step * choices.len() as u64 + correct as u64)));
-    }
+    // The same message with the same answer is one question, whatever else has happened on the page.
+    let opening = state.lessons().open_reading()?.opening_position()?;
+    let steps = state.history().branch().steps(opening..vote.position);
+    let is_alike = |event: &&Event| {
+        matches!(&event.kind, EventKind::Network(NetworkEvent::Delivered(earlier))
+            if (earlier.from, earlier.to, earlier.message.kind()) == (envelope.from, envelope.to, vote.kind))
+    };
+    let ordinal = steps.iter().flat_map(|step| step.events.iter()).filter(is_alike).count();
+    let (LessonPage { lesson, page }, kind) = (&vote.page, vote.kind.name());
+    let identity =
+        format!("{lesson} {page} {} {} {kind} {ordinal} {correct}", envelope.from, envelope.to);
+    vote.id = Some(key?.disguise_text(&identity));
     let poll = Poll { question: vote.into(), choices: choices.len() as u8, several: false };
     Some(OpenQuestion { poll, correct: [correct as u8].into(), is_shown })
 }

@@ -19,7 +19,7 @@ pub struct ReplyVote {
     pub message: EnvelopeId,
     /// The position in the run just before the message is delivered.
     pub position: u64,
-    /// The [ID](ReplyQuestion::id) in a custom lesson.
+    /// The question's [ID](ReplyQuestion::id).
     pub id: Option<u64>,
 }
 

@@ -173,8 +173,8 @@ impl Session {
         };
         let room = self.client.room();
         self.play.catch_up(&room.journal);
-        if let Some(id) = room.poll.as_ref().and_then(|poll| poll.question.page()) {
-            self.pages.get(room, id);
+        if let Some(page) = room.poll.as_ref().and_then(|poll| room.page(poll.question.page()?)) {
+            self.pages.get(page);
         }
         if before != (self.activity(), self.client.room().poll.clone()) {
             self.rejection.take_if(|(_, until_ms)| *until_ms == UNTIL_NEXT_ACTIVITY);
@@ -647,7 +647,13 @@ impl Session {
     /// Returns a lesson that has only this page of a custom lesson, as far as it has been shown.
     #[must_use]
     pub fn custom_page(&self, id: &LessonPage) -> Option<Rc<Lesson>> {
-        self.pages.get(self.client.room(), id)
+        self.pages.get(self.client.room().page(id)?)
+    }
+
+    /// Returns the same with the page's answer, if this tab has ever had it.
+    #[must_use]
+    pub fn custom_page_for_review(&self, id: &LessonPage) -> Option<Rc<Lesson>> {
+        self.pages.get(self.client.room().page_for_review(id)?)
     }
 
     /// Returns whether the participant is attempting the room's challenge. That is the case if they

@@ -381,3 +381,45 @@ fn each_phone_shows_its_rank_without_having_the_other_scores() {
         [Some((2, 2)), Some((1, 2))]
     );
 }
+
+#[test]
+fn a_reply_is_scored_once_whatever_happens_before_it() {
+    let mut class = Class::new(Track::Workshop, 1);
+    for unrelated in ["", "duplicate S1->S2\n"] {
+        let page = format!(
+            "Reply.\n\n```raft\ncluster 3\nhold\ntimeout S1\nask S3\n{unrelated}deliver S1->S3\n```\n"
+        );
+        class.apply(0, LessonAction::Open(custom_lesson(&lesson_file(&[&page])), 0));
+        for _ in 0..4 {
+            if class.tabs[1].session.client().room().poll.is_none() {
+                class.apply(0, LessonAction::Forward);
+            }
+        }
+        class.cast(1, u8::from(unrelated.is_empty()));
+        class.settle();
+        class.apply(0, LessonAction::Forward);
+    }
+    let questions = answered_questions(class.tabs[0].session.client().room());
+    let votes = questions.iter().flat_map(|question| &question.answers);
+    assert_eq!(Vec::from_iter(votes.map(|(_, vote)| vote.is_correct)), [Some(false), None]);
+}
+
+#[test]
+fn reopening_a_vote_keeps_its_feedback_for_those_who_have_seen_it() {
+    let mut class = Class::new(Track::Workshop, 1);
+    class.apply(0, LessonAction::Open(custom_lesson(&lesson_file(&[&custom_page(0, 0)])), 0));
+    class.cast(1, 1);
+    class.apply(0, LessonAction::Forward);
+    class.apply(0, LessonAction::Backward);
+    class.wait(2_000);
+    class.add_phone();
+    class.reload(1);
+    class.settle();
+    let has_feedback = |phone: usize| {
+        let session = &class.tabs[phone].session;
+        let poll = session.client().room().poll.as_ref().expect("the vote is open");
+        let page = poll.question.page().and_then(|id| session.custom_page_for_review(id));
+        !page.expect("the phone has the page").pages[0].choices()[0].feedback.is_empty()
+    };
+    assert_eq!([1, 2].map(has_feedback), [true, false]);
+}

@@ -126,7 +126,7 @@ impl Room {
     }
 
     fn check_page(&self, part: &PagePart) -> Result<(), RoomRejection> {
-        let others = self.pages.iter().filter(|page| page.id != part.id);
+        let others = self.pages.iter().filter(|page| !page.is_replaced_by(part));
         let size =
             |page: &SharedPage| page.content.total + page.id.lesson.len() + size_of::<SharedPage>();
         let used = others.map(size).sum::<usize>() + part.id.lesson.len();

@@ -84,3 +84,11 @@ pub struct SharedPage<Text = SharedText> {
 
 /// A part of a [`SharedPage`].
 pub type PagePart = SharedPage<TextPart>;
+
+impl SharedPage {
+    /// Returns whether a part replaces this page. Reopening a vote keeps the answer for the review.
+    pub(crate) fn is_replaced_by(&self, part: &PagePart) -> bool {
+        let has_answer = self.is_answered && self.content.get().is_some();
+        self.id == part.id && (part.is_answered || !has_answer)
+    }
+}

@@ -42,17 +42,20 @@ pub struct ReplyQuestion {
     pub message: u64,
     /// The position in the run just before the message is delivered.
     pub position: u64,
-    /// In a custom lesson, what identifies the question instead of the message and the position, which
-    /// change when an earlier page is edited.
+    /// What identifies the question instead of the message and the position, which change with any earlier
+    /// step. A question from a store of format 2 or earlier has none.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub id: Option<u64>,
 }
 
 impl PartialEq for ReplyQuestion {
     fn eq(&self, other: &Self) -> bool {
-        let place = |reply: &Self| reply.id.ok_or((reply.message, reply.position));
-        (&self.page, self.server, &self.kind, place(self))
-            == (&other.page, other.server, &other.kind, place(other))
+        let is_same_message = match self.id.zip(other.id) {
+            Some((own, other)) => own == other,
+            None => (self.message, self.position) == (other.message, other.position),
+        };
+        is_same_message
+            && (&self.page, self.server, &self.kind) == (&other.page, other.server, &other.kind)
     }
 }
 

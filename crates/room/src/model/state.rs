@@ -138,6 +138,12 @@ impl Room {
         self.pages.iter().rfind(|page| page.id == *id)
     }
 
+    /// Returns a page of a custom lesson with its answer, or else as far as it has been shown.
+    #[must_use]
+    pub fn page_for_review(&self, id: &LessonPage) -> Option<&SharedPage> {
+        self.pages.iter().find(|page| page.id == *id)
+    }
+
     /// Returns whether `member` is a presenter page.
     pub(crate) fn is_presenter(&self, member: Option<ParticipantId>) -> bool {
         member.is_none_or(|id| self.presenters.contains(&id))
@@ -307,9 +313,9 @@ impl Room {
 
     fn apply_page(&mut self, part: &PagePart, at_ms: u64) {
         let PagePart { ref id, index, is_answered, .. } = *part;
-        let earlier = self.pages.extract_if(.., |page| page.id == *id).next();
+        let mut content = self.page(id).map(|page| page.content.clone()).unwrap_or_default();
+        self.pages.retain(|page| !page.is_replaced_by(part));
         self.hide_page(at_ms);
-        let mut content = earlier.map(|page| page.content).unwrap_or_default();
         content.append(&part.content);
         self.pages.push(SharedPage {
             id: id.clone(),

@@ -33,6 +33,12 @@ impl RoomToken {
         self.hash(&page_id.to_le_bytes()) as u64 >> 11
     }
 
+    /// Returns a number that stands for a text, like [`Self::disguise`].
+    #[must_use]
+    pub fn disguise_text(self, text: &str) -> u64 {
+        self.hash(text.as_bytes()) as u64 >> 11
+    }
+
     fn hash(self, bytes: &[u8]) -> u128 {
         SipHasher24::new_with_key(&self.0.to_le_bytes()).hash(bytes).as_u128()
     }
