@@ -133,8 +133,6 @@ pub struct TraceChecker {
     completeness: Completeness,
     /// The kind and the text of each warning about the latest line.
     pub(super) warnings: Vec<(&'static str, TraceReason)>,
-    /// The warning that replaces every violation, once a line has rested on a guess.
-    pub(super) guess: Option<TraceReason>,
 }
 
 impl TraceChecker {
@@ -213,7 +211,6 @@ impl TraceChecker {
         {
             self.skip_gap(content);
         }
-        self.guess = self.guess.take().or_else(|| metadata.guess.clone());
         let cluster = &mut self.cluster;
         (cluster.line, cluster.position) = (metadata.clone(), position);
         cluster.time = content.time.as_ref().and_then(|time| time.parse().ok());
@@ -224,7 +221,7 @@ impl TraceChecker {
     }
 
     /// Forgets what the lines missing before `resumed` could have changed.
-    fn skip_gap(&mut self, resumed: &LineContent) {
+    pub(super) fn skip_gap(&mut self, resumed: &LineContent) {
         // The requests of the current term, and of the one that the trace resumes in, are incomplete.
         let resumed_terms = resumed.observations.iter().filter_map(|step| step.state.term);
         let known_terms = self.servers.values().filter_map(|server| server.last_known.term);

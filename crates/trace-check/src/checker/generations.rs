@@ -3,7 +3,7 @@
 //! A recovered server may reuse terms and indexes, while the old cluster may still be running. So
 //! it moves to a new generation, which is checked as a run of its own.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use crate::format::{LineMetadata, Recovery};
 use crate::model::observation::Observation;
@@ -17,6 +17,8 @@ const MAX_INITIAL_TERM: u64 = 2;
 pub(super) struct Generations {
     /// Each server's generation, and its latest term in that generation.
     servers: BTreeMap<String, (usize, u64)>,
+    /// The servers that first appeared after a recovery, and may be in the old cluster or in the new one.
+    uncertain: BTreeSet<String>,
     latest: usize,
     /// The recovery that began the latest generation. It is cleared by the first leader, after
     /// which a recovered server may belong to yet another cluster.
@@ -41,17 +43,32 @@ impl Generations {
         let recovery = recovery.filter(|kind| *kind != Recovery::NewState || !is_first_start);
         let (generation, term) = match (known, &recovery) {
             (Some(known), None) => known,
-            (None, None) if self.latest == 0 => (0, 0),
-            // A server that appears after a recovery may be in the old cluster or in the new one.
-            (None, None) => (self.enter(&Recovery::NewState, None), 0),
+            (None, None) => (self.latest, 0),
             (_, Some(kind)) => (self.enter(kind, known.map(|(generation, _)| generation)), 0),
         };
+        if recovery.is_some() || self.names_leader_of(generation, line) {
+            self.uncertain.remove(&step.server);
+        } else if known.is_none() && generation > 0 {
+            self.uncertain.insert(step.server.clone());
+        }
         self.servers.insert(step.server.clone(), (generation, step.state.term.unwrap_or(term)));
         self.has_terms |= step.state.term.is_some();
         if generation == self.latest && line.leader(&step.server, &step.state).is_some() {
             self.open_to = None;
         }
         (generation, recovery)
+    }
+
+    /// Returns whether a server may belong to an earlier generation than the one that it is in.
+    pub(super) fn is_uncertain(&self, server: &str) -> bool {
+        self.uncertain.contains(server)
+    }
+
+    /// Returns whether a line names a leader that is certainly in `generation`, and its current term.
+    fn names_leader_of(&self, generation: usize, line: &LineMetadata) -> bool {
+        line.known_leader.as_ref().is_some_and(|(term, leader)| {
+            self.servers.get(leader) == Some(&(generation, *term)) && !self.is_uncertain(leader)
+        })
     }
 
     /// Returns the generation that a server enters when it leaves `left` by `recovery`.

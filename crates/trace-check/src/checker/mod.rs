@@ -16,6 +16,7 @@ mod durability;
 pub(crate) mod engine;
 mod extensions;
 mod generations;
+mod guesses;
 pub(crate) mod knowledge;
 mod omitted;
 mod operators;

@@ -5,15 +5,16 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use text::key;
 
-use super::engine::{TraceChecker, TraceSummary, TraceViolation};
+use super::engine::{TraceSummary, TraceViolation};
 use super::generations::Generations;
+use super::guesses::ClusterCheckers;
 use super::operators::OperatorView;
 use super::report::{
     MISSING_VOTES, TEST_FAILURE, TraceReport, TraceRun, TraceWarning, UNPROVEN_LOSS,
     UNREADABLE_LINE,
 };
 use super::stalls::{NO_LEADER, RunWarning};
-use crate::format::{LineContent, LineMetadata, MAX_NAMES, Notice, ParsedLine};
+use crate::format::{LineContent, LineMetadata, MAX_NAMES, Notice, ParsedLine, Recovery};
 use crate::input::go_test::{TestId, TestResult};
 use crate::model::location::{Position, TraceLocation};
 use crate::model::observation::ObservedEvent;
@@ -54,7 +55,7 @@ struct OpenRun {
     /// The run's index in [`TraceReport::runs`].
     index: usize,
     /// The checker of each cluster. Only an application log can have several.
-    checkers: BTreeMap<usize, TraceChecker>,
+    checkers: BTreeMap<usize, ClusterCheckers>,
     operator_view: OperatorView,
 }
 
@@ -160,6 +161,9 @@ impl Session {
         at: Position,
     ) -> Result<Vec<(Position, TraceViolation)>, TraceError> {
         let key = self.enter_run(content, at);
+        let server = &content.observations[0].server;
+        let is_uncertain = self.generations.get(&key.0).is_some_and(|all| all.is_uncertain(server));
+        let guess = content.metadata.guess.clone().or_else(|| is_uncertain.then(Recovery::guess));
         let checkers = &mut self.open_runs.entry(key).or_default().checkers;
         if self.run >= MAX_RUNS || checkers.len() > MAX_NAMES {
             let (key, max) = match self.run >= MAX_RUNS {
@@ -168,21 +172,20 @@ impl Session {
             };
             return Err(TraceReason::new(key).with("max", max).at(at.location.line));
         }
-        let checker = checkers.entry(content.metadata.cluster).or_default();
-        checker.configure(self.summary.options, self.is_complete, self.is_merged);
-        let known_names = checker.names().len();
-        let mut found = checker.check_line(content, at)?;
+        let cluster = checkers.entry(content.metadata.cluster).or_default();
+        for checker in cluster.both() {
+            checker.configure(self.summary.options, self.is_complete, self.is_merged);
+        }
+        let known_names = cluster.all.names().len();
+        let (found, unproven) = cluster.check_line(content, guess, at)?;
+        let checker = &mut cluster.all;
         if checker.names().len() > known_names && self.names.len() < MAX_NAMES {
             self.names.extend(checker.names().iter().cloned());
         }
         let mut warnings: Vec<_> =
             checker.warnings.drain(..).map(|(kind, reason)| (kind, at, reason)).collect();
         warnings.retain(|(kind, ..)| *kind != UNPROVEN_LOSS || !self.expects_etcd);
-        if let Some(guess) = &checker.guess {
-            warnings.extend(found.drain(..).map(|(at, violation)| {
-                ("ambiguous-input", at, guess.clone().with("rule", violation.rule.name))
-            }));
-        }
+        warnings.extend(unproven.into_iter().map(|(at, reason)| ("ambiguous-input", at, reason)));
         self.report.coverage.include(&checker.coverage);
         self.report.runs[self.run].coverage.include(&checker.coverage);
         self.summary.add_line(checker.summary(), found.len(), at.location.line);
@@ -239,14 +242,14 @@ impl Session {
             result.has_failed = has_passed == Some(false);
             if result.has_failed && result.violations == 0 {
                 result.final_states =
-                    checkers.values().flat_map(TraceChecker::final_states).collect();
+                    checkers.values().flat_map(|cluster| cluster.all.final_states()).collect();
             }
             let summary =
                 operator_view.summary().into_iter().filter(|_| index < MAX_SUMMARIZED_RUNS);
             let remarks = operator_view.recovery().into_iter().chain(summary);
             self.report.remarks.extend(remarks.map(|remark| (Some(index), remark)));
             // A test that passes has made all the progress that it expects.
-            let stalls = checkers.into_values().flat_map(|checker| checker.stalls.finish());
+            let stalls = checkers.into_values().flat_map(|cluster| cluster.all.stalls.finish());
             let stalls = stalls.filter(|_| has_passed != Some(true));
             for warning in operator_view.warnings().chain(stalls) {
                 self.warn_in_run(index, warning, false);

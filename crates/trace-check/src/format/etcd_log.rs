@@ -57,12 +57,14 @@ impl TraceFormat for EtcdLogFormat {
     }
 
     fn read(&mut self, line: &str, _: &LineOrigin) -> Result<LineContent, TraceReason> {
-        if line.contains("forcing restart") {
+        let is_forced = line.contains("forcing restart");
+        if is_forced {
             let member = id_after_any(line, ["local-member-id\":\"", "restart of member "]);
             let member = member.or_else(|| id_after(line, "local-member-id\": \""));
             self.forced.insert(member.unwrap_or_default());
         }
         let mut content = self.parse(line);
+        content.metadata.announces_recovery = is_forced;
         content.metadata.peers = peers(line).unwrap_or_default();
         if let Some(Observation { server, .. }) = content.observations.first() {
             let forced = self.forced.extract_if(.., |id| server.starts_with(id)).last();

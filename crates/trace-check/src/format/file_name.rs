@@ -7,6 +7,9 @@ use crate::model::reason::TraceReason;
 /// The words that, followed by a number, make a file's name that of a server, as in `node3`.
 const SERVER_WORDS: [&str; 7] = ["node", "server", "peer", "member", "replica", "n", "s"];
 
+/// The maximum length of a server's number in a file's name.
+const MAX_DIGITS: usize = 2;
+
 /// A file's name without its directory and extension, and those of all files of its trace.
 #[derive(Clone, Default)]
 pub(crate) struct FileName {
@@ -19,19 +22,50 @@ fn word(name: &str) -> &str {
     name.trim_end_matches(|character: char| character.is_ascii_digit())
 }
 
+/// Returns the numbers in a name, as digits. One after `#` only tells equal names apart.
+fn numbers(name: &str) -> impl DoubleEndedIterator<Item = &str> {
+    let name = name.split('#').next().unwrap_or(name);
+    name.split(|character: char| !character.is_ascii_digit()).filter(|digits| !digits.is_empty())
+}
+
+fn last_number(name: &str) -> Option<u64> {
+    numbers(name).next_back()?.parse().ok()
+}
+
+/// Returns a name without the suffixes that rotating or copying a file adds, such as `.log.1`.
+fn without_suffixes(name: &str) -> &str {
+    let start = name.rfind(['/', '\\']).map_or(0, |slash| slash + 1);
+    &name[..name[start..].find(['.', '#']).map_or(name.len(), |dot| start + dot)]
+}
+
 impl FileName {
-    /// Returns the last number in the name. One after `#` only tells equal names apart.
+    /// Returns the last number in the name.
     pub(super) fn number(&self) -> Option<u64> {
-        let mut numbers =
-            self.own.split('#').next()?.rsplit(|character: char| !character.is_ascii_digit());
-        numbers.find_map(|digits| digits.parse().ok())
+        last_number(&self.own)
     }
 
-    /// Returns whether the file holds one server's lines: it is one of several, or is named so.
+    /// Returns whether no other file could be an earlier or a later part of this one.
+    pub(super) fn is_unique(&self) -> bool {
+        let own = without_suffixes(&self.own);
+        self.all.iter().filter(|name| without_suffixes(name) == own).count() == 1
+    }
+
+    /// Returns whether the file holds all lines of one server and no others: it is one of several, or
+    /// is named so. A long number may be a date, which would make the file one part of a log.
     pub(super) fn is_one_servers(&self) -> bool {
-        let word = word(&self.own).trim_end_matches(['-', '_']);
+        let name = self.own.rsplit(['/', '\\']).next().unwrap_or_default();
+        let word = word(name).trim_end_matches(['-', '_']);
         let is_server_word = SERVER_WORDS.iter().any(|known| word.eq_ignore_ascii_case(known));
-        self.all.len() > 1 || is_server_word && self.number().is_some()
+        let is_named_so = self.all.len() > 1 || is_server_word && self.number().is_some();
+        is_named_so && self.is_unique() && numbers(name).all(|digits| digits.len() <= MAX_DIGITS)
+    }
+
+    /// Returns whether the files could be numbered like servers, one of which has this number.
+    pub(super) fn is_numbered_like(&self, server: u64) -> bool {
+        let count = |number| self.all.iter().filter(|name| last_number(name) == number).count();
+        let is_in_range =
+            if server == 0 { count(Some(0)) > 0 } else { server < 10_u64.pow(MAX_DIGITS as u32) };
+        is_in_range && self.number().is_some() && count(self.number()) == 1
     }
 
     /// Returns whether some file has this server's name, except perhaps for the number.

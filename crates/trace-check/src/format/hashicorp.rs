@@ -11,6 +11,14 @@ use crate::model::observation::ObservedRole::{self, Candidate, Follower, Leader}
 use crate::model::observation::{Observation, ObservedEvent, ObservedState};
 use crate::model::reason::TraceReason;
 
+/// The phrases with which Consul, Nomad and Vault begin and end a recovery with `peers.json`.
+const RECOVERY_PHRASES: [&str; 4] = [
+    "found peers.json",
+    "after successful recovery",
+    "raft recovery initiated",
+    "raft recovery deleted",
+];
+
 #[derive(Default)]
 pub(super) struct HashicorpFormat {
     file: FileName,
@@ -84,18 +92,21 @@ impl TraceFormat for HashicorpFormat {
     }
 
     fn read(&mut self, line: &str, _: &LineOrigin) -> Result<LineContent, TraceReason> {
-        if line.contains("found peers.json") || line.contains("raft recovery initiated") {
-            self.record_peers_json(&self.source(line));
+        let mut content = LineContent::default();
+        if RECOVERY_PHRASES.iter().any(|phrase| line.contains(phrase)) {
+            content.metadata.announces_recovery = self.record_peers_json(&self.source(line));
         }
         let role = role(line);
         if role.is_none() && !line.contains("raft") {
-            return Ok(LineContent::default());
+            return Ok(content);
         }
         let (source, product) = (self.source(line), product(line).map(str::to_owned));
         let group = self.groups.entry(product.clone()).or_default();
         let step = role.and_then(|role| group.step(line, role, &source));
-        let mut content = LineContent::default();
         let metadata = &mut content.metadata;
+        metadata.address = address(line)
+            .filter(|address| group.node_ids.contains_key(*address))
+            .map(str::to_owned);
         metadata.peers = group.peers(line, &source);
         if is_initial_configuration(line) {
             self.record_configuration(line, source.clone());
@@ -118,12 +129,15 @@ impl HashicorpFormat {
         wrappers::container(line).or(host).unwrap_or(&self.file.own).to_owned()
     }
 
-    /// Records a recovery. Its line names no server, so it may be about any that write to `source`.
-    fn record_peers_json(&mut self, source: &str) {
+    /// Records a recovery, and returns whether it is a new one. Its lines name no server, so it may be
+    /// about any that write to `source`.
+    fn record_peers_json(&mut self, source: &str) -> bool {
+        let is_new = !matches!(self.recoveries.get(source), Some(Recovery::PeersJson(_)));
         let authors = self.groups.values().filter_map(|group| group.authors.get(source)).flatten();
         for name in authors.map(String::as_str).chain([source]) {
             self.recoveries.insert(name.to_owned(), Recovery::PeersJson(Vec::new()));
         }
+        is_new
     }
 
     /// Records the configuration that a server loads when it starts.
@@ -142,7 +156,7 @@ fn is_initial_configuration(line: &str) -> bool {
 }
 
 /// Returns the addresses in a line of the library. They are those of voters, leaders and peers,
-/// except in the text of an error and in a complaint about a stranger.
+/// except in the text of an error and in a complaint about a non-member.
 fn addresses(line: &str) -> impl Iterator<Item = &str> {
     let message = line.split_once("raft: ").or(line.split_once("raft\""));
     let message = message.filter(|_| !line.contains("not in configuration"));

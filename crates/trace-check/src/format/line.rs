@@ -66,7 +66,7 @@ pub(crate) struct LineMetadata {
     pub(crate) is_group_implied: bool,
     /// The system whose application log the line comes from.
     pub(crate) system: Option<System>,
-    /// The number of gaps in the file before this line.
+    /// The number of gaps before this line, in its file and its test.
     pub(crate) omissions: usize,
     /// Whether the line shows the state that the server's next line, a restart, has loaded.
     pub(crate) precedes_restart: bool,
@@ -103,7 +103,11 @@ pub(crate) struct LineMetadata {
     pub(crate) cluster: usize,
     /// The recovery that the server has gone through since its previous line.
     pub(crate) recovery: Option<Recovery>,
-    /// The warning that replaces a violation, if the line's server or its time is a guess.
+    /// Whether the line reports a recovery, which a later step of its server carries.
+    pub(crate) announces_recovery: bool,
+    /// The address in the line, if its server is known by another name.
+    pub(crate) address: Option<String>,
+    /// The warning that replaces a violation, if the line's server, time or run is a guess.
     pub(crate) guess: Option<TraceReason>,
     /// The byte offset in the line at which this step ends. More steps may follow on the same line.
     pub(crate) consumed: Option<usize>,
@@ -150,6 +154,13 @@ pub(crate) enum Recovery {
     PeersJson(Vec<String>),
     /// A start from an empty data directory or from a backup.
     NewState,
+}
+
+impl Recovery {
+    /// Returns the warning that replaces a violation if a server may be on either side of a recovery.
+    pub(crate) fn guess() -> TraceReason {
+        TraceReason::new(text::key!("trace-recovery-guessed"))
+    }
 }
 
 /// A Raft library whose application log we can read. Such a log reports only some of the events,

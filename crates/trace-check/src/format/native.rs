@@ -92,10 +92,20 @@ impl TraceFormat for NativeFormat {
         if authors.any(|author| author != server) {
             return;
         }
-        let fits_peers = number.is_some() || first.is_none_or(|peer| file.is_spelled_like(&peer));
+        let fits_peers = match number {
+            Some(_) => {
+                mentioned().all(|peer| peer.parse().is_ok_and(|peer| file.is_numbered_like(peer)))
+            }
+            None => first.is_none_or(|peer| file.is_spelled_like(&peer)),
+        };
+        let is_mentioned = !is_numbered && mentioned().any(|peer| peer == server);
+        // A candidate votes for itself, which shows its name.
+        let own_vote = steps().filter(is_candidacy).find_map(|step| vote(step.json("votedFor")?)?);
         let is_confirmed = is_author
-            || file.is_one_servers() && fits_peers
-            || !is_numbered && mentioned().any(|peer| peer == server);
+            || match own_vote {
+                Some(own_vote) => own_vote == server && file.is_unique(),
+                None => file.is_one_servers() && fits_peers || is_mentioned && file.is_unique(),
+            };
         (self.default_server, self.is_default_guessed) = (Some(server), !is_confirmed);
     }
 
@@ -241,6 +251,10 @@ fn event_kind(event: &str) -> &'static str {
         b"precandidate" => "pre-candidate",
         _ => "",
     }
+}
+
+fn is_candidacy(step: &Fields) -> bool {
+    step.json("event").and_then(Value::as_str).is_some_and(|event| event_kind(event) == "candidate")
 }
 
 fn parse_role(name: &str) -> Option<ObservedRole> {

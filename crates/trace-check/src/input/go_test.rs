@@ -81,6 +81,11 @@ impl TestTracker {
         self.has_ended && self.id.function.is_none()
     }
 
+    /// Returns whether the current test has begun with a `=== RUN` line.
+    pub(crate) fn has_marked_start(&self) -> bool {
+        self.id.function.is_some()
+    }
+
     /// Returns whether any line so far has begun a test.
     pub(crate) fn has_tests(&self) -> bool {
         self.id.ordinal > 0 || self.title.is_some()

@@ -14,6 +14,8 @@ pub(super) struct Clusters {
     ids: BTreeMap<String, usize>,
     /// For each ID, a lower one in the same cluster, or the ID itself.
     parents: Vec<usize>,
+    /// The name of each address whose server some file knows by its node ID.
+    pub(super) names: BTreeMap<String, String>,
 }
 
 impl Clusters {
@@ -23,6 +25,8 @@ impl Clusters {
         names.extend(metadata.known_leader.iter().map(|(_, leader)| leader));
         for step in observations {
             names.push(&step.server);
+            self.names.extend(metadata.address.clone().zip(Some(step.server.clone())));
+            names.extend(&metadata.address);
             names.extend(step.event.message().map(|message| &message.from));
             names.extend(step.state.voted_for.iter().flatten());
             names.extend(step.state.members.iter().flatten());

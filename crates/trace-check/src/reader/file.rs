@@ -89,15 +89,17 @@ fn record_text(record: &[u8]) -> Cow<'_, str> {
 }
 
 /// Parses a line of an application log, unless it looks like a step but is not a whole one.
+/// `has_lost_start` returns whether the line lacks the timestamp that the earlier steps have.
 fn read_log_line(
     format: &mut dyn TraceFormat,
     line: &str,
     origin: &LineOrigin,
+    has_lost_start: impl Fn() -> bool,
 ) -> Result<LineContent, TraceReason> {
     let damaged = || LineContent::unreadable(TraceReason::new(key!("trace-line-incomplete")));
     let is_step = format.step_phrases().iter().any(|phrase| line.contains(phrase));
     let is_open_object = line.starts_with("{\"") && !line.trim_end().ends_with('}');
-    if is_open_object || is_step && !is_balanced(line) {
+    if is_open_object || is_step && (!is_balanced(line) || has_lost_start()) {
         return Ok(damaged());
     }
     let content = format.read(line, origin)?;
@@ -151,8 +153,9 @@ pub(super) struct FileLines<'a> {
     /// events are merged or sorted.
     time: Option<f64>,
     is_reversed: bool,
-    /// The number of gaps so far, where lines were left out or are damaged.
+    /// The number of gaps in the current test, where lines were left out or are damaged.
     omissions: usize,
+    has_gap_between_tests: bool,
     has_events: bool,
 }
 
@@ -209,6 +212,7 @@ impl<'a> FileLines<'a> {
             time: None,
             is_reversed,
             omissions: 0,
+            has_gap_between_tests: false,
             has_events: false,
         })
     }
@@ -303,7 +307,10 @@ impl<'a> FileLines<'a> {
             ));
         }
         let mut content = match &mut self.format {
-            Ok(format) if format.system().is_some() => read_log_line(&mut **format, line, origin)?,
+            Ok(format) if format.system().is_some() => {
+                let has_lost_start = || self.time.is_some() && time::find(&raw).is_none();
+                read_log_line(&mut **format, line, origin, has_lost_start)?
+            }
             Ok(format) => format.read_wrapped(&raw, line, origin)?,
             Err(_) => LineContent::default(),
         };
@@ -333,12 +340,16 @@ impl<'a> FileLines<'a> {
         }
         if metadata.notices.iter().any(Notice::is_gap) {
             self.omissions += 1;
+            self.has_gap_between_tests |= self.tests.is_between_tests();
             self.format.iter_mut().for_each(|format| format.forget_steps());
         }
+        if metadata.announces_recovery {
+            self.time = time::find(raw).map(|timestamp| self.clock.read(timestamp)).or(self.time);
+        }
+        let (test, had_ended) = (self.tests.id.clone(), self.tests.is_between_tests());
         match content.observations.last() {
             None if metadata.is_buffered => {}
             None => {
-                let test = self.tests.id.clone();
                 let is_application = self.system().is_some() && !self.tests.has_tests();
                 metadata.notices.extend(self.tests.read(line).map(|result| match result {
                     TestResult::Failed(output) if is_application && go_test::is_crash(&output) => {
@@ -358,7 +369,7 @@ impl<'a> FileLines<'a> {
                     self.tests.record_term(&last.server, term);
                 }
                 self.has_events = true;
-                (metadata.system, metadata.omissions) = (self.system(), self.omissions);
+                metadata.system = self.system();
                 let timestamp = match metadata.system {
                     Some(_) => time::find(raw),
                     None if self.is_merged => time::of_step(content.time.as_deref(), raw),
@@ -370,6 +381,11 @@ impl<'a> FileLines<'a> {
                 }
             }
         }
+        // Unless a line marks the start of a test, an earlier gap may hide its first steps.
+        if self.tests.id != test && (had_ended || self.tests.has_marked_start()) {
+            self.omissions = mem::take(&mut self.has_gap_between_tests).into();
+        }
+        metadata.omissions = self.omissions;
         if let Some((instance, step)) = metadata.instance.as_ref().zip(content.observations.last())
         {
             let (server, is_restart) = (

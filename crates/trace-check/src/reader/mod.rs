@@ -17,7 +17,7 @@ use self::clusters::Clusters;
 use self::file::FileLines;
 pub use self::file::{SNIFF_BYTES, decode_prefix, is_known};
 use self::order::{Duplicates, TimedEvent};
-use crate::format::{FileName, LineContent, LineOrigin, Notice, ParsedLine, PatternSet};
+use crate::format::{FileName, LineContent, LineOrigin, Notice, ParsedLine, PatternSet, Recovery};
 use crate::input::time::{self, Clock};
 use crate::model::options::TraceOptions;
 use crate::model::reason::{TraceError, TraceReason};
@@ -151,13 +151,22 @@ struct Source<'a> {
     ready: VecDeque<TimedEvent>,
     /// The time of the file's first event.
     start: Option<f64>,
+    /// The times of the recoveries that no step of the recovered server has followed.
+    open_recoveries: Vec<f64>,
     /// The result of reading the file, once it has ended.
     end: Option<Result<(), TraceError>>,
 }
 
 impl<'a> Source<'a> {
     fn new(lines: FileLines<'a>) -> Self {
-        Self { lines, unsorted: Vec::new(), ready: VecDeque::new(), start: None, end: None }
+        Self {
+            lines,
+            unsorted: Vec::new(),
+            ready: VecDeque::new(),
+            start: None,
+            open_recoveries: Vec::new(),
+            end: None,
+        }
     }
 
     /// Reads until an event is ready or the file ends. Stops early to return a line that reports no
@@ -168,8 +177,13 @@ impl<'a> Source<'a> {
                 return end.clone().map(|()| None);
             }
             let read = self.lines.next_line();
-            if let (Ok(Some(((_, content), _))), Some(_)) = (&read, self.lines.system()) {
+            if let (Ok(Some(((_, content), time))), Some(_)) = (&read, self.lines.system()) {
                 clusters.connect(content);
+                if content.metadata.announces_recovery {
+                    self.open_recoveries.push(*time);
+                } else if content.metadata.recovery.is_some() {
+                    self.open_recoveries.pop_if(|announced| *announced <= *time);
+                }
             }
             match read {
                 Ok(Some((line, _))) if line.1.observations.is_empty() => return Ok(Some(line)),
@@ -251,8 +265,16 @@ impl TraceLines<'_> {
         // Application logs are read ahead for sorting, so later lines have connected the servers too.
         let LineContent { observations, metadata, .. } = &mut event.line.1;
         if metadata.system.is_some() {
-            metadata.cluster =
-                self.clusters.cluster_of(&observations[0].server).unwrap_or(usize::MAX);
+            let server = &mut observations[0].server;
+            if let Some(name) = self.clusters.names.get(server) {
+                server.clone_from(name);
+            }
+            metadata.cluster = self.clusters.cluster_of(server).unwrap_or(usize::MAX);
+            // The rest of a rotated log shows which server has recovered.
+            let mut recoveries = self.sources.iter().flat_map(|source| &source.open_recoveries);
+            if recoveries.any(|time| *time <= event.time) {
+                metadata.guess = Some(Recovery::guess());
+            }
         }
         if self.duplicates.record(&event) {
             let content = &mut event.line.1;

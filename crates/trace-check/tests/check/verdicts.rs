@@ -328,3 +328,55 @@ fn the_viewer_shows_all_entries_that_a_restart_has_lost() {
         assert_eq!(restart.changes(&Texts::english()), ["entries 1–5 lost"], "{log}");
     }
 }
+
+/// Rotates one log of each correct run of a real system at every line, with and without an overlap.
+#[test]
+fn a_correct_log_is_not_accused_wherever_it_is_rotated() {
+    for case in ["consul-recovered-recreated", "etcd-restored-forced-recreated", "vault-peers-json"]
+    {
+        let entries = fs::read_dir(format!("tests/verdicts/{case}")).expect("the case exists");
+        let read = |file: fs::DirEntry| {
+            let log = fs::read_to_string(file.path()).expect("the file is readable");
+            (file.file_name().display().to_string(), log)
+        };
+        let logs: Vec<(String, String)> = entries.flatten().map(read).collect();
+        for (name, log) in &logs {
+            let lines: Vec<&str> = log.split_inclusive('\n').collect();
+            for (start, overlap) in (1..lines.len()).flat_map(|start| [(start, 0), (start, 3)]) {
+                let older = lines[..(start + overlap).min(lines.len())].concat();
+                let newer = lines[start..].concat();
+                let (older_name, joined) = (format!("{name}.1"), format!("{newer}{older}"));
+                let layouts = [vec![(name, &newer), (&older_name, &older)], vec![(name, &joined)]];
+                for mut files in layouts {
+                    files.extend(
+                        logs.iter().filter(|log| log.0 != *name).map(|log| (&log.0, &log.1)),
+                    );
+                    let files: Vec<_> =
+                        files.iter().map(|file| (file.0.as_str(), file.1.as_bytes())).collect();
+                    let (outcome, found) = check(reader(None), &files);
+                    assert_eq!(
+                        outcome.summary.violations,
+                        0,
+                        "{name} in {} files at {start}+{overlap}\n{found}",
+                        files.len()
+                    );
+                }
+            }
+        }
+    }
+}
+
+#[test]
+fn a_number_in_a_files_name_is_not_always_its_server() {
+    let candidate = r#"{"event":"candidate","role":"candidate","term":1,"votedFor":0,"time":2}"#;
+    let voter = r#"{"event":"receive","from":0,"message":{"type":"RequestVote","term":1},"term":1,"votedFor":0,"time":3}"#;
+    for names in [
+        ["s0-8080.log", "s1-8081.log"],
+        ["n0_2027-01-06.log", "n1_2027-01-06.log"],
+        ["node1.log", "node2.log"],
+    ] {
+        let files = [(names[0], candidate.as_bytes()), (names[1], voter.as_bytes())];
+        let (outcome, found) = check(reader(None), &files);
+        assert!(outcome.summary.violations == 0 && found.contains("file’s name"), "{found}");
+    }
+}

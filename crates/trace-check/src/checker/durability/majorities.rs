@@ -90,6 +90,8 @@ pub(super) type Lacked = (u64, u64);
 #[derive(Clone, Debug, Default)]
 pub(super) struct Majorities {
     commits: BTreeMap<u64, Commit>,
+    /// For each server that lacked commits in its first log, the highest of them. It may have joined later.
+    newcomers: BTreeMap<String, u64>,
     /// The first membership that a line reported.
     first_members: Vec<BTreeSet<String>>,
     /// Whether the trace has reported another membership, or has a gap in which it could have.
@@ -103,18 +105,22 @@ impl Majorities {
     }
 
     /// Records the membership that a line reports, if it has one. The first one also applies to the
-    /// commits before it, so this reports the earliest of them that has lost its majority.
+    /// commits before it, without their newcomers. This reports the earliest of them that has lost its majority.
     pub(super) fn record_members(&mut self, members: &[BTreeSet<String>]) -> Option<TraceReason> {
         if members.is_empty() || !self.first_members.is_empty() {
             self.has_membership_changed |= !members.is_empty() && members != self.first_members;
             return None;
         }
         self.first_members = members.to_vec();
-        let (members, mut found) = (Members::from(members), None);
+        let mut found = None;
         for (index, commit) in
             self.commits.iter_mut().filter(|(_, commit)| commit.members.is_empty())
         {
-            commit.members = members.clone();
+            let was_member =
+                |name: &&String| self.newcomers.get(*name).is_none_or(|last| last < index);
+            let earlier =
+                members.iter().map(|set| set.iter().filter(was_member).cloned().collect());
+            commit.members = earlier.filter(|set: &BTreeSet<String>| !set.is_empty()).collect();
             if found.is_none() && commit.has_lost_majority(self.has_membership_changed) {
                 found = commit
                     .members_ruled_out()
@@ -123,6 +129,11 @@ impl Majorities {
             }
         }
         found
+    }
+
+    /// Records that the first log of `server` lacks the commits up to `index`.
+    pub(super) fn record_newcomer(&mut self, server: &str, index: u64) {
+        self.newcomers.entry(server.to_owned()).or_insert(index);
     }
 
     /// Returns the only membership that the trace has reported so far.

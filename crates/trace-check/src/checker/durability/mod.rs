@@ -35,7 +35,7 @@ pub(super) struct Durability {
     majorities: Majorities,
     /// The highest index that any line has shown to be committed.
     known_commit: u64,
-    /// The highest term of a [`evidence::LoadedLog`].
+    /// The highest term of an [`evidence::LoadedLog`].
     loaded_term: u64,
     order: LineOrder,
 }
@@ -127,8 +127,12 @@ impl Durability {
             (losses.has_promises, losses.has_majorities) = (has_promises, majorities.are_known());
             let earlier_commit = if is_ordered { self.known_commit } else { evidence.known_commit };
             if let Some(lacked) = lacked_commits(step, earlier_commit) {
+                if !evidence.has_shown_log {
+                    majorities.record_newcomer(step.server, lacked.1);
+                }
                 losses.majority = majorities.rule_out(step.server, lacked, &mut evidence.lacked);
             }
+            evidence.has_shown_log |= step.after.log.is_some();
             persisted::record_state(&mut evidence.disk, step);
             persisted::record_request(&mut evidence.requests, step);
             persisted::record_snapshot(&mut evidence.snapshots, step);

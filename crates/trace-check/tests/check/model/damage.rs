@@ -52,7 +52,15 @@ fn damage(file: &str, dice: &mut Dice) -> String {
             continue;
         }
         let (head, tail) = line.split_at(dice.pick(&places));
-        match dice.below(5) {
+        match dice.below(6) {
+            // A line that is split before its phrase leaves a tail without a timestamp.
+            5 => {
+                lines[nth] = line.replacen("entering ", "\nentering ", 1).replacen(
+                    " became ",
+                    " \nbecame ",
+                    1,
+                )
+            }
             0 => lines[nth] = format!("{head}\n{tail}"),
             1 => lines[nth] = format!("{head}\ndebug output\n{tail}"),
             2 => head.clone_into(&mut lines[nth]),

@@ -1,0 +1,56 @@
+//! Keeps a guess from supporting a violation.
+//!
+//! From the first line that rests on a guess, a second checker reads the trace with a gap in place of
+//! each such line. Only its violations are proofs.
+
+use super::engine::{TraceChecker, TraceViolation};
+use crate::format::LineContent;
+use crate::model::location::Position;
+use crate::model::reason::{TraceError, TraceReason};
+
+/// The violations that a line reveals, each with the position of the line at fault.
+type Found = Vec<(Position, TraceViolation)>;
+
+/// The checkers of one cluster.
+#[derive(Default)]
+pub(super) struct ClusterCheckers {
+    /// The checker that reads every line.
+    pub(super) all: TraceChecker,
+    /// The checker that skips the guesses, and the warning about the first of them.
+    certain: Option<(TraceChecker, TraceReason)>,
+}
+
+impl ClusterCheckers {
+    pub(super) fn both(&mut self) -> impl Iterator<Item = &mut TraceChecker> {
+        [&mut self.all].into_iter().chain(self.certain.as_mut().map(|(checker, _)| checker))
+    }
+
+    /// Checks a line, which rests on `guess` if there is one. Returns the proven violations, and a
+    /// warning for each of the others.
+    pub(super) fn check_line(
+        &mut self,
+        content: &LineContent,
+        guess: Option<TraceReason>,
+        at: Position,
+    ) -> Result<(Found, Vec<(Position, TraceReason)>), TraceError> {
+        if let (None, Some(guess)) = (&self.certain, &guess) {
+            self.certain = Some((self.all.clone(), guess.clone()));
+        }
+        let found = self.all.check_line(content, at)?;
+        let Some((certain, first_guess)) = &mut self.certain else {
+            return Ok((found, Vec::new()));
+        };
+        let mut proven = Vec::new();
+        match guess {
+            Some(_) => certain.skip_gap(content),
+            None => proven = certain.check_line(content, at)?,
+        }
+        certain.warnings.clear();
+        let is_proven = |rule| proven.iter().any(|(_, violation)| violation.rule.name == rule);
+        let unproven = found.iter().filter(|(_, violation)| !is_proven(violation.rule.name));
+        let warnings = unproven
+            .map(|(at, violation)| (*at, first_guess.clone().with("rule", violation.rule.name)));
+        let warnings = warnings.collect();
+        Ok((proven, warnings))
+    }
+}
