@@ -608,7 +608,7 @@ event-set-messages = Enabled: { $setting }, with up to { $value } { $value ->
        *[other] requests
     } in flight.
 event-set-ms = Enabled: { $setting }, { $value } ms.
-event-rule-disabled = The rule “{ $rule }” is disabled. { $instead }
+event-disabled = The rule “{ $rule }” is disabled. { $instead }
 event-restored = The rule “{ $rule }” is restored. { $demand }
 event-timer-set = { $server }’s election timer is set manually: it expires in { $ms } ms unless a message resets it.
 event-split =

@@ -90,9 +90,7 @@ fn operator(narrator: &Narrator<'_>, event: &OperatorEvent, step: &[Event]) -> O
             let args = [("from", (*from).into()), ("to", (*to).into())];
             Some(Explanation::new(texts.with(key!("event-link-healed"), &args)).notable())
         }
-        OperatorEvent::Broken(rule) => {
-            Some(rule_toggled(narrator, *rule, key!("event-rule-disabled")))
-        }
+        OperatorEvent::Broken(rule) => Some(rule_toggled(narrator, *rule, key!("event-disabled"))),
         OperatorEvent::Restored(rule) => {
             Some(rule_toggled(narrator, *rule, key!("event-restored")))
         }
@@ -104,11 +102,11 @@ fn operator(narrator: &Narrator<'_>, event: &OperatorEvent, step: &[Event]) -> O
         OperatorEvent::Wiped(server) => {
             wiped(*server, key!("event-wiped-voter"), key!("event-wiped"))
         }
-        OperatorEvent::DiskSet(server, Some((min, max))) => {
+        &OperatorEvent::DiskSet(server, Some((min, max))) => {
             let args =
-                [("server", (*server).into()), ("min", ms(texts, *min)), ("max", ms(texts, *max))];
+                [("server", server.into()), ("min", ms(texts, min)), ("max", ms(texts, max))];
             let text = texts.with(key!("event-disk-set"), &args);
-            Some(Explanation::new(text).about(*server).notable())
+            Some(Explanation::new(text).about(server).notable())
         }
         OperatorEvent::DiskSet(server, None) => {
             Some(about_server(key!("event-disk-reset"), *server))
