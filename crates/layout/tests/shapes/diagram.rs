@@ -641,7 +641,7 @@ fn user_input_is_escaped() {
     assert_eq!(script, None);
     let texts: Vec<&str> = xml.descendants().filter_map(|node| node.text()).collect();
     assert!(texts.contains(&"</title><script>alert(1)</script>&amp;"), "{texts:?}");
-    let request = [("said", "asks".into()), ("value", "<b>&'".into())];
+    let request = [("kind", "asks".into()), ("value", "<b>&'".into())];
     let request = Texts::english().with(key!("diagram-client-message"), &request);
     assert!(texts.contains(&request.as_str()), "{texts:?}");
     // The strip on the page is escaped too.

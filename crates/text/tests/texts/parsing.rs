@@ -71,7 +71,7 @@ fn a_translation_cannot_use_variables_that_english_lacks() {
         match Texts::from_ftl("ru", source).err() {
             Some(TextError::NoSuchArg { key, named }) => {
                 assert_eq!(key, "rejection-is-crashed");
-                assert!(["servant", "note"].contains(&&*named), "{named}");
+                assert!(["servant", "message"].contains(&&*named), "{named}");
             }
             other => panic!("{source}: {other:?}"),
         }

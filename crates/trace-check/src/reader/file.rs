@@ -98,8 +98,9 @@ fn read_log_line(
 ) -> Result<LineContent, TraceReason> {
     let damaged = || LineContent::unreadable(TraceReason::new(key!("trace-line-incomplete")));
     let is_step = format.step_phrases().iter().any(|phrase| line.contains(phrase));
+    let is_object = line.trim_start().starts_with("{\"");
     let is_open_object = line.starts_with("{\"") && !line.trim_end().ends_with('}');
-    if is_open_object || is_step && (!is_balanced(line) || has_lost_start()) {
+    if is_open_object || is_step && (!is_balanced(line) || !is_object && has_lost_start()) {
         return Ok(damaged());
     }
     let content = format.read(line, origin)?;

@@ -368,7 +368,8 @@ fn a_correct_log_is_not_accused_wherever_it_is_rotated() {
 
 #[test]
 fn a_number_in_a_files_name_is_not_always_its_server() {
-    let candidate = r#"{"event":"candidate","role":"candidate","term":1,"votedFor":0,"time":2}"#;
+    let candidate = r#"{"event":"restart","role":"follower","term":0,"votedFor":null,"time":1}
+        {"event":"candidate","role":"candidate","term":1,"votedFor":0,"time":2}"#;
     let voter = r#"{"event":"receive","from":0,"message":{"type":"RequestVote","term":1},"term":1,"votedFor":0,"time":3}"#;
     for names in [
         ["s0-8080.log", "s1-8081.log"],
