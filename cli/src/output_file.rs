@@ -10,6 +10,9 @@ use atomic_write_file::AtomicWriteFile;
 /// The directories whose entries stand for files that are already open, as `/dev/stdout` does.
 const DESCRIPTOR_DIRECTORIES: [&str; 2] = ["/dev/fd", "/proc"];
 
+/// The longest chain of symbolic links that Linux follows.
+const MAX_LINKS: usize = 40;
+
 /// An output file. The content of an ordinary one takes effect only on [`OutputFile::commit`].
 pub struct OutputFile {
     /// The path as the user typed it.
@@ -106,7 +109,8 @@ fn is_descriptor(path: &Path) -> bool {
 /// Follows symbolic links up to a descriptor or a file, which need not exist yet.
 fn link_target(path: &Path) -> PathBuf {
     let mut target = path.to_owned();
-    while let (false, Ok(link)) = (is_descriptor(&target), fs::read_link(&target)) {
+    for _ in 0..MAX_LINKS {
+        let (false, Ok(link)) = (is_descriptor(&target), fs::read_link(&target)) else { break };
         target.pop();
         target.push(link);
     }

@@ -162,3 +162,11 @@ fn a_trace_that_would_overwrite_its_script_is_named_as_it_was_typed() {
     }
     assert_eq!(fs::read(&script).ok().as_deref(), Some(SCRIPT));
 }
+
+#[cfg(unix)]
+#[test]
+fn a_loop_of_symbolic_links_is_reported() {
+    let (link, script) = (empty_dir("link-loop").join("out"), file("loop.raft", SCRIPT));
+    std::os::unix::fs::symlink("out", &link).expect("the directory is writable");
+    assert_eq!(run_cli(&["trace", &script, "--out", &link.to_string_lossy()]).code, Some(2));
+}
