@@ -172,16 +172,17 @@ fn empty_and_binary_files_are_rejected() {
         $ play TMP/empty.raft
         error: TMP/empty.raft: the file is empty; expected a script, a lesson or a saved run
         $ play TMP/slides.pdf
-        error: TMP/slides.pdf: the file is not UTF-8 text; expected a script, a lesson or a saved run
+        error: TMP/slides.pdf: the file is not UTF-8 text; if it is text, save it as UTF-8
         $ play -
         error: -: the file is empty; expected a script, a lesson or a saved run
         $ trace TMP/empty.raft
         error: TMP/empty.raft: the file is empty; expected a script, a lesson or a saved run
         $ trace TMP/slides.pdf
-        error: TMP/slides.pdf: the file is not UTF-8 text; expected a script, a lesson or a saved run
+        error: TMP/slides.pdf: the file is not UTF-8 text; if it is text, save it as UTF-8
         $ trace -
         error: -: the file is empty; expected a script, a lesson or a saved run
-    "#]].assert_eq(&["play", "trace"].map(errors).concat());
+    "#]]
+    .assert_eq(&["play", "trace"].map(errors).concat());
 }
 
 #[cfg(unix)]

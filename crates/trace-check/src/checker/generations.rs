@@ -52,6 +52,12 @@ impl Generations {
             self.uncertain.insert(step.server.clone());
         }
         self.servers.insert(step.server.clone(), (generation, step.state.term.unwrap_or(term)));
+        // A leader that has only been named so far can start over too.
+        if let Some((term, leader)) = &line.known_leader
+            && !self.is_uncertain(&step.server)
+        {
+            self.servers.entry(leader.clone()).or_insert((generation, *term));
+        }
         self.has_terms |= step.state.term.is_some();
         if generation == self.latest && line.leader(&step.server, &step.state).is_some() {
             self.open_to = None;

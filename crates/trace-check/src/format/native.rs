@@ -100,12 +100,11 @@ impl TraceFormat for NativeFormat {
         };
         let is_mentioned = !is_numbered && mentioned().any(|peer| peer == server);
         // A candidate votes for itself, which shows its name.
-        let own_vote = steps().filter(is_candidacy).find_map(|step| vote(step.json("votedFor")?)?);
-        let is_confirmed = is_author
-            || match own_vote {
-                Some(own_vote) => own_vote == server && file.is_unique(),
-                None => file.is_one_servers() && fits_peers || is_mentioned && file.is_unique(),
-            };
+        let own_votes =
+            || steps().filter(is_candidacy).filter_map(|step| vote(step.json("votedFor")?)?);
+        let fits_lines = fits_peers || own_votes().next().is_some();
+        let is_named_so = file.is_one_servers() && fits_lines || is_mentioned && file.is_unique();
+        let is_confirmed = is_author || is_named_so && own_votes().all(|own| own == server);
         (self.default_server, self.is_default_guessed) = (Some(server), !is_confirmed);
     }
 

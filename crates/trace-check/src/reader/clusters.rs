@@ -1,7 +1,7 @@
 //! Finds the clusters in application logs. Two servers are in one cluster only if the lines connect
 //! them, by a vote, a named leader or a list of peers.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use crate::format::LineContent;
 
@@ -16,6 +16,8 @@ pub(super) struct Clusters {
     parents: Vec<usize>,
     /// The name of each address whose server some file knows by its node ID.
     pub(super) names: BTreeMap<String, String>,
+    /// The node IDs that share an address with another, as unrelated servers on loopback do.
+    pub(super) contested: BTreeSet<String>,
 }
 
 impl Clusters {
@@ -25,7 +27,12 @@ impl Clusters {
         names.extend(metadata.known_leader.iter().map(|(_, leader)| leader));
         for step in observations {
             names.push(&step.server);
-            self.names.extend(metadata.address.clone().zip(Some(step.server.clone())));
+            if let Some(address) = &metadata.address
+                && let Some(other) = self.names.insert(address.clone(), step.server.clone())
+                && other != step.server
+            {
+                self.contested.extend([other, step.server.clone()]);
+            }
             names.extend(&metadata.address);
             names.extend(step.event.message().map(|message| &message.from));
             names.extend(step.state.voted_for.iter().flatten());

@@ -8,7 +8,7 @@ use decode::{
     Decoded, MAX_DECOMPRESSED_BYTES, clean_text, decode, reject_unmarked_utf16,
     without_byte_order_mark,
 };
-use text::key;
+use text::{Key, key};
 
 use super::leftovers::{Leftovers, is_boot};
 use crate::format::{
@@ -72,9 +72,11 @@ fn first_raw_lines(beginning: &str) -> Vec<String> {
 }
 
 /// Returns whether a file lists its newest line first. The servers in a trace may have unrelated
-/// clocks, so a trace needs more evidence than an application log.
+/// clocks, and a time of day starts again every night, so those need more evidence.
 fn is_newest_first(format: &dyn TraceFormat, lines: &[String]) -> bool {
-    let min_steps = if format.system().is_some() { 1 } else { 2 };
+    let has_dates =
+        lines.iter().find_map(|line| time::find(line)).is_some_and(|time| time.is_absolute());
+    let min_steps = if format.system().is_some() && has_dates { 1 } else { 2 };
     !format.has_vector_clocks()
         && time::is_newest_first(lines.iter().map(String::as_str), min_steps)
 }
@@ -157,6 +159,8 @@ pub(super) struct FileLines<'a> {
     /// The number of gaps in the current test, where lines were left out or are damaged.
     omissions: usize,
     has_gap_between_tests: bool,
+    /// The highest term or commit index so far.
+    largest_number: u64,
     has_events: bool,
 }
 
@@ -214,6 +218,7 @@ impl<'a> FileLines<'a> {
             is_reversed,
             omissions: 0,
             has_gap_between_tests: false,
+            largest_number: 0,
             has_events: false,
         })
     }
@@ -315,6 +320,9 @@ impl<'a> FileLines<'a> {
             Ok(format) => format.read_wrapped(&raw, line, origin)?,
             Err(_) => LineContent::default(),
         };
+        if let Some(damage) = self.find_damage(&content, line) {
+            content = LineContent::unreadable(TraceReason::new(damage));
+        }
         let metadata = &mut content.metadata;
         metadata.counts_as_line = is_first_step && !line.trim_start().is_empty();
         if self.records.is_unterminated
@@ -328,6 +336,27 @@ impl<'a> FileLines<'a> {
             self.rest = Some((full_line.into_owned(), start + end));
         }
         Ok(content)
+    }
+
+    /// Returns why a step cannot be trusted, although its line could be parsed.
+    fn find_damage(&mut self, content: &LineContent, line: &str) -> Option<Key> {
+        let step = content.observations.last()?;
+        let peers =
+            step.event.message().into_iter().flat_map(|message| [&message.from, &message.to]);
+        let mut names = peers.chain([&step.server]).chain(step.state.voted_for.iter().flatten());
+        // Different names can be decoded to the same replacement characters.
+        if names.any(|name| name.contains(char::REPLACEMENT_CHARACTER)) {
+            return Some(key!("trace-not-utf8"));
+        }
+        let kept = line.strip_suffix("[...]").or(self.records.is_unterminated.then_some(line));
+        let digits =
+            kept.map_or(0, |kept| kept.bytes().rev().take_while(u8::is_ascii_digit).count());
+        // A number that ends the text may have lost its last digits, if the numbers before it are longer.
+        let has_lost_digits =
+            digits > 0 && digits <= self.largest_number.saturating_add(1).ilog10() as usize;
+        self.largest_number =
+            self.largest_number.max(step.state.term.max(step.state.commit).unwrap_or_default());
+        has_lost_digits.then_some(key!("trace-line-incomplete"))
     }
 
     /// Adds what the file's earlier lines say about a line: its test, its time and the gaps before it.

@@ -270,6 +270,9 @@ impl TraceLines<'_> {
                 server.clone_from(name);
             }
             metadata.cluster = self.clusters.cluster_of(server).unwrap_or(usize::MAX);
+            if self.clusters.contested.contains(server) {
+                metadata.guess = Some(TraceReason::new(key!("trace-address-shared")));
+            }
             // The rest of a rotated log shows which server has recovered.
             let mut recoveries = self.sources.iter().flat_map(|source| &source.open_recoveries);
             if recoveries.any(|time| *time <= event.time) {

@@ -381,3 +381,12 @@ fn a_number_in_a_files_name_is_not_always_its_server() {
         assert!(outcome.summary.violations == 0 && found.contains("file’s name"), "{found}");
     }
 }
+
+#[test]
+fn servers_that_share_only_a_loopback_address_are_not_accused() {
+    let log = include_str!("../verdicts/vault-peers-json/v1.log");
+    let other = log.replace("v1", "w1").replace("Z ", "1Z ");
+    let (outcome, found) =
+        check(reader(None), &[("a.log", log.as_bytes()), ("b.log", other.as_bytes())]);
+    assert!(outcome.summary.violations == 0 && found.contains("two node IDs"), "{found}");
+}

@@ -31,7 +31,7 @@ pub(super) struct Evidence {
     /// The highest such index in a line without a term, until a later line bounds that term.
     pub(super) undated_commit: u64,
     pub(super) lacked: Lacked,
-    pub(super) has_shown_log: bool,
+    pub(super) has_had_entries: bool,
     pub(super) start: Start,
 }
 

@@ -90,7 +90,7 @@ pub(super) type Lacked = (u64, u64);
 #[derive(Clone, Debug, Default)]
 pub(super) struct Majorities {
     commits: BTreeMap<u64, Commit>,
-    /// For each server that lacked commits in its first log, the highest of them. It may have joined later.
+    /// The highest commit that each server lacked before it had any entry. It may have joined later.
     newcomers: BTreeMap<String, u64>,
     /// The first membership that a line reported.
     first_members: Vec<BTreeSet<String>>,
@@ -131,9 +131,9 @@ impl Majorities {
         found
     }
 
-    /// Records that the first log of `server` lacks the commits up to `index`.
+    /// Records that `server`, which has never had an entry, lacks the commits up to `index`.
     pub(super) fn record_newcomer(&mut self, server: &str, index: u64) {
-        self.newcomers.entry(server.to_owned()).or_insert(index);
+        self.newcomers.insert(server.to_owned(), index);
     }
 
     /// Returns the only membership that the trace has reported so far.

@@ -127,12 +127,13 @@ impl Durability {
             (losses.has_promises, losses.has_majorities) = (has_promises, majorities.are_known());
             let earlier_commit = if is_ordered { self.known_commit } else { evidence.known_commit };
             if let Some(lacked) = lacked_commits(step, earlier_commit) {
-                if !evidence.has_shown_log {
+                if !evidence.has_had_entries {
                     majorities.record_newcomer(step.server, lacked.1);
                 }
                 losses.majority = majorities.rule_out(step.server, lacked, &mut evidence.lacked);
             }
-            evidence.has_shown_log |= step.after.log.is_some();
+            evidence.has_had_entries |=
+                step.after.log.as_ref().is_some_and(|log| log.last_index() > 0);
             persisted::record_state(&mut evidence.disk, step);
             persisted::record_request(&mut evidence.requests, step);
             persisted::record_snapshot(&mut evidence.snapshots, step);
