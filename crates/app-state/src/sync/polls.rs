@@ -3,8 +3,9 @@
 
 use std::collections::BTreeSet;
 
-use cluster::{Event, EventKind, NetworkEvent};
+use cluster::{Envelope, Event, EventKind, NetworkEvent};
 use lesson::seat::Topic;
+use raft::Message;
 use room::{Client, LessonPage, Poll, RoomAction, RoomQuestion, RoomToken};
 
 use super::activity::Activity;
@@ -164,14 +165,20 @@ fn reply_question(
     // The same message with the same answer is one question, whatever else has happened on the page.
     let opening = state.lessons().open_reading()?.opening_position()?;
     let steps = state.history().branch().steps(opening..vote.position);
-    let is_alike = |event: &&Event| {
-        matches!(&event.kind, EventKind::Network(NetworkEvent::Delivered(earlier))
-            if (earlier.from, earlier.to, earlier.message.kind()) == (envelope.from, envelope.to, vote.kind))
+    let describe = |envelope: &Envelope| {
+        let is_heartbeat = matches!(&envelope.message, Message::AppendEntries(request) if request.entries.is_empty());
+        format!(
+            "{} {} {} {is_heartbeat}",
+            envelope.from,
+            envelope.to,
+            envelope.message.kind().name()
+        )
     };
+    let message = describe(envelope);
+    let is_alike = |event: &&Event| matches!(&event.kind, EventKind::Network(NetworkEvent::Delivered(earlier)) if describe(earlier) == message);
     let ordinal = steps.iter().flat_map(|step| step.events.iter()).filter(is_alike).count();
-    let (LessonPage { lesson, page }, kind) = (&vote.page, vote.kind.name());
-    let identity =
-        format!("{lesson} {page} {} {} {kind} {ordinal} {correct}", envelope.from, envelope.to);
+    let LessonPage { lesson, page } = &vote.page;
+    let identity = format!("{lesson} {page} {message} {ordinal} {correct}");
     vote.id = Some(key?.disguise_text(&identity));
     let poll = Poll { question: vote.into(), choices: choices.len() as u8, several: false };
     Some(OpenQuestion { poll, correct: [correct as u8].into(), is_shown })
