@@ -50,8 +50,8 @@ pub(super) fn draw(canvas: &mut Canvas<'_>, subject: Subject<'_>) {
     canvas.advance(at.y + REM * 1.4);
 }
 
-/// Draws a term: its election is outlined, its leader's time is filled, and any time after that
-/// leader is dotted.
+/// Draws a term: its election is outlined, its leader's time is filled, and any time with
+/// neither is dotted.
 fn term(canvas: &mut Canvas<'_>, texts: &Texts, band: &Band) {
     let (first, last) = (*band.terms.start(), *band.terms.end());
     let color = Color::Term(last);
@@ -74,8 +74,11 @@ fn term(canvas: &mut Canvas<'_>, texts: &Texts, band: &Band) {
     let dotted = Stroke::new(Color::Muted, 2.0).dashed(2.5, 4.0);
     let in_office = (band.elected, band.in_office.end.min(band.to));
     let vacancy = texts.get(key!("timeline-no-leader"));
+    // Term 0 has no election.
+    let (start_stroke, start_ink) =
+        if last == 0 { (dotted, Color::Muted) } else { (outline, color) };
     let parts = [
-        ((band.from, band.elected), Color::Background, outline, color, vec![election]),
+        ((band.from, band.elected), Color::Background, start_stroke, start_ink, vec![election]),
         (in_office, color, outline, Color::Background, vec![leader, leaders]),
         ((band.vacant, band.to), Color::Background, dotted, Color::Muted, vec![vacancy]),
     ];
