@@ -32,6 +32,9 @@ const ROOMY_LETTER_REM: f64 = 2.6;
 /// The width from which the Logs view shows all of a server's state, in rem.
 const FULL_DETAIL_REM: f64 = 60.0;
 
+/// The width below which the Logs view puts a server's role and term under its name, in rem.
+const STACKED_NAME_REM: f64 = 31.2;
+
 /// Where a table is shown.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(super) enum Placement {
@@ -118,14 +121,21 @@ impl Table {
 
     /// Returns the smallest and the largest font size of the entries, in rem.
     fn fonts(&self) -> (f64, f64) {
-        let is_roomy = self.placement == Placement::LogsView && self.width > FULL_DETAIL_REM * 0.75;
-        if is_roomy { (1.3, 4.0) } else { (1.05, f64::INFINITY) }
+        match self.placement {
+            Placement::LogsView if self.width > FULL_DETAIL_REM * 0.75 => (1.3, 4.0),
+            Placement::LogsView => (1.3, f64::INFINITY),
+            Placement::Side | Placement::ProjectedSide => (1.05, f64::INFINITY),
+        }
     }
 
     /// Returns the columns to the right of the entries, and the width that they leave for the entries.
     fn detail(&self) -> (Detail, f64) {
         let is_large = self.placement == Placement::LogsView;
-        let padding_and_names = if is_large { 8.8 } else { 3.6 };
+        let padding_and_names = match is_large {
+            true if self.width < STACKED_NAME_REM => 5.8,
+            true => 8.8,
+            false => 3.6,
+        };
         let room = |detail: Detail| self.width - padding_and_names - detail.width();
         let needed = |logs: &LogSize| logs.width(&logs.ending_at(logs.longest), self.fonts().0);
         let detail = match &self.opening {
