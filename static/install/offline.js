@@ -33,7 +33,11 @@ const offerUpdate = (registration) => {
 };
 
 const watch = (registration) => {
-  const check = () => registration.waiting && navigator.serviceWorker.controller && offerUpdate(registration);
+  const check = () => {
+    // A first worker takes control at once, and a busy browser may still list it as waiting.
+    const { controller } = navigator.serviceWorker;
+    if (registration.waiting && controller && controller !== registration.waiting) offerUpdate(registration);
+  };
   check();
   registration.addEventListener("updatefound", () => {
     registration.installing?.addEventListener("statechange", check);

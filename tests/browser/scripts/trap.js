@@ -27,7 +27,8 @@ window.trapOn = (type, property, eventName) => {
   for (const [owner, name] of outputs) {
     const original = owner[name];
     owner[name] = function (...parameters) {
-      window.afterTrap?.push(`${name} ${String(parameters[0]).slice(0, 40)}`);
+      // The offer of an update is not part of the app.
+      if (!/offline-/.test(new Error().stack)) window.afterTrap?.push(`${name} ${String(parameters[0]).slice(0, 40)}`);
       return original.apply(this, parameters);
     };
   }
