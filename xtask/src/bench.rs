@@ -14,7 +14,7 @@ use crate::{
         chromedriver::{self, Driver},
         server::StaticServer,
     },
-    dist, project, shell,
+    dist, project, shell, test,
     tools::{self, Need, toolbox::Toolbox, trunk},
 };
 
@@ -220,6 +220,9 @@ fn in_browser(toolbox: &Toolbox, name: &str) -> Result<()> {
     command.args(["bench", "--workspace", "--profile", "test", "--bench", name]);
     toolbox.add_to_path(&mut command);
     chromedriver::set_environment(&mut command, &server, &driver);
+    command
+        .env("RAFT_WORKSHOP_HOST", test::build_host()?)
+        .env("RAFT_WORKSHOP_DIST", project::dist_dir());
     shell::run(&mut command)
 }
 

@@ -1,5 +1,5 @@
-//! Measures the built page: download size, time to the first election, load time on a mobile
-//! network, CPU use during playback, and input latency.
+//! Measures the built page: download size, time to the first election, the times to load and
+//! to join a room on a mobile network, CPU use during playback, and input latency.
 //!
 //! `cargo xtask bench page` builds and serves the page and runs this benchmark in Chromium. Each
 //! result is printed as a `name: value` line, followed by its target if it has one. Timings depend
@@ -10,6 +10,8 @@
 mod driver;
 #[path = "page/interaction.rs"]
 mod interaction;
+#[path = "page/joining.rs"]
+mod joining;
 #[path = "page/phone.rs"]
 mod phone;
 #[path = "page/playback.rs"]
@@ -63,6 +65,7 @@ fn main() {
     first_election(&browser);
     let files = first_visit(&browser);
     phone::measure(&browser, &files);
+    joining::measure(&browser);
     playback::measure(&browser);
     interaction::measure(&browser);
     talk::measure(&browser);

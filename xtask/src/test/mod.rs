@@ -14,7 +14,7 @@ use std::{
     env::{self, consts::EXE_SUFFIX},
     ffi::OsString,
     fs,
-    path::Path,
+    path::{Path, PathBuf},
     process::Command,
     thread,
     time::{Duration, Instant},
@@ -575,26 +575,29 @@ fn release(session: &mut Session) -> Result<()> {
     Strictness::current().enforce(budget::check(&project::dist_dir(), &files))
 }
 
-/// Builds the CLI binary as a side effect of `cargo test --no-run`. This reuses what was compiled
-/// for the native tests, whereas `cargo build` would enable different features and recompile
-/// everything.
-fn build_host(session: &Session) -> Result<()> {
-    shell::run(&mut session.cargo(&["test", "--workspace", "--test", "program", "--no-run"]))
+/// Builds the CLI binary as a side effect of `cargo test --no-run`, and returns its path. This reuses
+/// what was compiled for the native tests, whereas `cargo build` would enable different features and
+/// recompile everything.
+///
+/// # Errors
+/// Fails if the build does.
+pub fn build_host() -> Result<PathBuf> {
+    shell::run(shell::cargo().args(["test", "--workspace", "--test", "program", "--no-run"]))?;
+    Ok(project::target_dir()?.join("debug").join(format!("{CLI_BINARY}{EXE_SUFFIX}")))
 }
 
 /// Packages the debug binary with the page, and checks that the packaged files work.
-fn release_files(session: &mut Session) -> Result<()> {
-    build_host(session)?;
+fn release_files(_: &mut Session) -> Result<()> {
+    build_host()?;
     package::smoke_test()
 }
 
 /// Returns the command that runs the browser tests, with the settings that all browsers share.
 fn browser_tests(session: &Session) -> Result<Command> {
-    build_host(session)?;
+    let host = build_host()?;
     // With `--workspace`, Cargo enables the same features as it does for the native tests, so it
     // can reuse that build.
     let mut command = session.cargo(&["test", "--workspace", "--test", "browser"]);
-    let host = project::target_dir()?.join("debug").join(format!("{CLI_BINARY}{EXE_SUFFIX}"));
     command.env("RAFT_WORKSHOP_HOST", host).env("RAFT_WORKSHOP_DIST", project::dist_dir());
     command.env("RAFT_WORKSHOP_REVEAL", tools::REVEAL.package_dir()?);
     Ok(command)

@@ -15,7 +15,7 @@ const LATENCY_MS: u32 = 150;
 const CPU_THROTTLING: u32 = 4;
 
 /// The number of times to load the page. The median is reported.
-const LOADS: usize = 3;
+pub const LOADS: usize = 3;
 
 /// The target for the first paint, in seconds.
 const PAINT_S: f64 = 1.0;
@@ -45,9 +45,7 @@ const DOWNLOAD: &str = "
 
 /// Measures the first load, which fetches the given files.
 pub fn measure(browser: &Browser, files: &[String]) {
-    browser.devtools("Network.setCacheDisabled", json!({ "cacheDisabled": true }));
-    throttle_network(browser, LATENCY_MS, BYTES_PER_S.into());
-    throttle_cpu(browser, CPU_THROTTLING);
+    emulate_phone(browser);
     let (mut paints, mut servers, mut downloads) = (Vec::new(), Vec::new(), Vec::new());
     for _ in 0..LOADS {
         open(browser, "about:blank");
@@ -61,9 +59,7 @@ pub fn measure(browser: &Browser, files: &[String]) {
         open(browser, &format!("{}service-worker.js", required_env("RAFT_WORKSHOP_URL")));
         downloads.push(browser.script::<f64>(DOWNLOAD, &[json!(files)]) / 1000.0);
     }
-    throttle_cpu(browser, 1);
-    throttle_network(browser, 0, -1);
-    browser.devtools("Network.setCacheDisabled", json!({ "cacheDisabled": false }));
+    stop_emulating(browser);
     let [paint, server, download] =
         [paints, servers, downloads].map(|mut seconds| quantile(&mut seconds, 0.5));
     print_at_most("phone, first contentful paint, s", paint, PAINT_S);
@@ -71,6 +67,20 @@ pub fn measure(browser: &Browser, files: &[String]) {
     print("phone, the same bytes on an empty page, s", download);
     print("phone, first contentful paint, relative to the empty page", paint / download);
     print("phone, main view drawn, relative to the empty page", server / download);
+}
+
+/// Disables the cache, and throttles the network and the CPU.
+pub fn emulate_phone(browser: &Browser) {
+    browser.devtools("Network.setCacheDisabled", json!({ "cacheDisabled": true }));
+    throttle_network(browser, LATENCY_MS, BYTES_PER_S.into());
+    throttle_cpu(browser, CPU_THROTTLING);
+}
+
+/// Undoes [`emulate_phone`].
+pub fn stop_emulating(browser: &Browser) {
+    throttle_cpu(browser, 1);
+    throttle_network(browser, 0, -1);
+    browser.devtools("Network.setCacheDisabled", json!({ "cacheDisabled": false }));
 }
 
 /// Throttles the network. A rate of -1 means unlimited.
