@@ -1,7 +1,7 @@
 //! The page's binary. In release builds, `cargo xtask split` moves all code that is not needed for
 //! the main view into separate files. A development build is a single WebAssembly module.
 
-use raft_workshop::app::deferred::{DEFERRED, DeferredPart, PARTICIPANT, Scope};
+use raft_workshop::app::deferred::{DEFERRED, DeferredPart, GAMES, PARTICIPANT, Scope};
 use wasm_split_helpers::SplitLoaderError;
 
 /// Returns the code that is loaded after the first paint. In a release build, only this function
@@ -18,6 +18,18 @@ fn everything() -> Result<&'static DeferredPart, SplitLoaderError> {
 #[wasm_split_helpers::wasm_split(participant, fallible)]
 fn participant() -> Result<&'static DeferredPart, SplitLoaderError> {
     Ok(&PARTICIPANT)
+}
+
+/// Returns that subset together with the games.
+#[cfg(not(debug_assertions))]
+#[wasm_split_helpers::wasm_split(player, fallible)]
+fn games() -> Result<&'static DeferredPart, SplitLoaderError> {
+    Ok(&GAMES)
+}
+
+#[cfg(debug_assertions)]
+async fn games() -> Result<&'static DeferredPart, SplitLoaderError> {
+    Ok(&GAMES)
 }
 
 #[cfg(debug_assertions)]
@@ -38,6 +50,7 @@ fn main() {
     }
     raft_workshop::run(|scope| match scope {
         Scope::Participant => Box::pin(async { participant().await.ok() }),
+        Scope::Games => Box::pin(async { games().await.ok() }),
         Scope::Everything => Box::pin(async { everything().await.ok() }),
     });
 }

@@ -12,11 +12,11 @@
     delete instances[file];
     throw error;
   });
-  // Loads an entry point and the shared module, then calls the function at index `callback` of the function table.
-  const loader = (entry) => async (callback, data) => {
+  // Loads an entry point and the shared modules, then calls the function at index `callback` of the function table.
+  const loader = (...files) => async (callback, data) => {
     let isLoaded = false;
     try {
-      await Promise.all(["page_deferred.wasm", entry].map(instantiate));
+      await Promise.all(["page_deferred.wasm", ...files].map(instantiate));
       isLoaded = true;
       dispatchEvent(new Event("deferred-loaded"));
     } catch (error) {
@@ -26,6 +26,7 @@
   };
   return {
     __wasm_split_load_participant: loader("page_participant.wasm"),
-    __wasm_split_load_tools: loader("page_tools.wasm"),
+    __wasm_split_load_player: loader("page_games.wasm", "page_player.wasm"),
+    __wasm_split_load_tools: loader("page_games.wasm", "page_tools.wasm"),
   };
 })()

@@ -61,10 +61,15 @@ pub fn run(fetch: Fetch) {
 
 /// Replaces the loading screen with an element to render into. The app cannot use the body as its
 /// root: the trace viewer is a second Yew app inside the body, and clicks in the viewer would reach
-/// this app too.
+/// this app too. On the way to a room, the loading screen stays until the room
+/// [takes over](loading_screen::hand_over).
 fn create_root() -> Option<web_sys::Element> {
     let document = web_sys::window()?.document()?;
     let root = document.create_element("div").ok()?;
-    document.body()?.replace_children_with_node_1(&root);
+    if start::is_joining_room() {
+        document.body()?.prepend_with_node_1(&root).ok()?;
+    } else {
+        document.body()?.replace_children_with_node_1(&root);
+    }
     Some(root)
 }

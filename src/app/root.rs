@@ -2,6 +2,7 @@
 
 use std::rc::Rc;
 
+use app_state::sync::Activity;
 use app_state::{AppState, Panel as OpenPanel, UiAction};
 use raft::Config;
 use share::View;
@@ -11,8 +12,8 @@ use yew::prelude::*;
 
 use crate::app::controls::{RevealToggle, action_bar, embedded_action_bar};
 use crate::app::deferred::{
-    BackgroundProps, Deferred, DeferredState, LoadError, Part, Provided, Scope, Source,
-    use_deferred,
+    BackgroundProps, Deferred, DeferredState, LoadError, Part, Provided, ProvidedTools, Scope,
+    Source, ToolsProps, use_deferred, use_prefetch,
 };
 use crate::app::header::{Header, HeaderProps};
 use crate::app::script_bar::ScriptBarProps;
@@ -95,12 +96,21 @@ pub fn App(props: &AppProps) -> Html {
         embedded: props.embedded,
         onprovide,
     };
-    let Provided { library, planning, presenter, room, open_file } = Provided::clone(&provided);
+    let provided_tools = use_state_eq(ProvidedTools::default);
+    let tools = ToolsProps {
+        background: background.clone(),
+        onprovide: use_callback(provided_tools.setter(), |tools, setter| setter.set(tools)),
+    };
+    let Provided { library, room } = Provided::clone(&provided);
+    let ProvidedTools { planning, presenter, open_file } = ProvidedTools::clone(&provided_tools);
     shortcuts::use_keys(&shared, &state, &presenter, props.embedded);
     let (room_code, room_role) = (room.code(), room.role());
     let is_guest = room.is_guest() && !room.is_attempting_challenge(&state);
-    let needed = needed_code(&state, is_guest || room.is_starting());
+    let needed = needed_code(&state, &room, is_guest);
     let (deferred, fetch) = use_deferred(props.deferred, needed, &props.texts);
+    // On a slow network, the games would delay the lessons.
+    let can_vote = room.is_caught_up() && (library.catalog.is_some() || !room.needs_lessons());
+    use_prefetch(props.deferred, can_vote.then_some(Scope::Games));
     let (players, warning) = (Rc::new(room.players(&shared)), room.warning());
     let drop_handlers = file_drop::use_drop_handlers(&open_file);
     let painter = use_painter(&state, &shared, &clock);
@@ -137,6 +147,7 @@ pub fn App(props: &AppProps) -> Html {
                     <p class="deferred" role="alert">{ shared.text(warning) }</p>
                 }
                 { part(Part::Background(background)) }
+                if *provided != Provided::default() { { part(Part::Tools(tools)) } }
                 if !props.embedded && !is_guest { { top_section(state.calm(), &texts, presenter.is_projected, onlanguage.clone(), fetch) } }
                 { main_section(&state, &frozen, options, &painter) }
                 if props.embedded {
@@ -148,6 +159,8 @@ pub fn App(props: &AppProps) -> Html {
                         painter: painter.clone(),
                         onlanguage,
                         panel: part(Part::Panel(AppState::clone(&state))),
+                        seat_panel: part(Part::ParticipantSeat(AppState::clone(&state))),
+                        games: part(Part::GameScreens),
                     }))) }
                 } else {
                     { side_and_timeline(&state, &frozen, &painter, &texts) }
@@ -172,9 +185,19 @@ pub fn App(props: &AppProps) -> Html {
 }
 
 /// Returns how much of the deferred code the page needs to show this state.
-fn needed_code(state: &AppState, may_be_guest: bool) -> Scope {
+fn needed_code(state: &AppState, room: &RoomState, is_guest: bool) -> Scope {
     let uses_tool = state.ui().panel().is_some() || state.ui().view() == View::Diagram;
-    if may_be_guest && !uses_tool { Scope::Participant } else { Scope::Everything }
+    let may_be_guest = is_guest || room.is_starting();
+    let plays = matches!(room.role(), Some(RoomRole::Seat(_)));
+    let shows_games = matches!(
+        room.activity(),
+        Some(Activity::Game(_) | Activity::Discussion(_) | Activity::Summary)
+    );
+    match (may_be_guest && !uses_tool, plays || shows_games) {
+        (false, _) => Scope::Everything,
+        (true, false) => Scope::Participant,
+        (true, true) => Scope::Games,
+    }
 }
 
 /// Returns the CSS classes that determine the page's layout.

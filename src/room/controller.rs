@@ -88,6 +88,12 @@ impl RoomState {
         self.version == 0
     }
 
+    /// Returns whether this tab is in a room and has received its state.
+    #[must_use]
+    pub fn is_caught_up(&self) -> bool {
+        self.client().is_some_and(|client| client.is_member() && client.is_caught_up())
+    }
+
     /// Returns the room's current activity, or `None` if this tab has not joined a room.
     #[must_use]
     pub fn activity(&self) -> Option<Activity> {
@@ -401,6 +407,11 @@ impl RoomState {
 
     /// Joins the room with this code. `name` is the participant's display name.
     pub fn join(&self, code: &str, name: &str) {
+        self.enter_as(code, name.trim());
+        name.clone_into(&mut self.tab.get_mut().typed_name);
+    }
+
+    fn enter_as(&self, code: &str, name: &str) {
         let code: String =
             text::to_half_width(code).chars().filter(|c| c.is_alphanumeric()).collect();
         let code = code.to_uppercase();
@@ -410,7 +421,17 @@ impl RoomState {
         if code.is_empty() {
             return self.tab.leave(Some(RoomError::Host(HostError::NoSuchRoom)));
         }
-        let name = name.trim();
+        // The tab may have returned to this room by itself while the form was being filled in.
+        let is_presenter = self
+            .client()
+            .filter(|client| client.code() == code)
+            .map(|client| client.is_presenter());
+        if let Some(is_presenter) = is_presenter.filter(|_| self.role().is_some()) {
+            if !is_presenter && !name.is_empty() {
+                self.ask(RoomAction::Rename { name: name.to_owned() });
+            }
+            return;
+        }
         let newcomer = || Client::newcomer(random_token(), &code, name);
         let mut client = take_offered_membership(&code).unwrap_or_else(newcomer);
         // The host ignores the name of a member who returns.
@@ -419,6 +440,11 @@ impl RoomState {
         }
         self.tab.enter(client, None);
         self.tab.get_mut().invited = Some(code);
+    }
+
+    /// Returns the name with which this tab last tried to join.
+    pub(super) fn typed_name(&self) -> String {
+        self.tab.get().typed_name.clone()
     }
 
     /// Submits an action to the room.

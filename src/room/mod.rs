@@ -47,6 +47,7 @@ pub use self::controller::{RoomRole, RoomState, use_room};
 pub use self::exam::ExamSheet;
 pub use self::lobby::{Lobby, LobbyProps};
 pub(crate) use self::membership::ROOM_PARAM;
-pub use self::participant::{ParticipantView, ParticipantViewProps, joining_screen};
+pub use self::participant::{ParticipantView, ParticipantViewProps};
+pub use self::phone::GameScreens;
 pub use self::plan::{room_offer, use_room_plan};
 pub use self::question::{ReplyAnswers, poll_slots};

@@ -16,7 +16,6 @@ use super::labels::{group_waiting_text, retention_notice};
 use super::phone::{Identity, full_screen, lesson_seat, notice};
 use super::question::SharedPage;
 use crate::inspector::history::HistorySection;
-use crate::seat::seat_panel;
 use crate::stage::paint::Painter;
 use crate::status::banner::assumptions_banner;
 use crate::status::safety::indicators;
@@ -38,6 +37,10 @@ pub struct ParticipantViewProps {
     pub onlanguage: Callback<Locale>,
     /// The open side panel. A direct call would add the panels to every participant's download.
     pub panel: Html,
+    /// The questions for the participant's server, which are downloaded with the games.
+    pub seat_panel: Html,
+    /// The [`GameScreens`](super::GameScreens), which are downloaded after joining.
+    pub games: Html,
 }
 
 /// Renders a full-screen phone view when one is needed, for example during a game or a poll.
@@ -46,7 +49,7 @@ pub struct ParticipantViewProps {
 pub fn ParticipantView(props: &ParticipantViewProps) -> Html {
     let shared = use_shared();
     let room = use_context::<RoomState>().unwrap_or_default();
-    let ParticipantViewProps { state, painter, onlanguage, panel } = props;
+    let ParticipantViewProps { state, painter, onlanguage, panel, seat_panel, games } = props;
     let role = room.role();
     use_wake_lock(role.is_some() && !room.is_over());
     let is_prompted =
@@ -55,7 +58,7 @@ pub fn ParticipantView(props: &ParticipantViewProps) -> Html {
     if room.activity().is_some() && room.session().is_some_and(|session| session.is_joining()) {
         return joining_screen(&shared, room.is_disconnected());
     }
-    if let Some(screen) = full_screen(&room, state, is_prompted, onlanguage) {
+    if let Some(screen) = full_screen(&room, state, is_prompted, onlanguage, games) {
         return screen;
     }
     let cluster = state.cluster();
@@ -82,7 +85,7 @@ pub fn ParticipantView(props: &ParticipantViewProps) -> Html {
                 }
                 if state.room().presenter_time().is_none() { <FollowButton /> }
                 if state.ui().panel().is_some_and(app_state::Panel::is_read_only) { { panel.clone() } }
-                { seat_panel(state) }
+                { seat_panel.clone() }
                 if let Some(RoomRole::Seat(seat)) = role {
                     <Outbox cluster={cluster.clone()} {seat} />
                 }
@@ -101,7 +104,7 @@ pub fn ParticipantView(props: &ParticipantViewProps) -> Html {
 }
 
 /// Renders the screen that replaces the page until the participant's view is ready.
-pub fn joining_screen(shared: &Shared, is_disconnected: bool) -> Html {
+fn joining_screen(shared: &Shared, is_disconnected: bool) -> Html {
     let status = if is_disconnected { key!("room-lost") } else { key!("room-joining") };
     html! { <div class="phone"><p class="phone-center" role="status">{ shared.text(status) }</p></div> }
 }

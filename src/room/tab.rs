@@ -52,6 +52,8 @@ pub(super) struct TabState {
     /// The code of the room to join. It comes from the URL, or the user typed it in. It is empty
     /// until they have done so.
     pub(super) invited: Option<String>,
+    /// The name with which this tab last tried to join.
+    pub(super) typed_name: String,
     version: u64,
     changed: Option<UseStateSetter<u64>>,
 }

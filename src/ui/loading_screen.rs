@@ -34,6 +34,12 @@ pub(crate) fn show_error(error: FetchError, file: &str) {
     let _ = fail(error.name(), file, status);
 }
 
+/// Removes the loading screen of a room. If the participant has used its form, that happens once they
+/// submit it, and `join` then gets the code and the name.
+pub(crate) fn hand_over(join: impl FnOnce(String, String) + 'static) {
+    let _ = hand_over_to(&Closure::once_into_js(join));
+}
+
 /// Makes a panic in this binary cover the window with its message and a Reload button.
 pub(crate) fn report_panics() {
     yew::set_custom_panic_hook(Box::new(|panic| drop(stop(&panic.to_string()))));
@@ -46,4 +52,7 @@ extern "C" {
 
     #[wasm_bindgen(catch, js_namespace = opening)]
     fn stop(error: &str) -> Result<(), JsValue>;
+
+    #[wasm_bindgen(catch, js_namespace = opening, js_name = handOver)]
+    fn hand_over_to(join: &JsValue) -> Result<(), JsValue>;
 }

@@ -28,6 +28,7 @@ mod host;
 mod hosting;
 mod input_counts;
 mod inspector;
+mod joining;
 mod keyboard;
 mod languages;
 mod layout;

@@ -104,10 +104,15 @@ pub fn use_deferred(
         _ => Status::Loading,
     };
     let (set_code, set_failed, texts) = (code.setter(), has_failed.setter(), texts.clone());
-    use_effect_with(status == Status::Loading, move |&is_loading| {
-        if let (true, Source::Remote(fetch, _)) = (is_loading, source) {
+    // More may be needed by the time that a download ends, so the loaded code is a dependency too.
+    use_effect_with((status, *code), move |&(status, loaded)| {
+        if status == Status::Loaded {
+            set_failed.set(false);
+        } else if let (Status::Loading, Source::Remote(fetch, _)) = (status, source) {
+            // Only a participant starts with some of the code, and everyone else needs all of it.
+            let scope = if loaded.is_some() { needed } else { Scope::Everything };
             spawn_local(async move {
-                match fetch_with_texts(fetch, Scope::Everything, &texts).await {
+                match fetch_with_texts(fetch, scope, &texts).await {
                     None => set_failed.set(true),
                     code => set_code.set(code),
                 }
@@ -116,4 +121,14 @@ pub fn use_deferred(
     });
     let set_failed = has_failed.setter();
     (DeferredState { code: *code, status }, Callback::from(move |_| set_failed.set(false)))
+}
+
+/// Downloads code before it is needed. A failure goes unreported, because [`use_deferred`] tries again.
+#[hook]
+pub fn use_prefetch(source: Source, scope: Option<Scope>) {
+    use_effect_with(scope, move |&scope| {
+        if let (Some(scope), Source::Remote(fetch, _)) = (scope, source) {
+            spawn_local(async move { _ = fetch(scope).await });
+        }
+    });
 }

@@ -1,6 +1,7 @@
 //! The deferred code, which is everything that the main view does not need: the diagram, the
 //! panels, lessons, the role-play, the print view and background tasks. This code is fetched as
-//! soon as the cluster is on screen. A participant in a room fetches only [`PARTICIPANT`] at first.
+//! soon as the cluster is on screen. A participant in a room fetches only [`PARTICIPANT`] at first,
+//! and [`GAMES`] once they have joined.
 //!
 //! In a release build, everything reachable only from [`DEFERRED`] goes into separate files. Code
 //! that runs before the first paint must therefore never refer to a deferred component directly. To
@@ -13,10 +14,10 @@ mod part;
 use text::key;
 use yew::prelude::*;
 
-pub use self::background::{BackgroundProps, Provided};
+pub use self::background::{BackgroundProps, Provided, ProvidedTools, ToolsProps};
 use self::fetch::Status;
-pub use self::fetch::{DeferredState, Fetch, Source, fetch_with_texts, use_deferred};
-pub use self::part::{DEFERRED, DeferredPart, PARTICIPANT, Part, Scope};
+pub use self::fetch::{DeferredState, Fetch, Source, fetch_with_texts, use_deferred, use_prefetch};
+pub use self::part::{DEFERRED, DeferredPart, GAMES, PARTICIPANT, Part, Scope};
 use crate::ui::button::Button;
 use crate::ui::shared::use_shared;
 

@@ -4,7 +4,7 @@
 use app_state::{AppState, Notice};
 use yew::prelude::*;
 
-use super::background::{Background, BackgroundProps};
+use super::background::{Background, BackgroundProps, Tools, ToolsProps};
 use crate::app::header::HeaderProps;
 use crate::app::projector::ProjectorHeader;
 use crate::app::script_bar::{ScriptBar, ScriptBarProps};
@@ -19,8 +19,8 @@ use crate::panels::FromHere;
 use crate::panels::panel;
 use crate::print::{PrintView, PrintViewProps};
 use crate::room::{
-    ExamSheet, Lobby, LobbyProps, ParticipantView, ParticipantViewProps, ReplyAnswers, poll_slots,
-    room_offer,
+    ExamSheet, GameScreens, Lobby, LobbyProps, ParticipantView, ParticipantViewProps, ReplyAnswers,
+    poll_slots, room_offer,
 };
 use crate::search::rules::{RuleGroup, RuleGroupProps};
 use crate::search::walkthrough::walkthrough;
@@ -30,8 +30,10 @@ use crate::talk::talk_bar;
 /// An amount of deferred code. Each scope includes the ones before it.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
 pub enum Scope {
-    /// The code that a participant needs to join a room, vote and play.
+    /// The code that a participant needs to join a room, follow it and vote.
     Participant,
+    /// The code with which a participant plays, attempts a challenge and sees their results.
+    Games,
     /// All of the code.
     Everything,
 }
@@ -62,6 +64,13 @@ pub static PARTICIPANT: DeferredPart = DeferredPart {
     requested_run: start::requested_run,
 };
 
+/// The root of the code for a participant's games, with the same restriction.
+pub static GAMES: DeferredPart = DeferredPart {
+    scope: Scope::Games,
+    render: Part::render_for_games,
+    requested_run: start::requested_run,
+};
+
 impl PartialEq for DeferredPart {
     fn eq(&self, other: &Self) -> bool {
         self.scope == other.scope
@@ -73,6 +82,8 @@ impl PartialEq for DeferredPart {
 pub enum Part {
     /// The background tasks.
     Background(BackgroundProps),
+    /// The background tasks that a participant does not need.
+    Tools(ToolsProps),
     /// The warning that the browser cannot store the learner's progress.
     UnsavedWarning,
     /// The button that starts a new run, with the reason why it is disabled.
@@ -93,6 +104,10 @@ pub enum Part {
     Lobby(LobbyProps),
     /// A participant's view of a room.
     Participant(Box<ParticipantViewProps>),
+    /// A participant's view of a game, of its discussion or of the results.
+    GameScreens,
+    /// The questions for the server that a participant plays in a lesson.
+    ParticipantSeat(AppState),
     /// The overview of the active lesson plan.
     PlanOverview(AppState),
     /// The current page of a lesson, or the offer of the tour.
@@ -124,18 +139,32 @@ impl Part {
         match self {
             Self::Background(props) => Some(html! { <Background ..props /> }),
             Self::Participant(props) => Some(html! { <ParticipantView ..*props /> }),
+            _ => None,
+        }
+    }
+
+    fn render_for_games(self) -> Option<Html> {
+        match self {
+            Self::GameScreens => Some(html! { <GameScreens /> }),
+            Self::ParticipantSeat(state) => Some(seat_panel(&state)),
             // A participant attempts a challenge in the lesson player.
             Self::Lesson(state) => Some(lesson_page(&state, poll_slots())),
             Self::Roles(state) => Some(role_strip(&state)),
-            _ => None,
+            _ => self.render_for_participant(),
         }
     }
 
     fn render(self) -> Option<Html> {
         Some(match self {
-            Self::Background(_) | Self::Participant(_) | Self::Lesson(_) | Self::Roles(_) => {
-                return self.render_for_participant();
+            Self::Background(_)
+            | Self::Participant(_)
+            | Self::GameScreens
+            | Self::ParticipantSeat(_)
+            | Self::Lesson(_)
+            | Self::Roles(_) => {
+                return self.render_for_games();
             }
+            Self::Tools(props) => html! { <Tools ..props /> },
             Self::FromHere(reason) => html! { <FromHere {reason} /> },
             Self::UnsavedWarning => html! { <UnsavedWarning /> },
             Self::Diagram(props) => html! { <Diagram ..props /> },
@@ -166,6 +195,7 @@ impl Part {
             | Self::Exam
             | Self::Experiment
             | Self::Lobby(_)
+            | Self::GameScreens
             | Self::PlanOverview(_)
             | Self::PrintView(_) => true,
             Self::Walkthrough(state) => state.ui().searched_rules().is_some(),
@@ -175,6 +205,8 @@ impl Part {
             Self::Projector(_)
             | Self::Participant(_)
             | Self::Background(_)
+            | Self::Tools(_)
+            | Self::ParticipantSeat(_)
             | Self::UnsavedWarning
             | Self::FromHere(_)
             | Self::Lesson(_)

@@ -18,6 +18,12 @@ pub(super) fn JoinScreen() -> Html {
     let room = use_context::<RoomState>().unwrap_or_default();
     let name = use_state_eq(String::new);
     let code = use_state_eq(|| room.invited().unwrap_or_default());
+    // Show what was submitted on the loading screen, in case it needs a correction.
+    let (set_name, set_code) = (name.setter(), code.setter());
+    use_effect_with((room.typed_name(), room.invited()), move |(name, code)| {
+        set_name.set(name.clone());
+        set_code.set(code.clone().unwrap_or_default());
+    });
     let edit = |text: &UseStateHandle<String>| {
         let text = text.setter();
         move |event: InputEvent| text.set(event.target_unchecked_into::<HtmlInputElement>().value())

@@ -39,12 +39,11 @@ pub(super) fn full_screen(
     state: &AppState,
     is_prompted: bool,
     onlanguage: &Callback<Locale>,
+    games: &Html,
 ) -> Option<Html> {
     let screen = match room.activity() {
         None => html! { <JoinScreen /> },
-        Some(Activity::Summary) => html! { <ResultScreen /> },
-        Some(Activity::Game(round)) => html! { <GameScreen key={round} /> },
-        Some(Activity::Discussion(_)) => html! { <DiscussionScreen /> },
+        Some(Activity::Summary | Activity::Game(_) | Activity::Discussion(_)) => games.clone(),
         Some(Activity::Vote) if !is_prompted => html! { <VoteScreen state={state.clone()} /> },
         Some(Activity::Stage | Activity::Vote | Activity::Challenge) if room.has_replay_error() => {
             html! { <WaitingScreen /> }
@@ -58,6 +57,17 @@ pub(super) fn full_screen(
             { screen }
         </ContextProvider<LanguageChoice>>
     })
+}
+
+/// Renders a participant's view of a game, of its discussion or of the results.
+#[component]
+pub fn GameScreens() -> Html {
+    match use_context::<RoomState>().and_then(|room| room.activity()) {
+        Some(Activity::Summary) => html! { <ResultScreen /> },
+        Some(Activity::Game(round)) => html! { <GameScreen key={round} /> },
+        Some(Activity::Discussion(_)) => html! { <DiscussionScreen /> },
+        _ => html! {},
+    }
 }
 
 /// Renders the lesson page alone, because this tab's cluster is not the room's.

@@ -24,12 +24,14 @@ use crate::{
 /// The script that fetches the deferred modules. It is inlined into the `wasm-bindgen` glue code.
 const LOADER: &str = "static/deferred.js";
 
-/// The splitter's name and our name for each module. `deferred` is the code that both entry points
-/// reach, so `participant` is little more than an entry point.
-const MODULES: [(&str, &str); 4] = [
+/// The splitter's name and our name for each module. `deferred` is the code that all three entry points
+/// reach, and `games` is that of the last two, so `participant` and `player` are little more than entry points.
+const MODULES: [(&str, &str); 6] = [
     ("page_bg", "bg"),
-    ("chunk_3", "deferred"),
+    ("chunk_4", "deferred"),
+    ("chunk_5", "games"),
     ("split_participant", "participant"),
+    ("split_player", "player"),
     ("split_tools", "tools"),
 ];
 
