@@ -32,10 +32,25 @@ fn last_number(name: &str) -> Option<u64> {
     numbers(name).next_back()?.parse().ok()
 }
 
-/// Returns a name without the suffixes that rotating or copying a file adds, such as `.log.1`.
+/// Returns a name without the suffixes that rotating or copying a file adds, as in `.log.1` or `node2-old`.
 fn without_suffixes(name: &str) -> &str {
     let start = name.rfind(['/', '\\']).map_or(0, |slash| slash + 1);
-    &name[..name[start..].find(['.', '#']).map_or(name.len(), |dot| start + dot)]
+    let file = &name[start..];
+    let after_number = |digit: usize| {
+        file.len() - file[digit..].trim_start_matches(|symbol: char| symbol.is_ascii_digit()).len()
+    };
+    let digit = file.find(|symbol: char| symbol.is_ascii_digit());
+    let end = digit.filter(|digit| is_server_word(&file[..*digit])).map(after_number);
+    &name[..start + end.or(file.find(['.', '#'])).unwrap_or(file.len())]
+}
+
+fn is_server_word(word: &str) -> bool {
+    SERVER_WORDS.iter().any(|known| word.trim_end_matches(['-', '_']).eq_ignore_ascii_case(known))
+}
+
+/// Returns whether `name` is `base`, perhaps followed by a separator and more text.
+fn extends(name: &str, base: &str) -> bool {
+    name.strip_prefix(base).is_some_and(|rest| !rest.starts_with(char::is_alphanumeric))
 }
 
 impl FileName {
@@ -47,16 +62,16 @@ impl FileName {
     /// Returns whether no other file could be an earlier or a later part of this one.
     pub(super) fn is_unique(&self) -> bool {
         let own = without_suffixes(&self.own);
-        self.all.iter().filter(|name| without_suffixes(name) == own).count() == 1
+        let others = self.all.iter().map(|name| without_suffixes(name));
+        others.filter(|other| extends(other, own) || extends(own, other)).count() == 1
     }
 
     /// Returns whether the file holds all lines of one server and no others: it is one of several, or
     /// is named so. A long number may be a date, which would make the file one part of a log.
     pub(super) fn is_one_servers(&self) -> bool {
         let name = self.own.rsplit(['/', '\\']).next().unwrap_or_default();
-        let word = word(name).trim_end_matches(['-', '_']);
-        let is_server_word = SERVER_WORDS.iter().any(|known| word.eq_ignore_ascii_case(known));
-        let is_named_so = self.all.len() > 1 || is_server_word && self.number().is_some();
+        let is_named_so =
+            self.all.len() > 1 || is_server_word(word(name)) && self.number().is_some();
         is_named_so && self.is_unique() && numbers(name).all(|digits| digits.len() <= MAX_DIGITS)
     }
 

@@ -10,7 +10,7 @@ use serde::{Deserialize, Serialize};
 use super::file_name::FileName;
 use crate::input::go_test::{TestId, TestResult};
 use crate::model::observation::{
-    Observation, ObservedMessage, ObservedRole, ObservedRpc, ObservedState,
+    Observation, ObservedEvent, ObservedMessage, ObservedRole, ObservedRpc, ObservedState,
 };
 use crate::model::options::{TraceOption, TraceOptions};
 use crate::model::reason::TraceReason;
@@ -103,6 +103,8 @@ pub(crate) struct LineMetadata {
     pub(crate) cluster: usize,
     /// The recovery that the server has gone through since its previous line.
     pub(crate) recovery: Option<Recovery>,
+    /// Whether the line's timestamp lacks its year or its day.
+    pub(crate) lacks_date: bool,
     /// Whether the line reports a recovery, which a later step of its server carries.
     pub(crate) announces_recovery: bool,
     /// The address in the line, if its server is known by another name.
@@ -227,6 +229,26 @@ impl Notice {
 }
 
 impl LineContent {
+    /// Returns the names in the line: those of its group, its servers and its requests.
+    pub(crate) fn names(&self) -> impl Iterator<Item = &str> {
+        let mut names: Vec<&String> =
+            self.metadata.group.iter().chain(&self.metadata.instance).collect();
+        for Observation { server, event, state } in &self.observations {
+            names.push(server);
+            names.extend(
+                event.message().into_iter().flat_map(|message| [&message.from, &message.to]),
+            );
+            names.extend(state.voted_for.iter().flatten().chain(state.members.iter().flatten()));
+            if let ObservedEvent::Applied(request, _)
+            | ObservedEvent::ReadReceived(request)
+            | ObservedEvent::Answered(request, _) = event
+            {
+                names.push(request);
+            }
+        }
+        names.into_iter().map(String::as_str)
+    }
+
     /// Returns a placeholder for a line whose event is buffered until the end of the file.
     pub(super) fn buffered() -> Self {
         LineMetadata { is_buffered: true, ..LineMetadata::default() }.into()

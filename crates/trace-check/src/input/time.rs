@@ -248,7 +248,7 @@ pub(crate) struct Clock {
     now: Option<f64>,
     /// The orders of [`DateOrder::ALL`] in which some ambiguous date does not exist.
     ruled_out: [bool; 3],
-    /// Whether it is unclear which of two timestamps is the earlier.
+    /// Whether the remaining orders disagree about which of two dates is the earlier.
     pub(crate) is_order_guessed: bool,
     /// The previous ambiguous date, and the time at which that day was taken to begin.
     day: Option<(AmbiguousDate, f64)>,
@@ -322,13 +322,6 @@ impl Clock {
                 time + wraps(time, DAY) as f64 * DAY
             }
         };
-        // After a long step back, the next day or year is as likely as an earlier part of the log.
-        let max_step_back = match date {
-            Date::WithoutYear(..) => YEAR / 12.0,
-            Date::Missing => DAY / 12.0,
-            Date::Full(..) | Date::Ambiguous(_) | Date::Number => f64::INFINITY,
-        };
-        self.is_order_guessed |= now.is_some_and(|now| now - time > max_step_back);
         self.now = Some(time);
         time
     }

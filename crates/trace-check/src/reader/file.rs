@@ -159,8 +159,8 @@ pub(super) struct FileLines<'a> {
     /// The number of gaps in the current test, where lines were left out or are damaged.
     omissions: usize,
     has_gap_between_tests: bool,
-    /// The highest term or commit index so far.
-    largest_number: u64,
+    /// The highest term and the highest commit index so far.
+    largest_numbers: [Option<u64>; 2],
     has_events: bool,
 }
 
@@ -218,7 +218,7 @@ impl<'a> FileLines<'a> {
             is_reversed,
             omissions: 0,
             has_gap_between_tests: false,
-            largest_number: 0,
+            largest_numbers: [None; 2],
             has_events: false,
         })
     }
@@ -341,22 +341,27 @@ impl<'a> FileLines<'a> {
     /// Returns why a step cannot be trusted, although its line could be parsed.
     fn find_damage(&mut self, content: &LineContent, line: &str) -> Option<Key> {
         let step = content.observations.last()?;
-        let peers =
-            step.event.message().into_iter().flat_map(|message| [&message.from, &message.to]);
-        let mut names = peers.chain([&step.server]).chain(step.state.voted_for.iter().flatten());
         // Different names can be decoded to the same replacement characters.
-        if names.any(|name| name.contains(char::REPLACEMENT_CHARACTER)) {
+        let is_garbled = |text: &str| text.contains(char::REPLACEMENT_CHARACTER);
+        if is_garbled(line) && content.names().any(is_garbled) {
             return Some(key!("trace-not-utf8"));
         }
-        let kept = line.strip_suffix("[...]").or(self.records.is_unterminated.then_some(line));
-        let digits =
-            kept.map_or(0, |kept| kept.bytes().rev().take_while(u8::is_ascii_digit).count());
-        // A number that ends the text may have lost its last digits, if the numbers before it are longer.
-        let has_lost_digits =
-            digits > 0 && digits <= self.largest_number.saturating_add(1).ilog10() as usize;
-        self.largest_number =
-            self.largest_number.max(step.state.term.max(step.state.commit).unwrap_or_default());
-        has_lost_digits.then_some(key!("trace-line-incomplete"))
+        let numbers = [step.state.term, step.state.commit];
+        let earlier = self.largest_numbers;
+        self.largest_numbers = [0, 1].map(|nth| earlier[nth].max(numbers[nth]));
+        let marked = ["[...]", "...", "…"].iter().find_map(|marker| line.strip_suffix(marker));
+        let text = marked.unwrap_or(line).trim_end();
+        let digits = &text[text.trim_end_matches(|symbol: char| symbol.is_ascii_digit()).len()..];
+        let last: u64 = digits.parse().ok()?;
+        // A number that ends a cut text may have lost digits, if it is shorter than it was before.
+        let is_shorter = |(number, earlier): (&Option<u64>, Option<u64>)| {
+            let is_long =
+                |earlier: u64| earlier.saturating_add(1).ilog10() as usize >= digits.len();
+            *number == Some(last) && earlier.map_or(self.is_merged, is_long)
+        };
+        let is_cut = (marked.is_some() || self.records.is_unterminated)
+            && numbers.iter().zip(earlier).any(is_shorter);
+        (is_cut || self.records.is_followed_by_digits()).then_some(key!("trace-line-incomplete"))
     }
 
     /// Adds what the file's earlier lines say about a line: its test, its time and the gaps before it.
@@ -406,6 +411,7 @@ impl<'a> FileLines<'a> {
                     None => None,
                 };
                 self.time = timestamp.map(|it| self.clock.read(it)).or(self.time);
+                metadata.lacks_date = timestamp.is_some_and(|timestamp| !timestamp.is_absolute());
                 if self.clock.is_order_guessed && (self.time.is_some() || self.is_reversed) {
                     metadata.guess = Some(TraceReason::new(key!("trace-dates-guessed")));
                 }

@@ -16,7 +16,7 @@ use text::key;
 use self::clusters::Clusters;
 use self::file::FileLines;
 pub use self::file::{SNIFF_BYTES, decode_prefix, is_known};
-use self::order::{Duplicates, TimedEvent};
+use self::order::{Duplicates, Parts, TimedEvent};
 use crate::format::{FileName, LineContent, LineOrigin, Notice, ParsedLine, PatternSet, Recovery};
 use crate::input::time::{self, Clock};
 use crate::model::options::TraceOptions;
@@ -97,9 +97,18 @@ impl TraceReader {
             clock.read(timestamp);
         }
         sources.iter_mut().for_each(|source| source.lines.clock = clock);
-        let (duplicates, clusters) = Default::default();
+        let (duplicates, parts, clusters) = Default::default();
         let Self { options, expects_etcd, .. } = self;
-        Ok(TraceLines { sources, duplicates, clusters, bytes, options, expects_etcd, patterns })
+        Ok(TraceLines {
+            sources,
+            duplicates,
+            parts,
+            clusters,
+            bytes,
+            options,
+            expects_etcd,
+            patterns,
+        })
     }
 }
 
@@ -216,6 +225,7 @@ impl<'a> Source<'a> {
 pub(crate) struct TraceLines<'a> {
     sources: Vec<Source<'a>>,
     duplicates: Duplicates,
+    parts: Parts,
     clusters: Clusters,
     bytes: Rc<Cell<u64>>,
     /// The options that override the trace's own.
@@ -285,6 +295,8 @@ impl TraceLines<'_> {
             content.metadata.consumed = None;
             content.metadata.notices =
                 vec![Notice::Remark(TraceReason::new(key!("trace-duplicates-skipped")))];
+        } else if self.parts.record(&event) {
+            event.line.1.metadata.guess = Some(TraceReason::new(key!("trace-dates-guessed")));
         }
         Ok(Some(event.line))
     }

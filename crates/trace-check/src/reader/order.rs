@@ -129,3 +129,37 @@ impl Duplicates {
         *count <= reported
     }
 }
+
+/// Notices when the order of the parts of a server's log is a guess. A part is a file or a segment.
+#[derive(Default)]
+pub(super) struct Parts {
+    /// The latest event of each server, by its name and its group.
+    latest: BTreeMap<String, BTreeMap<Option<String>, Latest>>,
+}
+
+#[derive(Default)]
+struct Latest {
+    /// The file and the segment.
+    part: Option<(usize, usize)>,
+    term: Option<u64>,
+    is_order_guessed: bool,
+}
+
+impl Parts {
+    /// Records an event, and returns whether its server's order is a guess by now. Call this in time order.
+    pub(super) fn record(&mut self, event: &TimedEvent) -> bool {
+        let (origin, content) = &event.line;
+        let step = &content.observations[0];
+        let groups = self.latest.entry(step.server.clone()).or_default();
+        let latest = groups.entry(content.metadata.group.clone()).or_default();
+        let part = (origin.file, event.segment);
+        if let Some((file, _)) = latest.part.replace(part).filter(|earlier| *earlier != part) {
+            // If sorting a file has made a term go back, its clock may have gone back instead.
+            let goes_back = step.state.term.is_none_or(|term| Some(term) < latest.term);
+            latest.is_order_guessed |=
+                content.metadata.lacks_date || file == origin.file && goes_back;
+        }
+        latest.term = step.state.term.or(latest.term);
+        latest.is_order_guessed
+    }
+}

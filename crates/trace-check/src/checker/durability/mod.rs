@@ -132,6 +132,7 @@ impl Durability {
                 }
                 losses.majority = majorities.rule_out(step.server, lacked, &mut evidence.lacked);
             }
+            evidence.has_had_entries |= step.after.commit.max(step.applied_index()) > Some(0);
             evidence.has_had_entries |=
                 step.after.log.as_ref().is_some_and(|log| log.last_index() > 0);
             persisted::record_state(&mut evidence.disk, step);
