@@ -60,7 +60,7 @@ impl FileName {
     }
 
     /// Returns whether no other file could be an earlier or a later part of this one.
-    pub(super) fn is_unique(&self) -> bool {
+    pub(crate) fn is_unique(&self) -> bool {
         let own = without_suffixes(&self.own);
         let others = self.all.iter().map(|name| without_suffixes(name));
         others.filter(|other| extends(other, own) || extends(own, other)).count() == 1

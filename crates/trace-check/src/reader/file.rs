@@ -354,10 +354,11 @@ impl<'a> FileLines<'a> {
         let digits = &text[text.trim_end_matches(|symbol: char| symbol.is_ascii_digit()).len()..];
         let last: u64 = digits.parse().ok()?;
         // A number that ends a cut text may have lost digits, if it is shorter than it was before.
+        // The earlier lines of a rotated log are in another file.
         let is_shorter = |(number, earlier): (&Option<u64>, Option<u64>)| {
             let is_long =
                 |earlier: u64| earlier.saturating_add(1).ilog10() as usize >= digits.len();
-            *number == Some(last) && earlier.map_or(self.is_merged, is_long)
+            *number == Some(last) && earlier.map_or_else(|| !self.name.is_unique(), is_long)
         };
         let is_cut = (marked.is_some() || self.records.is_unterminated)
             && numbers.iter().zip(earlier).any(is_shorter);

@@ -158,7 +158,7 @@ fn dates_whose_order_is_unknown_support_no_violation() {
 #[test]
 fn a_time_keeps_its_half_of_the_day() {
     let times = ["12:30:00 AM", "01:00:00 AM", "11:00:00 AM", "12:30:00 PM", "01:00:00 PM"];
-    let lines = (1..).zip(times).map(|(term, time)| format!("1/2/2025 {time} S1 term {term}"));
+    let lines = (1..).zip(times).map(|(term, time)| format!("1/2/2025 {time} S1 term {term}\n"));
     let lines: Vec<String> = lines.collect();
     let files: Vec<&str> = lines.iter().rev().map(String::as_str).collect();
     assert_eq!(findings(Some("state S{server} term {term}"), &files), "");
