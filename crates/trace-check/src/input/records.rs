@@ -113,11 +113,10 @@ impl<R: BufRead> Records<R> {
         Ok(!self.record.is_empty())
     }
 
-    /// Returns whether the next line has only digits, like the rest of a number that was split.
-    pub(crate) fn is_followed_by_digits(&mut self) -> bool {
+    /// Returns the next line without consuming it, as far as it is buffered.
+    pub(crate) fn peek_line(&mut self) -> &[u8] {
         let next = self.source.fill_buf().unwrap_or_default();
-        let digits = next.iter().take_while(|byte| byte.is_ascii_digit()).count();
-        digits > 0 && next.get(digits).is_none_or(|byte| matches!(byte, b'\r' | b'\n'))
+        next[..memchr(b'\n', next).unwrap_or(next.len())].trim_ascii()
     }
 }
 

@@ -360,9 +360,11 @@ impl<'a> FileLines<'a> {
                 |earlier: u64| earlier.saturating_add(1).ilog10() as usize >= digits.len();
             *number == Some(last) && earlier.map_or_else(|| !self.name.is_unique(), is_long)
         };
-        let is_cut = (marked.is_some() || self.records.is_unterminated)
-            && numbers.iter().zip(earlier).any(is_shorter);
-        (is_cut || self.records.is_followed_by_digits()).then_some(key!("trace-line-incomplete"))
+        let is_shorter = numbers.iter().zip(earlier).any(is_shorter);
+        let (is_unterminated, next) = (self.records.is_unterminated, self.records.peek_line());
+        let is_cut = marked.is_some() || is_unterminated || next == b"[...]";
+        let is_split = !next.is_empty() && next.iter().all(u8::is_ascii_digit);
+        (is_cut && is_shorter || is_split).then_some(key!("trace-line-incomplete"))
     }
 
     /// Adds what the file's earlier lines say about a line: its test, its time and the gaps before it.
