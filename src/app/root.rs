@@ -13,7 +13,7 @@ use yew::prelude::*;
 use crate::app::controls::{RevealToggle, action_bar, embedded_action_bar};
 use crate::app::deferred::{
     BackgroundProps, Deferred, DeferredState, LoadError, Part, Provided, ProvidedTools, Scope,
-    Source, ToolsProps, use_deferred, use_prefetch,
+    Source, ToolsProps, use_deferred,
 };
 use crate::app::header::{Header, HeaderProps};
 use crate::app::script_bar::ScriptBarProps;
@@ -107,10 +107,9 @@ pub fn App(props: &AppProps) -> Html {
     let (room_code, room_role) = (room.code(), room.role());
     let is_guest = room.is_guest() && !room.is_attempting_challenge(&state);
     let needed = needed_code(&state, &room, is_guest);
-    let (deferred, fetch) = use_deferred(props.deferred, needed, &props.texts);
     // On a slow network, the games would delay the lessons.
     let can_vote = room.is_caught_up() && (library.catalog.is_some() || !room.needs_lessons());
-    use_prefetch(props.deferred, can_vote.then_some(Scope::Games));
+    let (deferred, fetch) = use_deferred(props.deferred, needed, can_vote, &props.texts);
     let (players, warning) = (Rc::new(room.players(&shared)), room.warning());
     let drop_handlers = file_drop::use_drop_handlers(&open_file);
     let painter = use_painter(&state, &shared, &clock);

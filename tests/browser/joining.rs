@@ -4,7 +4,7 @@ use crate::accessibility;
 use crate::catalog::t;
 use crate::host::RoomHost;
 use crate::page::{PHONE, Page};
-use crate::room::{open_room, room_status, wait_for_participants};
+use crate::room::{enter_room, open_room, room_status, wait_for_participants};
 
 /// A script that keeps the app from starting until `startApp` is called.
 const HOLD_APP: &str = "
@@ -96,4 +96,24 @@ fn a_reload_keeps_the_name_and_an_untouched_form_passes_on_the_focus() {
     phone.press(&["A", "n", "n"]);
     phone.navigate("?lang=en&room=CCCCCC");
     assert_eq!([field(&phone, "name"), field(&phone, "code")], ["Ann", "CCCCCC"]);
+}
+
+#[test]
+fn a_failed_download_of_the_games_is_silent_and_is_retried() {
+    let host = RoomHost::start();
+    let (_presenter, code) = open_room(&host, "seed=7");
+    let phone = Page::visit(&host.url, PHONE, &format!("lang=en&room={code}"));
+    phone.script::<()>(
+        "const ask = fetch;
+         window.failures = 0;
+         window.fetch = (what, how) => String(what).endsWith('_games.wasm') && ++failures < 3
+             ? Promise.resolve(new Response('', { status: 503 })) : ask(what, how);",
+        &[],
+    );
+    let phone = enter_room(phone, "Ann");
+    phone.until("the games have arrived", |page| {
+        assert_eq!(page.count(".deferred"), 0);
+        page.script("return failures >= 3;", &[])
+    });
+    phone.browser_errors();
 }

@@ -91,6 +91,7 @@ impl DeferredState {
 pub fn use_deferred(
     source: Source,
     needed: Scope,
+    prefetches_games: bool,
     texts: &Rc<Texts>,
 ) -> (DeferredState, Callback<MouseEvent>) {
     let code = use_state_eq(|| match source {
@@ -104,31 +105,29 @@ pub fn use_deferred(
         _ => Status::Loading,
     };
     let (set_code, set_failed, texts) = (code.setter(), has_failed.setter(), texts.clone());
-    // More may be needed by the time that a download ends, so the loaded code is a dependency too.
-    use_effect_with((status, *code), move |&(status, loaded)| {
-        if status == Status::Loaded {
-            set_failed.set(false);
-        } else if let (Status::Loading, Source::Remote(fetch, _)) = (status, source) {
-            // Only a participant starts with some of the code, and everyone else needs all of it.
-            let scope = if loaded.is_some() { needed } else { Scope::Everything };
-            spawn_local(async move {
-                match fetch_with_texts(fetch, scope, &texts).await {
-                    None => set_failed.set(true),
-                    code => set_code.set(code),
-                }
-            });
-        }
-    });
+    // Only a participant starts with some of the code. They get the rest one scope at a time.
+    let next = match code.map(|code| code.scope) {
+        Some(Scope::Participant) => Scope::Games,
+        _ => Scope::Everything,
+    };
+    let is_wanted = status == Status::Loading || prefetches_games && next == Scope::Games;
+    // A download ahead of need is not reported if it fails, and starts again.
+    let is_retry_due = *has_failed && status == Status::Loaded;
+    use_effect_with(
+        (is_wanted && !*has_failed, is_retry_due, next),
+        move |&(is_wanted, is_retry_due, scope)| {
+            if is_retry_due {
+                set_failed.set(false);
+            } else if let (true, Source::Remote(fetch, _)) = (is_wanted, source) {
+                spawn_local(async move {
+                    match fetch_with_texts(fetch, scope, &texts).await {
+                        None => set_failed.set(true),
+                        code => set_code.set(code),
+                    }
+                });
+            }
+        },
+    );
     let set_failed = has_failed.setter();
     (DeferredState { code: *code, status }, Callback::from(move |_| set_failed.set(false)))
-}
-
-/// Downloads code before it is needed. A failure goes unreported, because [`use_deferred`] tries again.
-#[hook]
-pub fn use_prefetch(source: Source, scope: Option<Scope>) {
-    use_effect_with(scope, move |&scope| {
-        if let (Some(scope), Source::Remote(fetch, _)) = (scope, source) {
-            spawn_local(async move { _ = fetch(scope).await });
-        }
-    });
 }

@@ -16,7 +16,7 @@ use yew::prelude::*;
 
 pub use self::background::{BackgroundProps, Provided, ProvidedTools, ToolsProps};
 use self::fetch::Status;
-pub use self::fetch::{DeferredState, Fetch, Source, fetch_with_texts, use_deferred, use_prefetch};
+pub use self::fetch::{DeferredState, Fetch, Source, fetch_with_texts, use_deferred};
 pub use self::part::{DEFERRED, DeferredPart, GAMES, PARTICIPANT, Part, Scope};
 use crate::ui::button::Button;
 use crate::ui::shared::use_shared;

@@ -198,6 +198,7 @@ impl Part {
             | Self::GameScreens
             | Self::PlanOverview(_)
             | Self::PrintView(_) => true,
+            Self::ParticipantSeat(state) => state.playback().prompt().is_some(),
             Self::Walkthrough(state) => state.ui().searched_rules().is_some(),
             Self::Panel(state) => state.ui().panel().is_some_and(|panel| !panel.covers_stage()),
             // The user cannot open a lesson, act as a server or run a script until the deferred
@@ -206,7 +207,6 @@ impl Part {
             | Self::Participant(_)
             | Self::Background(_)
             | Self::Tools(_)
-            | Self::ParticipantSeat(_)
             | Self::UnsavedWarning
             | Self::FromHere(_)
             | Self::Lesson(_)
