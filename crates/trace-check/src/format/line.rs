@@ -103,7 +103,7 @@ pub(crate) struct LineMetadata {
     pub(crate) cluster: usize,
     /// The recovery that the server has gone through since its previous line.
     pub(crate) recovery: Option<Recovery>,
-    /// Whether the line's timestamp lacks its year or its day.
+    /// Whether the line has no timestamp with a year and a day.
     pub(crate) lacks_date: bool,
     /// Whether the line reports a recovery, which a later step of its server carries.
     pub(crate) announces_recovery: bool,

@@ -1,6 +1,7 @@
 //! Reads one file: decodes it, splits it into lines, detects its format and parses each line.
 
 use std::borrow::Cow;
+use std::collections::BTreeMap;
 use std::io::{self, BufReader, Cursor, Read};
 use std::{mem, str};
 
@@ -12,13 +13,14 @@ use text::{Key, key};
 
 use super::leftovers::{Leftovers, is_boot};
 use crate::format::{
-    FileName, LineContent, LineOrigin, Notice, ParsedLine, System, TraceFormat, detect_format,
-    detect_line_format, guess_format,
+    FileName, LineContent, LineOrigin, MAX_NAMES, Notice, ParsedLine, System, TraceFormat,
+    detect_format, detect_line_format, guess_format,
 };
 use crate::input::go_test::{self, TestResult, TestTracker};
 use crate::input::records::{MAX_LINE_BYTES, MAX_REVERSED_BYTES, Records};
 use crate::input::time::{self, AmbiguousDate, Clock};
 use crate::input::wrappers;
+use crate::model::digest::digest;
 use crate::model::observation::ObservedEvent;
 use crate::model::reason::{TraceError, TraceReason};
 
@@ -159,8 +161,8 @@ pub(super) struct FileLines<'a> {
     /// The number of gaps in the current test, where lines were left out or are damaged.
     omissions: usize,
     has_gap_between_tests: bool,
-    /// The highest term and the highest commit index so far.
-    largest_numbers: [Option<u64>; 2],
+    /// The latest number that has ended a line, by the digest of the word before it.
+    last_numbers: BTreeMap<u64, u64>,
     has_events: bool,
 }
 
@@ -218,7 +220,7 @@ impl<'a> FileLines<'a> {
             is_reversed,
             omissions: 0,
             has_gap_between_tests: false,
-            largest_numbers: [None; 2],
+            last_numbers: BTreeMap::new(),
             has_events: false,
         })
     }
@@ -346,25 +348,35 @@ impl<'a> FileLines<'a> {
         if is_garbled(line) && content.names().any(is_garbled) {
             return Some(key!("trace-not-utf8"));
         }
-        let numbers = [step.state.term, step.state.commit];
-        let earlier = self.largest_numbers;
-        self.largest_numbers = [0, 1].map(|nth| earlier[nth].max(numbers[nth]));
+        // A line that lacks its line break runs into the date of the next.
+        let is_glued =
+            |term: &u64| ["-", "/"].iter().any(|mark| line.contains(&format!("{term}{mark}")));
+        let is_glued = step.state.term.filter(|term| *term >= 1_000 && is_glued(term)).is_some();
+        let is_cut = is_glued && self.system().is_some() || self.has_cut_number(line);
+        is_cut.then_some(key!("trace-line-incomplete"))
+    }
+
+    /// Returns whether a line ends in a number that has lost some digits.
+    fn has_cut_number(&mut self, line: &str) -> bool {
         let marked = ["[...]", "...", "…"].iter().find_map(|marker| line.strip_suffix(marker));
         let text = marked.unwrap_or(line).trim_end();
-        let digits = &text[text.trim_end_matches(|symbol: char| symbol.is_ascii_digit()).len()..];
-        let last: u64 = digits.parse().ok()?;
-        // A number that ends a cut text may have lost digits, if it is shorter than it was before.
-        // The earlier lines of a rotated log are in another file.
-        let is_shorter = |(number, earlier): (&Option<u64>, Option<u64>)| {
-            let is_long =
-                |earlier: u64| earlier.saturating_add(1).ilog10() as usize >= digits.len();
-            *number == Some(last) && earlier.map_or_else(|| !self.name.is_unique(), is_long)
-        };
-        let is_shorter = numbers.iter().zip(earlier).any(is_shorter);
-        let (is_unterminated, next) = (self.records.is_unterminated, self.records.peek_line());
-        let is_cut = marked.is_some() || is_unterminated || next == b"[...]";
-        let is_split = !next.is_empty() && next.iter().all(u8::is_ascii_digit);
-        (is_cut && is_shorter || is_split).then_some(key!("trace-line-incomplete"))
+        let before = text.trim_end_matches(|symbol: char| symbol.is_ascii_digit());
+        let Ok(number) = text[before.len()..].parse::<u64>() else { return false };
+        // Many whole files lack the last line break, so that needs a second sign: the same word has had a
+        // longer number. The earlier lines of a rotated log are in another file.
+        let word = digest(before.trim_end().rsplit(' ').next());
+        let earlier = self.last_numbers.get(&word).copied();
+        if earlier.is_some() || self.last_numbers.len() < MAX_NAMES {
+            self.last_numbers.insert(word, number);
+        }
+        let is_longer = |earlier: u64| earlier.saturating_add(1).ilog10() > number.max(1).ilog10();
+        let is_shorter = || earlier.map_or_else(|| !self.name.is_unique(), is_longer);
+        let is_unterminated = self.records.is_unterminated;
+        let next = String::from_utf8_lossy(self.records.peek_line());
+        let is_number = |text: &str| text.parse::<u64>().is_ok();
+        let may_continue =
+            wrappers::marks_omission(&next) || next.split(' ').next().is_some_and(is_number);
+        marked.is_some() || is_number(&next) || (is_unterminated || may_continue) && is_shorter()
     }
 
     /// Adds what the file's earlier lines say about a line: its test, its time and the gaps before it.
@@ -414,7 +426,7 @@ impl<'a> FileLines<'a> {
                     None => None,
                 };
                 self.time = timestamp.map(|it| self.clock.read(it)).or(self.time);
-                metadata.lacks_date = timestamp.is_some_and(|timestamp| !timestamp.is_absolute());
+                metadata.lacks_date = timestamp.is_none_or(|timestamp| !timestamp.is_absolute());
                 if self.clock.is_order_guessed && (self.time.is_some() || self.is_reversed) {
                     metadata.guess = Some(TraceReason::new(key!("trace-dates-guessed")));
                 }

@@ -139,8 +139,8 @@ pub(super) struct Parts {
 
 #[derive(Default)]
 struct Latest {
-    /// The file and the segment.
-    part: Option<(usize, usize)>,
+    /// The files and segments so far, in order.
+    parts: Vec<(usize, usize)>,
     term: Option<u64>,
     is_order_guessed: bool,
 }
@@ -153,11 +153,14 @@ impl Parts {
         let groups = self.latest.entry(step.server.clone()).or_default();
         let latest = groups.entry(content.metadata.group.clone()).or_default();
         let part = (origin.file, event.segment);
-        if let Some((file, _)) = latest.part.replace(part).filter(|earlier| *earlier != part) {
-            // If sorting a file has made a term go back, its clock may have gone back instead.
+        if !latest.is_order_guessed && latest.parts.last() != Some(&part) {
+            // If sorting has made a term go back or has mixed two parts, the clock may have gone back instead.
             let goes_back = step.state.term.is_none_or(|term| Some(term) < latest.term);
-            latest.is_order_guessed |=
-                content.metadata.lacks_date || file == origin.file && goes_back;
+            let is_sorted = |(file, _): &(usize, usize)| *file == origin.file;
+            latest.is_order_guessed = !latest.parts.is_empty() && content.metadata.lacks_date
+                || latest.parts.iter().any(is_sorted) && goes_back;
+            latest.parts.retain(|earlier| *earlier != part);
+            latest.parts.push(part);
         }
         latest.term = step.state.term.or(latest.term);
         latest.is_order_guessed
