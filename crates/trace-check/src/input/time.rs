@@ -88,6 +88,10 @@ pub(crate) fn ambiguous_dates(text: &str) -> Vec<AmbiguousDate> {
 }
 
 impl Timestamp<'_> {
+    pub(crate) fn lacks_day(&self) -> bool {
+        self.date == Date::Missing
+    }
+
     /// Returns whether the timestamp identifies an instant without the help of other lines.
     pub(crate) fn is_absolute(&self) -> bool {
         matches!(self.date, Date::Full(..) | Date::Ambiguous(_) | Date::Number)
@@ -105,6 +109,20 @@ pub(crate) fn find(line: &str) -> Option<Timestamp<'_>> {
         let first = times.next()?;
         let second = times.next().filter(|it| it.is_absolute() && !first.is_absolute());
         Some(second.unwrap_or(first))
+    })
+}
+
+/// Returns whether a timestamp directly follows a digit, as when a line has run into the next.
+pub(crate) fn follows_digit(line: &str) -> bool {
+    let bytes = line.as_bytes();
+    let has_shape_at =
+        |at: Option<usize>, shape| at.is_some_and(|at| has_shape(&bytes[at..], shape));
+    memchr_iter(b':', bytes).any(|colon| {
+        let is_time =
+            has_shape_at(colon.checked_sub(2), "00:00:00") && bytes.get(colon + 6) != Some(&b':');
+        let has_long_year =
+            ["00000-00-00", "00000/00/00"].map(|date| has_shape_at(colon.checked_sub(14), date));
+        is_time && (has_shape_at(colon.checked_sub(3), "0") || has_long_year.contains(&true))
     })
 }
 

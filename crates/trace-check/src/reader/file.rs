@@ -161,8 +161,8 @@ pub(super) struct FileLines<'a> {
     /// The number of gaps in the current test, where lines were left out or are damaged.
     omissions: usize,
     has_gap_between_tests: bool,
-    /// The latest number that has ended a line, by the digest of the word before it.
-    last_numbers: BTreeMap<u64, u64>,
+    /// The largest number that has ended a line, by the digest of the word before it.
+    largest_numbers: BTreeMap<u64, u64>,
     has_events: bool,
 }
 
@@ -220,7 +220,7 @@ impl<'a> FileLines<'a> {
             is_reversed,
             omissions: 0,
             has_gap_between_tests: false,
-            last_numbers: BTreeMap::new(),
+            largest_numbers: BTreeMap::new(),
             has_events: false,
         })
     }
@@ -342,17 +342,14 @@ impl<'a> FileLines<'a> {
 
     /// Returns why a step cannot be trusted, although its line could be parsed.
     fn find_damage(&mut self, content: &LineContent, line: &str) -> Option<Key> {
-        let step = content.observations.last()?;
+        content.observations.last()?;
         // Different names can be decoded to the same replacement characters.
         let is_garbled = |text: &str| text.contains(char::REPLACEMENT_CHARACTER);
         if is_garbled(line) && content.names().any(is_garbled) {
             return Some(key!("trace-not-utf8"));
         }
-        // A line that lacks its line break runs into the date of the next.
-        let is_glued =
-            |term: &u64| ["-", "/"].iter().any(|mark| line.contains(&format!("{term}{mark}")));
-        let is_glued = step.state.term.filter(|term| *term >= 1_000 && is_glued(term)).is_some();
-        let is_cut = is_glued && self.system().is_some() || self.has_cut_number(line);
+        let is_glued = !line.trim_end().ends_with('}') && time::follows_digit(line);
+        let is_cut = self.has_cut_number(line) || is_glued;
         is_cut.then_some(key!("trace-line-incomplete"))
     }
 
@@ -365,9 +362,9 @@ impl<'a> FileLines<'a> {
         // Many whole files lack the last line break, so that needs a second sign: the same word has had a
         // longer number. The earlier lines of a rotated log are in another file.
         let word = digest(before.trim_end().rsplit(' ').next());
-        let earlier = self.last_numbers.get(&word).copied();
-        if earlier.is_some() || self.last_numbers.len() < MAX_NAMES {
-            self.last_numbers.insert(word, number);
+        let earlier = self.largest_numbers.get(&word).copied();
+        if earlier.is_some() || self.largest_numbers.len() < MAX_NAMES {
+            self.largest_numbers.insert(word, number.max(earlier.unwrap_or_default()));
         }
         let is_longer = |earlier: u64| earlier.saturating_add(1).ilog10() > number.max(1).ilog10();
         let is_shorter = || earlier.map_or_else(|| !self.name.is_unique(), is_longer);
@@ -376,7 +373,8 @@ impl<'a> FileLines<'a> {
         let is_number = |text: &str| text.parse::<u64>().is_ok();
         let may_continue =
             wrappers::marks_omission(&next) || next.split(' ').next().is_some_and(is_number);
-        marked.is_some() || is_number(&next) || (is_unterminated || may_continue) && is_shorter()
+        let may_be_cut = marked.is_some() || is_unterminated || may_continue;
+        line.ends_with("[...]") || is_number(&next) || may_be_cut && is_shorter()
     }
 
     /// Adds what the file's earlier lines say about a line: its test, its time and the gaps before it.
@@ -427,7 +425,11 @@ impl<'a> FileLines<'a> {
                 };
                 self.time = timestamp.map(|it| self.clock.read(it)).or(self.time);
                 metadata.lacks_date = timestamp.is_none_or(|timestamp| !timestamp.is_absolute());
-                if self.clock.is_order_guessed && (self.time.is_some() || self.is_reversed) {
+                let is_reversal_guessed = self.is_reversed
+                    && time::find(raw).is_some_and(|timestamp| timestamp.lacks_day());
+                if is_reversal_guessed
+                    || self.clock.is_order_guessed && (self.time.is_some() || self.is_reversed)
+                {
                     metadata.guess = Some(TraceReason::new(key!("trace-dates-guessed")));
                 }
             }

@@ -198,7 +198,8 @@ impl<'a> Source<'a> {
                 Ok(Some((line, _))) if line.1.observations.is_empty() => return Ok(Some(line)),
                 Ok(Some((line, time))) => {
                     let segment_start = *self.start.get_or_insert(time);
-                    let event = TimedEvent { line, time, segment: 0, segment_start };
+                    let event =
+                        TimedEvent { line, time, segment: 0, segment_start, is_adjusted: false };
                     match self.lines.system() {
                         Some(_) => self.unsorted.push(event),
                         None => self.ready.push_back(event),

@@ -25,6 +25,8 @@ pub(super) struct TimedEvent {
     /// The time at which that segment begins. If timestamps are coarse, two segments can have
     /// events at the same time, and those of the older segment come first.
     pub(super) segment_start: f64,
+    /// Whether the time went back, and we assumed that the clock was adjusted.
+    pub(super) is_adjusted: bool,
 }
 
 impl TimedEvent {
@@ -58,6 +60,7 @@ pub(super) fn sort(events: &mut [TimedEvent]) -> bool {
             (*first, *latest) = (time, time);
             (segment, segment_start) = (segment + 1, time);
         }
+        event.is_adjusted = time < *latest - MAX_JITTER;
         *latest = latest.max(time);
         (event.time, event.segment, event.segment_start) = (*latest, segment, segment_start);
     }
@@ -139,9 +142,12 @@ pub(super) struct Parts {
 
 #[derive(Default)]
 struct Latest {
-    /// The files and segments so far, in order.
-    parts: Vec<(usize, usize)>,
+    /// The file and the segment.
+    part: Option<(usize, usize)>,
+    time: f64,
     term: Option<u64>,
+    /// Whether a part has begun that may belong before the previous one, and has yet to show a term.
+    is_new_part_doubtful: bool,
     is_order_guessed: bool,
 }
 
@@ -153,16 +159,19 @@ impl Parts {
         let groups = self.latest.entry(step.server.clone()).or_default();
         let latest = groups.entry(content.metadata.group.clone()).or_default();
         let part = (origin.file, event.segment);
-        if !latest.is_order_guessed && latest.parts.last() != Some(&part) {
-            // If sorting has made a term go back or has mixed two parts, the clock may have gone back instead.
-            let goes_back = step.state.term.is_none_or(|term| Some(term) < latest.term);
-            let is_sorted = |(file, _): &(usize, usize)| *file == origin.file;
-            latest.is_order_guessed = !latest.parts.is_empty() && content.metadata.lacks_date
-                || latest.parts.iter().any(is_sorted) && goes_back;
-            latest.parts.retain(|earlier| *earlier != part);
-            latest.parts.push(part);
+        if let Some((file, _)) = latest.part.replace(part).filter(|earlier| *earlier != part) {
+            latest.is_order_guessed |= content.metadata.lacks_date || event.time == latest.time;
+            latest.is_new_part_doubtful =
+                file == origin.file || event.time - latest.time <= MAX_CLOCK_STEP;
         }
-        latest.term = step.state.term.or(latest.term);
+        if let Some(term) = step.state.term {
+            // If the term goes back between two parts, the clock may have gone back instead.
+            let is_doubtful = std::mem::take(&mut latest.is_new_part_doubtful);
+            latest.is_order_guessed |= is_doubtful && latest.term > Some(term);
+            latest.term = Some(term);
+        }
+        latest.time = event.time;
+        latest.is_order_guessed |= event.is_adjusted;
         latest.is_order_guessed
     }
 }

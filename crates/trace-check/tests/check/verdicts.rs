@@ -395,8 +395,14 @@ fn servers_that_share_only_a_loopback_address_are_not_accused() {
 fn a_cut_number_supports_no_violation_in_any_field() {
     let patterns = "commit S{server} term {term} commit {commit}\napply S{server} applied {index}";
     let start = "S1 term 2 commit 125\nS1 applied 123\nS1 applied 124\nS1 applied 12";
-    for (end, count) in [("", "0"), ("[...]\n", "0"), ("\n...\n", "0"), ("\n5\n", "0"), ("\n", "1")]
-    {
+    for (end, count) in [
+        ("", "0"),
+        ("[...]\n", "0"),
+        ("\n...\n", "0"),
+        ("\n5\n", "0"),
+        ("\n", "1"),
+        ("0...\n", "1"),
+    ] {
         let log = format!("{start}{end}");
         assert_verdict(Some(patterns), &[("f", log.as_bytes())], count, &log);
     }
