@@ -20,7 +20,8 @@ use super::connection::{ConnectionEvent, now_ms};
 use super::ended;
 use super::labels::name_by_id;
 use super::membership::{
-    ROOM_PARAM, forget_presenter, stored_presenter, take_offered_membership, withdraw_offer,
+    ROOM_PARAM, discard_form, forget_presenter, stored_presenter, take_offered_membership,
+    withdraw_offer,
 };
 use super::tab::{Tab, random_token};
 use super::watch::Watch;
@@ -470,6 +471,7 @@ impl RoomState {
 
     /// Leaves the room and discards its results and any invitation.
     pub fn leave(&self) {
+        discard_form();
         self.tab.get_mut().invited = None;
         set_query_param(ROOM_PARAM, None);
         self.client().into_iter().for_each(|client| ended::discard(&client));
@@ -529,6 +531,7 @@ pub fn use_room(shared: &Shared, current: &Callback<(), AppState>, embedded: boo
     let code = room.code().filter(|_| room.is_guest());
     use_effect_with(code, |code| {
         if code.is_some() {
+            discard_form();
             set_query_param(ROOM_PARAM, code.clone());
         }
     });

@@ -16,6 +16,9 @@ use crate::ui::storage::Area;
 /// The session storage key for the tab's membership.
 const TAB_KEY: &str = "raft-workshop-room";
 
+/// The session storage key for what was typed into the form in `index.html`.
+const FORM_KEY: &str = "raft-workshop-join-form";
+
 /// The local storage key for the membership that a closed tab has offered.
 const CLOSED_TAB_KEY: &str = "raft-workshop-room-left";
 
@@ -52,6 +55,11 @@ pub(super) fn save_membership(membership: Option<(&Client, Option<usize>)>) {
         Some(text) => _ = Area::Tab.set(TAB_KEY, &text),
         None => Area::Tab.remove(TAB_KEY),
     }
+}
+
+/// Discards what was typed on the loading screen, which a reload would otherwise restore.
+pub(super) fn discard_form() {
+    Area::Tab.remove(FORM_KEY);
 }
 
 /// Offers this tab's membership to the next tab that opens the room. `is_closed` is `true` if the

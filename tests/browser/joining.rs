@@ -67,6 +67,8 @@ fn a_wrong_code_keeps_what_was_typed_on_the_loading_screen() {
     start_app(&phone);
     phone.until("the error is shown", |page| page.texts(".room-notice").concat() != "");
     assert_eq!([field(&phone, "name"), field(&phone, "code")], ["Ann", "AAAAAA"]);
+    phone.navigate("?lang=en&room=AAAAAA");
+    assert_eq!(field(&phone, "name"), "Ann");
 }
 
 #[test]
