@@ -18,6 +18,7 @@ use super::line::{LineContent, LineOrigin, TraceFormat};
 use super::native::NativeFormat;
 use super::regex::{MAX_PATTERN_BYTES, compile};
 use super::shiviz::{self, ShiVizFormat};
+use crate::input::time;
 use crate::model::reason::{TraceError, TraceReason};
 
 /// The maximum size of a pattern file, in bytes.
@@ -199,17 +200,14 @@ impl PatternSet {
     /// # Errors
     /// Fails if a field's value is invalid.
     pub fn recognize(&self, line: &str) -> Result<Option<RecognizedFields>, TraceReason> {
-        self.to_json(line)?;
-        let try_pattern =
-            |it: &Pattern| it.pattern.captures(line).map(|found| it.field_ranges(&found));
-        Ok(self.lines.iter().find_map(try_pattern))
+        let Some((pattern, found)) = self.first_match(line) else { return Ok(None) };
+        pattern.object(&found)?;
+        Ok(Some(pattern.field_ranges(&found)))
     }
 
-    /// Converts a log line to our native JSON format, using the first pattern that matches.
-    fn to_json(&self, line: &str) -> Result<Option<(&Pattern, String)>, TraceReason> {
+    fn first_match<'a>(&self, line: &'a str) -> Option<(&Pattern, Captures<'a>)> {
         let line = line.trim_end();
-        let found = self.lines.iter().find_map(|it| Some((it, it.pattern.captures(line)?)));
-        found.map(|(pattern, found)| Ok((pattern, pattern.object(&found)?.to_string()))).transpose()
+        self.lines.iter().find_map(|pattern| Some((pattern, pattern.pattern.captures(line)?)))
     }
 }
 
@@ -224,7 +222,9 @@ impl TraceFormat for PatternFormat {
         if self.description.lines.iter().all(|pattern| pattern.has_server) {
             return;
         }
-        let lines = sample.iter().filter_map(|line| Some(self.description.to_json(line).ok()??.1));
+        let matches = sample.iter().filter_map(|line| self.description.first_match(line));
+        let objects = matches.filter_map(|(pattern, found)| pattern.object(&found).ok());
+        let lines = objects.map(|object| object.to_string());
         self.native.begin_file(file, &lines.collect::<Vec<_>>());
     }
 
@@ -245,11 +245,14 @@ impl TraceFormat for PatternFormat {
     }
 
     fn read(&mut self, line: &str, origin: &LineOrigin) -> Result<LineContent, TraceReason> {
-        let Some((pattern, json)) = self.description.to_json(line)? else {
+        let Some((pattern, found)) = self.description.first_match(line) else {
             return Ok(LineContent::default());
         };
         pattern.has_matched.store(true, Ordering::Relaxed);
-        let mut content = self.native.read(&json, origin)?;
+        if pattern.takes_timestamp_for_number(&found, line) {
+            return Ok(LineContent::unreadable(TraceReason::new(key!("trace-line-incomplete"))));
+        }
+        let mut content = self.native.read(&pattern.object(&found)?.to_string(), origin)?;
         content.metadata.consumed = None;
         Ok(content)
     }
@@ -296,6 +299,13 @@ impl Pattern {
         let mut ranges: Vec<_> = names.filter_map(locate).collect();
         ranges.sort_by_key(|(range, _)| range.start);
         ranges
+    }
+
+    fn takes_timestamp_for_number(&self, found: &Captures, line: &str) -> bool {
+        let is_number = |name: &&str| matches!(field(name), Ok((_, TraceFieldKind::Number, _)));
+        let names = self.pattern.capture_names().flatten().filter(is_number);
+        let mut numbers = names.filter_map(|name| found.name(name));
+        numbers.any(|number| time::starts_with_timestamp(&line[number.start()..]))
     }
 
     /// Converts a match to a JSON object in the format of `docs/trace-reference.md`.

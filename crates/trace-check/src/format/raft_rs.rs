@@ -8,6 +8,7 @@ use text::key;
 
 use super::file_name::FileName;
 use super::line::{LineContent, LineMetadata, LineOrigin, System, TraceFormat};
+use crate::input::time;
 use crate::model::observation::ObservedRole::{Candidate, Follower, Leader};
 use crate::model::observation::{
     Observation, ObservedEntryId, ObservedEvent, ObservedLog, ObservedMessage, ObservedRpc,
@@ -165,7 +166,8 @@ impl Panics {
 pub(super) fn number_after(text: &str, name: &str) -> Option<u64> {
     text.split(name).skip(1).find_map(|after| {
         let value = after.trim_start_matches(['"', '=', ':', ' ']);
-        value.split(|it: char| !it.is_ascii_digit()).next()?.parse().ok()
+        let number = value.split(|it: char| !it.is_ascii_digit()).next()?.parse().ok();
+        number.filter(|_| !time::starts_with_timestamp(value))
     })
 }
 

@@ -2,6 +2,7 @@
 //! each top-level object is a record.
 
 use std::io::{self, BufRead};
+use std::mem;
 use std::ops::Range;
 
 use memchr::{memchr, memchr2};
@@ -33,6 +34,8 @@ pub(crate) struct Records<R> {
     line_breaks: usize,
     /// The remaining records, if the file is read in reverse.
     stack: Option<Vec<StoredRecord>>,
+    /// The result of reading the next record, if it has been read ahead.
+    peeked: Option<io::Result<Option<StoredRecord>>>,
 }
 
 impl<R: BufRead> Records<R> {
@@ -48,6 +51,7 @@ impl<R: BufRead> Records<R> {
             is_unterminated: false,
             line_breaks: 0,
             stack: None,
+            peeked: None,
         }
     }
 
@@ -60,8 +64,7 @@ impl<R: BufRead> Records<R> {
             if size > MAX_REVERSED_BYTES {
                 return Err(io::ErrorKind::OutOfMemory.into());
             }
-            let (record, bytes) = (self.record.clone(), self.bytes.clone());
-            stack.push((record, self.line_number, bytes, self.is_unterminated));
+            stack.push(self.take());
         }
         self.stack = Some(stack);
         Ok(())
@@ -69,10 +72,9 @@ impl<R: BufRead> Records<R> {
 
     /// Reads the next record. Returns false at the end of the file.
     pub(crate) fn advance(&mut self) -> io::Result<bool> {
-        if let Some(stack) = &mut self.stack {
-            let Some(next) = stack.pop() else { return Ok(false) };
-            (self.record, self.line_number, self.bytes, self.is_unterminated) = next;
-            return Ok(true);
+        let stored = self.peeked.take().or_else(|| Some(Ok(self.stack.as_mut()?.pop())));
+        if let Some(stored) = stored {
+            return Ok(stored?.map(|record| self.restore(record)).is_some());
         }
         self.record.clear();
         self.line_number = self.line_breaks + 1;
@@ -113,10 +115,23 @@ impl<R: BufRead> Records<R> {
         Ok(!self.record.is_empty())
     }
 
-    /// Returns the next line without consuming it, as far as it is buffered.
-    pub(crate) fn peek_line(&mut self) -> &[u8] {
-        let next = self.source.fill_buf().unwrap_or_default();
-        next[..memchr(b'\n', next).unwrap_or(next.len())].trim_ascii()
+    /// Returns the record that [`Self::advance`] will read next, or nothing if there is none.
+    pub(crate) fn peek(&mut self) -> &[u8] {
+        let current = self.take();
+        let next = self.advance().map(|exists| exists.then(|| self.take()));
+        self.restore(current);
+        match self.peeked.insert(next) {
+            Ok(Some((record, ..))) => record,
+            _ => &[],
+        }
+    }
+
+    fn take(&mut self) -> StoredRecord {
+        (mem::take(&mut self.record), self.line_number, self.bytes.clone(), self.is_unterminated)
+    }
+
+    fn restore(&mut self, stored: StoredRecord) {
+        (self.record, self.line_number, self.bytes, self.is_unterminated) = stored;
     }
 }
 

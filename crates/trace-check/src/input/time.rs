@@ -126,6 +126,14 @@ pub(crate) fn follows_digit(line: &str) -> bool {
     })
 }
 
+/// Returns whether `text` starts with a timestamp. If a line is cut off before a number and runs into
+/// the next line, the year or the hour takes the number's place.
+pub(crate) fn starts_with_timestamp(text: &str) -> bool {
+    let after_digits = text.trim_start_matches(|symbol: char| symbol.is_ascii_digit());
+    after_digits.starts_with(['-', '/', '.', ':'])
+        && find(text).is_some_and(|timestamp| text.starts_with(timestamp.text))
+}
+
 /// Finds a numeric time in a JSON field, or a Unix time at the start of the line.
 fn numeric(line: &str) -> Option<Timestamp<'_>> {
     fn number(text: &str) -> Option<(&str, f64)> {

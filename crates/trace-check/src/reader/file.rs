@@ -1,7 +1,6 @@
 //! Reads one file: decodes it, splits it into lines, detects its format and parses each line.
 
 use std::borrow::Cow;
-use std::collections::BTreeMap;
 use std::io::{self, BufReader, Cursor, Read};
 use std::{mem, str};
 
@@ -11,16 +10,16 @@ use decode::{
 };
 use text::{Key, key};
 
+use super::cut_numbers::{LastNumbers, Surroundings};
 use super::leftovers::{Leftovers, is_boot};
 use crate::format::{
-    FileName, LineContent, LineOrigin, MAX_NAMES, Notice, ParsedLine, System, TraceFormat,
+    FileName, LineContent, LineMetadata, LineOrigin, Notice, ParsedLine, System, TraceFormat,
     detect_format, detect_line_format, guess_format,
 };
 use crate::input::go_test::{self, TestResult, TestTracker};
 use crate::input::records::{MAX_LINE_BYTES, MAX_REVERSED_BYTES, Records};
 use crate::input::time::{self, AmbiguousDate, Clock};
 use crate::input::wrappers;
-use crate::model::digest::digest;
 use crate::model::observation::ObservedEvent;
 use crate::model::reason::{TraceError, TraceReason};
 
@@ -161,8 +160,9 @@ pub(super) struct FileLines<'a> {
     /// The number of gaps in the current test, where lines were left out or are damaged.
     omissions: usize,
     has_gap_between_tests: bool,
-    /// The largest number that has ended a line, by the digest of the word before it.
-    largest_numbers: BTreeMap<u64, u64>,
+    last_numbers: LastNumbers,
+    /// The previous line, if the file is read in reverse.
+    line_below: String,
     has_events: bool,
 }
 
@@ -220,7 +220,8 @@ impl<'a> FileLines<'a> {
             is_reversed,
             omissions: 0,
             has_gap_between_tests: false,
-            largest_numbers: BTreeMap::new(),
+            last_numbers: LastNumbers::default(),
+            line_below: String::new(),
             has_events: false,
         })
     }
@@ -334,6 +335,9 @@ impl<'a> FileLines<'a> {
             *notice = Notice::CutOff;
         }
         self.classify(&mut content, &raw, line);
+        if self.is_reversed {
+            line.clone_into(&mut self.line_below);
+        }
         if let Some(end) = content.metadata.consumed.filter(|end| line[*end..].contains('{')) {
             self.rest = Some((full_line.into_owned(), start + end));
         }
@@ -355,26 +359,34 @@ impl<'a> FileLines<'a> {
 
     /// Returns whether a line ends in a number that has lost some digits.
     fn has_cut_number(&mut self, line: &str) -> bool {
-        let marked = ["[...]", "...", "…"].iter().find_map(|marker| line.strip_suffix(marker));
-        let text = marked.unwrap_or(line).trim_end();
-        let before = text.trim_end_matches(|symbol: char| symbol.is_ascii_digit());
-        let Ok(number) = text[before.len()..].parse::<u64>() else { return false };
-        // Many whole files lack the last line break, so that needs a second sign: the same word has had a
-        // longer number. The earlier lines of a rotated log are in another file.
-        let word = digest(before.trim_end().rsplit(' ').next());
-        let earlier = self.largest_numbers.get(&word).copied();
-        if earlier.is_some() || self.largest_numbers.len() < MAX_NAMES {
-            self.largest_numbers.insert(word, number.max(earlier.unwrap_or_default()));
-        }
-        let is_longer = |earlier: u64| earlier.saturating_add(1).ilog10() > number.max(1).ilog10();
-        let is_shorter = || earlier.map_or_else(|| !self.name.is_unique(), is_longer);
+        let Some(number) = self.last_numbers.record(line) else { return false };
         let is_unterminated = self.records.is_unterminated;
-        let next = String::from_utf8_lossy(self.records.peek_line());
-        let is_number = |text: &str| text.parse::<u64>().is_ok();
-        let may_continue =
-            wrappers::marks_omission(&next) || next.split(' ').next().is_some_and(is_number);
-        let may_be_cut = marked.is_some() || is_unterminated || may_continue;
-        line.ends_with("[...]") || is_number(&next) || may_be_cut && is_shorter()
+        let next = record_text(self.records.peek());
+        number.is_cut(&Surroundings {
+            neighbors: [next.trim(), self.line_below.trim()],
+            is_unterminated,
+            is_later_part: !self.name.is_unique(),
+        })
+    }
+
+    /// Advances the clock to a step's time, and marks the step if its order is a guess. `field` is
+    /// the time that the step's format has found.
+    fn read_time(&mut self, field: Option<&str>, raw: &str, metadata: &mut LineMetadata) {
+        metadata.system = self.system();
+        let timestamp = match metadata.system {
+            Some(_) => time::find(raw),
+            None if self.is_merged => time::of_step(field, raw),
+            None => None,
+        };
+        self.time = timestamp.map(|timestamp| self.clock.read(timestamp)).or(self.time);
+        metadata.lacks_date = timestamp.is_none_or(|timestamp| !timestamp.is_absolute());
+        let is_reversal_guessed =
+            self.is_reversed && time::find(raw).is_some_and(|timestamp| timestamp.lacks_day());
+        if is_reversal_guessed
+            || self.clock.is_order_guessed && (self.time.is_some() || self.is_reversed)
+        {
+            metadata.guess = Some(TraceReason::new(key!("trace-dates-guessed")));
+        }
     }
 
     /// Adds what the file's earlier lines say about a line: its test, its time and the gaps before it.
@@ -406,6 +418,7 @@ impl<'a> FileLines<'a> {
                     result => Notice::Test(result),
                 }));
                 if self.tests.id != test {
+                    self.last_numbers = LastNumbers::default();
                     self.format.iter_mut().for_each(|format| format.forget_steps());
                 }
             }
@@ -417,21 +430,7 @@ impl<'a> FileLines<'a> {
                     self.tests.record_term(&last.server, term);
                 }
                 self.has_events = true;
-                metadata.system = self.system();
-                let timestamp = match metadata.system {
-                    Some(_) => time::find(raw),
-                    None if self.is_merged => time::of_step(content.time.as_deref(), raw),
-                    None => None,
-                };
-                self.time = timestamp.map(|it| self.clock.read(it)).or(self.time);
-                metadata.lacks_date = timestamp.is_none_or(|timestamp| !timestamp.is_absolute());
-                let is_reversal_guessed = self.is_reversed
-                    && time::find(raw).is_some_and(|timestamp| timestamp.lacks_day());
-                if is_reversal_guessed
-                    || self.clock.is_order_guessed && (self.time.is_some() || self.is_reversed)
-                {
-                    metadata.guess = Some(TraceReason::new(key!("trace-dates-guessed")));
-                }
+                self.read_time(content.time.as_deref(), raw, metadata);
             }
         }
         // Unless a line marks the start of a test, an earlier gap may hide its first steps.

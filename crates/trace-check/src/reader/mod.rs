@@ -1,6 +1,7 @@
 //! Reads one or more files as a single sequence of parsed lines.
 
 mod clusters;
+mod cut_numbers;
 mod file;
 mod leftovers;
 mod order;

@@ -25,13 +25,19 @@ pub(super) struct TimedEvent {
     /// The time at which that segment begins. If timestamps are coarse, two segments can have
     /// events at the same time, and those of the older segment come first.
     pub(super) segment_start: f64,
-    /// Whether the time went back, and we assumed that the clock was adjusted.
+    /// Whether its server's time goes back in the file, and we assumed that the clock was adjusted.
     pub(super) is_adjusted: bool,
 }
 
 impl TimedEvent {
     pub(super) fn cmp_time(&self, other: &Self) -> std::cmp::Ordering {
         self.time.total_cmp(&other.time).then(self.segment_start.total_cmp(&other.segment_start))
+    }
+
+    /// Returns the event's Raft group and server.
+    fn server(&self) -> (Option<String>, String) {
+        let content = &self.line.1;
+        (content.metadata.group.clone(), content.observations[0].server.clone())
     }
 
     fn digest(&self) -> u64 {
@@ -46,23 +52,29 @@ impl TimedEvent {
 /// If a server's time goes back a little and the line is new, its clock was adjusted, so its lines
 /// keep their order.
 pub(super) fn sort(events: &mut [TimedEvent]) -> bool {
-    // The first and the latest time of each server in its current segment.
+    // The first and the latest time of each server in its current segment, and its latest term.
     let mut spans = BTreeMap::new();
-    let mut seen = BTreeSet::new();
+    let (mut seen, mut adjusted) = (BTreeSet::new(), BTreeSet::new());
     let (mut segment, mut segment_start) = (0, events.first().map_or(0.0, |it| it.segment_start));
     for event in events.iter_mut() {
-        let (time, is_repeated, content) =
-            (event.time, !seen.insert(event.digest()), &event.line.1);
-        let server = (content.metadata.group.clone(), content.observations[0].server.clone());
-        let (first, latest) = spans.entry(server).or_insert((time, time));
+        let (time, is_repeated) = (event.time, !seen.insert(event.digest()));
+        let (first, latest, latest_term) =
+            spans.entry(event.server()).or_insert((time, time, None));
         let is_earlier = time < *first - MAX_JITTER || time < *latest - MAX_CLOCK_STEP;
         if is_earlier || is_repeated && time < *latest {
             (*first, *latest) = (time, time);
             (segment, segment_start) = (segment + 1, time);
         }
-        event.is_adjusted = time < *latest - MAX_JITTER;
-        *latest = latest.max(time);
+        let term = event.line.1.observations[0].state.term.or(*latest_term);
+        if time < *latest - MAX_JITTER || time < *latest && term < *latest_term {
+            adjusted.insert(event.server());
+        }
+        (*latest, *latest_term) = (latest.max(time), term);
         (event.time, event.segment, event.segment_start) = (*latest, segment, segment_start);
+    }
+    // The later lines may belong before any of the earlier ones, so those are in doubt too.
+    for event in events.iter_mut() {
+        event.is_adjusted = adjusted.contains(&event.server());
     }
     // Sorting the indexes compiles to much less code than sorting the large events.
     let mut order: Vec<usize> = (0..events.len()).collect();
@@ -145,6 +157,7 @@ struct Latest {
     /// The file and the segment.
     part: Option<(usize, usize)>,
     time: f64,
+    lacks_date: bool,
     term: Option<u64>,
     /// Whether a part has begun that may belong before the previous one, and has yet to show a term.
     is_new_part_doubtful: bool,
@@ -160,7 +173,8 @@ impl Parts {
         let latest = groups.entry(content.metadata.group.clone()).or_default();
         let part = (origin.file, event.segment);
         if let Some((file, _)) = latest.part.replace(part).filter(|earlier| *earlier != part) {
-            latest.is_order_guessed |= content.metadata.lacks_date || event.time == latest.time;
+            let lacks_date = content.metadata.lacks_date || latest.lacks_date;
+            latest.is_order_guessed |= lacks_date || event.time == latest.time;
             latest.is_new_part_doubtful =
                 file == origin.file || event.time - latest.time <= MAX_CLOCK_STEP;
         }
@@ -170,7 +184,7 @@ impl Parts {
             latest.is_order_guessed |= is_doubtful && latest.term > Some(term);
             latest.term = Some(term);
         }
-        latest.time = event.time;
+        (latest.time, latest.lacks_date) = (event.time, content.metadata.lacks_date);
         latest.is_order_guessed |= event.is_adjusted;
         latest.is_order_guessed
     }

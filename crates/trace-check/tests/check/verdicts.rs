@@ -407,3 +407,26 @@ fn a_cut_number_supports_no_violation_in_any_field() {
         assert_verdict(Some(patterns), &[("f", log.as_bytes())], count, &log);
     }
 }
+
+#[test]
+fn a_timestamp_is_not_part_of_the_number_before_it() {
+    let patterns = Some(r"state S{server} term=\s*{term}");
+    let counters = "008315 S1 term=12\n008316 S1 term=3\n008317 S1 term=13\n";
+    assert_verdict(patterns, &[("f", counters.as_bytes())], "1", counters);
+    for time in ["2027-01-05T10:00:00Z", "2027/01/05 10:00:00", "1/5/2027 10:00:00", "10:00:00"] {
+        let log = format!("{time} S1 term=4\n{time} S1 term=  {time} starting\n{time} S1 term=5\n");
+        assert_verdict(patterns, &[("f", log.as_bytes())], "0", &log);
+    }
+}
+
+#[test]
+fn a_verdict_does_not_depend_on_where_a_buffer_ends() {
+    let patterns = Some("state S{server} term={term}");
+    for padding in (1 << 16) - 40..1 << 16 {
+        for (next, count) in [("10:00:00 starting", "1"), ("3", "0")] {
+            let log =
+                format!("{}\nS1 term=12\nS1 term=1\n{next}\nS1 term=14\n", "x".repeat(padding));
+            assert_verdict(patterns, &[("f", log.as_bytes())], count, &format!("{padding} {next}"));
+        }
+    }
+}
