@@ -256,7 +256,7 @@ mod tests {
     }
 
     /// Returns a group in which `server` has crashed.
-    fn cluster_with_crashed(server: usize) -> RoomGroup {
+    fn group_with_crashed_server(server: usize) -> RoomGroup {
         let state = new_state().after(ClusterAction::Execute(Command::Crash(s(server))));
         let published = RunWriter::default().update(&state, 0, 0, &RoomGroup::default(), 0);
         let action = RoomAction::Show(published.ok().flatten().expect("there is an update"));
@@ -267,9 +267,10 @@ mod tests {
 
     #[test]
     fn a_checksum_mismatch_replays_the_run_from_scratch() {
-        let (mut mirror, group) = (RunMirror::default(), cluster_with_crashed(1));
-        let state =
-            mirror.follow(&new_state(), &cluster_with_crashed(2), None).expect("the run is valid");
+        let (mut mirror, group) = (RunMirror::default(), group_with_crashed_server(1));
+        let state = mirror
+            .follow(&new_state(), &group_with_crashed_server(2), None)
+            .expect("the run is valid");
         assert_eq!(mirror.divergence(), None);
         // Make the mirror believe that it has already parsed this run.
         mirror.text = group.run.clone();
@@ -281,7 +282,8 @@ mod tests {
     #[test]
     fn a_persistent_mismatch_is_reported() {
         let mut mirror = RunMirror::default();
-        let group = RoomGroup { run: cluster_with_crashed(2).run, ..cluster_with_crashed(1) };
+        let group =
+            RoomGroup { run: group_with_crashed_server(2).run, ..group_with_crashed_server(1) };
         mirror.follow(&new_state(), &group, None).expect("the run is valid");
         assert_eq!(mirror.divergence(), Some(Divergence::Persistent));
     }

@@ -11,11 +11,11 @@ use super::question::{LessonPage, Poll, RoomQuestion};
 use super::run_text::RunEdit;
 use super::token::RoomToken;
 
-/// A seat, which identifies the cluster and the server that a participant controls.
+/// A seat, which identifies the group and the server that a participant controls.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct RoomSeat {
-    /// The index of the cluster, from 0.
+    /// The index of the group, from 0.
     #[serde(rename = "table")]
     pub group: u8,
     /// The server's number, such as 3 for S3.
@@ -99,9 +99,9 @@ pub enum RoomAction {
     /// Sets or revokes the single-use secret that lets another presenter page join. The host strips
     /// the secret before it sends the entry, and revokes it when the sender's connection ends.
     Invite(Option<RoomToken>),
-    /// Publishes the current position in a cluster's run, along with any changes to that run.
+    /// Publishes the current position in a group's run, along with any changes to that run.
     Show(GroupView),
-    /// Selects which cluster the presenter's screen shows. The value is the cluster's index.
+    /// Selects which group the presenter's screen shows. The value is the group's index.
     Stage(u8),
     /// Locks or unlocks the room. Nobody can join a locked room or change their name in it.
     Lock(bool),
@@ -204,11 +204,11 @@ impl RoomAction {
     }
 }
 
-/// The state of a cluster as the presenter shows it.
+/// The state of a group's run as the presenter shows it.
 #[derive(Clone, PartialEq, Eq, Debug, Default, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct GroupView {
-    /// The index of the cluster, from 0.
+    /// The index of the group, from 0.
     #[serde(rename = "table")]
     pub group: u8,
     /// The changes to the run, if any.

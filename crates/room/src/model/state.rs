@@ -40,12 +40,12 @@ pub struct Room {
     /// The presenter page that publishes the runs. `None` stands for the page that opened the room.
     #[serde(default)]
     pub conductor: Option<ParticipantId>,
-    /// The index of the cluster that the presenter's screen shows.
+    /// The index of the group that the presenter's screen shows.
     #[serde(default)]
     pub stage: u8,
     /// The rules for how seated participants answer.
     pub answering: Answering,
-    /// The room's clusters.
+    /// The room's groups.
     #[serde(rename = "tables")]
     pub groups: Vec<RoomGroup>,
     /// The current poll, if any.
@@ -73,16 +73,16 @@ pub struct Room {
     pub pages: Vec<SharedPage>,
 }
 
-/// One cluster in a room.
+/// The participants of a room who share one cluster.
 #[derive(Clone, PartialEq, Eq, Debug, Default, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct RoomGroup {
-    /// The cluster's run.
+    /// The group's run.
     pub run: RunText,
     /// The state that the conductor last published. Its `edit` is always `None`, because edits are
     /// applied to `run`.
     pub shown: GroupView,
-    /// The number of the last log entry that updated this cluster.
+    /// The number of the last log entry that updated this group.
     pub number: u64,
     /// The requests from seated participants that the conductor has not processed yet.
     #[serde(rename = "wishes")]
@@ -111,16 +111,16 @@ impl Room {
         self.participants.get(&participant)?.seat
     }
 
-    /// Returns the seat of every participant in a cluster. A shared seat appears once per player.
-    pub fn seats_at(&self, cluster: u8) -> impl Iterator<Item = RoomSeat> {
+    /// Returns the seat of every participant in a group. A shared seat appears once per player.
+    pub fn seats_at(&self, group: u8) -> impl Iterator<Item = RoomSeat> {
         let seats = self.participants.values().filter_map(|participant| participant.seat);
-        seats.filter(move |seat| seat.group == cluster)
+        seats.filter(move |seat| seat.group == group)
     }
 
     /// Returns whether a participant may take a seat. The seat must be free, and a participant who
-    /// already has a seat may move only if someone else stays in the old seat. The cluster must
+    /// already has a seat may move only if someone else stays in the old seat. The group must
     /// also have at least one player already. Only the presenter may seat the first player, because
-    /// a cluster with players pauses to wait for their answers.
+    /// a group with players pauses to wait for their answers.
     #[must_use]
     pub fn can_take(&self, member: ParticipantId, seat: RoomSeat) -> bool {
         let player_count =
@@ -178,7 +178,7 @@ impl Room {
         match &entry.action {
             RoomAction::Conduct => self.conductor = entry.by,
             RoomAction::Show(shown) => self.apply_show(entry, shown),
-            RoomAction::Stage(cluster) => self.stage = *cluster,
+            RoomAction::Stage(group) => self.stage = *group,
             RoomAction::Lock(locked) => self.locked = *locked,
             RoomAction::Remove(id) => self.remove_member(*id),
             RoomAction::Seat(seats) => {
@@ -247,15 +247,15 @@ impl Room {
             RoomAction::Answer { .. } | RoomAction::Deliver { .. } => {
                 let seat = self.participants.get(&id).and_then(|participant| participant.seat);
                 if let Some(seat) = seat
-                    && let Some(cluster) = self.groups.get_mut(usize::from(seat.group))
+                    && let Some(group) = self.groups.get_mut(usize::from(seat.group))
                 {
                     // A new answer replaces the participant's previous one.
                     let is_answer =
                         |action: &RoomAction| matches!(action, RoomAction::Answer { .. });
-                    cluster.requests.retain(|request| {
+                    group.requests.retain(|request| {
                         request.by != id || !is_answer(&request.action) || !is_answer(action)
                     });
-                    cluster.requests.push(SeatRequest {
+                    group.requests.push(SeatRequest {
                         number,
                         by: id,
                         seat,
@@ -287,15 +287,15 @@ impl Room {
         if index == self.groups.len() {
             self.groups.push(RoomGroup::default());
         }
-        let Some(cluster) = self.groups.get_mut(index) else {
+        let Some(group) = self.groups.get_mut(index) else {
             return;
         };
-        cluster.number = entry.number;
+        group.number = entry.number;
         if let Some(edit) = &shown.edit {
-            cluster.run.edit(edit);
+            group.run.edit(edit);
         }
-        cluster.shown = GroupView { edit: None, ..shown.clone() };
-        cluster.requests.retain(|request| request.number > shown.processed_through);
+        group.shown = GroupView { edit: None, ..shown.clone() };
+        group.requests.retain(|request| request.number > shown.processed_through);
     }
 
     fn remove_member(&mut self, id: ParticipantId) {
@@ -306,8 +306,8 @@ impl Room {
         // If the conductor is removed, the page that opened the room takes over. The page that
         // opened the room can never be removed itself.
         self.conductor.take_if(|conductor| *conductor == id);
-        for cluster in &mut self.groups {
-            cluster.requests.retain(|request| request.by != id);
+        for group in &mut self.groups {
+            group.requests.retain(|request| request.by != id);
         }
     }
 
