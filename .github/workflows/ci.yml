@@ -18,7 +18,7 @@ jobs:
     timeout-minutes: 120
     # As root on Debian, xtask installs everything that the tests need.
     container:
-      image: rust:1.95-bookworm
+      image: rust:1.100-bookworm
       options: --init --shm-size 2g
     steps:
       - uses: actions/checkout@v5
@@ -29,6 +29,9 @@ jobs:
             ~/.cache/raft-workshop
             target
           key: test-${{ runner.os }}-${{ hashFiles('Cargo.*', 'xtask/src/tools/mod.rs', '.github/workflows/ci.yml') }}
+      - uses: actions/setup-node@v5
+        with:
+          node-version: 26
       - run: .ci/run
 
   quick:
@@ -49,5 +52,5 @@ jobs:
             ~/.cargo/registry
             target
           key: quick-${{ runner.os }}-${{ hashFiles('Cargo.*', 'xtask/src/tools/mod.rs', '.github/workflows/ci.yml') }}
-      - run: rustup default 1.95
+      - run: rustup default 1.100
       - run: cargo xtask test quick

@@ -21,7 +21,10 @@ jobs:
     timeout-minutes: 45
     steps:
       - uses: actions/checkout@v5
-      - run: rustup default 1.95
+      - run: rustup default 1.100
+      - uses: actions/setup-node@v5
+        with:
+          node-version: 26
       - run: cargo xtask dist
       - uses: actions/upload-pages-artifact@v5
         with:

@@ -18,7 +18,7 @@ jobs:
       matrix:
         include:
           # The oldest supported Debian, so that the binary needs only an old glibc.
-          - { name: linux, os: ubuntu-latest, container: "rust:1.95-bookworm" }
+          - { name: linux, os: ubuntu-latest, container: "rust:1.100-bookworm" }
           - { name: macos-arm, os: macos-latest }
           - { name: macos-intel, os: macos-26-intel }
           - { name: windows, os: windows-latest }
@@ -27,11 +27,11 @@ jobs:
     timeout-minutes: 90
     steps:
       - uses: actions/checkout@v5
-      - run: rustup default 1.95
+      - run: rustup default 1.100
       # The page needs wasm-opt, which comes from npm.
       - uses: actions/setup-node@v5
         with:
-          node-version: 24
+          node-version: 26
       - run: cargo xtask package --tag "$GITHUB_REF_NAME"
         shell: bash
       - uses: actions/upload-artifact@v6

@@ -29,9 +29,14 @@ pub fn print_diagnostic(line: fmt::Arguments) {
 /// The exit code for an I/O error or an invalid argument. Clap uses the same code for usage errors.
 pub const ERROR_EXIT_CODE: u8 = 2;
 
+/// Prints an error with its causes.
+pub fn print_error(error: &anyhow::Error) {
+    print_diagnostic(format_args!("error: {error:#}"));
+}
+
 /// Prints an error and returns the exit code for it.
 pub fn report_error(error: &anyhow::Error) -> ExitCode {
-    print_diagnostic(format_args!("error: {error:#}"));
+    print_error(error);
     ExitCode::from(ERROR_EXIT_CODE)
 }
 

@@ -191,7 +191,7 @@ impl From<&Outcome> for SearchReport {
 
 /// Serializes a message for `postMessage`.
 pub(super) fn encode(message: &impl Serialize) -> JsValue {
-    let bytes = postcard::to_extend(message, Vec::new()).expect("a Vec accepts any message");
+    let bytes = postcard::to_vec(message).expect("a Vec accepts any message");
     Uint8Array::from(&bytes[..]).into()
 }
 

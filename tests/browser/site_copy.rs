@@ -3,7 +3,6 @@
 use std::fs;
 use std::path::Path;
 
-use sha2::{Digest, Sha256};
 use static_site::build::fingerprint::{self, without_hash};
 use test_support::programs::TempDir;
 
@@ -64,7 +63,7 @@ impl SiteCopy {
             self.files().into_iter().filter(|name| name != "service-worker.js").collect()
         };
         let names_and_digests = || -> Vec<String> {
-            let digest = |name: &str| format!("{:x}", Sha256::digest(self.read(name)));
+            let digest = |name: &str| fingerprint::sha256(self.read(name));
             cached_files().iter().flat_map(|name| [format!("\"{name}\""), digest(name)]).collect()
         };
         let (files, before) = (cached_files(), names_and_digests());

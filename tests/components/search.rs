@@ -142,8 +142,7 @@ fn untrusted_script_text_is_not_markup() {
 #[test]
 fn worker_messages_round_trip() {
     fn round_trip<T: serde::Serialize + serde::de::DeserializeOwned>(message: &T) -> T {
-        let bytes =
-            postcard::to_extend(message, Vec::new()).expect("the message can be serialized");
+        let bytes = postcard::to_vec(message).expect("the message can be serialized");
         postcard::from_bytes(&bytes).expect("the message can be parsed")
     }
     for rule in raft::BreakableRule::ALL {

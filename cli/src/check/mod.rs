@@ -18,7 +18,7 @@ use self::arguments::error_in_file;
 use self::interrupt::Interrupt;
 use self::summary::{Summary, Verdict, run_suffix};
 use crate::input::{is_stdin, open, reject_saved_run};
-use crate::output::{Format, IgnoreBrokenPipe, print_diagnostic, report_error, stdout};
+use crate::output::{Format, IgnoreBrokenPipe, print_diagnostic, print_error, stdout};
 
 const PATTERNS_HINT: &str = "\
 To read it, write a pattern file with an event and a regular expression on each line:
@@ -45,7 +45,7 @@ pub fn run(arguments: &CheckArguments) -> Result<ExitCode> {
         return result;
     }
     if let Err(error) = result {
-        report_error(&error);
+        print_error(&error);
     }
     print_diagnostic(format_args!("interrupted: only the input so far was checked"));
     Ok(ExitCode::from(interrupt::EXIT_CODE))

@@ -66,7 +66,6 @@ impl StateMachine {
     }
 
     /// Iterates over the applied values in order.
-    #[must_use]
     pub fn values(&self) -> impl DoubleEndedIterator<Item = &Value> + ExactSizeIterator + Clone {
         self.values.iter()
     }

@@ -4,7 +4,7 @@
 use std::{fs, path::Path};
 
 use anyhow::{Context, Result};
-use sha2::{Digest, Sha256};
+use static_site::build::fingerprint::sha256;
 
 use super::files::files_in;
 use crate::project;
@@ -38,7 +38,7 @@ pub fn add_worker(dist: &Path) -> Result<()> {
     let files = files_in(dist)?;
     let mut hashes = Vec::new();
     for name in &files {
-        hashes.push(hex(&Sha256::digest(fs::read(dist.join(name))?)));
+        hashes.push(sha256(fs::read(dist.join(name))?));
     }
     let worker = fs::read_to_string(project::root().join(DIR).join(WORKER))?;
     fs::write(dist.join(WORKER), fill_template(&worker, &files, &hashes)?)?;
@@ -52,7 +52,7 @@ fn fill_template(worker: &str, files: &[String], hashes: &[String]) -> Result<St
     let list: Vec<String> =
         files.iter().zip(hashes).map(|(name, hash)| format!("{name:?}: {hash:?}")).collect();
     let list = list.join(", ");
-    let version = hex(&Sha256::digest(&list));
+    let version = sha256(&list);
     let mut text = worker.to_owned();
     for (placeholder, filled) in [
         ("const FILES = {};", format!("const FILES = {{ {list} }};")),
@@ -64,10 +64,6 @@ fn fill_template(worker: &str, files: &[String], hashes: &[String]) -> Result<St
         text = text.replacen(placeholder, &filled, 1);
     }
     Ok(text)
-}
-
-fn hex(bytes: &[u8]) -> String {
-    bytes.iter().map(|byte| format!("{byte:02x}")).collect()
 }
 
 #[cfg(test)]

@@ -9,8 +9,7 @@ use std::{
 };
 
 use anyhow::{Context, Result};
-use sha2::{Digest, Sha256};
-use static_site::build::embed;
+use static_site::build::{embed, fingerprint::sha256};
 
 use super::{archive, source};
 use crate::{dist, project, shell};
@@ -115,7 +114,7 @@ fn checksums(dir: &Path) -> Result<String> {
     paths.sort();
     let line = |path: &PathBuf| {
         let name = path.file_name().unwrap_or_default().display();
-        Ok(format!("{:x}  {name}\n", Sha256::digest(fs::read(path)?)))
+        Ok(format!("{}  {name}\n", sha256(fs::read(path)?)))
     };
     paths.iter().map(line).collect()
 }

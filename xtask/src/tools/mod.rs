@@ -180,7 +180,7 @@ pub static WASM_OPT: Tool = Tool {
 
 pub static BIOME: Tool = Tool {
     name: "@biomejs/biome",
-    version: Version::Pinned("2.6.12"),
+    version: Version::Pinned("2.6.13"),
     source: ToolSource::Npm,
     programs: &["biome"],
     purpose: "lints the scripts and stylesheets",
@@ -189,7 +189,7 @@ pub static BIOME: Tool = Tool {
 
 pub static AXE: Tool = Tool {
     name: "axe-core",
-    version: Version::Pinned("4.14.1"),
+    version: Version::Pinned("4.14.2"),
     source: ToolSource::Npm,
     programs: &[],
     purpose: "checks the page's accessibility",
@@ -463,6 +463,6 @@ mod tests {
     #[test]
     fn a_missing_directory_holds_no_tool() {
         assert!(!TRUNK.is_installed_in(Path::new("/no/such/dir"), "0.21.14"));
-        assert!(!AXE.is_installed_in(Path::new("/no/such/dir"), "4.14.1"));
+        assert!(!AXE.is_installed_in(Path::new("/no/such/dir"), "4.14.2"));
     }
 }

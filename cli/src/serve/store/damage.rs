@@ -12,7 +12,7 @@ use std::{panic, process};
 
 use anyhow::anyhow;
 
-use crate::output::{ERROR_EXIT_CODE, report_error};
+use crate::output::{ERROR_EXIT_CODE, print_error};
 
 thread_local! {
     static FILE_IN_USE: Cell<Option<PathBuf>> = const { Cell::new(None) };
@@ -34,7 +34,7 @@ pub fn exit_if_damaged<T>(path: &Path, operation: impl FnOnce() -> T) -> T {
         panic::set_hook(Box::new(move |panic| {
             let Some(path) = FILE_IN_USE.take() else { return default_hook(panic) };
             let error = damaged("a database page is unreadable");
-            report_error(&error.context(format!("cannot read {}", path.display())));
+            print_error(&error.context(format!("cannot read {}", path.display())));
             process::exit(ERROR_EXIT_CODE.into());
         }));
     });

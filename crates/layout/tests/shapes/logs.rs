@@ -103,7 +103,7 @@ fn a_window_never_scrolls_past_the_logs() {
             let window = LogWindow::new(Some(requested), columns, longest);
             assert!((1..=window.latest).contains(&window.first), "{requested}: {window:?}");
             for by in [i64::MIN, -1, 0, 1, window.page(), i64::MAX] {
-                let moved = window.moved(by).map_or(window.latest, |first| first);
+                let moved = window.moved(by).unwrap_or(window.latest);
                 assert!((1..=window.latest).contains(&moved), "{by}: {window:?}");
             }
         }

@@ -111,7 +111,7 @@ fn a_corrupt_byte_never_yields_an_invalid_lesson() {
     let packed = pack([&lesson()]);
     let mut rejected = 0;
     for index in 0..packed.len() {
-        for wrong in [b'.', b'9', b'\n', b'\\', b'P', b'q', b'i', b'X'] {
+        for wrong in *b".9\n\\PqiX" {
             let mut bytes = packed.clone().into_bytes();
             bytes[index] = wrong;
             let Ok(text) = String::from_utf8(bytes) else {

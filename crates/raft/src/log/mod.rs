@@ -91,7 +91,6 @@ impl Log {
     }
 
     /// Iterates over the entries in order.
-    #[must_use]
     pub fn entries(&self) -> impl DoubleEndedIterator<Item = &Entry> + ExactSizeIterator + Clone {
         self.entries.iter()
     }

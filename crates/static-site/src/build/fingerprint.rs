@@ -91,8 +91,12 @@ fn rewrite(path: &Path, change: impl FnOnce(String) -> String) -> io::Result<()>
 pub fn with_hash(file: &str, bytes: &[u8]) -> String {
     let plain = without_hash(file);
     let (stem, rest) = plain.split_at(plain.find(['.', '_']).unwrap_or(plain.len()));
-    let hash = format!("{:x}", Sha256::digest(bytes));
-    format!("{stem}-{}{rest}", &hash[..*HASH_DIGITS.start()])
+    format!("{stem}-{}{rest}", &sha256(bytes)[..*HASH_DIGITS.start()])
+}
+
+/// Returns the SHA-256 hash of the bytes in hexadecimal.
+pub fn sha256(bytes: impl AsRef<[u8]>) -> String {
+    base16ct::lower::encode_string(&Sha256::digest(bytes))
 }
 
 /// Removes the hash from a file name, if it has one.

@@ -71,7 +71,7 @@ impl<'a> Request<'a> {
 fn vote_request<'a>(step: &'a CheckedStep) -> Option<(Request<'a>, ObservedEntryId)> {
     let ObservedRpc::RequestVote { last } = step.event.message()?.rpc else { return None };
     let request = Request::of(step, ObservedRole::Candidate)?;
-    Some((request, last?)).filter(|_| !step.may_sender_reuse_term())
+    (!step.may_sender_reuse_term()).then_some((request, last?))
 }
 
 pub(super) fn can_compare_vote_request(step: &CheckedStep) -> Option<bool> {

@@ -177,7 +177,7 @@ impl EtcdMessage {
         };
         // The receiver does not have to adopt the term of a pre-vote or a local message.
         let must_adopt_term = self.term > 0 && !self.kind.starts_with("MsgPreVote");
-        let term = Some(self.term).filter(|_| must_adopt_term);
+        let term = must_adopt_term.then_some(self.term);
         ObservedMessage { id: None, from: self.from.clone(), to: self.to.clone(), term, rpc }
     }
 }

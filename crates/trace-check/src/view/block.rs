@@ -2,8 +2,7 @@
 //! needs a line, it is decoded into a step, which is the line together with the state of every
 //! server after that line.
 
-use std::ops::Range;
-use std::{iter, mem};
+use std::{iter, ops::Range};
 
 use serde::{Deserialize, Serialize};
 
@@ -27,7 +26,7 @@ pub(crate) struct LineBlock {
 
 impl LineBlock {
     pub(crate) fn new(first: usize, run: usize, servers: &ObservedServers) -> Self {
-        Self { first, run, packed: postcard::to_extend(servers, Vec::new()).unwrap_or_default() }
+        Self { first, run, packed: postcard::to_vec(servers).unwrap_or_default() }
     }
 
     pub(crate) fn has_room_for(&self, position: usize, run: usize) -> bool {
@@ -36,7 +35,7 @@ impl LineBlock {
 
     pub(crate) fn push(&mut self, line: &ParsedLine) {
         // Serializing to memory cannot fail.
-        self.packed = postcard::to_extend(line, mem::take(&mut self.packed)).unwrap_or_default();
+        postcard::to_extend(line, &mut self.packed).unwrap_or_default();
     }
 
     /// Returns the block's size in bytes.

@@ -70,7 +70,7 @@ impl TraceChunk {
     /// Serializes the chunk. Only the same build of the program can deserialize it.
     #[must_use]
     pub fn pack(&self) -> Vec<u8> {
-        postcard::to_extend(self, Vec::new()).unwrap_or_default()
+        postcard::to_vec(self).unwrap_or_default()
     }
 
     /// Deserializes the result of [`Self::pack`].

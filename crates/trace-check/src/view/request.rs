@@ -21,7 +21,7 @@ impl ReadRequest {
     /// Serializes the request. Only the same build of this crate can deserialize it.
     #[must_use]
     pub fn pack(&self) -> Vec<u8> {
-        postcard::to_extend(self, Vec::new()).unwrap_or_default()
+        postcard::to_vec(self).unwrap_or_default()
     }
 
     /// Deserializes the result of [`Self::pack`].
