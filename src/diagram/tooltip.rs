@@ -86,7 +86,7 @@ fn describe_message(shared: &Shared, arrow: &Arrow, rows: &[Row]) -> Html {
     let args = [
         ("sent", explain::time(&shared.texts, arrow.envelope.sent_at).into()),
         ("end", end.into()),
-        ("time", ended_at.map(|at| explain::time(&shared.texts, at)).unwrap_or_default().into()),
+        ("time", ended_at.map_or_default(|at| explain::time(&shared.texts, at)).into()),
     ];
     html! { <><b>{ shared.texts.with(key!("diagram-journey"), &args) }</b><p>{ text.label }</p></> }
 }

@@ -42,7 +42,7 @@ pub(crate) fn Answers(props: &AnswersProps) -> Html {
     let is_multi_select = task.is_multiple_choice();
     let selected = draft.as_ref().filter(|_| locked_reason.is_none()).or(chosen.as_ref());
     let selected = selected.cloned().unwrap_or_default();
-    let correct = locked_reason.as_ref().map(|_| task.correct_choices()).unwrap_or_default();
+    let correct = locked_reason.as_ref().map_or_default(|_| task.correct_choices());
     let choice = |(nth, answer): (u8, ExamAnswer)| {
         let is_selected = selected.contains(&nth);
         let onclick = if is_multi_select {

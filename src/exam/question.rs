@@ -139,7 +139,7 @@ pub(super) fn replay_button(shared: &Shared, task: &Rc<Task>) -> Html {
 #[must_use]
 pub fn replay_actions(task: &Task, animates: bool) -> Vec<Action> {
     let Some((history, last_part)) = task.split_script() else { return Vec::new() };
-    let lines = script::parse(history).map(|script| script.lines).unwrap_or_default();
+    let lines = script::parse(history).map_or_default(|script| script.lines);
     let steps = lines.iter().filter(|line| !line.command.is_setup());
     let script = Action::play_script(&format!("{history}{last_part}"));
     let mut actions = vec![UiAction::Close.into(), script, ClockAction::Animate(false).into()];

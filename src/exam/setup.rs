@@ -123,7 +123,7 @@ fn start_on_enter(plan: Option<ExamPlan>, onstart: Callback<ExamPlan>) -> Callba
 fn read_plan(texts: &Texts, [topics, questions, seed]: &Values) -> Result<ExamPlan, PlanError> {
     let digits = |typed| {
         let number = read_whole(texts, typed, NumberUnit::Count);
-        number.map(|number| number.to_string()).unwrap_or_default()
+        number.map_or_default(|number| number.to_string())
     };
     ExamPlan::parse([topics, &digits(questions), &digits(seed)])
 }

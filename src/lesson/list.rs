@@ -48,7 +48,7 @@ pub fn LessonList(props: &LessonListProps) -> Html {
     let texts = shared.texts.clone();
     let index = use_memo((library.catalog.clone(), texts), |(catalog, texts)| {
         let rule_name = |rule| explain::rule_name(texts, rule);
-        catalog.as_ref().map(|catalog| LessonIndex::new(catalog, &rule_name)).unwrap_or_default()
+        catalog.as_ref().map_or_default(|catalog| LessonIndex::new(catalog, &rule_name))
     });
     let Some(catalog) = library.catalog.clone() else {
         return html! {

@@ -55,8 +55,7 @@ struct NavigationContext {
 pub(crate) fn use_lesson_url(shared: &Shared, state: &AppState, library: &Library, embedded: bool) {
     let sync = use_memo((), |()| RefCell::new(UrlSync::default()));
     let lesson = state.lessons().reading().map(|reading| reading.lesson().clone());
-    let id =
-        use_memo(lesson, |lesson| lesson.as_deref().map(custom::address_id).unwrap_or_default());
+    let id = use_memo(lesson, |lesson| lesson.as_deref().map_or_default(custom::address_id));
     {
         let sync = sync.clone();
         let latest = NavigationContext {

@@ -89,7 +89,7 @@ fn card_substitute(texts: &Texts, server: &ServerView) -> Html {
     html! {
         <small data-server={server.id.to_string()} data-role={server.role.name()}
             data-alive={server.state.name()} data-term={server.term.to_string()}
-            data-voted-for={server.voted_for.map_or_else(String::new, |id| id.to_string())}
+            data-voted-for={server.voted_for.map_or_default(|id| id.to_string())}
             data-commit={server.commit.unwrap_or(0).to_string()} data-log={server.log_text()}>
             { status(texts, server) }<br />{ format!("{} {}", texts.get(key!("card-term")), server.term) }
         </small>

@@ -70,7 +70,7 @@ pub(super) fn ScriptField(props: &ScriptFieldProps) -> Html {
     let play = {
         let (shared, node, error) = (shared.clone(), node.clone(), error.setter());
         Callback::from(move |_| {
-            let text = node.cast::<HtmlTextAreaElement>().map(|it| it.value()).unwrap_or_default();
+            let text = node.cast::<HtmlTextAreaElement>().map_or_default(|it| it.value());
             match checked(&text) {
                 Ok(program) => {
                     LAST_RUN.set(&text);

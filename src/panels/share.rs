@@ -209,7 +209,7 @@ fn iframe_markup(shared: &Shared, props: &EmbedRowProps) -> String {
     let play = if *props.starts_paused { "" } else { "&amp;play" };
     let language = Locale::of(&shared.texts).code();
     let theme = if is_dark() { "dark" } else { "light" };
-    let speed = props.slowdown.map(|it| format!("&amp;speed={it}")).unwrap_or_default();
+    let speed = props.slowdown.map_or_default(|it| format!("&amp;speed={it}"));
     let query = format!("?embed{play}&amp;lang={language}&amp;theme={theme}{speed}#");
     format!("<iframe src=\"{}\" {IFRAME_SIZE}></iframe>", props.link.replacen('#', &query, 1))
 }

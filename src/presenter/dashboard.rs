@@ -313,7 +313,7 @@ fn outline(props: &DashboardProps) -> Html {
     let report = props.follower.report();
     let outline = OutlineProps {
         texts: props.texts.clone(),
-        scenes: report.map(|report| report.scenes.clone()).unwrap_or_default(),
+        scenes: report.map_or_default(|report| report.scenes.clone()),
         scene: report.and_then(|report| report.scene),
         open: props.open_lesson().map(|(lesson, position)| (lesson.clone(), position.clone())),
         plan: props.curriculum().plan,

@@ -20,7 +20,7 @@ pub(super) fn messages(
             Ok(command) => report.rejection(command).map(str::to_owned),
             Err(key) => Some(texts.get(*key)),
         };
-        let onclick = command.map(|it| send.reform(move |_| it.clone())).unwrap_or_default();
+        let onclick = command.map_or_default(|it| send.reform(move |_| it.clone()));
         html! { <Button {name} {icon} compact={icon.is_some()} reason={reason.map(AttrValue::from)} {onclick} /> }
     };
     let row = |row: &MessageRow| {

@@ -118,8 +118,7 @@ pub fn add_details(report: &mut StageReport, state: &AppState, texts: &Texts) {
     let talk = state.talk();
     report.scenes = talk.scenes.iter().map(|scene| scene.name.to_string()).collect();
     report.scene = talk.current;
-    report.scene_note =
-        talk.current_scene().map(|scene| scene.note.to_string()).unwrap_or_default();
+    report.scene_note = talk.current_scene().map_or_default(|scene| scene.note.to_string());
     report.time = state.cluster().now();
     report.disabled = disabled(state, texts);
     // While the clock is running, messages arrive too quickly to be read.

@@ -112,7 +112,7 @@ impl RoomState {
     pub(super) fn lesson_order(&self) -> Option<Rc<str>> {
         let session =
             self.session().filter(|it| self.is_presented() && it.client().is_caught_up())?;
-        Some(session.client().room().order.as_deref().map(Rc::from).unwrap_or_default())
+        Some(session.client().room().order.as_deref().map_or_default(Rc::from))
     }
 
     /// Stores the order of the lessons in the room.
@@ -204,7 +204,7 @@ impl RoomState {
 
     /// Returns the cluster of each group, with `None` for the one on the stage.
     pub(super) fn clusters(&self) -> Vec<Option<Rc<Cluster>>> {
-        self.session().map(|session| session.clusters()).unwrap_or_default()
+        self.session().map_or_default(|session| session.clusters())
     }
 
     /// Puts the group with this index on the presenter's stage.
@@ -240,7 +240,7 @@ impl RoomState {
 
     /// Returns the room's role-play games.
     pub(super) fn play(&self) -> RolePlay {
-        self.session().map(|session| session.play().clone()).unwrap_or_default()
+        self.session().map_or_default(|session| session.play().clone())
     }
 
     /// Returns the role-play game that is on the stage, if any, as a round and a group index.

@@ -41,7 +41,7 @@ pub(super) fn answer_text(shared: &Shared, turn: &Turn, answer: &Answer) -> Stri
         Answer::Log(log) => plain_text_log(shared, log),
         Answer::Sends(Receivers::Nobody) => texts.get(key!("seat-sends-nobody")),
         Answer::Sends(Receivers::Sender) => {
-            turn.message().map(|envelope| envelope.from.to_string()).unwrap_or_default()
+            turn.message().map_or_default(|envelope| envelope.from.to_string())
         }
         Answer::Sends(Receivers::Others) => texts.get(key!("seat-sends-others")),
         Answer::Message(None) => texts.get(key!("seat-message-none")),
@@ -77,7 +77,7 @@ pub(super) fn score_text(
     server: Option<ServerId>,
     points: Points,
 ) -> String {
-    let name = server.map(|server| server.to_string()).unwrap_or_default();
+    let name = server.map_or_default(|server| server.to_string());
     let args =
         [("server", name.into()), ("right", points.correct.into()), ("asked", points.asked.into())];
     shared.texts.with(key, &args)

@@ -133,7 +133,7 @@ pub fn ServerCard(props: &ServerCardProps) -> Html {
             style={position(&props.rect)}
             data-server={name.clone()} data-role={server.role.name()} data-alive={server.state.name()}
             data-term={server.term.to_string()}
-            data-voted-for={server.voted_for.map_or_else(String::new, |id| id.to_string())}
+            data-voted-for={server.voted_for.map_or_default(|id| id.to_string())}
             data-commit={server.commit.unwrap_or(0).to_string()}
             data-log={server.log_text()} data-member={member}
             data-seat={props.is_user_controlled.then_some("taken")}

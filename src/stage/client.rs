@@ -46,8 +46,8 @@ pub fn Client(props: &ClientProps) -> Html {
             (None, Some(_)) => key!("client-will-retry"),
             (None, None) => key!("client-will-retry-read"),
         };
-        let server = server.map(|server| server.to_string()).unwrap_or_default();
-        let value = value.map(|value| value.to_string()).unwrap_or_default();
+        let server = server.map_or_default(|server| server.to_string());
+        let value = value.map_or_default(|value| value.to_string());
         let args = [("server", server.into()), ("value", value.into())];
         html! { <li class="client-pending">{ texts.with(key, &args) }</li> }
     };
@@ -81,7 +81,7 @@ pub fn Client(props: &ClientProps) -> Html {
 /// Renders a request or reply that moves between the clients and a server. The simulator delivers
 /// it instantly, so the movement is only a CSS animation.
 fn moving_label(texts: &Texts, layout: &Layout, event: &ClientActivity) -> Html {
-    let server = layout.cards.get(event.server.slot()).map(|card| card.center).unwrap_or_default();
+    let server = layout.cards.get(event.server.slot()).map_or_default(|card| card.center);
     let style = format!("--client--x: {:.0}px; --client--y: {:.0}px", server.x, server.y);
     html! {
         <span key={format!("{}-{}", event.key.0, event.key.1)} {style}

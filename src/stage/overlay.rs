@@ -52,7 +52,7 @@ impl OverlayProps {
     /// Returns the controls that the stage offers at this point. **Client request** goes to the
     /// newest leader, so they include a request to each older one.
     fn targets(&self) -> Vec<Target> {
-        let mut targets = self.reading.as_deref().map(lesson_targets).unwrap_or_default();
+        let mut targets = self.reading.as_deref().map_or_default(lesson_targets);
         if !self.is_scripted {
             for leader in layout::outdated_leaders(&self.cluster).iter() {
                 targets.push(Target::Server(leader, Some(CardPart::Request)));
@@ -102,7 +102,7 @@ pub fn Overlay(props: &OverlayProps) -> Html {
 /// the current lesson page. Once all of that page's steps have run, we leave out the elements that
 /// its text refers to. Their shortcut buttons would only repeat actions that are already done.
 fn lesson_targets(reading: &Reading) -> Vec<Target> {
-    let mut targets = reading.requested_action().map(Target::of_command).unwrap_or_default();
+    let mut targets = reading.requested_action().map_or_default(Target::of_command);
     let (done, steps) = reading.steps();
     if done < steps || steps == 0 {
         targets.extend(reading.text_targets());

@@ -21,7 +21,7 @@ pub fn rest(traffic: &mut Traffic, scene: &Scene<'_>, texts: &Texts) -> Html {
             return status;
         }
         let route = format!("{}→{}", flight.envelope.from, flight.envelope.to);
-        Some(status.map(|status| status + " · ").unwrap_or_default() + &route)
+        Some(status.map_or_default(|status| status + " · ") + &route)
     };
     traffic.rest(scene, &|flight, shows_route| {
         Some(((text_width(&text(flight, shows_route)?) + 0.8) * font, 1.25 * font))

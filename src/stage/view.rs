@@ -123,7 +123,7 @@ pub fn stage(state: &AppState, options: StageOptions, painter: &Painter) -> Html
         animates: state.playback().animates(),
         is_scrubbing,
         highlights_latest,
-        subjects: report.as_ref().map(|_| state.narrated_messages()).unwrap_or_default(),
+        subjects: report.as_ref().map_or_default(|_| state.narrated_messages()),
         narrated: state
             .durability()
             .map(|it| it.holders)
@@ -257,7 +257,7 @@ impl MessageCache {
             is_readable: props.is_readable,
             highlighted: [props.next, props.selected],
             subjects: &props.subjects,
-            measure: &|it| find(&self.labeled, it).map(|it| it.sizes(layout)).unwrap_or_default(),
+            measure: &|it| find(&self.labeled, it).map_or_default(|it| it.sizes(layout)),
         };
         Traffic::emphasize(&mut self.traffic, &props.emphasis);
         let mut traffic = self.traffic.updated(&scene);
@@ -332,7 +332,7 @@ impl StageProps {
         let is_in_contest = contest.is_some_and(|contest| {
             contest.candidates.contains(id) || contest.votes.iter().any(|(voter, _)| *voter == id)
         });
-        let timer_label = timers[id.slot()].map(|timer| timer.label).unwrap_or_default();
+        let timer_label = timers[id.slot()].map_or_default(|timer| timer.label);
         html! {
             <ServerCard key={id.number()} server={Rc::new(server)} rect={layout.cards[id.slot()]}
                 {tags} {timer_label} {is_in_contest} {is_user_controlled} {is_focused} awaits_user={self.prompted_server == Some(id)}

@@ -278,7 +278,7 @@ fn value_text(props: &TimelineProps, shared: &Shared) -> String {
         ("time", explain::time(&shared.texts, cluster.now()).into()),
         ("term", highest_term(cluster).into()),
         ("leads", if leader.is_some() { "yes" } else { "no" }.to_owned().into()),
-        ("leader", leader.map_or_else(String::new, |leader| leader.to_string()).into()),
+        ("leader", leader.map_or_default(|leader| leader.to_string()).into()),
         ("place", props.position.into()),
         ("all", props.branch.len().into()),
     ];

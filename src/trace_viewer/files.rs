@@ -80,7 +80,7 @@ pub(crate) async fn open_progress(file: &File) -> Notice {
 /// Returns the files chosen in the input that fired this event.
 pub(crate) fn chosen_files(event: &Event) -> Vec<File> {
     let input: HtmlInputElement = event.target_unchecked_into();
-    input.files().map(|files| files_in(&files)).unwrap_or_default()
+    input.files().map_or_default(|files| files_in(&files))
 }
 
 /// Returns the drag and drop handlers, which pass all dropped files to `onopen`.

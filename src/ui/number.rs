@@ -90,7 +90,7 @@ fn duration(texts: &Texts, number: &str, unit: &str) -> Option<Micros> {
 /// Returns a decimal number times 10 to the power of `exponent`, if that is a whole number. `comma`
 /// decides what a single comma before three digits means, and `None` rejects such a number.
 fn scaled(number: &str, exponent: usize, comma: Option<Comma>) -> Option<u64> {
-    let number = number.strip_prefix('+').unwrap_or(number);
+    let number = number.trim_prefix('+');
     let is_ambiguous = number.matches(',').count() == 1 && is_grouped(number, ',');
     let is_decimal_comma = match is_ambiguous {
         true => comma? == Comma::Decimal,

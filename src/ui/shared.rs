@@ -199,7 +199,7 @@ impl Shared {
     /// label.
     pub(crate) fn command_label(&self, command: &Command) -> AttrValue {
         let label = script::commands::button_label(command);
-        label.map(|label| explain::sentence(&self.texts, &label)).unwrap_or_default().into()
+        label.map_or_default(|label| explain::sentence(&self.texts, &label)).into()
     }
 }
 

@@ -36,7 +36,7 @@ impl SiteCopy {
     /// Modifies a file.
     pub fn rewrite(&self, file: &str, change: impl FnOnce(String) -> String) {
         let path = self.dir.0.join(file);
-        let before = String::from_utf8_lossy(&self.read(file)).into_owned();
+        let before = String::from_utf8_lossy_owned(self.read(file));
         let after = change(before.clone());
         assert_ne!(after, before, "{file} did not change");
         // Remove the precompressed copies, which would still have the old content.

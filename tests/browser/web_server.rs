@@ -130,7 +130,7 @@ pub struct Response {
 impl Response {
     /// Returns a header's value, or an empty string if it is absent.
     pub fn header(&self, name: &str) -> String {
-        self.headers.get(&name.to_lowercase()).map(|values| values.join(", ")).unwrap_or_default()
+        self.headers.get(&name.to_lowercase()).map_or_default(|values| values.join(", "))
     }
 }
 

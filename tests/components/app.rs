@@ -41,8 +41,7 @@ fn servers_messages_and_properties_match_the_cluster() {
         assert_eq!(rendered.all("[data-server]").len(), cluster.nodes().len());
         for (element, node) in rendered.all("[data-server]").into_iter().zip(cluster.nodes()) {
             let persistent = node.persistent();
-            let voted_for =
-                persistent.voted_for.map_or_else(String::new, |id: ServerId| id.to_string());
+            let voted_for = persistent.voted_for.map_or_default(|id: ServerId| id.to_string());
             let commit = node.server().map_or(0, |server| server.volatile().commit_index);
             let log: Vec<String> = persistent.log.entries().map(ToString::to_string).collect();
             assert_eq!(data(element, "server"), node.id().to_string());

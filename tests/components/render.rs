@@ -194,7 +194,7 @@ fn accessible_text(element: ElementRef<'_>) -> String {
         match child.value() {
             Node::Text(content) => text += content,
             Node::Element(element) if element.attr("aria-hidden") == Some("true") => {}
-            _ => text += &ElementRef::wrap(child).map(accessible_text).unwrap_or_default(),
+            _ => text += &ElementRef::wrap(child).map_or_default(accessible_text),
         }
     }
     collapse(text)

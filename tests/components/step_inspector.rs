@@ -227,7 +227,7 @@ fn the_paused_narration_describes_the_step_on_screen() {
     let kind = |state: &AppState| {
         let rendered = render::fragment(state, narration(state));
         assert_eq!(rendered.attr(".narration", "aria-live"), Some("polite"));
-        rendered.attr(".narration", "data-narration").map(str::to_owned).unwrap_or_default()
+        rendered.attr(".narration", "data-narration").map_or_default(str::to_owned)
     };
     assert_eq!(kind(&fresh(3)), "state");
     let stepped = apply(with_vote_requests(), [ClockAction::Step]);

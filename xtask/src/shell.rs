@@ -82,7 +82,7 @@ pub fn stdout_lines(child: &mut Child) -> impl Iterator<Item = io::Result<String
 /// Runs a command and returns its stdout, or `None` if the command fails or cannot be started.
 pub fn output(command: &mut Command) -> Option<String> {
     let output = command.stdin(Stdio::null()).output().ok()?;
-    output.status.success().then(|| String::from_utf8_lossy(&output.stdout).into_owned())
+    output.status.success().then(|| String::from_utf8_lossy_owned(output.stdout))
 }
 
 /// Runs a command and returns whether it succeeded.

@@ -41,7 +41,7 @@ pub(super) fn compare(arguments: &CheckArguments, other: &Path) -> Result<ExitCo
         match arguments.format {
             Format::Text => {
                 for (path, (line, description)) in paths.iter().zip(descriptions) {
-                    let line = line.map(|line| format!(":{line}")).unwrap_or_default();
+                    let line = line.map_or_default(|line| format!(":{line}"));
                     writeln!(out, "{}{line}: {description}", path.display())?;
                 }
             }

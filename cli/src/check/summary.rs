@@ -29,7 +29,7 @@ pub(super) struct Summary<'a> {
 
 /// Returns ` [name]` for a named run, and an empty string otherwise.
 pub(super) fn run_suffix(run: &TraceRun, texts: &Texts) -> String {
-    run.name(texts).map(|name| format!(" [{name}]")).unwrap_or_default()
+    run.name(texts).map_or_default(|name| format!(" [{name}]"))
 }
 
 fn pluralize(count: usize, noun: &str) -> String {

@@ -41,7 +41,7 @@ fn row(setup: &Setup, results: &Results) -> [String; 6] {
             Some(ms) => format!("{ms:.0}"),
             None => format!(">{}", ms(setup.limit_us())),
         };
-        ours + &published.map(|ms| format!(" ({ms})")).unwrap_or_default()
+        ours + &published.map_or_default(|ms| format!(" ({ms})"))
     };
     [
         setup.timeout.to_string(),

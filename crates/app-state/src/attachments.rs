@@ -205,7 +205,7 @@ fn resumable(
     branch_of: &dyn Fn(BranchId) -> Option<BranchId>,
     &Cursor { branch, position, at, mode }: &Cursor,
 ) -> StoredLesson {
-    let saved_checkpoints = saved.map(|it| &it.checkpoints[..]).unwrap_or_default();
+    let saved_checkpoints = saved.map_or_default(|it| &it.checkpoints[..]);
     let translate =
         |it: &StoredCheckpoint| Some(StoredCheckpoint { branch: branch_of(it.branch)?, ..*it });
     let checkpoints = match saved_checkpoints.last() {

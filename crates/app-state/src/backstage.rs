@@ -27,7 +27,7 @@ impl AppState {
     pub fn listed_lesson_settings(&self) -> Vec<Instruction> {
         let explores = self.lessons.is_exploring() || self.has_diverged();
         let reading = self.lessons.open_reading().filter(|_| explores);
-        reading.map(|reading| reading.settings_in_effect(self.cluster())).unwrap_or_default()
+        reading.map_or_default(|reading| reading.settings_in_effect(self.cluster()))
     }
 
     /// Returns whether the narration describes a step of a lesson. A message that a task singles out

@@ -80,8 +80,7 @@ impl SplitVote {
         let held = held_voters(cluster).intersection(group);
         // A voter that has not voted makes the tie look open, so everyone else must have answered.
         let has_all_answers = |rival: &Server| {
-            let denials =
-                rival.role().as_candidate().map(|role| role.rejections).unwrap_or_default();
+            let denials = rival.role().as_candidate().map_or_default(|role| role.rejections);
             let asked = rival.configuration().voters().intersection(group).difference(held);
             asked.difference(received_votes(rival).union(denials)).is_empty()
         };

@@ -96,13 +96,13 @@ pub(crate) fn may_win(cluster: &Cluster, candidate: &Server) -> bool {
 
 /// Returns the voters whose votes a candidate has received.
 pub(crate) fn received_votes(candidate: &Server) -> ServerSet {
-    candidate.role().as_candidate().map(|it| it.votes).unwrap_or_default()
+    candidate.role().as_candidate().map_or_default(|it| it.votes)
 }
 
 /// Returns the voters whose votes a candidate has received or may still receive in its term.
 pub(crate) fn attainable_votes(cluster: &Cluster, candidate: &Server) -> ServerSet {
     let (id, term, network) = (candidate.id(), candidate.current_term(), cluster.network());
-    let denied = candidate.role().as_candidate().map(|it| it.rejections).unwrap_or_default();
+    let denied = candidate.role().as_candidate().map_or_default(|it| it.rejections);
     let is_in_flight = |from: ServerId, to: ServerId| {
         let is_vote_or_request = |it: &Envelope| match it.message {
             Message::RequestVote(request) => request.term == term && from == id,

@@ -83,7 +83,7 @@ fn unreachable_target(cluster: &Cluster, leader: &Server) -> Option<Stall> {
     if let Some(transfer) = role.transfer.filter(|it| !hears(it.target)) {
         return Some(Stall::Transfer(transfer.target));
     }
-    let awaited = role.catch_up.map(|catch_up| catch_up.round.waiting_for).unwrap_or_default();
+    let awaited = role.catch_up.map_or_default(|catch_up| catch_up.round.waiting_for);
     let is_empty =
         |id: &ServerId| cluster.node(*id).is_some_and(|it| it.persistent().log.last_index() == 0);
     let learners = leader.configuration().learners().difference(leader.configuration().voters());

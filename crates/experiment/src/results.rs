@@ -61,7 +61,7 @@ impl Results {
         let (servers, logs, seed) = (setup.servers, setup.logs.name(), setup.seed);
         let shared = format!("{},{servers},{logs},{seed}", ranges.join(","));
         let row = |Trial { number, crash_us, downtime_us, terms, split_votes }| {
-            let downtime = downtime_us.map(|us| Millis(us).to_string()).unwrap_or_default();
+            let downtime = downtime_us.map_or_default(|us| Millis(us).to_string());
             let (finished, crash) = (downtime_us.is_some(), Millis(crash_us));
             format!("{number},{downtime},{finished},{terms},{split_votes},{crash},{shared}\n")
         };

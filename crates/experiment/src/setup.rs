@@ -133,7 +133,7 @@ impl Setup {
         ranges.into_iter().try_for_each(|(parameter, min, max)| {
             let limits = parameter.limits();
             let is_valid = min <= max && limits.contains(&min) && limits.contains(&max);
-            if is_valid { Ok(()) } else { Err(Error::Invalid(parameter)) }
+            is_valid.ok_or(Error::Invalid(parameter))
         })
     }
 

@@ -241,7 +241,7 @@ impl Logs {
     #[must_use]
     pub fn machine(node: &Node) -> Values {
         let state = node.server().map(|server| &server.volatile().state_machine);
-        state.map(Values::of_state).unwrap_or_default()
+        state.map_or_default(Values::of_state)
     }
 
     /// Returns the `matchIndex` and `nextIndex` that the leader has recorded for `node`. We use the

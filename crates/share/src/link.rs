@@ -282,7 +282,7 @@ fn replay_run(fragment: &str) -> Result<(Opened, u64, Vec<Vec<u8>>), LinkError> 
     if fragment.len() > MAX_LINK_CHARS {
         return Err(LinkError::TooLong);
     }
-    let frame = fragment.strip_prefix('#').unwrap_or(fragment);
+    let frame = fragment.trim_prefix('#');
     let (version, body) = decode_frame(KIND, VERSION, without_punctuation(frame))?;
     let mut bytes = ByteReader::new(&body);
     let (saved, stamp) = read(version, &mut bytes).ok_or(LinkError::Altered)?;

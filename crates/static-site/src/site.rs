@@ -26,7 +26,7 @@ impl Site {
     pub fn new(files: impl IntoIterator<Item = (String, &'static [u8])>) -> Self {
         let mut files: BTreeMap<_, _> = files.into_iter().collect();
         files.remove(stamp::FILE);
-        let headers = files.remove(HEADERS).map(String::from_utf8_lossy).unwrap_or_default();
+        let headers = files.remove(HEADERS).map_or_default(String::from_utf8_lossy);
         Self { headers: SiteHeaders::read(&headers), files }
     }
 

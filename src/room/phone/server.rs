@@ -36,8 +36,7 @@ pub(super) fn server_state(
         ("votedFor".to_owned(), vote),
         ("commitIndex".to_owned(), commit_index.to_string()),
     ];
-    let mut details =
-        node.up().map(|it| role_details(shared, cluster, it, input)).unwrap_or_default();
+    let mut details = node.up().map_or_default(|it| role_details(shared, cluster, it, input));
     if game == Some(Game::Membership) {
         details.push((texts.get(key!("game-members")), members(shared, node.configuration())));
     }

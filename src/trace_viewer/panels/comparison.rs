@@ -128,8 +128,7 @@ fn render_difference(texts: &Texts, runs: [&SharedRun; 2], difference: &TraceDif
             (Some(line), _) => texts.with(key!("trace-line-there"), &[("line", line.into())]),
         };
         let changes = states[1 - nth].as_ref().zip(states[nth].as_ref());
-        let changes =
-            changes.map(|(other, this)| StateChange::between(other, this)).unwrap_or_default();
+        let changes = changes.map_or_default(|(other, this)| StateChange::between(other, this));
         let card = states[nth].as_ref().map(|state| ServerCard {
             name: &difference.server,
             label: &difference.server,

@@ -21,7 +21,7 @@ pub(crate) fn failures(texts: &Texts, run: &SharedRun, playback: &Playback) -> H
     let failures = trace.report().warnings.iter().filter(|it| it.is_test_failure());
     let final_states = || {
         let test = trace.at(playback.at).and_then(|step| trace.report().runs.get(step.run));
-        test.map(|it| it.describe_final_states(texts)).unwrap_or_default()
+        test.map_or_default(|it| it.describe_final_states(texts))
     };
     html! {
         if is_failure_unexplained(&trace) {

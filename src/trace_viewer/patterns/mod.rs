@@ -95,7 +95,7 @@ impl PatternRow {
             EVENTS.iter().filter(starts_with_event).max_by_key(|event| event.len()).copied();
         let known = known.or(is_parser(line).then_some(SHIVIZ));
         let event = known.or(line.split_whitespace().next()).unwrap_or(EVENTS[0]);
-        let pattern = line.strip_prefix(event).unwrap_or(line).trim();
+        let pattern = line.trim_prefix(event).trim();
         Self { event: event.to_owned(), pattern: pattern.to_owned() }
     }
 

@@ -39,7 +39,7 @@ fn read(page: &DedicatedWorkerGlobalScope, request: &Array) -> Option<()> {
     let reader = ReadRequest::unpack(&Uint8Array::new(&request.get(1)).to_vec())?.reader()?;
     let slice_bytes = SLICE_BYTES / files.length().max(1) as usize;
     let open = |file: JsValue| {
-        let name = file.dyn_ref().map(File::name).unwrap_or_default();
+        let name = file.dyn_ref().map_or_default(File::name);
         let slices = FileSlices {
             file: file.unchecked_into(),
             at: 0.0,

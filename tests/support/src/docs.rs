@@ -83,7 +83,7 @@ fn parse_blocks(name: &str, page: &str) -> Vec<CodeBlock> {
         let count = lines[first..].iter().take_while(|line| !ends_block(line)).count();
         let strip = |line: &&str| match is_fenced {
             true => format!("{line}\n"),
-            false => line.strip_prefix("    ").unwrap_or(line).to_owned() + "\n",
+            false => line.trim_prefix("    ").to_owned() + "\n",
         };
         let text: String = lines[first..first + count].iter().map(strip).collect();
         let text = text.trim_end().to_owned() + "\n";

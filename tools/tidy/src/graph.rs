@@ -24,7 +24,7 @@ impl Files {
     pub fn read(src: &Path) -> io::Result<Self> {
         let mut files = Self::default();
         for path in sources(src)? {
-            let relative = path.strip_prefix(src).unwrap_or(&path).with_extension("");
+            let relative = path.trim_prefix(src).with_extension("");
             let mut module: Segments =
                 relative.iter().map(|part| part.to_string_lossy().into_owned()).collect();
             if module.last().is_some_and(|last| ["mod", "lib", "main"].contains(&last.as_str())) {

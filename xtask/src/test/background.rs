@@ -38,7 +38,7 @@ impl Background {
         // Start reading right away. Otherwise the process would block once the pipe filled up.
         thread::spawn(move || {
             let mut lines = BufReader::new(reader).split(b'\n').map_while(Result::ok);
-            lines.try_for_each(|line| sender.send(String::from_utf8_lossy(&line).into_owned()))
+            lines.try_for_each(|line| sender.send(String::from_utf8_lossy_owned(line)))
         });
         Ok(Self { process, lines })
     }

@@ -3,7 +3,6 @@
 //! We use `hyper` directly because it needs a timer to close idle connections, and `axum::serve`
 //! does not give it one.
 
-use std::convert::Infallible;
 use std::net::IpAddr;
 use std::path::Path;
 use std::sync::Arc;
@@ -68,7 +67,7 @@ pub async fn run(
     tls: Option<TlsAcceptor>,
     files: Files,
     host: HostHandle,
-) -> Infallible {
+) -> ! {
     let files = Arc::new(files);
     loop {
         // axum's `accept` retries after errors such as running out of file descriptors.
@@ -97,7 +96,7 @@ async fn serve_http(
             "/room" => websocket::upgrade(request, peer, host),
             path => files.respond(path, request.headers()),
         };
-        future::ready(Ok::<_, Infallible>(response))
+        future::ready(Ok::<_, !>(response))
     });
     let connection = http1::Builder::new()
         .timer(TokioTimer::new())

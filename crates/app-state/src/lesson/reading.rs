@@ -379,7 +379,7 @@ impl Reading {
     /// server that the page's text refers to. Only references to a part of a server's card count.
     /// `servers` is the cluster size, and servers with a higher number are ignored.
     pub(crate) fn mentioned_server(&self, servers: usize) -> Option<ServerId> {
-        let requested = self.next_task().map(Target::of_command).unwrap_or_default();
+        let requested = self.next_task().map_or_default(Target::of_command);
         let targets = requested.into_iter().chain(self.current_page().targets());
         targets.filter_map(|target| target.card_server()).find(|server| server.slot() < servers)
     }

@@ -120,7 +120,7 @@ impl Records {
     /// Returns the result of each attempt in which the learner has tried a page, starting with the score.
     #[must_use]
     pub fn results(&self, lesson: &Rc<Lesson>) -> Vec<LessonResult> {
-        self.pages_of(lesson).map(|pages| self.results_in(&pages)).unwrap_or_default()
+        self.pages_of(lesson).map_or_default(|pages| self.results_in(&pages))
     }
 
     pub(super) fn results_in(&self, pages: &ScoredPages) -> Vec<LessonResult> {

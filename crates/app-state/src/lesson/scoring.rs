@@ -250,10 +250,7 @@ impl Lessons {
                 // A link to any other page asks that page's question again.
                 let continues = !is_finished && pages.place_in(record) == page;
                 let last = if continues { Some(usize::MAX) } else { page.checked_sub(1) };
-                answers = last
-                    .map(|last| pages.answers_in(record).up_to(last))
-                    .unwrap_or_default()
-                    .into();
+                answers = last.map_or_default(|last| pages.answers_in(record).up_to(last)).into();
                 self.replace_score(self.score_for(pages, latest));
             }
             (None, None) => self.replace_score(self.score_for(pages, None)),

@@ -113,7 +113,7 @@ impl Reading {
         if is_at_same_line && (has_diverged || checkpoints.last() == Some(&saved)) {
             return None;
         }
-        let mut answers = current.map(|it| it.current.answers.up_to(page)).unwrap_or_default();
+        let mut answers = current.map_or_default(|it| it.current.answers.up_to(page));
         answers.insert(PageAnswer {
             is_shown: is_answered,
             is_by_others: true,

@@ -25,7 +25,7 @@ impl Reading {
     #[must_use]
     pub fn subject_messages(&self, cluster: &Cluster) -> Option<Vec<EnvelopeId>> {
         let mut targets = self.text_targets();
-        targets.extend(self.requested_action().map(Target::of_command).unwrap_or_default());
+        targets.extend(self.requested_action().map_or_default(Target::of_command));
         let mut explains_message = false;
         if self.is_explained() {
             let explained = self.current_page().explanation_targets();

@@ -136,7 +136,7 @@ impl<S: Clone> RoomRole<S> {
 
     /// Takes this tab off standby and returns the queued actions.
     pub(crate) fn leave_standby(&mut self) -> Vec<QueuedAction<S>> {
-        self.standby.take().map(|standby| standby.queue.clone()).unwrap_or_default()
+        self.standby.take().map_or_default(|standby| standby.queue.clone())
     }
 
     pub(crate) fn enqueue(&mut self, action: QueuedAction<S>) {

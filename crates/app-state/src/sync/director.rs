@@ -134,7 +134,7 @@ impl Director {
             // A poll has replaced the discussion or the summary, which must not return after it.
             client.submit(RoomAction::Screen { screen: Screen::Stage, rounds });
         }
-        step.map(|step| self.take(step, client, scene)).unwrap_or_default()
+        step.map_or_default(|step| self.take(step, client, scene))
     }
 
     /// Returns whether the presenter has acted on another device's stage since the last call.

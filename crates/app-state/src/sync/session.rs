@@ -138,7 +138,7 @@ impl Session {
             absences: Absences::default(),
             guard: KeyGuard::default(),
             director: Director::default(),
-            presenting: conducted.map(Presenting::conducting).unwrap_or_default(),
+            presenting: conducted.map_or_default(Presenting::conducting),
             following: Following::default(),
             source: None,
             pages: Pages::default(),

@@ -190,7 +190,6 @@ impl RunWriter {
             command => codec.write_command(command),
         };
         command_text
-            .map(|command_text| format!("{} {command_text}", prompt.turn.server()))
-            .unwrap_or_default()
+            .map_or_default(|command_text| format!("{} {command_text}", prompt.turn.server()))
     }
 }

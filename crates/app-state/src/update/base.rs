@@ -151,7 +151,7 @@ pub(super) fn start_animation(
     until: Micros,
     message: Option<EnvelopeId>,
 ) {
-    let deliveries = message.map(|message| state.deliveries_of(&step, message)).unwrap_or_default();
+    let deliveries = message.map_or_default(|message| state.deliveries_of(&step, message));
     state.playback.start_animation(step, until, message, deliveries);
 }
 

@@ -226,7 +226,7 @@ impl Class {
         }
         self.settle();
         let catalog = CATALOG.with(Rc::clone);
-        let plan = self.track.map(|track| track.plan(&catalog)).unwrap_or_default();
+        let plan = self.track.map_or_default(|track| track.plan(&catalog));
         let tab = &mut self.tabs[nth];
         tab.apply(LessonAction::InstallTrack(Curriculum { catalog, plan }.into()));
         if let Some(slug) = tab.state.lessons().lesson_to_resume().cloned() {

@@ -225,7 +225,7 @@ impl Cluster {
             serials: serials.clone(),
             split_vote: split_vote.clone(),
             deviators: *deviators,
-            safety: safety.as_ref().map(|it| it.summarize(nodes)).unwrap_or_default(),
+            safety: safety.as_ref().map_or_default(|it| it.summarize(nodes)),
         };
         state.rebase_times();
         let seed = random(settings, SEED_STREAM).next_u64() % SEED_LIMIT;
@@ -491,5 +491,5 @@ fn check_size(node: &StartingNode) -> Result<(), StartError> {
 }
 
 fn ensure(holds: bool, error: StartError) -> Result<(), StartError> {
-    if holds { Ok(()) } else { Err(error) }
+    holds.ok_or(error)
 }

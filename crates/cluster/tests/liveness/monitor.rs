@@ -255,5 +255,5 @@ fn is_established(cluster: &Cluster, leader: &Server, members: ServerSet) -> boo
 }
 
 pub fn require(holds: bool, failure: Failure) -> Result<(), Failure> {
-    if holds { Ok(()) } else { Err(failure) }
+    holds.ok_or(failure)
 }

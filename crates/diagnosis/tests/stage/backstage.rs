@@ -159,7 +159,7 @@ fn staging_is_narrated_only_as_a_task_or_a_solution() {
     check_pages(|page| {
         page.windows(2).try_for_each(|pair| {
             let (before, after) = (reading(&pair[0]), &pair[1]);
-            let task = before.requested_action().map(ToString::to_string).unwrap_or_default();
+            let task = before.requested_action().map_or_default(ToString::to_string);
             let is_wanted = task.starts_with("drop") || task.starts_with("set");
             let is_exempt = before.goal().is_some() || before.steps() == reading(after).steps();
             require(is_exempt || narrates_staging(after) == is_wanted, &caption(after))

@@ -296,7 +296,7 @@ fn split_vote(cluster: &Cluster, claim: &SplitVote) -> Checked {
     require!(claim.candidates.len() > 1, claim);
     require!(claim.candidates.iter().all(|id| votes(cluster, id).is_some()), claim);
     let wins_with_unreachable = |server: &raft::Server| {
-        let received = server.role().as_candidate().map(|role| role.votes).unwrap_or_default();
+        let received = server.role().as_candidate().map_or_default(|role| role.votes);
         let rules = cluster.settings().raft.broken;
         server.configuration().has_quorum(received.union(claim.unreachable), rules)
     };

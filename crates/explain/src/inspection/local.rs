@@ -32,7 +32,7 @@ impl Checklist<'_> {
                     self.server.role().as_leader().and_then(|leader| leader.quorum_watch);
                 let timeout = self.server.config().election_timeout_max_us;
                 let since = self.reaction.at.saturating_sub(timeout);
-                let answered = quorum_check.map(|it| it.replied_after(since)).unwrap_or_default();
+                let answered = quorum_check.map_or_default(|it| it.replied_after(since));
                 let values = self.tally(answered.with(self.reaction.server));
                 if self.effects.stepped_down.is_some() {
                     return self.add(Condition::Confirmed, Verdict::Unmet, values);

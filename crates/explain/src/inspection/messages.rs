@@ -203,8 +203,7 @@ impl Checklist<'_> {
         let has_won = self.effects.won.is_some() || self.effects.candidate_term.is_some();
         // Any reply makes a candidate count its votes, and a rule may have been disabled since the last.
         if granted || has_won {
-            let earlier =
-                self.server.role().as_campaigning().map(|it| it.votes).unwrap_or_default();
+            let earlier = self.server.role().as_campaigning().map_or_default(|it| it.votes);
             self.add_election(if granted { earlier.with(envelope.from) } else { earlier }, has_won);
         }
     }

@@ -192,7 +192,7 @@ pub fn gist(envelope: &Envelope) -> String {
         }
         Message::InstallSnapshot(it) => it.last.index.to_string(),
         Message::InstallSnapshotReply(it) => it.received.to_string(),
-        Message::ReadIndexReply(it) => it.commit.map(|it| it.to_string()).unwrap_or_default(),
+        Message::ReadIndexReply(it) => it.commit.map_or_default(|it| it.to_string()),
         _ => String::new(),
     }
 }

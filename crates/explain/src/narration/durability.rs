@@ -91,7 +91,7 @@ pub fn inspect_entry(texts: &Texts, claim: &Durability) -> Inspection {
             check(Condition::LeaderCommit, committed, known_by),
             check(Condition::UpToDate, prospect, rival.into_iter().collect()),
         ],
-        result: next.map(|key| texts.get(key)).unwrap_or_default(),
+        result: next.map_or_default(|key| texts.get(key)),
         ..Inspection::default()
     }
 }

@@ -221,7 +221,7 @@ impl EvidenceBuilder<'_> {
 
     fn votes(&self) -> Option<Evidence> {
         let role = self.before()?.server()?.role();
-        let earlier = role.as_campaigning().map(|candidate| candidate.votes).unwrap_or_default();
+        let earlier = role.as_campaigning().map_or_default(|candidate| candidate.votes);
         let voters = earlier
             .with(self.reaction.server)
             .iter()

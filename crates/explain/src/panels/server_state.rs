@@ -60,7 +60,7 @@ pub fn state_variables(texts: &Texts, node: &Node) -> Vec<StateVariable> {
 /// Returns the variables that differ between `before` and `after`.
 #[must_use]
 pub fn changes(texts: &Texts, before: Option<&Node>, after: &Node) -> Vec<VariableChange> {
-    let before = before.map_or_else(Vec::new, |node| state_variables(texts, node));
+    let before = before.map_or_default(|node| state_variables(texts, node));
     let after = state_variables(texts, after);
     let find = |variables: &[StateVariable], id| {
         variables.iter().find(|variable| variable.id == id).map(|variable| variable.value.clone())

@@ -51,8 +51,7 @@ pub(crate) fn request(
         None => (Rule::RedirectClient, key!("event-request-unanswered")),
     };
     let [server, values] = args;
-    let leader =
-        reaction.effects.redirected_to.map_or_else(String::new, |leader| leader.to_string());
+    let leader = reaction.effects.redirected_to.map_or_default(|leader| leader.to_string());
     let text = narrator.texts.with(key, &[server, values, ("leader", leader.into())]);
     lines.push(Explanation::for_rule(rule, text).notable());
     lines.extend(unresponsive(narrator, reaction));
@@ -88,7 +87,7 @@ pub(crate) fn retried_request(
         None if effects.knows_no_leader => (Rule::RedirectClient, key!("event-client-no-leader")),
         None => return lines,
     };
-    let leader = effects.redirected_to.map_or_else(String::new, |leader| leader.to_string());
+    let leader = effects.redirected_to.map_or_default(|leader| leader.to_string());
     let args = [("server", reaction.server.into()), ("leader", leader.into())];
     lines.push(Explanation::for_rule(rule, narrator.texts.with(key, &args)));
     lines
@@ -175,7 +174,7 @@ pub(crate) fn read(
         (None, None) => (Rule::RedirectClient, key!("event-reads-unanswered")),
     };
     let leader = effects.redirected_to.or(effects.read_index_source);
-    let leader = leader.map_or_else(String::new, |leader| leader.to_string());
+    let leader = leader.map_or_default(|leader| leader.to_string());
     let args = [("server", reaction.server.into()), ("leader", leader.into())];
     let mut lines = Vec::from_iter(retry.map(|cause| {
         let args = [("server", reaction.server.into()), cause_arg(cause)];

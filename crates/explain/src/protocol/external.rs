@@ -312,7 +312,7 @@ fn forced_split_vote(narrator: &Narrator<'_>, term: Term, candidates: ServerSet)
     // Only the cluster after the command knows how the requests are delayed.
     let mut after = narrator.before.cloned();
     after.take_if(|cluster| cluster.apply(&Command::SplitVote, &mut Vec::new()).is_err());
-    let held = after.as_ref().map(held_voters).unwrap_or_default();
+    let held = after.as_ref().map_or_default(held_voters);
     let plan = after.as_ref().and_then(Cluster::split_vote);
     let is_ordered = plan.is_some_and(|plan| plan.first_candidate.iter().any(Option::is_some));
     let delays = match narrator.before {

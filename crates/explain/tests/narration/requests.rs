@@ -23,7 +23,7 @@ fn rows(script: &str) -> Vec<String> {
         let operation = explain::request_operation(&texts, &request);
         let state = explain::request_state(&texts, &request);
         let fate = cluster.write_fate(&request).map(|fate| explain::write_fate(&texts, fate));
-        let fate = fate.map(|fate| format!("; {fate}")).unwrap_or_default();
+        let fate = fate.map_or_default(|fate| format!("; {fate}"));
         format!("{operation} {}: {state}{fate}", request.server)
     };
     cluster.clients().requests().map(row).collect()

@@ -55,7 +55,7 @@ impl RowCache {
         let block_len = branch.len().saturating_sub(first).min(BLOCK_ROWS);
         let cached = self.blocks.iter().position(|(other, _)| *other == key);
         let cached = cached.and_then(|at| self.blocks.remove(at));
-        let mut rows = cached.map_or_else(Vec::new, |(_, rows)| rows);
+        let mut rows = cached.map_or_default(|(_, rows)| rows);
         rows.truncate(block_len as usize);
         if (rows.len() as u64) < block_len {
             rows.extend(replay(branch, first + rows.len() as u64..first + block_len));

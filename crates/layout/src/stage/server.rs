@@ -86,7 +86,7 @@ impl ServerView {
             commit: server.map(|server| server.volatile().commit_index),
             has_timer: server.and_then(diagnosis::election_timer).is_some(),
             votes: server.and_then(|server| Votes::of(cluster, server)),
-            supporters: server.map(supporters).unwrap_or_default(),
+            supporters: server.map_or_default(supporters),
             violated: cluster.violation().and_then(|violation| involvement(violation, node.id())),
             unwritten: Unwritten::of(cluster, node),
             deviates: cluster.deviators().contains(node.id()),

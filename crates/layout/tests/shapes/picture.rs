@@ -49,7 +49,7 @@ fn subject<'a>(run: &'a History, texts: &'a Texts) -> Subject<'a> {
         branch: run.branch(),
         texts,
         status: |_, server| server.role.name().to_owned(),
-        value: |payload| payload.value().map(|value| value.to_string()).unwrap_or_default(),
+        value: |payload| payload.value().map_or_default(|value| value.to_string()),
     }
 }
 

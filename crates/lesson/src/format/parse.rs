@@ -162,7 +162,7 @@ impl FrontMatter {
 /// Removes the quotes that YAML allows around a value.
 fn unquoted(value: &str) -> &str {
     let inside = |quote: char| {
-        let inner = value.strip_prefix(quote)?.strip_suffix(quote)?;
+        let inner = value.strip_circumfix(quote, quote)?;
         (!inner.is_empty() && !inner.contains(quote)).then_some(inner)
     };
     inside('"').or_else(|| inside('\'')).unwrap_or(value)

@@ -99,7 +99,7 @@ impl PageSource<'_> {
     /// Returns the numbers of the lines that link to `to`. Falls back to the page's first line,
     /// because Markdown allows a destination to be written with escapes.
     fn lines_linking_to(&self, to: &str) -> Vec<usize> {
-        let is_destination = |word: &str| word.strip_suffix(".md").unwrap_or(word) == to;
+        let is_destination = |word: &str| word.trim_suffix(".md") == to;
         let has_link = |text: &str| {
             let rests = text.split("](").skip(1).chain(text.split("]:").skip(1));
             let mut words = rests.filter_map(|rest| {

@@ -13,7 +13,7 @@ pub(crate) const MARKER: &str = "[!EXPLANATION]";
 pub(crate) fn quoted_text(line: &str) -> Option<&str> {
     let text =
         line.trim_start_matches(' ').strip_prefix('>').filter(|_| !line.starts_with("    "))?;
-    Some(text.strip_prefix(' ').unwrap_or(text))
+    Some(text.trim_prefix(' '))
 }
 
 /// Returns whether a line of a block quote starts with the marker. A formatter may have escaped its brackets.

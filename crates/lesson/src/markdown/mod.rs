@@ -172,7 +172,7 @@ impl Builder {
             return Err(LessonErrorKind::MissingFeedback);
         }
         blocks.push(Block::Choices(choices));
-        if self.open.is_empty() { Ok(()) } else { Err(LessonErrorKind::ChoicesMixed) }
+        self.open.is_empty().ok_or(LessonErrorKind::ChoicesMixed)
     }
 
     /// Closes the text of an item in a tight list (one with no blank lines between items). The
@@ -287,7 +287,7 @@ fn link(to: &str) -> Result<Link, LessonErrorKind> {
     if let Some(settings) = to.strip_prefix("experiment.md#") {
         return Ok(Link::Experiment(settings.to_owned()));
     }
-    let slug = to.strip_suffix(".md").unwrap_or(to);
+    let slug = to.trim_suffix(".md");
     if is_slug(slug) {
         Ok(Link::Lesson(slug.to_owned()))
     } else {

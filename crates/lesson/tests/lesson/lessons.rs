@@ -362,7 +362,7 @@ fn no_two_lessons_share_a_keyword() {
     for lang in Locale::all().map(Locale::code) {
         let mut owners = BTreeMap::new();
         for (slug, text) in files(lang) {
-            for word in read(&slug, &text).map(|lesson| lesson.keywords).unwrap_or_default() {
+            for word in read(&slug, &text).map_or_default(|lesson| lesson.keywords) {
                 let other = owners.insert(word.to_lowercase(), slug.clone());
                 all.extend(other.map(|it| format!("{lang}/{slug}.md: {word} is also in {it}")));
             }

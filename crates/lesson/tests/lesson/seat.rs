@@ -480,7 +480,7 @@ trait LastEntry {
 
 impl LastEntry for Log {
     fn last_entry_text(&self) -> String {
-        self.entries().last().map(ToString::to_string).unwrap_or_default()
+        self.entries().last().map_or_default(ToString::to_string)
     }
 }
 

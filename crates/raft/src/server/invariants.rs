@@ -177,7 +177,7 @@ fn check_known(referenced: ServerSet, servers: ServerSet) -> Result<(), Invarian
 }
 
 fn ensure(holds: bool, error: InvariantViolation) -> Result<(), InvariantViolation> {
-    if holds { Ok(()) } else { Err(error) }
+    holds.ok_or(error)
 }
 
 #[cfg(test)]

@@ -464,7 +464,7 @@ fn charge_attempts(limit: &mut RateLimit, now_ms: u64, attempts: u64) -> Result<
         attempts * WRONG_CODE_INTERVAL_MS,
         WRONG_CODE_BURST * WRONG_CODE_INTERVAL_MS,
     );
-    if is_allowed { Ok(()) } else { Err(HostError::TooManyTries) }
+    is_allowed.ok_or(HostError::TooManyTries)
 }
 
 /// Returns the participant that an action removes, if any.

@@ -121,7 +121,7 @@ impl Room {
         {
             Err(RoomRejection::Full)
         } else {
-            correct.is_none_or(exists).then_some(()).ok_or(RoomRejection::NoSuchChoice)
+            correct.is_none_or(exists).ok_or(RoomRejection::NoSuchChoice)
         }
     }
 
@@ -130,7 +130,7 @@ impl Room {
         let size =
             |page: &SharedPage| page.content.total + page.id.lesson.len() + size_of::<SharedPage>();
         let used = others.map(size).sum::<usize>() + part.id.lesson.len();
-        let text = self.page(&part.id).map(|page| page.content.clone()).unwrap_or_default();
+        let text = self.page(&part.id).map_or_default(|page| page.content.clone());
         check_part(
             &text,
             &part.content,
@@ -158,7 +158,7 @@ impl Room {
             Some(cluster) => cluster.run.has_space_for(edit),
             None => RunText::default().has_space_for(edit),
         };
-        if fits { Ok(()) } else { Err(RoomRejection::TooLong) }
+        fits.ok_or(RoomRejection::TooLong)
     }
 
     fn check_participant(
@@ -171,7 +171,7 @@ impl Room {
         }
         if *action == RoomAction::JoinAsPresenter {
             let has_space = self.presenters.len() < MAX_EXTRA_PRESENTERS;
-            return if has_space { Ok(()) } else { Err(RoomRejection::Full) };
+            return has_space.ok_or(RoomRejection::Full);
         }
         let participant = self.participant(id)?;
         let cluster = || {
@@ -195,7 +195,7 @@ impl Room {
                 let cluster = cluster()?;
                 let is_pending = cluster.shown.position == *position
                     && !cluster.shown.pending_question.is_empty();
-                if is_pending { Ok(()) } else { Err(RoomRejection::TooLate) }
+                is_pending.ok_or(RoomRejection::TooLate)
             }
             RoomAction::Deliver { .. } => cluster()?.check_request_limit(id),
             RoomAction::Vote { .. } if self.journal.answer_count >= MAX_STORED_ANSWERS => {
@@ -230,7 +230,7 @@ impl RoomGroup {
         let by_participant = self.requests.iter().filter(|request| request.by == by).count();
         let has_space = self.requests.len() < MAX_SEAT_REQUESTS
             && by_participant < MAX_SEAT_REQUESTS_PER_PARTICIPANT;
-        if has_space { Ok(()) } else { Err(RoomRejection::Full) }
+        has_space.ok_or(RoomRejection::Full)
     }
 }
 

@@ -95,7 +95,7 @@ impl Journal {
                     && self.moves.len() < MAX_MOVES
             }
         };
-        if has_space { Ok(()) } else { Err(RoomRejection::Full) }
+        has_space.ok_or(RoomRejection::Full)
     }
 
     /// Returns whether the participants have made far more moves in the open round than a game needs.

@@ -24,7 +24,7 @@ pub(super) fn check_name(name: &str) -> Result<(), RoomRejection> {
             && !name.chars().any(is_invisible)
             && !name.starts_with(JOINERS)
             && name.split_terminator(JOINERS).all(|part| !part.is_empty()));
-    if is_valid { Ok(()) } else { Err(RoomRejection::Name) }
+    is_valid.ok_or(RoomRejection::Name)
 }
 
 /// Appends a number to a name that is taken, as in `Anna (2)`.

@@ -72,10 +72,7 @@ impl Room {
         asked: &'a AskedQuestion,
         id: ParticipantId,
     ) -> Vec<GradedVote<'a>> {
-        self.participants
-            .get(&id)
-            .map(|participant| asked.grade(id, participant))
-            .unwrap_or_default()
+        self.participants.get(&id).map_or_default(|participant| asked.grade(id, participant))
     }
 
     /// Changes the record of a question, and updates the totals of `voter`, or else of everyone who has voted.

@@ -313,7 +313,7 @@ impl Room {
 
     fn apply_page(&mut self, part: &PagePart, at_ms: u64) {
         let PagePart { ref id, index, is_answered, .. } = *part;
-        let mut content = self.page(id).map(|page| page.content.clone()).unwrap_or_default();
+        let mut content = self.page(id).map_or_default(|page| page.content.clone());
         self.pages.retain(|page| !page.is_replaced_by(part));
         self.hide_page(at_ms);
         content.append(&part.content);

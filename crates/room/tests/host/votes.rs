@@ -101,7 +101,7 @@ proptest! {
                 Some(_) => RoomAction::Vote { question, chosen: choices.clone(), tapped_ms: None },
                 None => RoomAction::Reveal { question, correct: shown, tapped_ms: None, concealed_ms: None },
             });
-            prop_assert_eq!(outcome, if is_valid { Ok(()) } else { Err(RoomRejection::NoSuchChoice) });
+            prop_assert_eq!(outcome, is_valid.ok_or(RoomRejection::NoSuchChoice));
             match by {
                 _ if outcome.is_err() || correct.is_some() => {}
                 Some(id) => drop(chosen.insert(id, choices)),

@@ -232,8 +232,7 @@ impl<'a> Cursor<'a> {
         T: FromStr + PartialOrd + Display,
     {
         let word = self.peek();
-        let is_integer =
-            |number: &&str| is_digits(number.strip_prefix(['+', '-']).unwrap_or(number));
+        let is_integer = |number: &&str| is_digits(number.trim_prefix(['+', '-']));
         let number = word.strip_suffix('%').filter(is_integer);
         let number = number.ok_or_else(|| self.expected(key!("error-what-share")))?;
         let percent = number.parse().ok().filter(|percent| range.contains(percent));

@@ -207,7 +207,7 @@ pub(crate) fn decode_frame(
 }
 
 fn parse_version(kind: char, prefix: &str) -> Option<u64> {
-    let version = prefix.strip_prefix(kind)?.strip_suffix('.')?;
+    let version = prefix.strip_circumfix(kind, '.')?;
     let is_number = version.bytes().all(|byte| byte.is_ascii_digit()) && !version.starts_with('0');
     is_number.then(|| version.parse().ok())?
 }

@@ -98,7 +98,7 @@ fn parent_command_line() -> String {
         output.map(|output| output.stdout)
     };
     let line = fs::read(format!("/proc/{parent}/cmdline")).or_else(|_| from_ps());
-    String::from_utf8_lossy(&line.unwrap_or_default()).into_owned()
+    String::from_utf8_lossy_owned(line.unwrap_or_default())
 }
 
 #[cfg(not(unix))]

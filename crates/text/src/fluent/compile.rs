@@ -197,7 +197,7 @@ fn syntax_error(source: &str, errors: &[ParserError]) -> TextError {
     let offset = first.map_or(0, |error| error.pos.start);
     TextError::Syntax {
         line: source.bytes().take(offset).filter(|&byte| byte == b'\n').count() + 1,
-        message: first.map(ToString::to_string).unwrap_or_default(),
+        message: first.map_or_default(ToString::to_string),
     }
 }
 

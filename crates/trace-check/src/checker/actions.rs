@@ -98,7 +98,7 @@ impl PossibleState {
             narrow_to: |state, reported| {
                 reported.log.as_ref().is_none_or(|log| state.narrow_log(log))
             },
-            format: |state| state.log.as_deref().map(ObservedLog::abbreviated).unwrap_or_default(),
+            format: |state| state.log.as_deref().map_or_default(ObservedLog::abbreviated),
         },
         StateVariable {
             name: "commit",

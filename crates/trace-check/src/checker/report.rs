@@ -254,7 +254,7 @@ impl TraceReport {
             .map(|system| texts.with(key!("trace-log-other-system"), &[("system", system.into())]));
         let remarks = self.remarks.iter().map(|(run, remark)| {
             let name = run.and_then(|run| self.runs[run].name(texts));
-            remark.sentence(texts) + &name.map(|name| format!(" [{name}]")).unwrap_or_default()
+            remark.sentence(texts) + &name.map_or_default(|name| format!(" [{name}]"))
         });
         system.into_iter().chain(hint).chain(remarks).collect()
     }

@@ -117,15 +117,14 @@ fn observations(mut event: CcfEvent) -> Vec<Observation> {
     let this_server = server.clone();
     match (event.from_node_id, event.to_node_id) {
         (Some(from), None) if event.function.starts_with("recv_") => {
-            let received =
-                message(from, this_server).map(ObservedEvent::Received).unwrap_or_default();
+            let received = message(from, this_server).map_or_default(ObservedEvent::Received);
             vec![
                 observation(ObservedEvent::Other, after),
                 observation(received, ObservedState::default()),
             ]
         }
         (None, Some(to)) if event.function.starts_with("send_") => {
-            let sent = message(this_server, to).map(ObservedEvent::Sent).unwrap_or_default();
+            let sent = message(this_server, to).map_or_default(ObservedEvent::Sent);
             vec![observation(sent, after)]
         }
         (from, to) if event.function.starts_with("drop_") => {

@@ -80,7 +80,7 @@ impl TraceFormat for EtcdTraceFormat {
 
     fn read(&mut self, line: &str, _: &LineOrigin) -> Result<LineContent, TraceReason> {
         Ok(read_object(line, "\"event\":", |EtcdLine { ts, event }| {
-            Ok(event.map(|event| self.convert(ts, event)).unwrap_or_default())
+            Ok(event.map_or_default(|event| self.convert(ts, event)))
         }))
     }
 }

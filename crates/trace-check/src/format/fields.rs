@@ -208,7 +208,7 @@ impl Fields {
 
     fn parse_any(text: &str) -> Result<(Self, usize), serde_json::Error> {
         let mut stream = serde_json::Deserializer::from_str(text).into_iter::<Line>();
-        let fields = stream.next().transpose()?.map(|line| line.0).unwrap_or_default();
+        let fields = stream.next().transpose()?.map_or_default(|line| line.0);
         Ok((fields, stream.byte_offset()))
     }
 

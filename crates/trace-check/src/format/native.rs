@@ -137,7 +137,7 @@ impl TraceFormat for NativeFormat {
             || ["'event':", "\\\"event\\\":"].iter().any(|key| line.contains(key));
         let stray = || TraceReason::new(key!("trace-no-json")).with("column", 1_usize);
         let problem = problem.or_else(|| has_stray_key.then(stray));
-        Ok(problem.map(LineContent::unreadable).unwrap_or_default())
+        Ok(problem.map_or_default(LineContent::unreadable))
     }
 }
 

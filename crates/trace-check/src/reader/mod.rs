@@ -118,7 +118,7 @@ impl TraceReader {
 fn server_names(files: &[TraceFile]) -> Vec<String> {
     let stem = |file: &TraceFile| {
         let name = file.path.rsplit(['/', '\\']).next().unwrap_or_default();
-        let name = name.strip_suffix(".gz").unwrap_or(name);
+        let name = name.trim_suffix(".gz");
         let is_extension = |it: &str| it.chars().all(|it| it.is_ascii_alphabetic());
         name.rsplit_once('.')
             .filter(|(_, it)| is_extension(it))

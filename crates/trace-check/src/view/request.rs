@@ -34,7 +34,7 @@ impl ReadRequest {
     #[must_use]
     pub fn reader(&self) -> Option<TraceReader> {
         let patterns = self.patterns.as_deref().map(PatternSet::of).transpose().ok()?;
-        let reader = patterns.map(TraceReader::with_patterns).unwrap_or_default();
+        let reader = patterns.map_or_default(TraceReader::with_patterns);
         Some(reader.with_options(self.options).expecting_etcd(self.expects_etcd))
     }
 }

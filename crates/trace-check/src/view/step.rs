@@ -86,7 +86,7 @@ impl ObservedStep {
     ) -> Self {
         let mut observations = content.observations;
         let before = observations.first().and_then(|first| servers.0.get(first.server.as_str()));
-        let before = before.map(|known| ObservedServer::clone(known)).unwrap_or_default();
+        let before = before.map_or_default(|known| ObservedServer::clone(known));
         observations.iter().for_each(|observation| servers.learn(observation));
         // The last observation is the event. Any earlier ones only report the state before the
         // event.
@@ -146,7 +146,7 @@ impl ObservedStep {
     #[must_use]
     pub fn change(&self) -> StateChange {
         let change = |after| StateChange::between(&self.before, after);
-        self.state(&self.server).map(change).unwrap_or_default()
+        self.state(&self.server).map_or_default(change)
     }
 
     /// Returns whether the server became leader in this line.

@@ -15,7 +15,7 @@ pub fn check(reader: TraceReader, files: &[(&str, &[u8])]) -> (TraceOutcome, Str
     let sources = files.iter().map(|(name, bytes)| TraceFile::new(*name, *bytes)).collect();
     let outcome = check_files(reader, sources, |it, run| {
         let (file, violation) = (files[it.file].0, &it.violation);
-        let run = run.name(&texts).map(|name| format!(" [{name}]")).unwrap_or_default();
+        let run = run.name(&texts).map_or_default(|name| format!(" [{name}]"));
         let _ = writeln!(
             out,
             "{file}:{} {}: {}{run}",

@@ -14,7 +14,7 @@ use super::rules::violations;
 
 fn reader(patterns: Option<&str>) -> TraceReader {
     let parse = |text| PatternSet::for_server_files(text).expect("the patterns are valid");
-    patterns.map(parse).map(TraceReader::with_patterns).unwrap_or_default()
+    patterns.map(parse).map_or_default(TraceReader::with_patterns)
 }
 
 /// Returns the violations and the warnings.
