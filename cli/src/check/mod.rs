@@ -11,7 +11,9 @@ use std::process::ExitCode;
 use anyhow::{Result, anyhow, bail};
 use serde_json::{Value, json};
 use text::Texts;
-use trace_check::{TraceFile, TraceFinding, TraceOutcome, TraceRun, TraceViolation, check_files};
+use trace_check::{
+    TraceFile, TraceFinding, TraceOutcome, TraceRun, TraceViolation, TraceWarning, check_files,
+};
 
 pub use self::arguments::CheckArguments;
 use self::arguments::error_in_file;
@@ -112,6 +114,9 @@ fn explain_unchecked(arguments: &CheckArguments, outcome: &TraceOutcome) -> anyh
     let has_skipped_all = report.lines > 0 && report.skipped >= report.lines;
     let reason = match &arguments.patterns {
         _ if !has_skipped_all => "no event has the fields that a rule needs".to_owned(),
+        _ if report.warnings.iter().any(TraceWarning::is_damage) => {
+            "every line that looks like a step is damaged".to_owned()
+        }
         Some(path) => {
             format!("no pattern in {} matches a line of the log\n\n{PATTERNS_HINT}", path.display())
         }

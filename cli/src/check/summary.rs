@@ -140,7 +140,10 @@ impl Summary<'_> {
             );
         } else if self.outcome.summary.lines > 0 && !self.outcome.summary.has_clocks {
             let unchecked = report.rules(false).map(|rule| (rule.name, rule.needs())).collect();
-            list("Not checked, because no step has these events and fields:", unchecked);
+            list(
+                "Not checked, because no step has these events and fields in a known order:",
+                unchecked,
+            );
         }
         lines
     }

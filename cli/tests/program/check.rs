@@ -47,7 +47,7 @@ fn violations_are_reported_with_their_lines() {
         Lines read: 3. Skipped as other output or unreadable: 0.
         Rules checked: 1 of 32
           election-safety
-        Not checked, because no step has these events and fields:
+        Not checked, because no step has these events and fields in a known order:
           term-never-falls         term (2×)
           newer-term-is-taken      receive, term, message.term
           step-down-on-newer-term  receive, term, role, votedFor, message.term

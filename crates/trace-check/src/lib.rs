@@ -85,8 +85,9 @@ pub fn check_files(
     files: Vec<TraceFile<'_>>,
     mut found: impl FnMut(TraceFinding, &TraceRun),
 ) -> TraceOutcome {
-    let mut session = Session::new(files.len() > 1);
-    let read = reader.open(files).and_then(|mut lines| {
+    let lines = reader.open(files);
+    let mut session = Session::new(lines.as_ref().is_ok_and(|lines| lines.is_merged()));
+    let read = lines.and_then(|mut lines| {
         while let Some(line) = lines.next_line()? {
             for finding in session.check_line(&line).map_err(|error| error.in_file(line.0.file))? {
                 found(finding, &session.report.runs[session.run]);

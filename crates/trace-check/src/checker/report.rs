@@ -47,6 +47,12 @@ impl TraceWarning {
         self.kind == TEST_FAILURE
     }
 
+    /// Returns whether the warning is about a step that was skipped because it is damaged.
+    #[must_use]
+    pub fn is_damage(&self) -> bool {
+        self.kind == UNREADABLE_LINE
+    }
+
     /// Describes the problem in a sentence.
     #[must_use]
     pub fn sentence(&self, texts: &Texts) -> String {

@@ -296,6 +296,11 @@ pub(crate) trait TraceFormat {
         &[]
     }
 
+    /// Returns whether a line may report a step, without parsing it.
+    fn may_be_step(&self, line: &str) -> bool {
+        line.contains('{')
+    }
+
     /// Forgets what the earlier steps have shown, because lines are missing or another test begins.
     fn forget_steps(&mut self) {}
 

@@ -228,6 +228,10 @@ impl TraceFormat for PatternFormat {
         self.native.begin_file(file, &lines.collect::<Vec<_>>());
     }
 
+    fn may_be_step(&self, line: &str) -> bool {
+        self.description.first_match(line).is_some()
+    }
+
     /// Tries the raw line before the unwrapped one, because the user's pattern may expect the log
     /// collector's JSON wrapper or the color codes to be present.
     fn read_wrapped(

@@ -1,6 +1,8 @@
 //! Parses the output of `raft-workshop trace`, in which each line is an action of the TLA+
 //! specification `raft.tla`. `docs/tla-export.md` documents the format.
 
+use std::mem;
+
 use serde::Deserialize;
 use text::key;
 
@@ -62,11 +64,14 @@ enum TlaRpc {
 }
 
 #[derive(Default)]
-pub(super) struct TlaFormat(Specification);
+pub(super) struct TlaFormat {
+    specification: Specification,
+    has_steps: bool,
+}
 
 impl TraceFormat for TlaFormat {
     fn forget_steps(&mut self) {
-        *self = Self::default();
+        self.specification = Specification::default();
     }
 
     fn read(&mut self, line: &str, _: &LineOrigin) -> Result<LineContent, TraceReason> {
@@ -79,7 +84,12 @@ impl TlaFormat {
         let (action, mut step) = (line.e, observation(line)?);
         let reply = step.event.message().filter(|_| action == TlaAction::Recv);
         let reply = reply.and_then(|request| reply_to(request, &step.state));
-        let tla_error = self.0.apply(action, &step, reply.as_ref()).err();
+        let is_first = !mem::replace(&mut self.has_steps, true);
+        let tla_error = match self.specification.apply(action, &step, reply.as_ref()) {
+            // A file that does not start in the initial state is an excerpt, so it starts with a gap.
+            Err(reason) if is_first => return Err(reason),
+            result => result.err(),
+        };
         // A `Dup` action needs no event of its own, because the duplicate shows up when it is
         // received. We yield an event only if the specification rejects the action.
         let yields_event = action != TlaAction::Dup || tla_error.is_some();

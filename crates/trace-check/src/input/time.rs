@@ -92,6 +92,21 @@ impl Timestamp<'_> {
         self.date == Date::Missing
     }
 
+    /// Returns the Unix time, if the timestamp gives it without a guess.
+    pub(crate) fn unix_time(&self) -> Option<f64> {
+        match self.date {
+            Date::Full(year, month, day) => Some(midnight(year, month, day) + self.seconds),
+            Date::Number => unix_seconds(self.seconds),
+            _ => None,
+        }
+    }
+
+    /// Returns whether the timestamp has a complete date. A small number has none, because its clock
+    /// may start again with the process.
+    pub(crate) fn has_date(&self) -> bool {
+        self.unix_time().is_some() || matches!(self.date, Date::Ambiguous(_))
+    }
+
     /// Returns whether the timestamp identifies an instant without the help of other lines.
     pub(crate) fn is_absolute(&self) -> bool {
         matches!(self.date, Date::Full(..) | Date::Ambiguous(_) | Date::Number)
@@ -168,11 +183,9 @@ fn parse(line: &str, at: usize) -> Timestamp<'_> {
         seconds += number(end + 1, significant) / 10_f64.powi(significant as i32);
         end += 1 + count;
     }
-    if let Some(half @ (" AM" | " PM")) = line.get(end..end + 3)
-        && !bytes.get(end + 3).is_some_and(u8::is_ascii_alphanumeric)
-    {
-        seconds = seconds % NOON + if half == " PM" { NOON } else { 0.0 };
-        end += 3;
+    if let Some((len, offset)) = half_of_day(&line[end..]) {
+        seconds = seconds % NOON + offset;
+        end += len;
     }
     let zone = end + usize::from(bytes.get(end) == Some(&b' '));
     let minutes = [("00:00", 4), ("0000", 3)].into_iter().find_map(|(shape, minutes)| {
@@ -186,6 +199,20 @@ fn parse(line: &str, at: usize) -> Timestamp<'_> {
     }
     let (start, date) = date_at_end(&bytes[..at]).unwrap_or((at, Date::Missing));
     Timestamp { text: &line[start..end], date, seconds }
+}
+
+/// Returns the length of a leading `AM` or `PM` in any spelling, and the time at which that half
+/// of the day begins.
+fn half_of_day(text: &str) -> Option<(usize, f64)> {
+    let word = text.trim_prefix([' ', '\u{a0}', '\u{202f}']);
+    [("am", 0.0), ("pm", NOON), ("a.m.", 0.0), ("p.m.", NOON)].into_iter().find_map(
+        |(half, offset)| {
+            let (start, rest) = word.split_at_checked(half.len())?;
+            let is_word =
+                start.eq_ignore_ascii_case(half) && !rest.starts_with(char::is_alphanumeric);
+            is_word.then_some((text.len() - rest.len(), offset))
+        },
+    )
 }
 
 /// The supported date layouts, each followed by a separator and the time. `y`, `m` and `d` stand

@@ -10,8 +10,9 @@ use decode::{
 };
 use text::{Key, key};
 
-use super::cut_numbers::{LastNumbers, Surroundings};
+use super::cut_values::{LastValues, Surroundings};
 use super::leftovers::{Leftovers, is_boot};
+use super::order::ServerClocks;
 use crate::format::{
     FileName, LineContent, LineMetadata, LineOrigin, Notice, ParsedLine, System, TraceFormat,
     detect_format, detect_line_format, guess_format,
@@ -20,7 +21,8 @@ use crate::input::go_test::{self, TestResult, TestTracker};
 use crate::input::records::{MAX_LINE_BYTES, MAX_REVERSED_BYTES, Records};
 use crate::input::time::{self, AmbiguousDate, Clock};
 use crate::input::wrappers;
-use crate::model::observation::ObservedEvent;
+use crate::model::digest::digest;
+use crate::model::observation::{Observation, ObservedEvent};
 use crate::model::reason::{TraceError, TraceReason};
 
 /// The number of bytes at the start of a file that are used to detect its format.
@@ -78,8 +80,14 @@ fn is_newest_first(format: &dyn TraceFormat, lines: &[String]) -> bool {
     let has_dates =
         lines.iter().find_map(|line| time::find(line)).is_some_and(|time| time.is_absolute());
     let min_steps = if format.system().is_some() && has_dates { 1 } else { 2 };
+    // The other output around a trace may mention any time.
+    let is_from_logger = |line: &&str| {
+        format.system().is_some()
+            || format.may_be_step(line)
+            || format.may_be_step(&wrappers::unwrap(line, true))
+    };
     !format.has_vector_clocks()
-        && time::is_newest_first(lines.iter().map(String::as_str), min_steps)
+        && time::is_newest_first(lines.iter().map(String::as_str).filter(is_from_logger), min_steps)
 }
 
 fn record_text(record: &[u8]) -> Cow<'_, str> {
@@ -153,6 +161,10 @@ pub(super) struct FileLines<'a> {
     /// The dates such as `01/03/2025` at the start of the file.
     pub(super) dates: Vec<AmbiguousDate>,
     pub(super) clock: Clock,
+    /// The times of a trace's servers, if the file's first timestamp has a certain date.
+    server_clocks: Option<ServerClocks>,
+    /// The digest of the file's beginning, unless that is blank.
+    pub(super) identity: Option<u64>,
     /// The most recently read timestamp on a line that reports an event. It is tracked only if the
     /// events are merged or sorted.
     time: Option<f64>,
@@ -160,7 +172,7 @@ pub(super) struct FileLines<'a> {
     /// The number of gaps in the current test, where lines were left out or are damaged.
     omissions: usize,
     has_gap_between_tests: bool,
-    last_numbers: LastNumbers,
+    last_values: LastValues,
     /// The previous line, if the file is read in reverse.
     line_below: String,
     has_events: bool,
@@ -195,6 +207,9 @@ impl<'a> FileLines<'a> {
         if is_reversed {
             records.reverse().map_err(read_error)?;
         }
+        let first_time = lines.iter().find_map(|line| time::find(line));
+        let server_clocks =
+            first_time.and_then(|time| time.unix_time()).map(|_| ServerClocks::default());
         let start = lines.into_iter().find_map(|line| {
             let is_absolute = time::find(&line)?.is_absolute();
             Some((line, is_absolute))
@@ -216,11 +231,13 @@ impl<'a> FileLines<'a> {
             dates: time::ambiguous_dates(&beginning),
             start,
             clock: Clock::default(),
+            server_clocks,
+            identity: (!beginning.trim().is_empty()).then(|| digest(&beginning)),
             time: None,
             is_reversed,
             omissions: 0,
             has_gap_between_tests: false,
-            last_numbers: LastNumbers::default(),
+            last_values: LastValues::default(),
             line_below: String::new(),
             has_events: false,
         })
@@ -346,23 +363,23 @@ impl<'a> FileLines<'a> {
 
     /// Returns why a step cannot be trusted, although its line could be parsed.
     fn find_damage(&mut self, content: &LineContent, line: &str) -> Option<Key> {
-        content.observations.last()?;
+        let step = content.observations.last()?;
         // Different names can be decoded to the same replacement characters.
         let is_garbled = |text: &str| text.contains(char::REPLACEMENT_CHARACTER);
         if is_garbled(line) && content.names().any(is_garbled) {
             return Some(key!("trace-not-utf8"));
         }
-        let is_glued = !line.trim_end().ends_with('}') && time::follows_digit(line);
-        let is_cut = self.has_cut_number(line) || is_glued;
+        let is_object = line.trim_end().ends_with('}');
+        let is_cut = !is_object && (time::follows_digit(line) || self.has_cut_value(line, step));
         is_cut.then_some(key!("trace-line-incomplete"))
     }
 
-    /// Returns whether a line ends in a number that has lost some digits.
-    fn has_cut_number(&mut self, line: &str) -> bool {
-        let Some(number) = self.last_numbers.record(line) else { return false };
+    /// Returns whether a line ends in a value that has lost its end.
+    fn has_cut_value(&mut self, line: &str, step: &Observation) -> bool {
+        let value = self.last_values.record(line, step.state.term);
         let is_unterminated = self.records.is_unterminated;
         let next = record_text(self.records.peek());
-        number.is_cut(&Surroundings {
+        value.is_cut(&Surroundings {
             neighbors: [next.trim(), self.line_below.trim()],
             is_unterminated,
             is_later_part: !self.name.is_unique(),
@@ -371,18 +388,30 @@ impl<'a> FileLines<'a> {
 
     /// Advances the clock to a step's time, and marks the step if its order is a guess. `field` is
     /// the time that the step's format has found.
-    fn read_time(&mut self, field: Option<&str>, raw: &str, metadata: &mut LineMetadata) {
+    fn read_time(
+        &mut self,
+        server: &str,
+        field: Option<&str>,
+        raw: &str,
+        metadata: &mut LineMetadata,
+    ) {
         metadata.system = self.system();
         let timestamp = match metadata.system {
             Some(_) => time::find(raw),
-            None if self.is_merged => time::of_step(field, raw),
+            None if self.is_merged || self.server_clocks.is_some() => time::of_step(field, raw),
             None => None,
         };
         self.time = timestamp.map(|timestamp| self.clock.read(timestamp)).or(self.time);
-        metadata.lacks_date = timestamp.is_none_or(|timestamp| !timestamp.is_absolute());
+        metadata.lacks_date = timestamp.is_none_or(|timestamp| !timestamp.has_date());
+        let clocks = self.server_clocks.as_mut().filter(|_| metadata.system.is_none());
+        let has_gone_back = clocks.is_some_and(|clocks| {
+            let time = timestamp.and_then(|timestamp| timestamp.unix_time());
+            clocks.record(digest((&metadata.group, server)), time)
+        });
         let is_reversal_guessed =
-            self.is_reversed && time::find(raw).is_some_and(|timestamp| timestamp.lacks_day());
-        if is_reversal_guessed
+            self.is_reversed && time::find(raw).is_none_or(|timestamp| timestamp.lacks_day());
+        if has_gone_back
+            || is_reversal_guessed
             || self.clock.is_order_guessed && (self.time.is_some() || self.is_reversed)
         {
             metadata.guess = Some(TraceReason::new(key!("trace-dates-guessed")));
@@ -418,7 +447,7 @@ impl<'a> FileLines<'a> {
                     result => Notice::Test(result),
                 }));
                 if self.tests.id != test {
-                    self.last_numbers = LastNumbers::default();
+                    self.last_values = LastValues::default();
                     self.format.iter_mut().for_each(|format| format.forget_steps());
                 }
             }
@@ -430,7 +459,7 @@ impl<'a> FileLines<'a> {
                     self.tests.record_term(&last.server, term);
                 }
                 self.has_events = true;
-                self.read_time(content.time.as_deref(), raw, metadata);
+                self.read_time(&last.server, content.time.as_deref(), raw, metadata);
             }
         }
         // Unless a line marks the start of a test, an earlier gap may hide its first steps.

@@ -1,13 +1,13 @@
 //! Reads one or more files as a single sequence of parsed lines.
 
 mod clusters;
-mod cut_numbers;
+mod cut_values;
 mod file;
 mod leftovers;
 mod order;
 
 use std::cell::Cell;
-use std::collections::VecDeque;
+use std::collections::{BTreeSet, VecDeque};
 use std::io::{self, Read};
 use std::mem;
 use std::rc::Rc;
@@ -243,6 +243,13 @@ impl TraceLines<'_> {
     /// bytes.
     pub(crate) fn bytes(&self) -> u64 {
         self.bytes.get()
+    }
+
+    /// Returns whether the lines come from several files. An empty file and a copy do not count.
+    pub(crate) fn is_merged(&self) -> bool {
+        let identities: BTreeSet<_> =
+            self.sources.iter().filter_map(|source| source.lines.identity).collect();
+        identities.len() > 1
     }
 
     /// Returns the next line, whether or not it reports an event. Returns `None` at the end of the

@@ -145,6 +145,26 @@ impl Duplicates {
     }
 }
 
+/// Notices when a server's time goes back in a trace, whose lines are not sorted. Its parts may have
+/// been concatenated in the wrong order.
+#[derive(Default)]
+pub(super) struct ServerClocks {
+    /// The latest time of each server, and whether it has gone back.
+    servers: BTreeMap<u64, (f64, bool)>,
+}
+
+impl ServerClocks {
+    /// Records the time of a step, and returns whether its server's time has ever gone back.
+    pub(super) fn record(&mut self, server: u64, time: Option<f64>) -> bool {
+        let (latest, has_gone_back) = self.servers.entry(server).or_default();
+        if let Some(time) = time {
+            *has_gone_back |= time < *latest - MAX_JITTER;
+            *latest = time;
+        }
+        *has_gone_back
+    }
+}
+
 /// Notices when the order of the parts of a server's log is a guess. A part is a file or a segment.
 #[derive(Default)]
 pub(super) struct Parts {
@@ -158,9 +178,13 @@ struct Latest {
     part: Option<(usize, usize)>,
     time: f64,
     lacks_date: bool,
-    term: Option<u64>,
-    /// Whether a part has begun that may belong before the previous one, and has yet to show a term.
-    is_new_part_doubtful: bool,
+    /// The parts that the server's lines have left.
+    earlier_parts: BTreeSet<(usize, usize)>,
+    /// The term and the commit index.
+    progress: [Option<u64>; 2],
+    /// For each of those, whether a part has begun that may belong before the previous one, and has
+    /// yet to show it.
+    is_new_part_doubtful: [bool; 2],
     is_order_guessed: bool,
 }
 
@@ -172,17 +196,20 @@ impl Parts {
         let groups = self.latest.entry(step.server.clone()).or_default();
         let latest = groups.entry(content.metadata.group.clone()).or_default();
         let part = (origin.file, event.segment);
-        if let Some((file, _)) = latest.part.replace(part).filter(|earlier| *earlier != part) {
+        if let Some(earlier) = latest.part.replace(part).filter(|earlier| *earlier != part) {
             let lacks_date = content.metadata.lacks_date || latest.lacks_date;
-            latest.is_order_guessed |= lacks_date || event.time == latest.time;
-            latest.is_new_part_doubtful =
-                file == origin.file || event.time - latest.time <= MAX_CLOCK_STEP;
+            let is_interleaved = latest.earlier_parts.contains(&part);
+            latest.earlier_parts.insert(earlier);
+            latest.is_order_guessed |= lacks_date || is_interleaved || event.time == latest.time;
+            let is_near = event.time - latest.time <= MAX_CLOCK_STEP;
+            latest.is_new_part_doubtful = [earlier.0 == origin.file || is_near; 2];
         }
-        if let Some(term) = step.state.term {
-            // If the term goes back between two parts, the clock may have gone back instead.
-            let is_doubtful = std::mem::take(&mut latest.is_new_part_doubtful);
-            latest.is_order_guessed |= is_doubtful && latest.term > Some(term);
-            latest.term = Some(term);
+        for (nth, value) in [step.state.term, step.state.commit].into_iter().enumerate() {
+            let Some(value) = value else { continue };
+            // If it goes back between two parts, the clock may have gone back instead.
+            let is_doubtful = std::mem::take(&mut latest.is_new_part_doubtful[nth]);
+            let previous = latest.progress[nth].replace(value);
+            latest.is_order_guessed |= is_doubtful && previous > Some(value);
         }
         (latest.time, latest.lacks_date) = (event.time, content.metadata.lacks_date);
         latest.is_order_guessed |= event.is_adjusted;

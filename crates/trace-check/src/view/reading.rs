@@ -96,9 +96,10 @@ impl<'a> TraceReading<'a> {
     /// Starts reading a trace that consists of one or more files.
     #[must_use]
     pub fn new(reader: TraceReader, files: Vec<TraceFile<'a>>) -> Self {
+        let lines = reader.open(files);
         Self {
-            session: Session::new(files.len() > 1),
-            lines: reader.open(files),
+            session: Session::new(lines.as_ref().is_ok_and(TraceLines::is_merged)),
+            lines,
             servers: BTreeMap::new(),
             in_flight: MessagesInFlight::default(),
             violated_rules: BTreeSet::new(),

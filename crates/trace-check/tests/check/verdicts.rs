@@ -430,3 +430,57 @@ fn a_verdict_does_not_depend_on_where_a_buffer_ends() {
         }
     }
 }
+
+#[test]
+fn no_prefix_of_a_correct_log_is_accused() {
+    let logs = [
+        (
+            r"state ^{time}\t{server}\t{event}\t{term}",
+            "100\t1\tstate\t11\n200\t1\tstate\t12\n300\t1\tstate\t13",
+        ),
+        ("state ^{time},{server},{term},{commit}", "100,1,3,11\n200,1,3,12\n300,1,3,23"),
+        (
+            "state S{server}: term={term},commit={commit}",
+            "S1: term=3,commit=11\nS1: term=4,commit=12",
+        ),
+        (
+            "candidate S{server} runs in {term}\nleader S{server} leads {term}",
+            "S1 runs in 12\nS1 leads 12",
+        ),
+        ("leader S{server} term={term} log={log}", "S1 term=3 log=1,1,3\nS1 term=3 log=1,1,3,3"),
+        (
+            "state {server} term {term} votes for {votedFor}",
+            "node1 term 1 votes for node2\nnode1 term 1 votes for node2",
+        ),
+    ];
+    for (patterns, log) in logs {
+        for end in log.rfind('\n').expect("the log has two lines")..log.len() {
+            for sign in ["", "\n[...]\n"] {
+                let cut = format!("{}{sign}", &log[..end]);
+                let (outcome, found) = check(reader(Some(patterns)), &[("f", cut.as_bytes())]);
+                assert_eq!(outcome.summary.violations, 0, "{cut}\n{found}");
+            }
+        }
+    }
+}
+
+#[test]
+fn every_spelling_of_the_afternoon_follows_the_morning() {
+    for half in [" PM", " pm", "PM", "\u{202f}PM", " p.m."] {
+        for (term, count) in [(5, "0"), (3, "1")] {
+            let later = format!("2025-01-03 02:00:00{half} S1 term {term}\n");
+            let files = [("a", later.as_bytes()), ("b", b"2025-01-03 10:59:00 S1 term 4\n")];
+            assert_verdict(Some("state S{server} term {term}"), &files, count, &later);
+        }
+    }
+}
+
+#[test]
+fn a_copy_or_an_empty_file_changes_no_verdict() {
+    let trace = include_bytes!("../../../../examples/lab/traces/heartbeat-always-succeeds.jsonl");
+    let alone = check(reader(None), &[("a", trace)]).0.summary.violations;
+    assert!(alone > 0);
+    for other in [&trace[..], b"", b"\n"] {
+        assert_verdict(None, &[("a", trace), ("b", other)], &alone.to_string(), "two files");
+    }
+}
