@@ -92,19 +92,13 @@ impl Timestamp<'_> {
         self.date == Date::Missing
     }
 
-    /// Returns the Unix time, if the timestamp gives it without a guess.
-    pub(crate) fn unix_time(&self) -> Option<f64> {
-        match self.date {
-            Date::Full(year, month, day) => Some(midnight(year, month, day) + self.seconds),
-            Date::Number => unix_seconds(self.seconds),
-            _ => None,
-        }
-    }
-
     /// Returns whether the timestamp has a complete date. A small number has none, because its clock
     /// may start again with the process.
     pub(crate) fn has_date(&self) -> bool {
-        self.unix_time().is_some() || matches!(self.date, Date::Ambiguous(_))
+        match self.date {
+            Date::Number => unix_seconds(self.seconds).is_some(),
+            date => matches!(date, Date::Full(..) | Date::Ambiguous(_)),
+        }
     }
 
     /// Returns whether the timestamp identifies an instant without the help of other lines.
@@ -392,9 +386,9 @@ pub(crate) fn of_step<'a>(time: Option<&'a str>, line: &'a str) -> Option<Timest
         .or_else(|| find(line).filter(|it| own.is_none() || it.date != Date::Missing).or(own))
 }
 
-/// Returns whether time runs backward in these lines: it decreases at least `min_steps` times, and
-/// more than ten times as often as it increases.
-pub(crate) fn is_newest_first<'a>(lines: impl Iterator<Item = &'a str>, min_steps: usize) -> bool {
+/// Returns how often time decreases in these lines, or zero unless it does so more than ten times as
+/// often as it increases.
+pub(crate) fn backward_steps<'a>(lines: impl Iterator<Item = &'a str>) -> usize {
     // A file may mix the output of several loggers, so compare only timestamps of the same form.
     let mut clocks = Vec::new();
     let (mut forward, mut backward) = (0, 0);
@@ -412,7 +406,7 @@ pub(crate) fn is_newest_first<'a>(lines: impl Iterator<Item = &'a str>, min_step
             _ => {}
         }
     }
-    backward >= min_steps && backward > 10 * forward
+    if backward > 10 * forward { backward } else { 0 }
 }
 
 #[cfg(test)]

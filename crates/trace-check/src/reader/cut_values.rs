@@ -113,7 +113,12 @@ fn label(before: &str) -> u64 {
 }
 
 fn without_marker(line: &str) -> Option<&str> {
-    ["[...]", "...", "…"].iter().find_map(|marker| line.strip_suffix(marker))
+    // A terminal echoes Ctrl-C, and a file system may pad a file with zeros after a power failure.
+    let markers = ["[...]", "...", "…", "^C", "\0"];
+    markers
+        .iter()
+        .find(|marker| line.ends_with(**marker))
+        .map(|marker| line.trim_end_matches(marker))
 }
 
 fn is_number(text: &str) -> bool {

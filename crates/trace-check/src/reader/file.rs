@@ -74,9 +74,17 @@ fn first_raw_lines(beginning: &str) -> Vec<String> {
     lines
 }
 
-/// Returns whether a file lists its newest line first. The servers in a trace may have unrelated
-/// clocks, and a time of day starts again every night, so those need more evidence.
-fn is_newest_first(format: &dyn TraceFormat, lines: &[String]) -> bool {
+/// The order in which a file lists its lines.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Direction {
+    OldestFirst,
+    NewestFirst,
+    Unknown,
+}
+
+/// Returns the order of a file that starts with these lines. The servers in a trace may have unrelated
+/// clocks, and a time of day starts again every night, so those need more evidence for a reversal.
+fn direction(format: &dyn TraceFormat, lines: &[String]) -> Direction {
     let has_dates =
         lines.iter().find_map(|line| time::find(line)).is_some_and(|time| time.is_absolute());
     let min_steps = if format.system().is_some() && has_dates { 1 } else { 2 };
@@ -86,8 +94,11 @@ fn is_newest_first(format: &dyn TraceFormat, lines: &[String]) -> bool {
             || format.may_be_step(line)
             || format.may_be_step(&wrappers::unwrap(line, true))
     };
-    !format.has_vector_clocks()
-        && time::is_newest_first(lines.iter().map(String::as_str).filter(is_from_logger), min_steps)
+    match time::backward_steps(lines.iter().map(String::as_str).filter(is_from_logger)) {
+        steps if steps == 0 || format.has_vector_clocks() => Direction::OldestFirst,
+        steps if steps >= min_steps => Direction::NewestFirst,
+        _ => Direction::Unknown,
+    }
 }
 
 fn record_text(record: &[u8]) -> Cow<'_, str> {
@@ -161,12 +172,11 @@ pub(super) struct FileLines<'a> {
     /// The dates such as `01/03/2025` at the start of the file.
     pub(super) dates: Vec<AmbiguousDate>,
     pub(super) clock: Clock,
-    /// The times of a trace's servers, if the file's first timestamp has a certain date.
-    server_clocks: Option<ServerClocks>,
+    server_clocks: ServerClocks,
     /// The digest of the file's beginning, unless that is blank.
     pub(super) identity: Option<u64>,
     /// The most recently read timestamp on a line that reports an event. It is tracked only if the
-    /// events are merged or sorted.
+    /// file starts with timestamps, or if the events are merged or sorted.
     time: Option<f64>,
     is_reversed: bool,
     /// The number of gaps in the current test, where lines were left out or are damaged.
@@ -203,13 +213,14 @@ impl<'a> FileLines<'a> {
         let text: Box<dyn Read> = Box::new(Cursor::new(bytes).chain(text));
         let mut records = Records::new(BufReader::with_capacity(BUFFER_BYTES, text), &beginning);
         let lines = first_raw_lines(&beginning);
-        let is_reversed = format.as_ref().is_ok_and(|format| is_newest_first(&**format, &lines));
+        let direction =
+            format.as_ref().map_or(Direction::OldestFirst, |format| direction(&**format, &lines));
+        let is_reversed = direction == Direction::NewestFirst;
         if is_reversed {
             records.reverse().map_err(read_error)?;
         }
-        let first_time = lines.iter().find_map(|line| time::find(line));
-        let server_clocks =
-            first_time.and_then(|time| time.unix_time()).map(|_| ServerClocks::default());
+        let mut server_clocks = ServerClocks::default();
+        server_clocks.has_gone_back = direction == Direction::Unknown;
         let start = lines.into_iter().find_map(|line| {
             let is_absolute = time::find(&line)?.is_absolute();
             Some((line, is_absolute))
@@ -390,7 +401,7 @@ impl<'a> FileLines<'a> {
     /// the time that the step's format has found.
     fn read_time(
         &mut self,
-        server: &str,
+        step: &Observation,
         field: Option<&str>,
         raw: &str,
         metadata: &mut LineMetadata,
@@ -398,21 +409,22 @@ impl<'a> FileLines<'a> {
         metadata.system = self.system();
         let timestamp = match metadata.system {
             Some(_) => time::find(raw),
-            None if self.is_merged || self.server_clocks.is_some() => time::of_step(field, raw),
+            None if self.is_merged || self.start.is_some() => time::of_step(field, raw),
             None => None,
         };
-        self.time = timestamp.map(|timestamp| self.clock.read(timestamp)).or(self.time);
+        let time = timestamp.map(|timestamp| self.clock.read(timestamp));
+        self.time = time.or(self.time);
         metadata.lacks_date = timestamp.is_none_or(|timestamp| !timestamp.has_date());
-        let clocks = self.server_clocks.as_mut().filter(|_| metadata.system.is_none());
-        let has_gone_back = clocks.is_some_and(|clocks| {
-            let time = timestamp.and_then(|timestamp| timestamp.unix_time());
-            clocks.record(digest((&metadata.group, server)), time)
-        });
+        let is_sorted = metadata.system.is_some();
+        if let Some(time) = time.filter(|_| !is_sorted) {
+            self.server_clocks.record(step, metadata, time);
+        }
+        let is_ordered_by_time = (is_sorted || self.is_merged) && self.time.is_some();
         let is_reversal_guessed =
             self.is_reversed && time::find(raw).is_none_or(|timestamp| timestamp.lacks_day());
-        if has_gone_back
+        if self.server_clocks.has_gone_back && !is_sorted
             || is_reversal_guessed
-            || self.clock.is_order_guessed && (self.time.is_some() || self.is_reversed)
+            || self.clock.is_order_guessed && (is_ordered_by_time || self.is_reversed)
         {
             metadata.guess = Some(TraceReason::new(key!("trace-dates-guessed")));
         }
@@ -448,6 +460,7 @@ impl<'a> FileLines<'a> {
                 }));
                 if self.tests.id != test {
                     self.last_values = LastValues::default();
+                    self.server_clocks.forget_times();
                     self.format.iter_mut().for_each(|format| format.forget_steps());
                 }
             }
@@ -459,7 +472,7 @@ impl<'a> FileLines<'a> {
                     self.tests.record_term(&last.server, term);
                 }
                 self.has_events = true;
-                self.read_time(&last.server, content.time.as_deref(), raw, metadata);
+                self.read_time(last, content.time.as_deref(), raw, metadata);
             }
         }
         // Unless a line marks the start of a test, an earlier gap may hide its first steps.

@@ -5,7 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use crate::format::{LineMetadata, ParsedLine};
 use crate::model::digest::digest;
-use crate::model::observation::{ObservedEvent, ObservedRole};
+use crate::model::observation::{Observation, ObservedEvent, ObservedRole};
 
 /// The longest backward jump that is attributed to a clock adjustment, in seconds. It allows for
 /// the end of daylight saving time.
@@ -145,23 +145,26 @@ impl Duplicates {
     }
 }
 
-/// Notices when a server's time goes back in a trace, whose lines are not sorted. Its parts may have
-/// been concatenated in the wrong order.
+/// Notices when a server's time goes back in a trace, whose lines are not sorted. The file's parts may
+/// then have been concatenated in the wrong order, so the lines of every server are in doubt.
 #[derive(Default)]
 pub(super) struct ServerClocks {
-    /// The latest time of each server, and whether it has gone back.
-    servers: BTreeMap<u64, (f64, bool)>,
+    /// The latest time of each server, by the digest of its group and name.
+    latest: BTreeMap<u64, f64>,
+    pub(super) has_gone_back: bool,
 }
 
 impl ServerClocks {
-    /// Records the time of a step, and returns whether its server's time has ever gone back.
-    pub(super) fn record(&mut self, server: u64, time: Option<f64>) -> bool {
-        let (latest, has_gone_back) = self.servers.entry(server).or_default();
-        if let Some(time) = time {
-            *has_gone_back |= time < *latest - MAX_JITTER;
-            *latest = time;
-        }
-        *has_gone_back
+    /// Records the time of a step. A clock without a date may start again with the server.
+    pub(super) fn record(&mut self, step: &Observation, metadata: &LineMetadata, time: f64) {
+        let previous = self.latest.insert(digest((&metadata.group, &step.server)), time);
+        let may_start_again = metadata.lacks_date && step.event == ObservedEvent::Restarted;
+        self.has_gone_back |= previous > Some(time) && !may_start_again;
+    }
+
+    /// Forgets the times, because another test begins, which may start its own clock.
+    pub(super) fn forget_times(&mut self) {
+        self.latest.clear();
     }
 }
 

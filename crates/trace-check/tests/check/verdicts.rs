@@ -455,7 +455,7 @@ fn no_prefix_of_a_correct_log_is_accused() {
     ];
     for (patterns, log) in logs {
         for end in log.rfind('\n').expect("the log has two lines")..log.len() {
-            for sign in ["", "\n[...]\n"] {
+            for sign in ["", "\n[...]\n", "^C\n", "\0\0\n"] {
                 let cut = format!("{}{sign}", &log[..end]);
                 let (outcome, found) = check(reader(Some(patterns)), &[("f", cut.as_bytes())]);
                 assert_eq!(outcome.summary.violations, 0, "{cut}\n{found}");
@@ -482,5 +482,31 @@ fn a_copy_or_an_empty_file_changes_no_verdict() {
     assert!(alone > 0);
     for other in [&trace[..], b"", b"\n"] {
         assert_verdict(None, &[("a", trace), ("b", other)], &alone.to_string(), "two files");
+    }
+}
+
+#[test]
+fn a_trace_whose_time_shows_a_wrong_order_is_not_accused() {
+    let patterns = Some("state S{server} term {term}");
+    for layout in [
+        "2026-03-01T10:00:0@Z",
+        "2026-03-01T10:00:00.00@Z",
+        "Mar  1 10:00:0@",
+        "10:00:0@",
+        "03/01/2026 10:00:0@",
+        "I0301 10:00:0@.000",
+    ] {
+        for (steps, count) in [
+            (&[(3, 3), (4, 4), (1, 1), (2, 2)][..], "0"),
+            (&[(1, 1), (2, 2), (1, 1), (2, 2), (3, 3)], "0"),
+            (&[(5, 3), (5, 2), (4, 1)], "0"),
+            (&[(1, 1), (2, 2), (3, 1)], "1"),
+        ] {
+            let line = |(time, term): &(u8, u8)| {
+                format!("{} S1 term {term}\n", layout.replace('@', &time.to_string()))
+            };
+            let log: String = steps.iter().map(line).collect();
+            assert_verdict(patterns, &[("f", log.as_bytes())], count, &log);
+        }
     }
 }
