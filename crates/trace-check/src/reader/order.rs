@@ -155,11 +155,10 @@ pub(super) struct ServerClocks {
 }
 
 impl ServerClocks {
-    /// Records the time of a step. A clock without a date may start again with the server.
+    /// Records the time of a step.
     pub(super) fn record(&mut self, step: &Observation, metadata: &LineMetadata, time: f64) {
         let previous = self.latest.insert(digest((&metadata.group, &step.server)), time);
-        let may_start_again = metadata.lacks_date && step.event == ObservedEvent::Restarted;
-        self.has_gone_back |= previous > Some(time) && !may_start_again;
+        self.has_gone_back |= previous > Some(time);
     }
 
     /// Forgets the times, because another test begins, which may start its own clock.

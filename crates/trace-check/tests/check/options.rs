@@ -102,8 +102,8 @@ fn an_unknown_option_is_reported_with_the_valid_ones() {
 #[test]
 fn raft_tla_applies_only_while_all_options_are_off() {
     let trace = r#"{"e":"Restart","i":"s1","st":{"term":1,"role":"follower","voted":"nil","log":[],"commit":0}}
-{"e":"Restart","i":"s1","st":{"term":3,"role":"follower","voted":"nil","log":[],"commit":0}}"#;
-    expect!["2: server s1 reports term = 3, but raft.tla requires 1"]
+{"e":"Restart","i":"s2","st":{"term":3,"role":"follower","voted":"nil","log":[],"commit":0}}"#;
+    expect!["2: server s2 reports term = 3, but raft.tla requires 1"]
         .assert_eq(&violation_messages(trace, None).join("\n"));
     assert_eq!(violation_messages(trace, TraceOptions::of("all").ok()), [""; 0]);
 }
