@@ -13,7 +13,7 @@ use text::key;
 use yew::prelude::*;
 
 use crate::ui::names::role_symbol;
-use crate::ui::shared::{Shared, use_shared};
+use crate::ui::shared::use_shared;
 
 /// Renders the diagram if the user has turned it on, or the current lesson page refers to it.
 pub(crate) fn role_strip(state: &AppState) -> Html {
@@ -59,11 +59,12 @@ fn RoleStrip(props: &RoleStripProps) -> Html {
         })
     };
     let place = |(nth, role): (usize, RoleKind)| {
+        let members = layout::role_members(&shared.texts, cluster, role);
         html! {
-            <li class="role-place" style={grid_columns(3 * nth + 1, 3 * nth + 3)}>
+            <li class={classes!("role-place", (!members.is_empty()).then_some("occupied"))} style={grid_columns(3 * nth + 1, 3 * nth + 3)}>
                 <b><span aria-hidden="true">{ role_symbol(role) }{ " " }</span>
                     { shared.text(explain::role_key(role)) }</b>
-                <span class="role-servers">{ servers_in(&shared, cluster, role) }</span>
+                <span class="role-servers">{ for members.into_iter().map(|name| html! { <i>{ name }</i> }) }</span>
             </li>
         }
     };
@@ -92,10 +93,4 @@ fn placement(from: usize, to: usize) -> (&'static str, String) {
 
 fn grid_columns(start: usize, end: usize) -> String {
     format!("grid-column: {start} / {end}")
-}
-
-/// Renders the servers that are currently in this role.
-fn servers_in(shared: &Shared, cluster: &Cluster, role: RoleKind) -> Html {
-    let names = layout::role_members(&shared.texts, cluster, role).into_iter();
-    names.map(|name| html! { <i>{ name }</i> }).collect()
 }

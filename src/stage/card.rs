@@ -18,6 +18,9 @@ use crate::ui::shared::{Shared, use_shared};
 /// The largest number of voters for which a tally has room for names.
 const MAX_NAMED_VOTERS: usize = 5;
 
+/// The largest number of voters for which a tally has room for check marks and crosses.
+const MAX_MARKED_VOTERS: usize = 6;
+
 /// The contents of a server's card. The server may be simulated or may come from a recorded trace.
 pub struct CardContent<'a> {
     /// The server's name.
@@ -260,7 +263,9 @@ fn tally(texts: &Texts, votes: Votes, needed: usize, names: &[ServerId]) -> Html
         html! { <i class={classes!(class, (nth == needed).then_some("majority"))}>{ symbol.to_owned() }</i> }
     };
     html! {
-        <span class="card-vote pips" role="img" aria-label={label}>{ for (1..=votes.voters).map(circle) }</span>
+        <span class={classes!("card-vote", "pips", (votes.voters > MAX_MARKED_VOTERS).then_some("many"))} role="img" aria-label={label}>
+            { for (1..=votes.voters).map(circle) }
+        </span>
     }
 }
 

@@ -7,13 +7,14 @@ use std::fs;
 
 const STYLES: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../../static/style");
 
-/// Returns whether a `:has()` in this selector list has an argument that any new element might
-/// match, or selects elements that have no class or tag to tell them by.
+/// Returns whether a `:has()` in this selector list has an argument that any new element or a vote's
+/// circle might match, or selects elements that have no class or tag to tell them by.
 fn is_expensive(selectors: &str) -> bool {
     selectors.split(":has(").skip(1).any(|rest| {
         let (argument, after) = rest.split_once(')').unwrap_or((rest, ""));
         let subject = after.split(',').next().unwrap_or_default();
         argument.starts_with(':')
+            || argument.split([' ', ',', ':', '.']).any(|tag| tag == "i")
             || [":not(", "*", "["].iter().any(|it| argument.contains(it))
             || [" :not(", " *"].iter().any(|it| subject.contains(it))
     })
@@ -21,7 +22,13 @@ fn is_expensive(selectors: &str) -> bool {
 
 #[test]
 fn no_selector_invalidates_the_whole_page() {
-    for bad in [".a:has(.b) > *", ".a:has(.b) > :not(.c)", ".a:has(.b:not(.c))", ".a:has([b])"] {
+    for bad in [
+        ".a:has(.b) > *",
+        ".a:has(.b) > :not(.c)",
+        ".a:has(.b:not(.c))",
+        ".a:has([b])",
+        ".a:has(i)",
+    ] {
         assert!(is_expensive(bad), "{bad}");
     }
     for file in fs::read_dir(STYLES).expect("the directory exists") {
