@@ -17,6 +17,7 @@ mod patterns;
 mod plain_json;
 mod raft_rs;
 mod regex;
+mod run_on;
 mod shiviz;
 mod tla_model;
 mod tla_trace;

@@ -5,11 +5,12 @@
 //! Patterns are untrusted input, so we limit their number and their size. Matching then takes
 //! time in proportion to the length of a line.
 
+use std::collections::BTreeMap;
 use std::ops::Range;
 use std::rc::Rc;
 use std::sync::atomic::{AtomicBool, Ordering};
 
-use regex_lite::{Captures, Regex};
+use regex_lite::{Captures, Match, Regex};
 use serde_json::{Map, Value};
 use text::key;
 
@@ -17,6 +18,7 @@ use super::file_name::FileName;
 use super::line::{LineContent, LineOrigin, TraceFormat};
 use super::native::NativeFormat;
 use super::regex::{MAX_PATTERN_BYTES, compile};
+use super::run_on::Endings;
 use super::shiviz::{self, ShiVizFormat};
 use crate::input::time;
 use crate::model::reason::{TraceError, TraceReason};
@@ -185,7 +187,11 @@ impl PatternSet {
     pub(crate) fn into_format(self: Rc<Self>) -> Box<dyn TraceFormat> {
         match &self.parser {
             Some(parser) => Box::new(ShiVizFormat::with_parser(parser.clone())),
-            None => Box::new(PatternFormat { description: self, native: NativeFormat::default() }),
+            None => Box::new(PatternFormat {
+                description: self,
+                native: NativeFormat::default(),
+                endings: BTreeMap::new(),
+            }),
         }
     }
 
@@ -215,6 +221,8 @@ impl PatternSet {
 struct PatternFormat {
     description: Rc<PatternSet>,
     native: NativeFormat,
+    /// The endings of the matches, by the name of the number's field.
+    endings: BTreeMap<&'static str, Endings>,
 }
 
 impl TraceFormat for PatternFormat {
@@ -253,7 +261,14 @@ impl TraceFormat for PatternFormat {
             return Ok(LineContent::default());
         };
         pattern.has_matched.store(true, Ordering::Relaxed);
-        if pattern.takes_timestamp_for_number(&found, line) {
+        let mut numbers = pattern.numbers(&found);
+        let is_damaged = numbers.any(|(name, number)| {
+            let ends_match = found.get(0).is_some_and(|whole| whole.end() == number.end());
+            let rest = &line[number.end()..];
+            time::starts_with_timestamp(&line[number.start()..])
+                || ends_match && self.endings.entry(name).or_default().record(number.as_str(), rest)
+        });
+        if is_damaged {
             return Ok(LineContent::unreadable(TraceReason::new(key!("trace-line-incomplete"))));
         }
         let mut content = self.native.read(&pattern.object(&found)?.to_string(), origin)?;
@@ -305,11 +320,12 @@ impl Pattern {
         ranges
     }
 
-    fn takes_timestamp_for_number(&self, found: &Captures, line: &str) -> bool {
-        let is_number = |name: &&str| matches!(field(name), Ok((_, TraceFieldKind::Number, _)));
-        let names = self.pattern.capture_names().flatten().filter(is_number);
-        let mut numbers = names.filter_map(|name| found.name(name));
-        numbers.any(|number| time::starts_with_timestamp(&line[number.start()..]))
+    /// Returns the numeric fields of a match, with their names.
+    fn numbers<'a>(&self, found: &Captures<'a>) -> impl Iterator<Item = (&'static str, Match<'a>)> {
+        self.pattern.capture_names().flatten().filter_map(|name| match field(name) {
+            Ok((field, TraceFieldKind::Number, _)) => Some((*field, found.name(name)?)),
+            _ => None,
+        })
     }
 
     /// Converts a match to a JSON object in the format of `docs/trace-reference.md`.

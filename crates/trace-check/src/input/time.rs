@@ -111,14 +111,22 @@ impl Timestamp<'_> {
 /// program's own, the more complete one is returned.
 pub(crate) fn find(line: &str) -> Option<Timestamp<'_>> {
     let mut times = memchr_iter(b':', line.as_bytes())
-        .filter_map(|colon| colon.checked_sub(2))
-        .filter(|at| has_shape(&line.as_bytes()[*at..], "00:00:00"))
-        .map(|at| parse(line, at));
+        .filter(|colon| has_shape(&line.as_bytes()[*colon..], ":00:00"))
+        .filter_map(|colon| Some(parse(line, hour_start(&line.as_bytes()[..colon])?, colon)));
     numeric(line).or_else(|| {
         let first = times.next()?;
         let second = times.next().filter(|it| it.is_absolute() && !first.is_absolute());
         Some(second.unwrap_or(first))
     })
+}
+
+/// Returns the offset of the hour with which this text ends. It may have a single digit.
+fn hour_start(before: &[u8]) -> Option<usize> {
+    match before {
+        [.., b'0'..=b'9', b'0'..=b'9'] => Some(before.len() - 2),
+        [b'0'..=b'9'] | [.., b' ' | b'[' | b'"', b'0'..=b'9'] => Some(before.len() - 1),
+        _ => None,
+    }
 }
 
 /// Returns whether a timestamp directly follows a digit, as when a line has run into the next.
@@ -164,13 +172,14 @@ fn unix_seconds(value: f64) -> Option<f64> {
     [1.0, 1e3, 1e6, 1e9].into_iter().map(|unit| value / unit).find(|it| (1e9..4e9).contains(it))
 }
 
-/// Parses the `HH:MM:SS` at offset `at`, along with the date before it and the fractional seconds
-/// and time zone after it, if they are present.
-fn parse(line: &str, at: usize) -> Timestamp<'_> {
+/// Parses the `HH:MM:SS` at offset `at`, whose hour ends at `colon`, along with the date before it and
+/// the fractional seconds and time zone after it, if they are present.
+fn parse(line: &str, at: usize, colon: usize) -> Timestamp<'_> {
     let bytes = line.as_bytes();
     let number = |start: usize, len: usize| digits(&bytes[start..start + len]) as f64;
-    let mut seconds = number(at, 2) * 3600.0 + number(at + 3, 2) * 60.0 + number(at + 6, 2);
-    let mut end = at + 8;
+    let mut seconds =
+        number(at, colon - at) * 3600.0 + number(colon + 1, 2) * 60.0 + number(colon + 4, 2);
+    let mut end = colon + 6;
     if has_shape(&bytes[end..], ".0") || has_shape(&bytes[end..], ",0") {
         let count = bytes[end + 1..].iter().take_while(|it| it.is_ascii_digit()).count();
         let significant = count.min(9);

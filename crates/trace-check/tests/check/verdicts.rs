@@ -493,6 +493,8 @@ fn a_trace_whose_time_shows_a_wrong_order_is_not_accused() {
         "2026-03-01T10:00:00.00@Z",
         "Mar  1 10:00:0@",
         "10:00:0@",
+        "1/2/2025 1:00:0@ PM",
+        "9:00:0@",
         "03/01/2026 10:00:0@",
         "I0301 10:00:0@.000",
     ] {
@@ -508,5 +510,26 @@ fn a_trace_whose_time_shows_a_wrong_order_is_not_accused() {
             let log: String = steps.iter().map(line).collect();
             assert_verdict(patterns, &[("f", log.as_bytes())], count, &log);
         }
+    }
+}
+
+#[test]
+fn a_number_that_runs_into_other_output_is_a_gap() {
+    let patterns = Some("state S{server} T{term}");
+    for other in [
+        "008260 S2 T13",
+        "1700000002.123 debug",
+        "01/02/2025 10:00:02 S2 T13",
+        "[10:00:02] S2 T13",
+        "Jan 02 10:00:02 S2 T13",
+        "^Csignal: interrupt",
+        "debug here",
+    ] {
+        let log = format!("S1 T12\nS1 T1{other}\nS1 T14\n");
+        assert_verdict(patterns, &[("f", log.as_bytes())], "0", &log);
+    }
+    for usual in ["L", "[leader]", "/3", " sees S2 T13", ". Next"] {
+        let log = format!("S1 T12{usual}\nS1 T1{usual}\nS1 T14{usual}\n");
+        assert_verdict(patterns, &[("f", log.as_bytes())], "1", &log);
     }
 }
