@@ -165,7 +165,15 @@ fn an_omitted_or_repeated_action_is_rejected() {
     for (nth, line) in actions {
         let without = [&lines[..nth], &lines[nth + 1..]].concat();
         assert!(check(SERVERS, &without).is_err(), "without line {}: {line}", nth + 1);
-        assert!(first_violation(&without).is_some(), "without line {}: {line}", nth + 1);
+        // Without its first line, the trace is an excerpt, whose start gets only a warning.
+        assert_eq!(
+            first_violation(&without).is_some(),
+            nth > 0,
+            "without line {}: {line}",
+            nth + 1
+        );
+        let texts: Vec<String> = without.iter().map(Value::to_string).collect();
+        assert!(first_rejected_line(&texts).is_some(), "without line {}: {line}", nth + 1);
         let twice = [&lines[..=nth], &lines[nth..]].concat();
         assert!(check(SERVERS, &twice).is_err(), "twice line {}: {line}", nth + 1);
         // AdvanceCommitIndex may be a no-op, although our traces never contain one.
