@@ -4,6 +4,7 @@
 //! leader's line with the reply. But it comes before the follower leaves the reply's term.
 
 use std::collections::BTreeMap;
+use std::mem;
 use std::rc::Rc;
 
 use text::key;
@@ -15,6 +16,9 @@ use crate::model::reason::TraceReason;
 
 /// The number of a follower's latest terms to remember.
 const MAX_TERMS: usize = 16;
+
+/// The number of logs to remember from which a follower has removed entries in one term.
+const MAX_SHORTENED: usize = 16;
 
 /// A follower's claim to have one of a leader's entries.
 #[derive(Clone, Debug)]
@@ -32,7 +36,9 @@ struct FollowerTerm {
     claim: Option<Claim>,
     /// The log in the follower's latest line of the term.
     log: Option<Rc<ObservedLog>>,
-    /// Whether that log may lack an entry that the follower had earlier or later in the term.
+    /// The earlier logs of the term from which the follower has removed entries.
+    shortened: Vec<Rc<ObservedLog>>,
+    /// Whether those logs may lack an entry that the follower had earlier or later in the term.
     is_uncertain: bool,
 }
 
@@ -57,6 +63,7 @@ impl Claims {
         ended.find_map(|(_, known)| {
             let Claim { entry, leader, position } = known.claim.take()?;
             known.log.as_ref().filter(|log| !known.is_uncertain && log.lacks(entry))?;
+            known.shortened.iter().all(|log| log.lacks(entry)).then_some(())?;
             let reason = TraceReason::new(key!("trace-accepts-all")).with("entry", entry.index);
             Some((position, reason.with("server", follower).with("other", leader)))
         })
@@ -77,7 +84,13 @@ impl Claims {
         let log = step.after.log.as_ref().filter(|_| step.term().is_some());
         known.is_uncertain |= is_request && log.is_none();
         if is_request || known.log.is_some() && log.is_some() && !step.is_restart() {
-            known.log = log.cloned();
+            let previous = mem::replace(&mut known.log, log.cloned());
+            let has_lost_its_end = |previous: &Rc<ObservedLog>| {
+                previous.last().zip(log).is_some_and(|(last, log)| log.lacks(last))
+            };
+            known.shortened.extend(previous.filter(has_lost_its_end));
+            known.is_uncertain |= known.shortened.len() > MAX_SHORTENED;
+            known.shortened.truncate(MAX_SHORTENED);
         }
         Some(())
     }

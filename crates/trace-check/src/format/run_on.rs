@@ -3,6 +3,9 @@
 /// The number of digits that a timestamp adds at least, if it follows a number directly.
 const TIMESTAMP_DIGITS: usize = 4;
 
+/// The punctuation that ends a value.
+const SEPARATORS: &str = ",;!?|)]}>\"'，。；、）";
+
 /// How the matches of one pattern have ended.
 #[derive(Default)]
 pub(super) struct Endings {
@@ -16,8 +19,8 @@ impl Endings {
     /// Attached text is no sign of that in a log that usually has some, as in `T5L`.
     pub(super) fn record(&mut self, number: &str, rest: &str) -> bool {
         let is_attached = match rest.as_bytes() {
-            [b'.' | b':' | b'/' | b'-', next, ..] => next.is_ascii_digit(),
-            _ => rest.starts_with(|next: char| next.is_ascii_alphabetic() || "[^".contains(next)),
+            [b'.' | b':', after @ ..] => after.first().is_some_and(u8::is_ascii_digit),
+            _ => rest.starts_with(|next: char| !next.is_whitespace() && !SEPARATORS.contains(next)),
         };
         let is_unusual = is_attached && self.separated_surplus > 0;
         self.separated_surplus += if is_attached { -1 } else { 1 };

@@ -98,7 +98,8 @@ impl TestTracker {
         // A terminal echoes Ctrl-C at the start of the next line.
         let line = line.trim_start_matches("^C");
         let shorten = |text: &str| text::truncate(text.trim(), MAX_CHARS);
-        if let Some(name) = line.strip_prefix("=== RUN") {
+        // A title or a verdict may follow a line that was cut off.
+        if let Some((_, name)) = line.split_once("=== RUN") {
             self.start(Some(shorten(name).into()));
         } else if line.starts_with("Test (") || line.starts_with("Test: ") {
             // The tester prints the title after it has started the servers, so the first title
@@ -110,7 +111,7 @@ impl TestTracker {
             self.title = Some(shorten(line.trim_end_matches(['.', ' '])).into());
         }
         let starts_with_any = |starts: &[&str]| starts.iter().any(|it| line.starts_with(it));
-        let is_verdict = line.starts_with("--- FAIL");
+        let is_verdict = line.contains("--- FAIL");
         let has_passed = line == "PASS" || starts_with_any(&["--- PASS", "... Passed", "ok  \t"]);
         self.has_ended |= is_verdict || has_passed;
         let is_reason = self.expects_reason && line.contains(".go:")

@@ -199,8 +199,13 @@ impl<'a> Source<'a> {
                 Ok(Some((line, _))) if line.1.observations.is_empty() => return Ok(Some(line)),
                 Ok(Some((line, time))) => {
                     let segment_start = *self.start.get_or_insert(time);
-                    let event =
-                        TimedEvent { line, time, segment: 0, segment_start, is_adjusted: false };
+                    let event = TimedEvent {
+                        line,
+                        time,
+                        segment: 0,
+                        segment_start,
+                        may_be_misplaced: false,
+                    };
                     match self.lines.system() {
                         Some(_) => self.unsorted.push(event),
                         None => self.ready.push_back(event),
@@ -211,6 +216,7 @@ impl<'a> Source<'a> {
             if self.end.is_some() || self.unsorted.len() == MAX_SORTED_EVENTS {
                 let was_disordered = order::sort(&mut self.unsorted);
                 order::mark_restarts(&mut self.unsorted);
+                order::mark_cut_restarts(&mut self.unsorted);
                 if was_disordered {
                     let remark = Notice::Remark(TraceReason::new(key!("trace-file-sorted")));
                     self.unsorted[0].line.1.metadata.notices.push(remark);

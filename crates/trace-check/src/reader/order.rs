@@ -25,8 +25,8 @@ pub(super) struct TimedEvent {
     /// The time at which that segment begins. If timestamps are coarse, two segments can have
     /// events at the same time, and those of the older segment come first.
     pub(super) segment_start: f64,
-    /// Whether its server's time goes back in the file, and we assumed that the clock was adjusted.
-    pub(super) is_adjusted: bool,
+    /// Whether its server's lines may have gone back in time in the file, although we kept their order.
+    pub(super) may_be_misplaced: bool,
 }
 
 impl TimedEvent {
@@ -54,12 +54,16 @@ impl TimedEvent {
 pub(super) fn sort(events: &mut [TimedEvent]) -> bool {
     // The first and the latest time of each server in its current segment, and its latest term.
     let mut spans = BTreeMap::new();
+    let mut previous_digests = BTreeMap::new();
     let (mut seen, mut adjusted) = (BTreeSet::new(), BTreeSet::new());
     let (mut segment, mut segment_start) = (0, events.first().map_or(0.0, |it| it.segment_start));
     for event in events.iter_mut() {
         let (time, is_repeated) = (event.time, !seen.insert(event.digest()));
         let (first, latest, latest_term) =
             spans.entry(event.server()).or_insert((time, time, None));
+        // Within one tick of a coarse clock, lines that return may be an overlap.
+        let previous = previous_digests.insert(event.server(), event.digest());
+        event.may_be_misplaced = is_repeated && time == *latest && previous != Some(event.digest());
         let is_earlier = time < *first - MAX_JITTER || time < *latest - MAX_CLOCK_STEP;
         if is_earlier || is_repeated && time < *latest {
             (*first, *latest) = (time, time);
@@ -74,7 +78,7 @@ pub(super) fn sort(events: &mut [TimedEvent]) -> bool {
     }
     // The later lines may belong before any of the earlier ones, so those are in doubt too.
     for event in events.iter_mut() {
-        event.is_adjusted = adjusted.contains(&event.server());
+        event.may_be_misplaced |= adjusted.contains(&event.server());
     }
     // Sorting the indexes compiles to much less code than sorting the large events.
     let mut order: Vec<usize> = (0..events.len()).collect();
@@ -115,6 +119,28 @@ pub(super) fn mark_restarts(events: &mut [TimedEvent]) {
             let is_loaded = *loaded == term;
             events[nth].line.1.metadata.precedes_restart = is_loaded;
         }
+    }
+}
+
+/// Marks the lines that may begin a restart whose own line is missing. Such a line is the server's last
+/// before a gap or the end of the file, and takes back the term of its own election.
+pub(super) fn mark_cut_restarts(events: &mut [TimedEvent]) {
+    // For each server, its latest line, and whether that takes back an election.
+    let mut latest: BTreeMap<_, (usize, bool)> = BTreeMap::new();
+    for (nth, event) in events.iter().enumerate() {
+        let state = |nth: usize| &events[nth].line.1.observations[0].state;
+        let metadata = &event.line.1.metadata;
+        let server = (metadata.test.clone(), metadata.omissions, event.server());
+        let takes_back = latest.get(&server).is_some_and(|(previous, _)| {
+            let (before, after) = (state(*previous), state(nth));
+            before.role == Some(ObservedRole::Candidate)
+                && after.role == Some(ObservedRole::Follower)
+                && after.term.is_some_and(|term| term.checked_add(1) == before.term)
+        });
+        latest.insert(server, (nth, takes_back));
+    }
+    for (nth, takes_back) in latest.into_values() {
+        events[nth].line.1.metadata.precedes_restart |= takes_back;
     }
 }
 
@@ -214,7 +240,7 @@ impl Parts {
             latest.is_order_guessed |= is_doubtful && previous > Some(value);
         }
         (latest.time, latest.lacks_date) = (event.time, content.metadata.lacks_date);
-        latest.is_order_guessed |= event.is_adjusted;
+        latest.is_order_guessed |= event.may_be_misplaced;
         latest.is_order_guessed
     }
 }

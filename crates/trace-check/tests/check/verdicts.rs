@@ -524,6 +524,9 @@ fn a_number_that_runs_into_other_output_is_a_gap() {
         "Jan 02 10:00:02 S2 T13",
         "^Csignal: interrupt",
         "debug here",
+        "--- FAIL: TestA (1.00s)",
+        "{}",
+        "重启",
     ] {
         let log = format!("S1 T12\nS1 T1{other}\nS1 T14\n");
         assert_verdict(patterns, &[("f", log.as_bytes())], "0", &log);
@@ -532,4 +535,23 @@ fn a_number_that_runs_into_other_output_is_a_gap() {
         let log = format!("S1 T12{usual}\nS1 T1{usual}\nS1 T14{usual}\n");
         assert_verdict(patterns, &[("f", log.as_bytes())], "1", &log);
     }
+}
+
+#[test]
+fn an_entry_that_is_removed_later_does_not_make_its_acknowledgment_false() {
+    let trace = include_str!("../../../../examples/lab/traces/late-entries-truncate.jsonl");
+    let lines_of = |server: u8| -> String {
+        let lines = trace.split_inclusive('\n');
+        lines.filter(|line| line.contains(&format!("\"server\":{server},"))).collect()
+    };
+    let logs = [1, 2, 3].map(lines_of);
+    let files = logs.each_ref().map(|log| ("f", log.as_bytes()));
+    let (outcome, found) = check(reader(None), &files);
+    assert!(outcome.summary.violations > 0 && !found.contains("their logs differ"), "{found}");
+}
+
+#[test]
+fn a_title_after_a_cut_line_starts_a_test() {
+    let log = "S1 T11\nS1 T12\nS1 T1=== RUN   TestB\nS1 T0\nS1 T1\n";
+    assert_verdict(Some("state S{server} T{term}"), &[("f", log.as_bytes())], "0", log);
 }
