@@ -66,7 +66,7 @@ pub(crate) struct LineMetadata {
     pub(crate) is_group_implied: bool,
     /// The system whose application log the line comes from.
     pub(crate) system: Option<System>,
-    /// The number of gaps before this line, in its file and its test.
+    /// The number of gaps before this line, in its file and its test, and at the ends of earlier files.
     pub(crate) omissions: usize,
     /// Whether the line shows the state that the server's next line, a restart, has loaded.
     pub(crate) precedes_restart: bool,

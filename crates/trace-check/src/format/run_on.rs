@@ -1,7 +1,7 @@
 //! Recognizes a line that was cut off in the number with which a pattern ends, and runs into other output.
 
 /// The number of digits that a timestamp adds at least, if it follows a number directly.
-const TIMESTAMP_DIGITS: usize = 4;
+const TIMESTAMP_DIGITS: usize = 3;
 
 /// The punctuation that ends a value.
 const SEPARATORS: &str = ",;!?|)]}>\"'，。；、）";

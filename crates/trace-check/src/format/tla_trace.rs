@@ -87,7 +87,7 @@ impl TlaFormat {
         let is_first = !mem::replace(&mut self.has_steps, true);
         let tla_error = match self.specification.apply(action, &step, reply.as_ref()) {
             // A file that does not start in the initial state is an excerpt, so it starts with a gap.
-            Err(reason) if is_first => return Err(reason),
+            Err(reason) if is_first => return Err(reason.with("server", step.server.as_str())),
             result => result.err(),
         };
         // A `Dup` action needs no event of its own, because the duplicate shows up when it is

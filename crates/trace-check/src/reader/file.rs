@@ -182,6 +182,8 @@ pub(super) struct FileLines<'a> {
     /// The number of gaps in the current test, where lines were left out or are damaged.
     omissions: usize,
     has_gap_between_tests: bool,
+    /// Whether a gap follows the last step that has been read.
+    pub(super) ends_in_gap: bool,
     last_values: LastValues,
     /// The previous line, if the file is read in reverse.
     line_below: String,
@@ -248,6 +250,7 @@ impl<'a> FileLines<'a> {
             is_reversed,
             omissions: 0,
             has_gap_between_tests: false,
+            ends_in_gap: false,
             last_values: LastValues::default(),
             line_below: String::new(),
             has_events: false,
@@ -439,8 +442,10 @@ impl<'a> FileLines<'a> {
         {
             metadata.notices.push(Notice::Omission);
         }
+        self.ends_in_gap &= content.observations.is_empty();
         if metadata.notices.iter().any(Notice::is_gap) {
             self.omissions += 1;
+            self.ends_in_gap = true;
             self.has_gap_between_tests |= self.tests.is_between_tests();
             self.format.iter_mut().for_each(|format| format.forget_steps());
         }

@@ -282,13 +282,17 @@ impl TraceLines<'_> {
                 return Ok(Some(line));
             }
         }
+        // A gap at the end of a file comes before the remaining steps of the others.
+        let finished = self.sources.iter().filter(|source| source.ready.is_empty());
+        let final_gaps = finished.filter(|source| source.lines.ends_in_gap).count();
         let pending = self.sources.iter_mut().filter(|source| !source.ready.is_empty());
         let earliest = pending.min_by(|one, other| one.ready[0].cmp_time(&other.ready[0]));
         let Some(mut event) = earliest.and_then(|source| source.ready.pop_front()) else {
             return Ok(None);
         };
-        // Application logs are read ahead for sorting, so later lines have connected the servers too.
         let LineContent { observations, metadata, .. } = &mut event.line.1;
+        metadata.omissions += final_gaps;
+        // Application logs are read ahead for sorting, so later lines have connected the servers too.
         if metadata.system.is_some() {
             let server = &mut observations[0].server;
             if let Some(name) = self.clusters.names.get(server) {

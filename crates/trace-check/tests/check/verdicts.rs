@@ -518,6 +518,7 @@ fn a_number_that_runs_into_other_output_is_a_gap() {
     let patterns = Some("state S{server} T{term}");
     for other in [
         "008260 S2 T13",
+        "3310 S2 T13",
         "1700000002.123 debug",
         "01/02/2025 10:00:02 S2 T13",
         "[10:00:02] S2 T13",
@@ -554,4 +555,11 @@ fn an_entry_that_is_removed_later_does_not_make_its_acknowledgment_false() {
 fn a_title_after_a_cut_line_starts_a_test() {
     let log = "S1 T11\nS1 T12\nS1 T1=== RUN   TestB\nS1 T0\nS1 T1\n";
     assert_verdict(Some("state S{server} T{term}"), &[("f", log.as_bytes())], "0", log);
+}
+
+#[test]
+fn the_warning_about_an_exported_excerpt_names_its_server() {
+    let line = r#"{"e":"Restart","i":"s2","st":{"term":3,"role":"follower","voted":"nil","log":[],"commit":0}}"#;
+    let found = findings(None, &[&format!("{line}\n")]);
+    assert!(found.contains("server s2 reports term = 3"), "{found}");
 }
