@@ -92,6 +92,12 @@ impl Timestamp<'_> {
         self.date == Date::Missing
     }
 
+    /// Returns whether this may be what a cut has left of a date that starts with the year, as the
+    /// other one does.
+    pub(crate) fn may_be_cut_from(&self, other: &Timestamp) -> bool {
+        matches!((self.date, other.date), (Date::Ambiguous(_), Date::Full(..)))
+    }
+
     /// Returns whether the timestamp has a complete date. A small number has none, because its clock
     /// may start again with the process.
     pub(crate) fn has_date(&self) -> bool {
@@ -395,9 +401,8 @@ pub(crate) fn of_step<'a>(time: Option<&'a str>, line: &'a str) -> Option<Timest
         .or_else(|| find(line).filter(|it| own.is_none() || it.date != Date::Missing).or(own))
 }
 
-/// Returns how often time decreases in these lines, or zero unless it does so more than ten times as
-/// often as it increases.
-pub(crate) fn backward_steps<'a>(lines: impl Iterator<Item = &'a str>) -> usize {
+/// Returns how often time increases in these lines, and how often it decreases.
+pub(crate) fn count_steps<'a>(lines: impl Iterator<Item = &'a str>) -> (usize, usize) {
     // A file may mix the output of several loggers, so compare only timestamps of the same form.
     let mut clocks = Vec::new();
     let (mut forward, mut backward) = (0, 0);
@@ -415,7 +420,7 @@ pub(crate) fn backward_steps<'a>(lines: impl Iterator<Item = &'a str>) -> usize 
             _ => {}
         }
     }
-    if backward > 10 * forward { backward } else { 0 }
+    (forward, backward)
 }
 
 #[cfg(test)]

@@ -94,10 +94,14 @@ fn direction(format: &dyn TraceFormat, lines: &[String]) -> Direction {
             || format.may_be_step(line)
             || format.may_be_step(&wrappers::unwrap(line, true))
     };
-    match time::backward_steps(lines.iter().map(String::as_str).filter(is_from_logger)) {
-        steps if steps == 0 || format.has_vector_clocks() => Direction::OldestFirst,
-        steps if steps >= min_steps => Direction::NewestFirst,
-        _ => Direction::Unknown,
+    let (forward, backward) =
+        time::count_steps(lines.iter().map(String::as_str).filter(is_from_logger));
+    if format.has_vector_clocks() || backward <= forward {
+        Direction::OldestFirst
+    } else if backward >= min_steps && backward > 10 * forward {
+        Direction::NewestFirst
+    } else {
+        Direction::Unknown
     }
 }
 
@@ -384,8 +388,17 @@ impl<'a> FileLines<'a> {
             return Some(key!("trace-not-utf8"));
         }
         let is_object = line.trim_end().ends_with('}');
-        let is_cut = !is_object && (time::follows_digit(line) || self.has_cut_value(line, step));
+        let is_cut = !is_object && (time::follows_digit(line) || self.has_cut_value(line, step))
+            || self.has_cut_date(line);
         is_cut.then_some(key!("trace-line-incomplete"))
+    }
+
+    /// Returns whether this is the file's first line, and it starts inside the year of its date.
+    fn has_cut_date(&mut self, line: &str) -> bool {
+        self.records.line_number == 1
+            && time::find(line)
+                .zip(time::find(&record_text(self.records.peek())))
+                .is_some_and(|(own, next)| own.may_be_cut_from(&next))
     }
 
     /// Returns whether a line ends in a value that has lost its end.

@@ -563,3 +563,23 @@ fn the_warning_about_an_exported_excerpt_names_its_server() {
     let found = findings(None, &[&format!("{line}\n")]);
     assert!(found.contains("server s2 reports term = 3"), "{found}");
 }
+
+#[test]
+fn a_log_that_is_split_at_any_byte_is_not_accused() {
+    let line = |term| format!("2025/03/01 10:00:0{term} S1 T{term}\n");
+    let log: String = (1..=5).map(line).collect();
+    for at in 3 * line(1).len()..4 * line(1).len() {
+        let (older, newer) = log.as_bytes().split_at(at);
+        let files = [("a.log.1", older), ("a.log", newer)];
+        assert_verdict(Some("state S{server} T{term}"), &files, "0", &log[at..]);
+    }
+}
+
+#[test]
+fn concatenated_logs_that_list_their_newest_line_first_are_not_accused() {
+    let steps = [(2, 1, 3), (2, 1, 2), (1, 1, 1), (2, 2, 3), (1, 2, 1)];
+    let log = steps
+        .map(|(time, server, term)| format!("2025/03/01 10:00:0{time} S{server} T{term}\n"))
+        .concat();
+    assert_verdict(Some("state S{server} T{term}"), &[("f", log.as_bytes())], "0", &log);
+}
