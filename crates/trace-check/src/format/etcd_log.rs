@@ -56,15 +56,19 @@ impl TraceFormat for EtcdLogFormat {
         self.voters.clear();
     }
 
-    fn read(&mut self, line: &str, _: &LineOrigin) -> Result<LineContent, TraceReason> {
+    fn record_recovery(&mut self, line: &str) -> bool {
         let is_forced = line.contains("forcing restart");
         if is_forced {
             let member = id_after_any(line, ["local-member-id\":\"", "restart of member "]);
             let member = member.or_else(|| id_after(line, "local-member-id\": \""));
             self.forced.insert(member.unwrap_or_default());
         }
+        is_forced
+    }
+
+    fn read(&mut self, line: &str, _: &LineOrigin) -> Result<LineContent, TraceReason> {
         let mut content = self.parse(line);
-        content.metadata.announces_recovery = is_forced;
+        content.metadata.announces_recovery = self.record_recovery(line);
         content.metadata.peers = peers(line).unwrap_or_default();
         if let Some(Observation { server, .. }) = content.observations.first() {
             let forced = self.forced.extract_if(.., |id| server.starts_with(id)).last();

@@ -91,11 +91,14 @@ impl TraceFormat for HashicorpFormat {
         self.groups.values_mut().for_each(|group| group.elections.clear());
     }
 
+    fn record_recovery(&mut self, line: &str) -> bool {
+        RECOVERY_PHRASES.iter().any(|phrase| line.contains(phrase))
+            && self.record_peers_json(&self.source(line))
+    }
+
     fn read(&mut self, line: &str, _: &LineOrigin) -> Result<LineContent, TraceReason> {
         let mut content = LineContent::default();
-        if RECOVERY_PHRASES.iter().any(|phrase| line.contains(phrase)) {
-            content.metadata.announces_recovery = self.record_peers_json(&self.source(line));
-        }
+        content.metadata.announces_recovery = self.record_recovery(line);
         let role = role(line);
         if role.is_none() && !line.contains("raft") {
             return Ok(content);

@@ -301,6 +301,11 @@ pub(crate) trait TraceFormat {
         line.contains('{')
     }
 
+    /// Records the recovery that a line announces, and returns whether it does. The line may be damaged.
+    fn record_recovery(&mut self, _line: &str) -> bool {
+        false
+    }
+
     /// Forgets what the earlier steps have shown, because lines are missing or another test begins.
     fn forget_steps(&mut self) {}
 

@@ -127,7 +127,9 @@ fn read_log_line(
     let is_object = line.trim_start().starts_with("{\"");
     let is_open_object = line.starts_with("{\"") && !line.trim_end().ends_with('}');
     if is_open_object || is_step && (!is_balanced(line) || !is_object && has_lost_start()) {
-        return Ok(damaged());
+        let mut content = damaged();
+        content.metadata.announces_recovery = format.record_recovery(line);
+        return Ok(content);
     }
     let content = format.read(line, origin)?;
     Ok(if is_step && content.observations.is_empty() { damaged() } else { content })

@@ -583,3 +583,20 @@ fn concatenated_logs_that_list_their_newest_line_first_are_not_accused() {
         .concat();
     assert_verdict(Some("state S{server} T{term}"), &[("f", log.as_bytes())], "0", &log);
 }
+
+#[test]
+fn a_recovery_counts_even_if_its_line_is_split_after_the_phrase() {
+    let recovered = include_str!("../verdicts/vault-peers-json/v3.log");
+    let phrase = "raft recovery initiated";
+    let start = recovered.find(phrase).expect("the log has a recovery") + phrase.len();
+    let rest = recovered[start..].find('\n').expect("the line ends");
+    for at in start..start + rest {
+        let split = format!("{}\n{}", &recovered[..at], &recovered[at..]);
+        let files = [
+            ("v1.log", &include_bytes!("../verdicts/vault-peers-json/v1.log")[..]),
+            ("v2.log", include_bytes!("../verdicts/vault-peers-json/v2.log")),
+            ("v3.log", split.as_bytes()),
+        ];
+        assert_verdict(None, &files, "0", &split);
+    }
+}
