@@ -1,6 +1,7 @@
-//! Checks acknowledgments against the follower's log when the two servers log to different files.
+//! Checks acknowledgments against the follower's log when the order of the two servers' lines proves
+//! nothing, because they come from different files.
 //!
-//! Their clocks may differ, so the follower's line with the entry can come before or after the
+//! The follower's line with the entry can come before or after the
 //! leader's line with the reply. But it comes before the follower leaves the reply's term.
 
 use std::collections::BTreeMap;
@@ -17,8 +18,8 @@ use crate::model::reason::TraceReason;
 /// The number of a follower's latest terms to remember.
 const MAX_TERMS: usize = 16;
 
-/// The number of logs to remember from which a follower has removed entries in one term.
-const MAX_SHORTENED: usize = 16;
+/// The number of a follower's other logs to remember in one term.
+const MAX_OTHER_LOGS: usize = 16;
 
 /// A follower's claim to have one of a leader's entries.
 #[derive(Clone, Debug)]
@@ -36,8 +37,8 @@ struct FollowerTerm {
     claim: Option<Claim>,
     /// The log in the follower's latest line of the term.
     log: Option<Rc<ObservedLog>>,
-    /// The earlier logs of the term from which the follower has removed entries.
-    shortened: Vec<Rc<ObservedLog>>,
+    /// The other logs of the term: those that a restart has loaded or that have lost entries since.
+    other_logs: Vec<Rc<ObservedLog>>,
     /// Whether those logs may lack an entry that the follower had earlier or later in the term.
     is_uncertain: bool,
 }
@@ -63,7 +64,7 @@ impl Claims {
         ended.find_map(|(_, known)| {
             let Claim { entry, leader, position } = known.claim.take()?;
             known.log.as_ref().filter(|log| !known.is_uncertain && log.lacks(entry))?;
-            known.shortened.iter().all(|log| log.lacks(entry)).then_some(())?;
+            known.other_logs.iter().all(|log| log.lacks(entry)).then_some(())?;
             let reason = TraceReason::new(key!("trace-accepts-all")).with("entry", entry.index);
             Some((position, reason.with("server", follower).with("other", leader)))
         })
@@ -88,17 +89,20 @@ impl Claims {
             let has_lost_its_end = |previous: &Rc<ObservedLog>| {
                 previous.last().zip(log).is_some_and(|(last, log)| log.lacks(last))
             };
-            known.shortened.extend(previous.filter(has_lost_its_end));
-            known.is_uncertain |= known.shortened.len() > MAX_SHORTENED;
-            known.shortened.truncate(MAX_SHORTENED);
+            known.other_logs.extend(previous.filter(has_lost_its_end));
+        } else if known.log.is_some() {
+            known.other_logs.extend(log.cloned());
         }
+        known.is_uncertain |= known.other_logs.len() > MAX_OTHER_LOGS;
+        known.other_logs.truncate(MAX_OTHER_LOGS);
         Some(())
     }
 
-    /// Records a reply that a leader receives, and returns its sender.
+    /// Records a reply that a leader receives, and returns its sender, unless the reply has been checked
+    /// at once.
     fn record_claim<'a>(&mut self, step: &'a CheckedStep) -> Option<&'a str> {
-        let reply =
-            step.received().filter(|reply| reply.term == step.term() && step.is_leader())?;
+        let is_unchecked = step.is_leader() && step.current_sender_log().is_none();
+        let reply = step.received().filter(|reply| reply.term == step.term() && is_unchecked)?;
         let ObservedRpc::AppendEntriesReply { success: true, match_index } = reply.rpc else {
             return None;
         };

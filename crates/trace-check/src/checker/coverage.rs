@@ -60,6 +60,16 @@ fn has_ack(step: &CheckedStep) -> bool {
     matches!(step.rpc(), Some(ObservedRpc::AppendEntriesReply { success: true, .. }))
 }
 
+/// Returns whether a leader receives an acknowledgment whose sender's lines may be elsewhere in the trace.
+fn has_ack_out_of_order(step: &CheckedStep) -> bool {
+    let is_sender_unseen =
+        step.received().is_some_and(|reply| !step.others.contains_key(&reply.from));
+    receives(step)
+        && has_ack(step)
+        && step.is_leader()
+        && (step.cluster.is_out_of_order || is_sender_unseen)
+}
+
 fn has_leader_request(step: &CheckedStep) -> bool {
     step.leader_request().is_some()
 }
@@ -221,13 +231,10 @@ pub(super) const MATCH_INDEX: Needs = needs(
         };
         message.term.and(step.term())?;
         step.after.log.as_ref()?.term_at(match_index?)?;
-        let follower = step
-            .others
-            .get(&message.from)
-            .filter(|_| !step.cluster.is_merged && step.cluster.shows_log_changes())?;
-        Some(step.is_leader() && follower.previous_line.log.is_some())
+        Some(step.is_leader() && step.current_sender_log().is_some())
     },
 )
+.at(has_ack_out_of_order)
 .reading(&[(MESSAGE | TERM | LOG, always), (ROLE | RPC_TERM | RPC_LOG, has_ack)]);
 pub(super) const FOLLOWER_COMMIT: Needs = needs(
     "receive AppendEntries, commit, message.prevLogIndex, message.entries, message.leaderCommit",

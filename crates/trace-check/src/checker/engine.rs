@@ -344,9 +344,7 @@ impl TraceChecker {
         }
         self.warnings.extend(timer::silent_server(&step).map(|reason| (SILENT_SERVER, reason)));
         self.warnings.extend(voting::missing_votes(&step).map(|reason| (MISSING_VOTES, reason)));
-        if cluster.is_merged
-            && let Some((at, reason)) = self.claims.observe(&step)
-        {
+        if let Some((at, reason)) = self.claims.observe(&step) {
             violations.extend(violation(CONSISTENCY_CHECK, at, reason));
         }
         self.stalls.observe(&step);

@@ -588,12 +588,8 @@ fn consistency_check(step: &CheckedStep) -> Option<TraceReason> {
         let reason = TraceReason::new(key!("trace-ack-beyond-log")).with("entry", index);
         return Some(reason.with("other", message.from.as_str()).with("last", own.last_index()));
     }
-    // The follower's lines may be behind, so `claims.rs` waits until they have left the term.
-    if step.cluster.is_merged || !step.cluster.shows_log_changes() {
-        return None;
-    }
-    let follower = &step.others.get(&message.from)?.previous_line;
-    let theirs = follower.log.as_ref().filter(|_| follower.term == message.term)?;
+    // If the follower's lines may be behind or ahead, `claims.rs` waits until they have left the term.
+    let theirs = step.current_sender_log()?;
     let term = own.term_at(index)?;
     // The entry may be in the follower's snapshot.
     (index >= theirs.first && theirs.term_at(index) != Some(term)).then(|| {

@@ -196,18 +196,30 @@ fn parse(line: &str, at: usize, colon: usize) -> Timestamp<'_> {
         seconds = seconds % NOON + offset;
         end += len;
     }
-    let zone = end + usize::from(bytes.get(end) == Some(&b' '));
-    let minutes = [("00:00", 4), ("0000", 3)].into_iter().find_map(|(shape, minutes)| {
-        let is_zone = matches!(bytes.get(zone), Some(b'+' | b'-'));
-        (is_zone && has_shape(&bytes[zone + 1..], shape)).then_some(zone + minutes)
-    });
-    if let Some(minutes) = minutes {
-        let offset = number(zone + 1, 2) * 3600.0 + number(minutes, 2) * 60.0;
-        seconds += if bytes[zone] == b'+' { -offset } else { offset };
-        end = minutes + 2;
+    if let Some((len, offset)) = time_zone(&bytes[end..]) {
+        seconds -= offset as f64;
+        end += len;
     }
     let (start, date) = date_at_end(&bytes[..at]).unwrap_or((at, Date::Missing));
     Timestamp { text: &line[start..end], date, seconds }
+}
+
+/// Returns the length of a leading offset such as `+01:00`, ` +0100` or `+01`, and its seconds.
+fn time_zone(text: &[u8]) -> Option<(usize, i64)> {
+    let zone = text.trim_prefix(b" ");
+    let (sign, offset) = match zone {
+        [b'+', offset @ ..] => (1, offset),
+        [b'-', offset @ ..] => (-1, offset),
+        _ => return None,
+    };
+    let is_attached = zone.len() == text.len();
+    let (len, minutes) = match offset {
+        _ if has_shape(offset, "00:00") => (5, digits(&offset[3..5])),
+        _ if has_shape(offset, "0000") => (4, digits(&offset[2..4])),
+        _ if has_shape(offset, "00") && !has_shape(offset, "000") && is_attached => (2, 0),
+        _ => return None,
+    };
+    Some((text.len() - offset.len() + len, sign * (digits(&offset[..2]) * 3600 + minutes * 60)))
 }
 
 /// Returns the length of a leading `AM` or `PM` in any spelling, and the time at which that half

@@ -600,3 +600,65 @@ fn a_recovery_counts_even_if_its_line_is_split_after_the_phrase() {
         assert_verdict(None, &files, "0", &split);
     }
 }
+
+#[test]
+fn every_form_of_an_offset_gives_the_same_instant() {
+    for offset in ["-05", "-0500", " -0500", "-05:00"] {
+        for (term, count) in [(6, "0"), (4, "1")] {
+            let later = format!("2025-01-01T06:00:02{offset} S1 T{term}\n");
+            let files = [("a", later.as_bytes()), ("b", b"2025-01-01T10:00:00Z S1 T5\n")];
+            assert_verdict(Some("state S{server} T{term}"), &files, count, &later);
+        }
+    }
+}
+
+/// Returns a trace with its lines grouped by server, once for each order of the three servers.
+fn concatenations(trace: &str) -> [String; 6] {
+    let lines_of = |server: u8| -> String {
+        let lines = trace.split_inclusive('\n');
+        lines.filter(|line| line.contains(&format!("\"server\":{server},"))).collect()
+    };
+    [[1, 2, 3], [1, 3, 2], [2, 1, 3], [2, 3, 1], [3, 1, 2], [3, 2, 1]]
+        .map(|order| order.map(lines_of).concat())
+}
+
+#[test]
+fn a_false_acknowledgment_is_found_in_any_concatenation() {
+    let trace = r#"{"server":1,"event":"receive","from":3,"message":{"type":"AppendEntries","term":2,"prevLogIndex":0,"prevLogTerm":0,"entries":[1]},"term":2,"log":[1]}
+{"server":2,"event":"receive","from":3,"message":{"type":"AppendEntries","term":2,"prevLogIndex":1,"prevLogTerm":1,"entries":[]},"term":2,"log":[]}
+{"server":2,"event":"candidate","term":3,"log":[]}
+{"server":3,"event":"receive","from":1,"message":{"type":"AppendEntriesReply","term":2,"success":true,"matchIndex":1},"term":2,"role":"leader","log":[1]}
+{"server":3,"event":"receive","from":2,"message":{"type":"AppendEntriesReply","term":2,"success":true,"matchIndex":1},"term":2,"role":"leader","log":[1]}
+"#;
+    let restart = r#"{"server":2,"event":"restart","term":2,"log":[1]}"#;
+    let candidate = r#"{"server":2,"event":"candidate","term":3,"log":[]}"#;
+    let with_entry =
+        trace.replace(candidate, &format!("{restart}\n{}", candidate.replace("[]", "[1]")));
+    for (trace, is_false) in [(trace, true), (&with_entry, false)] {
+        for file in concatenations(trace) {
+            let found = findings(None, &[&file]);
+            assert_eq!(
+                found.matches("their logs differ").count(),
+                usize::from(is_false),
+                "{file}{found}"
+            );
+        }
+    }
+}
+
+#[test]
+fn a_concatenation_neither_passes_an_unchecked_rule_nor_blames_a_restart_for_a_truncation() {
+    let trace = include_str!("../../../../examples/lab/traces/heartbeat-always-succeeds.jsonl");
+    for file in concatenations(trace) {
+        let (outcome, found) = check(reader(None), &[("f", file.as_bytes())]);
+        let (report, rule) = (&outcome.report, "consistency-check");
+        let is_admitted = !report.has_checked(rule) || report.missing_for(rule).is_some();
+        assert!(is_admitted || found.contains("their logs differ"), "{file}");
+    }
+    let trace = include_str!("../../../../examples/lab/traces/late-entries-truncate.jsonl");
+    for file in concatenations(trace) {
+        let found = findings(None, &[&file]);
+        assert!(found.contains("truncates") && !found.contains("in a restart"), "{found}");
+        assert!(!found.contains("their logs differ"), "{found}");
+    }
+}

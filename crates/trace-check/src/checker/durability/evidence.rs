@@ -23,6 +23,8 @@ pub(super) struct Evidence {
     /// Whether no line has shown the log since the latest restart.
     pub(super) awaits_log: bool,
     pub(super) loaded: Option<LoadedLog>,
+    /// The first index that the running server has removed from its log and not filled again.
+    pub(super) removed: Option<u64>,
     /// A term, and an entry acknowledged in it that the server lacked after a restart in an unknown
     /// term.
     pub(super) undated_loss: Option<(u64, u64)>,

@@ -45,6 +45,10 @@ impl Evidence {
     ) -> Losses {
         let dated = self.date_loss(step);
         self.follow_catch_up(step);
+        if let Some(log) = &step.after.log {
+            let removed = step.change.lost.filter(|_| !self.awaits_log).or(self.removed);
+            self.removed = removed.filter(|index| *index > log.last_index());
+        }
         let losses = match &step.after.log {
             Some(log) if mem::take(&mut self.awaits_log) => {
                 self.check_loaded_log(step, log, is_ordered)
@@ -148,7 +152,13 @@ impl Evidence {
     fn report_loaded_log(&mut self, server: &str, lost: u64) -> Option<EarlierLoss> {
         let position = self.loaded.take()?.position;
         self.disk.forget_loss(lost);
-        let reason = TraceReason::new(key!("trace-restart-log")).with("entry", lost);
+        let is_restart_to_blame = self.removed.is_none_or(|removed| lost < removed);
+        let key = if is_restart_to_blame {
+            key!("trace-restart-log")
+        } else {
+            key!("trace-lacks-persisted")
+        };
+        let reason = TraceReason::new(key).with("entry", lost);
         Some((LOG_PERSISTED, position, reason.with("server", server)))
     }
 

@@ -76,6 +76,15 @@ impl CheckedStep<'_> {
         self.cluster.is_merged && self.cluster.line.may_be_unwritten() && self.received().is_some()
     }
 
+    /// Returns the log that the sender of the received message has now, if it is still in the message's
+    /// term and the order of the lines proves that.
+    pub(crate) fn current_sender_log(&self) -> Option<&ObservedLog> {
+        let message = self.received()?;
+        let sender = &self.others.get(&message.from)?.previous_line;
+        let is_current = !self.cluster.is_out_of_order && self.cluster.shows_log_changes();
+        sender.log.as_deref().filter(|_| is_current && sender.term == message.term)
+    }
+
     pub(crate) fn is_restart(&self) -> bool {
         *self.event == ObservedEvent::Restarted
     }
