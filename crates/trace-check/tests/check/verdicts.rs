@@ -605,7 +605,7 @@ fn a_recovery_counts_even_if_its_line_is_split_after_the_phrase() {
 fn every_form_of_an_offset_gives_the_same_instant() {
     for offset in ["-05", "-0500", " -0500", "-05:00"] {
         for (term, count) in [(6, "0"), (4, "1")] {
-            let later = format!("2025-01-01T06:00:02{offset} S1 T{term}\n");
+            let later = format!("2025-01-01T09:00:02{offset} S1 T{term}\n");
             let files = [("a", later.as_bytes()), ("b", b"2025-01-01T10:00:00Z S1 T5\n")];
             assert_verdict(Some("state S{server} T{term}"), &files, count, &later);
         }
