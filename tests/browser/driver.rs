@@ -85,6 +85,18 @@ impl Browser {
     /// # Panics
     /// Panics if the browser does not start.
     pub fn start_binary(program: &str, more_flags: &[&str]) -> Self {
+        Self::start_logging(
+            program,
+            more_flags,
+            &json!({ "enableNetwork": true, "enablePage": false }),
+        )
+    }
+
+    /// Like [`start_binary`](Self::start_binary), with these preferences for the `performance` log.
+    ///
+    /// # Panics
+    /// Panics if the browser does not start.
+    pub fn start_logging(program: &str, more_flags: &[&str], preferences: &Value) -> Self {
         let flags = required_env("RAFT_WORKSHOP_CHROMIUM_FLAGS");
         let mut flags: Vec<&str> = flags.split_whitespace().chain([EXPOSE_ROLES]).collect();
         flags.extend(more_flags);
@@ -93,7 +105,7 @@ impl Browser {
             "goog:chromeOptions": {
                 "binary": program,
                 "args": flags,
-                "perfLoggingPrefs": { "enableNetwork": true, "enablePage": false },
+                "perfLoggingPrefs": preferences,
             },
             "goog:loggingPrefs": { "browser": "ALL", "performance": "ALL" },
         });

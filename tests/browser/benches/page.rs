@@ -16,6 +16,8 @@ mod joining;
 mod phone;
 #[path = "page/playback.rs"]
 mod playback;
+#[path = "page/raster.rs"]
+mod raster;
 #[path = "page/talk.rs"]
 mod talk;
 
@@ -51,8 +53,7 @@ const WATCH: &str = "
 
 fn main() {
     let browser = Browser::start();
-    let size = json!({ "width": 1920, "height": 1080, "deviceScaleFactor": 1, "mobile": false });
-    browser.devtools("Emulation.setDeviceMetricsOverride", size);
+    use_projector(&browser);
     browser.devtools("Performance.enable", json!({}));
     browser.devtools("Page.enable", json!({}));
     browser.devtools("Page.addScriptToEvaluateOnNewDocument", json!({ "source": WATCH }));
@@ -69,6 +70,14 @@ fn main() {
     playback::measure(&browser);
     interaction::measure(&browser);
     talk::measure(&browser);
+    drop(browser);
+    raster::measure();
+}
+
+/// Gives the page the size of a projector.
+fn use_projector(browser: &Browser) {
+    let size = json!({ "width": 1920, "height": 1080, "deviceScaleFactor": 1, "mobile": false });
+    browser.devtools("Emulation.setDeviceMetricsOverride", size);
 }
 
 fn print(name: &str, value: f64) {
