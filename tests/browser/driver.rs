@@ -232,7 +232,7 @@ fn parse_response(
         name: format!("`{command}` got no response"),
         message: error.to_string(),
     };
-    let text = response.and_then(|mut response| response.body_mut().read_to_string());
+    let text = response.and_then(|mut response| response.body_mut().with_config().read_to_string());
     let mut result: Value = serde_json::from_str(&text.map_err(transport_error)?)
         .unwrap_or_else(|error| panic!("the response to `{command}` is not JSON: {error}"));
     let value = result["value"].take();
