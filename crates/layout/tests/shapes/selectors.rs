@@ -8,7 +8,7 @@ use std::fs;
 const STYLES: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../../static/style");
 
 /// Returns whether a `:has()` in this selector list has an argument that any new element or a vote's
-/// circle might match, or selects elements that have no class or tag to tell them by.
+/// circle might match, or selects elements that have no class or rare tag to tell them by.
 fn is_expensive(selectors: &str) -> bool {
     selectors.split(":has(").skip(1).any(|rest| {
         let (argument, after) = rest.split_once(')').unwrap_or((rest, ""));
@@ -16,6 +16,7 @@ fn is_expensive(selectors: &str) -> bool {
         argument.starts_with(':')
             || argument.split([' ', ',', ':', '.']).any(|tag| tag == "i")
             || [":not(", "*", "["].iter().any(|it| argument.contains(it))
+            || subject.split([' ', '(', ')']).any(|tag| ["div", "svg"].contains(&tag))
             || [" :not(", " *"].iter().any(|it| subject.contains(it))
     })
 }
@@ -28,6 +29,7 @@ fn no_selector_invalidates_the_whole_page() {
         ".a:has(.b:not(.c))",
         ".a:has([b])",
         ".a:has(i)",
+        ".a:has(.b) :is(div, .c)",
     ] {
         assert!(is_expensive(bad), "{bad}");
     }
