@@ -108,6 +108,9 @@ fn saved_runs_keep_their_elections_commits_and_replies() {
         "rules-7-0.2.0/1-talk",
         "rules-7-0.2.0/2-script",
         "rules-7-0.2.0/3-lesson-terms",
+        "rules-7-0.3.0/1-talk",
+        "rules-7-0.3.0/2-script",
+        "rules-7-0.3.0/3-custom-lesson",
     ] {
         let (events, stderr) = play(&fixture(&format!("{name}.json")));
         let lines = fs::read_to_string(fixture(&format!("{name}.story")));

@@ -697,6 +697,19 @@ fn the_store_of_0_2_0_keeps_its_private_votes() {
     assert_eq!(totals(&room, &play), [(1, 1, 1, 1), (2, 2, 0, 1)]);
 }
 
+/// The host was killed in a custom lesson, with one revealed vote and one open vote.
+#[test]
+fn the_store_of_0_3_0_keeps_its_lesson_and_its_scores() {
+    let host = host_with_store(include_bytes!("fixtures/format-3.rooms"));
+    let (room, _) = room_and_journal(&host, "27NM98", "8a446ac99fbebdc2fe71767995db4c70");
+    let names: Vec<_> = room.participants.values().map(|one| &*one.name).collect();
+    assert_eq!(names, ["Player 1", "Игрок 2"]);
+    assert_eq!(&*room.groups[0].shown.checksum, "c0d33d76c0e4d04a");
+    assert!(room.lesson.get().is_some_and(|source| source.contains("Speaker note")));
+    assert_eq!((room.poll.is_some(), room.votes().len()), (true, 1));
+    assert_eq!(totals(&room, &RolePlay::default()), [(1, 1, 1, 1), (2, 2, 0, 1)]);
+}
+
 /// The store has a custom lesson with one revealed vote and one open vote.
 #[test]
 fn the_open_vote_of_a_stored_custom_lesson_is_scored_and_its_phones_get_only_the_pages() {

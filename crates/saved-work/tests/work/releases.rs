@@ -113,6 +113,22 @@ fn the_storage_and_the_progress_file_of_0_2_0_open_with_the_same_work() {
 }
 
 #[test]
+fn the_storage_and_the_progress_file_of_0_3_0_open_with_the_same_work() {
+    let file = include_str!("../../../share/tests/fixtures/rules-7-0.3.0/progress.json");
+    let source = include_str!("../../../share/tests/fixtures/rules-7-0.3.0/lesson.md");
+    let lesson = lesson::read(lesson::FROM_A_FILE, source).expect("the lesson is valid").into();
+    let exam = exam::ExamPlan::parse(["clients", "6", "3"]).expect("the plan is valid");
+    let mut other_device = next_visit(&Area::default());
+    other_device.open_file(file).expect("the file opens");
+    let same_device = next_visit(&released_storage("rules-7-0.3.0"));
+    assert_eq!(same_device.to_file(), other_device.to_file());
+    let results = same_device.lessons().results(&lesson);
+    let scores: Vec<_> = results.iter().map(|result| (result.correct, result.to_retry)).collect();
+    assert_eq!(scores, [(0, 1)], "the first try was wrong");
+    assert_eq!(same_device.exam(&exam).open().answers.answered(), 1);
+}
+
+#[test]
 fn a_second_attempt_of_0_2_0_opens_beside_the_first_and_continues() {
     let lessons =
         "one 2 again attempt=1 1:2:true earlier=1:1:false earlier=2:1:false earlier=3:2:true\n";

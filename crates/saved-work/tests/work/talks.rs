@@ -134,3 +134,10 @@ fn the_talk_in_a_session_of_0_2_0_is_listed_once() {
     import_from_sessions(&area, 0);
     assert_eq!(listed(&area), [""; 0], "a deleted talk does not return");
 }
+
+#[test]
+fn the_talk_of_0_3_0_is_listed_once() {
+    let area = released_storage("rules-7-0.3.0");
+    import_from_sessions(&area, 0);
+    assert_eq!(listed(&area), ["Elect a leader"]);
+}

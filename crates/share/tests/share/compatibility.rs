@@ -140,15 +140,18 @@ fn rules_7_files_and_links_keep_their_outcomes() {
         ["1-retry-after-a-crash", "2-script", "3-lesson-exactly-once"],
     );
     assert_outcomes_kept("rules-7-0.2.0", ["1-talk", "2-script", "3-lesson-terms"]);
+    assert_outcomes_kept("rules-7-0.3.0", ["1-talk", "2-script", "3-custom-lesson"]);
 }
 
 /// Returns one line for each scene of a talk that a release saved, which is the same in every format.
 fn scenes_of(release: &str) -> String {
     let in_file = file::open(fixture(&format!("{release}/1-talk.json")).as_bytes());
     let in_link = link::open(&fixture(&format!("{release}/1-talk.link"))).expect("the link opens");
-    let talk = in_file.expect("the file opens").saved.talk();
-    assert_eq!(talk, in_link.saved.talk());
+    let mut talk = in_file.expect("the file opens").saved.talk();
     assert_eq!(talk.scenes, checked_session(release).talk.talk.scenes);
+    // A link leaves out the notes.
+    talk.scenes.iter_mut().for_each(|scene| scene.note = "".into());
+    assert_eq!(talk, in_link.saved.talk());
     let lines = talk.scenes.iter().enumerate().map(|(index, scene)| {
         let (take, view) = (scene.take().expect("a bookmark has a take"), scene.view);
         let roles = if view.shows_roles { " roles" } else { "" };
@@ -180,6 +183,13 @@ fn the_bookmarks_of_0_2_0_open_as_scenes_in_every_format() {
         9..9 第二个集群 Diagram
     "#]]
     .assert_eq(&scenes_of("rules-7-0.2.0-branches"));
+}
+
+#[test]
+fn the_talk_of_0_3_0_keeps_its_scenes_and_notes() {
+    expect![[""]].assert_eq(&scenes_of("rules-7-0.3.0"));
+    let scenes = checked_session("rules-7-0.3.0").talk.talk.scenes;
+    assert_eq!((&*scenes[3].note, scenes[3].view.is_wide), ("A recorded scene.", true));
 }
 
 /// Opens a release's browser storage, and checks the outcome of its current branch.
