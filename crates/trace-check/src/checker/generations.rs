@@ -19,6 +19,8 @@ pub(super) struct Generations {
     servers: BTreeMap<String, (usize, u64)>,
     /// The servers that first appeared after a recovery, and may be in the old cluster or in the new one.
     uncertain: BTreeSet<String>,
+    /// The servers that have been named as leaders, but have no line of their own yet.
+    only_named: BTreeSet<String>,
     latest: usize,
     /// The recovery that began the latest generation. It is cleared by the first leader, after
     /// which a recovered server may belong to yet another cluster.
@@ -41,6 +43,11 @@ impl Generations {
         // Every server starts with a new state once.
         let is_first_start = known.is_none() || !self.has_terms;
         let recovery = recovery.filter(|kind| *kind != Recovery::NewState || !is_first_start);
+        // A server that was named before a recovery may have gone through it before its first line.
+        let is_first_line = self.only_named.remove(&step.server);
+        let known = known.filter(|(generation, _)| {
+            !is_first_line || recovery.is_some() || *generation == self.latest
+        });
         let (generation, term) = match (known, &recovery) {
             (Some(known), None) => known,
             (None, None) => (self.latest, 0),
@@ -55,8 +62,10 @@ impl Generations {
         // A leader that has only been named so far can start over too.
         if let Some((term, leader)) = &line.known_leader
             && !self.is_uncertain(&step.server)
+            && !self.servers.contains_key(leader)
         {
-            self.servers.entry(leader.clone()).or_insert((generation, *term));
+            self.servers.insert(leader.clone(), (generation, *term));
+            self.only_named.insert(leader.clone());
         }
         self.has_terms |= step.state.term.is_some();
         if generation == self.latest && line.leader(&step.server, &step.state).is_some() {

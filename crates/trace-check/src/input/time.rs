@@ -5,16 +5,33 @@ use std::mem::discriminant;
 
 use memchr::memchr_iter;
 
-const DAY: f64 = 86_400.0;
+pub(crate) const DAY: f64 = 86_400.0;
 const NOON: f64 = DAY / 2.0;
 const YEAR: f64 = 365.2425 * DAY;
 
 /// The year assumed if no timestamp has one. It is a leap year, so that every date is valid.
 const DEFAULT_YEAR: i64 = 2000;
 
-const MONTHS: [&[u8]; 12] = [
-    b"Jan", b"Feb", b"Mar", b"Apr", b"May", b"Jun", b"Jul", b"Aug", b"Sep", b"Oct", b"Nov", b"Dec",
+const MONTHS: [&str; 12] = [
+    "January",
+    "February",
+    "March",
+    "April",
+    "May",
+    "June",
+    "July",
+    "August",
+    "September",
+    "October",
+    "November",
+    "December",
 ];
+
+/// The length of a month's abbreviated name.
+const SHORT_MONTH: usize = 3;
+
+/// The length of the longest date, with the separator after it.
+const MAX_DATE_BYTES: usize = "September 30, 2025, ".len();
 
 /// The JSON keys under which loggers write a numeric time.
 const NUMERIC_KEYS: [&str; 5] =
@@ -239,20 +256,27 @@ fn half_of_day(text: &str) -> Option<(usize, f64)> {
 /// The supported date layouts, each followed by a separator and the time. `y`, `m` and `d` stand
 /// for a digit of the year, month and day, `bbb` for a month's name, `L` for a log level and `?`
 /// for a separator. A layout with `p` and `q` is an [`AmbiguousDate`].
-const DATE_LAYOUTS: [&str; 18] = [
+const DATE_LAYOUTS: [&str; 26] = [
     "yyyy?mm?dd",
+    "yyyy?m?dd",
+    "yyyy?mm?d",
+    "yyyy?m?d",
     "pp?qq?yyyy",
     "pp/q/yyyy",
     "p/qq/yyyy",
     "p/q/yyyy",
     "pp/qq/yy",
+    "pp-qq-yy",
+    "pp.qq.yy",
     "pp/q/yy",
     "p/qq/yy",
     "p/q/yy",
     "dd?bbb?yyyy",
+    "d?bbb?yyyy",
     "bbb dd, yyyy",
     "bbb dd yyyy",
     "bbb d, yyyy",
+    "bbb d yyyy",
     "bbb dd",
     "bbb  d",
     "bbb d",
@@ -262,15 +286,36 @@ const DATE_LAYOUTS: [&str; 18] = [
 
 /// Parses the date that precedes a time, and returns it with its offset.
 fn date_at_end(before: &[u8]) -> Option<(usize, Date)> {
+    short_date_at_end(before).or_else(|| {
+        let start = before.len().saturating_sub(MAX_DATE_BYTES);
+        let (offset, date) = short_date_at_end(&abbreviate_month(&before[start..])?)?;
+        Some((start + offset, date))
+    })
+}
+
+/// Returns the text with a month's full name abbreviated, if it has one.
+fn abbreviate_month(text: &[u8]) -> Option<Vec<u8>> {
+    MONTHS.iter().find_map(|month| {
+        let at = text
+            .windows(month.len())
+            .position(|word| word.eq_ignore_ascii_case(month.as_bytes()))?;
+        Some([&text[..at + SHORT_MONTH], &text[at + month.len()..]].concat())
+    })
+}
+
+/// Like [`date_at_end`], for a date in one of the [`DATE_LAYOUTS`].
+fn short_date_at_end(before: &[u8]) -> Option<(usize, Date)> {
     let separator = if before.ends_with(b", ") { 2 } else { 1 };
     DATE_LAYOUTS.iter().find_map(|layout| {
         let start = before.len().checked_sub(layout.len() + separator)?;
         let text = &before[start..];
+        // Numbers that are separated by spaces look like a date only with leading zeros.
+        let has_short_part = layout.starts_with('y') && layout.len() < "yyyy?mm?dd".len();
         let fits = |(byte, want): (&u8, u8)| match want {
             b'y' | b'm' | b'd' | b'p' | b'q' => byte.is_ascii_digit(),
             b'b' => byte.is_ascii_alphabetic(),
             b'L' => b"DIWEF".contains(byte),
-            b'?' => b"-/. ".contains(byte),
+            b'?' => b"-/.".contains(byte) || *byte == b' ' && !has_short_part,
             _ => *byte == want,
         };
         text.iter().zip(layout.bytes()).all(fits).then_some(())?;
@@ -281,7 +326,11 @@ fn date_at_end(before: &[u8]) -> Option<(usize, Date)> {
             return exists.then_some((start, Date::Ambiguous(date)));
         }
         let month = match part('b') {
-            Some(name) => MONTHS.iter().position(|it| it.eq_ignore_ascii_case(name))? as i64 + 1,
+            Some(name) => {
+                let is_named =
+                    |month: &&str| month.as_bytes()[..SHORT_MONTH].eq_ignore_ascii_case(name);
+                MONTHS.iter().position(is_named)? as i64 + 1
+            }
             None => digits(part('m')?),
         };
         let day = digits(part('d')?);

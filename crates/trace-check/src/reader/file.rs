@@ -435,7 +435,8 @@ impl<'a> FileLines<'a> {
         metadata.lacks_date = timestamp.is_none_or(|timestamp| !timestamp.has_date());
         let is_sorted = metadata.system.is_some();
         if let Some(time) = time.filter(|_| !is_sorted) {
-            self.server_clocks.record(step, metadata, time);
+            let lacks_day = timestamp.is_some_and(|timestamp| timestamp.lacks_day());
+            self.server_clocks.record(step, metadata, time, lacks_day);
         }
         let is_ordered_by_time = (is_sorted || self.is_merged) && self.time.is_some();
         let is_reversal_guessed =

@@ -662,3 +662,46 @@ fn a_concatenation_neither_passes_an_unchecked_rule_nor_blames_a_restart_for_a_t
         assert!(!found.contains("their logs differ"), "{found}");
     }
 }
+
+#[test]
+fn an_earlier_day_is_noticed_in_every_layout() {
+    let patterns = Some("state S{server} T{term}");
+    let layouts = [
+        "2025/3/@",
+        "2025-03-@",
+        "2025/3/1@",
+        "25-03-0@",
+        "0@.03.25",
+        "March 0@, 2025",
+        "@ September 2025",
+        "Sep @ 2025",
+    ];
+    for layout in layouts {
+        let date = |day: u8| layout.replace('@', &day.to_string());
+        for (next_day, count) in [(1, "0"), (3, "1")] {
+            let log = format!(
+                "{0} 09:00:00 S1 T5\n{0} 09:00:01 S1 T6\n{0} 09:00:02 S1 T7\n{1} 19:00:00 S1 T3\n",
+                date(2),
+                date(next_day)
+            );
+            assert_verdict(patterns, &[("f", log.as_bytes())], count, &log);
+        }
+    }
+    let log = "19:00:00 S1 T5\n19:00:01 S1 T6\n19:00:02 S1 T7\n00:10:00 S1 T3\n";
+    assert_verdict(patterns, &[("f", log.as_bytes())], "0", log);
+}
+
+#[test]
+fn no_end_of_one_log_is_accused_while_the_others_show_the_recoveries() {
+    let read =
+        |name| fs::read_to_string(format!("tests/verdicts/etcd-restored-forced-recreated/{name}"));
+    let names = ["n1.log", "n2.log", "n3.log"];
+    let logs = names.map(|name| read(name).expect("the log exists"));
+    for (nth, log) in logs.iter().enumerate() {
+        for (start, _) in log.trim_end().match_indices('\n') {
+            let mut files = [0, 1, 2].map(|index| (names[index], logs[index].as_bytes()));
+            files[nth].1 = &log.as_bytes()[start + 1..];
+            assert_verdict(None, &files, "0", &format!("{} from byte {start}", names[nth]));
+        }
+    }
+}
