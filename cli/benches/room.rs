@@ -315,10 +315,12 @@ async fn open(socket: &mut Socket, room: usize) -> BenchResult<String> {
     Err("the host did not open a room".into())
 }
 
-/// Reports each incoming message with its arrival time.
+/// Reports each incoming message but the heartbeats, with its arrival time.
 async fn report_arrivals(mut socket: Socket, arrivals: mpsc::UnboundedSender<(Message, Instant)>) {
     while let Some(Ok(message)) = socket.next().await {
-        if message.is_text() && arrivals.send((message, Instant::now())).is_err() {
+        let is_news =
+            matches!(&message, Message::Text(text) if !text.starts_with(r#"{"heartbeat""#));
+        if is_news && arrivals.send((message, Instant::now())).is_err() {
             break;
         }
     }
