@@ -256,7 +256,7 @@ fn half_of_day(text: &str) -> Option<(usize, f64)> {
 /// The supported date layouts, each followed by a separator and the time. `y`, `m` and `d` stand
 /// for a digit of the year, month and day, `bbb` for a month's name, `L` for a log level and `?`
 /// for a separator. A layout with `p` and `q` is an [`AmbiguousDate`].
-const DATE_LAYOUTS: [&str; 26] = [
+const DATE_LAYOUTS: [&str; 25] = [
     "yyyy?mm?dd",
     "yyyy?m?dd",
     "yyyy?mm?d",
