@@ -1,6 +1,7 @@
 //! Opens the links, files and browser storage that earlier releases saved.
 
 use std::fs;
+use std::rc::Rc;
 
 use cluster::history::Run;
 use cluster::{Cluster, Node};
@@ -150,7 +151,7 @@ fn scenes_of(release: &str) -> String {
     let mut talk = in_file.expect("the file opens").saved.talk();
     assert_eq!(talk.scenes, checked_session(release).talk.talk.scenes);
     // A link leaves out the notes.
-    talk.scenes.iter_mut().for_each(|scene| scene.note = "".into());
+    Rc::make_mut(&mut talk.scenes).iter_mut().for_each(|scene| scene.note = "".into());
     assert_eq!(talk, in_link.saved.talk());
     let lines = talk.scenes.iter().enumerate().map(|(index, scene)| {
         let (take, view) = (scene.take().expect("a bookmark has a take"), scene.view);
@@ -187,7 +188,18 @@ fn the_bookmarks_of_0_2_0_open_as_scenes_in_every_format() {
 
 #[test]
 fn the_talk_of_0_3_0_keeps_its_scenes_and_notes() {
-    expect![[""]].assert_eq(&scenes_of("rules-7-0.3.0"));
+    expect![[r#"
+        0..7 Elect a leader Cluster roles
+        7..31 Replicate an entry Cluster
+        31..48 Crash the leader Cluster
+        31..40 Записано на сцене Cluster current
+        48..54 The old leader returns Cluster
+        54..87 A leader in the minority Cluster
+        87..106 Two leaders Cluster
+        106..119 The old leader's entry is overwritten Logs
+        119..163 A split vote Cluster
+    "#]]
+    .assert_eq(&scenes_of("rules-7-0.3.0"));
     let scenes = checked_session("rules-7-0.3.0").talk.talk.scenes;
     assert_eq!((&*scenes[3].note, scenes[3].view.is_wide), ("A recorded scene.", true));
 }
