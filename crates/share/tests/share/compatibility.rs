@@ -204,6 +204,13 @@ fn the_talk_of_0_3_0_keeps_its_scenes_and_notes() {
     assert_eq!((&*scenes[3].note, scenes[3].view.is_wide), ("A recorded scene.", true));
 }
 
+#[test]
+fn the_class_link_of_0_3_0_has_its_lesson_without_the_notes() {
+    let opened = link::open(&fixture("rules-7-0.3.0/class.link")).expect("the link opens");
+    let lesson = format!("{:?}", opened.saved.attachments.lesson);
+    assert!(lesson.contains("Who can win the next election?") && !lesson.contains("Speaker note"));
+}
+
 /// Opens a release's browser storage, and checks the outcome of its current branch.
 fn checked_session(release: &str) -> Stored {
     let storage = &parse(&fixture(&format!("{release}/storage.json")))["localStorage"];
