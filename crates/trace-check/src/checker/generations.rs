@@ -17,14 +17,16 @@ const MAX_INITIAL_TERM: u64 = 2;
 pub(super) struct Generations {
     /// Each server's generation, and its latest term in that generation.
     servers: BTreeMap<String, (usize, u64)>,
-    /// The servers that first appeared after a recovery, and may be in the old cluster or in the new one.
+    /// The servers that appeared or recovered after a recovery, and may be in another cluster.
     uncertain: BTreeSet<String>,
     /// The servers that have been named as leaders, but have no line of their own yet.
     only_named: BTreeSet<String>,
     latest: usize,
-    /// The recovery that began the latest generation. It is cleared by the first leader, after
-    /// which a recovered server may belong to yet another cluster.
-    open_to: Option<Recovery>,
+    /// The recovery that began the latest generation.
+    begun_by: Option<Recovery>,
+    /// Whether that generation has had a leader. A server that recovers afterwards may belong to yet
+    /// another cluster.
+    has_leader: bool,
     has_terms: bool,
 }
 
@@ -48,14 +50,19 @@ impl Generations {
         let known = known.filter(|(generation, _)| {
             !is_first_line || recovery.is_some() || *generation == self.latest
         });
-        let (generation, term) = match (known, &recovery) {
-            (Some(known), None) => known,
-            (None, None) => (self.latest, 0),
-            (_, Some(kind)) => (self.enter(kind, known.map(|(generation, _)| generation)), 0),
+        let (generation, term, is_certain) = match (known, &recovery) {
+            (Some((generation, term)), None) => {
+                (generation, term, !self.is_uncertain(&step.server))
+            }
+            (None, None) => (self.latest, 0, self.latest == 0),
+            (_, Some(kind)) => {
+                let is_certain = self.enter(kind, known.map(|(generation, _)| generation));
+                (self.latest, 0, is_certain)
+            }
         };
-        if recovery.is_some() || self.names_leader_of(generation, line) {
+        if is_certain || self.names_leader_of(generation, line) {
             self.uncertain.remove(&step.server);
-        } else if known.is_none() && generation > 0 {
+        } else {
             self.uncertain.insert(step.server.clone());
         }
         self.servers.insert(step.server.clone(), (generation, step.state.term.unwrap_or(term)));
@@ -69,12 +76,12 @@ impl Generations {
         }
         self.has_terms |= step.state.term.is_some();
         if generation == self.latest && line.leader(&step.server, &step.state).is_some() {
-            self.open_to = None;
+            self.has_leader = true;
         }
         (generation, recovery)
     }
 
-    /// Returns whether a server may belong to an earlier generation than the one that it is in.
+    /// Returns whether a server may belong to another generation than the one that it is in.
     pub(super) fn is_uncertain(&self, server: &str) -> bool {
         self.uncertain.contains(server)
     }
@@ -86,11 +93,22 @@ impl Generations {
         })
     }
 
-    /// Returns the generation that a server enters when it leaves `left` by `recovery`.
-    fn enter(&mut self, recovery: &Recovery, left: Option<usize>) -> usize {
-        if self.open_to.as_ref() != Some(recovery) || left == Some(self.latest) {
-            (self.latest, self.open_to) = (self.latest + 1, Some(recovery.clone()));
+    /// Begins a generation for a server that leaves `left` by `recovery`, unless it may join the latest
+    /// one. Returns whether it certainly belongs to the latest generation then.
+    fn enter(&mut self, recovery: &Recovery, left: Option<usize>) -> bool {
+        let is_same = self.begun_by.as_ref() == Some(recovery);
+        let is_repeated = left == Some(self.latest);
+        if is_same && !self.has_leader && !is_repeated {
+            return true;
         }
-        self.latest
+        // An operator gives the same file to one server after another, and may need two tries.
+        let may_join = is_same
+            && matches!(recovery, Recovery::PeersJson(_))
+            && !(self.has_leader && is_repeated);
+        if !may_join {
+            (self.latest, self.begun_by, self.has_leader) =
+                (self.latest + 1, Some(recovery.clone()), false);
+        }
+        !may_join
     }
 }

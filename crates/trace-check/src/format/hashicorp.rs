@@ -3,6 +3,8 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use text::key;
+
 use super::file_name::FileName;
 use super::line::{LineContent, LineOrigin, MAX_NAMES, Recovery, System, TraceFormat};
 use super::raft_rs::number_after;
@@ -114,7 +116,11 @@ impl TraceFormat for HashicorpFormat {
         if is_initial_configuration(line) {
             self.record_configuration(line, source.clone());
         }
-        let Some(step) = step else { return Ok(content) };
+        let Some(step) = step else {
+            let is_step = role.is_some() && enters_state(line);
+            let reason = || TraceReason::new(key!("trace-line-incomplete"));
+            return Ok(if is_step { LineContent::unreadable(reason()) } else { content });
+        };
         let own = self.recoveries.remove(&step.server);
         metadata.recovery = self.recoveries.remove(&source).or(own);
         let is_guessed = step.server == self.file.own && !self.file.is_one_servers();
@@ -152,6 +158,10 @@ impl HashicorpFormat {
             _ => {}
         }
     }
+}
+
+fn enters_state(line: &str) -> bool {
+    line.contains("entering ")
 }
 
 fn is_initial_configuration(line: &str) -> bool {
@@ -253,7 +263,14 @@ impl Group {
     /// harmless, because it is followed by an `entering leader state` line that includes an
     /// address.
     fn server(&mut self, line: &str, source: &str) -> Option<String> {
-        let Some(address) = address(line) else { return self.only_author(source) };
+        let Some(address) = address(line) else {
+            // A server that logs its address does so in every line but the one that ends its election.
+            let may_have_won =
+                |author: &String| !enters_state(line) && self.elections.contains_key(author);
+            return self
+                .only_author(source)
+                .filter(|author| author == source || may_have_won(author));
+        };
         if is_wildcard(address) {
             let name = self.listener(source, port(address).unwrap_or_default());
             self.record_author(source, &name);

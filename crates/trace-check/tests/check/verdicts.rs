@@ -705,3 +705,39 @@ fn no_end_of_one_log_is_accused_while_the_others_show_the_recoveries() {
         }
     }
 }
+
+#[test]
+fn a_second_leader_is_noticed_however_late_its_server_recovers() {
+    let log = |host: u8, recovered_at: &[&str], elections: &[(&str, u8)]| {
+        let line = |time: &str, text: &str| {
+            format!("2027-01-05T{time}Z [INFO]  agent.server.raft: {text}\n")
+        };
+        let enters = |time, role: &str, rest: &str| {
+            line(
+                time,
+                &format!("entering {role} state: node=\"Node at 10.0.0.{host}:8300 [X]\" {rest}"),
+            )
+        };
+        let servers = "initial configuration: index=1 servers=\"[{Address:10.0.0.1:8300} {Address:10.0.0.2:8300}]\"";
+        let mut log = line("10:00:00", servers) + &enters("10:00:00", "follower", "");
+        for time in recovered_at {
+            log += &line(time, "found peers.json file, recovering Raft configuration...");
+            log += &(line(time, servers) + &enters(time, "follower", ""));
+        }
+        for (time, term) in elections {
+            log +=
+                &(enters(time, "candidate", &format!("term={term}")) + &enters(time, "leader", ""));
+        }
+        log
+    };
+    let first = log(1, &["10:05:00"], &[("10:05:10", 6), ("10:30:00", 9)]);
+    for (recovered_at, count) in
+        [(&["10:05:01"][..], 1), (&["10:05:30"], 0), (&["10:05:01", "10:05:05"], 0)]
+    {
+        let second = log(2, recovered_at, &[("10:30:01", 9)]);
+        let (outcome, found) =
+            check(reader(None), &[("c1.log", first.as_bytes()), ("c2.log", second.as_bytes())]);
+        assert_eq!(outcome.summary.violations, count, "{found}");
+        assert!(count == 1 || found.contains("only if no recovery separates"), "{found}");
+    }
+}
