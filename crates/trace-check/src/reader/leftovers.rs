@@ -38,6 +38,8 @@ pub(super) struct Leftovers {
     test: TestId,
     current: Terms,
     previous: Terms,
+    /// The number of lines that were skipped in this test. Each is a gap, because it may belong here.
+    skipped: usize,
 }
 
 impl Leftovers {
@@ -49,7 +51,7 @@ impl Leftovers {
     pub(super) fn needs_line(&mut self) -> bool {
         let Some(Ok(Some(((_, first), _)))) = self.queue.front() else { return self.is_idle() };
         if first.metadata.test != self.test {
-            self.test = first.metadata.test.clone();
+            (self.test, self.skipped) = (first.metadata.test.clone(), 0);
             // A test without events does not outlast the servers of the one before it.
             if !self.current.latest.is_empty() {
                 self.previous = mem::take(&mut self.current);
@@ -68,7 +70,9 @@ impl Leftovers {
     pub(super) fn pop(&mut self) -> Read {
         let mut read = self.queue.pop_front().unwrap_or(Ok(None));
         if let Ok(Some(((_, content), _))) = &mut read {
+            content.metadata.omissions += self.skipped;
             if self.is_doubtful(content) && self.is_misplaced(content) {
+                self.skipped += 1;
                 content.observations.clear();
                 content.metadata.consumed = None;
                 content.metadata.notices =

@@ -107,7 +107,8 @@ fn correct_run(dice: &mut Dice, storages: &[Storage]) -> World {
 fn no_damaged_trace_in_our_format_is_accused() {
     use Storage::{Background, CopiedBeforeKill, DiesBeforeLine, Synchronous};
     let mut warned = 0;
-    for seed in seeds(0..u64::from(cases(40).cases)) {
+    // In the last two, some lines of the second test are taken for leftovers of the first.
+    for seed in seeds(0..u64::from(cases(40).cases)).chain([425_275_542, 15_142_656]) {
         let mut dice = Dice::new(seed);
         let world =
             correct_run(&mut dice, &[Synchronous, DiesBeforeLine, Background, CopiedBeforeKill]);
