@@ -231,12 +231,21 @@ pub(super) fn step_back_improvised(state: &mut AppState) -> Outcome {
     walkthrough::step_back(state)
 }
 
-/// Returns to the start of the recording if a move back has passed it.
+/// Returns to the start of the recording if a move back has passed it. If the presenter's other device has
+/// made that move, the recording starts there instead.
 pub(super) fn keep_within_recording(state: &mut AppState) {
     let Some(Recording { origin, .. }) = &state.talk.recording else { return };
     let (start, branch) = (origin.start, state.timeline.history().branch());
-    if state.position() < start.position && branch.shared_steps(&origin.run) == Some(start.position)
+    if state.position() >= start.position
+        || branch.shared_steps(&origin.run) != Some(start.position)
     {
+        return;
+    }
+    if state.room.is_standby() {
+        let origin = state.timeline.empty_take();
+        state.talk.recording =
+            state.talk.recording.take().map(|recording| Recording { origin, ..recording });
+    } else {
         show_moment(state, start);
         state.ui.notify(Notice::RecordingStart);
     }

@@ -305,9 +305,10 @@ proptest! {
             let ends_batch = state.inspected().is_some_and(|step| step.steps.len() > 1)
                 || state.timeline().last_command().is_some_and(|start| start < before.position() && state.history().branch().is_command(before.position()));
             let began_at_stop = !before.playback().skips_routine() || before.timeline().is_at_stop();
-            // A recording that begins during an animation starts after that step, and Back stops there.
-            let begins_recording = before.recording().is_none() && state.recording().is_some();
-            if took_one_step && began_at_stop && !ends_batch && !begins_recording {
+            // Back stops at the start of a recording. A step leads there if the recording begins during its
+            // animation, or if another branch catches up with it.
+            let reaches_recording = state.recording().is_some_and(|recording| recording.origin.start.position == state.position());
+            if took_one_step && began_at_stop && !ends_batch && !reaches_recording {
                 let mut back = state.clone();
                 // Within a series of deliveries, Back skips the routine ones like any others.
                 if follows_routine_delivery(&before, &state) {

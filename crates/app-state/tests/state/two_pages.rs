@@ -113,6 +113,16 @@ fn a_take_continues_after_its_tab_has_been_on_standby() {
 }
 
 #[test]
+fn a_recording_starts_earlier_if_the_other_tab_goes_back_beyond_its_start() {
+    let mut both = TwoTabs::new([TestApp::new(5).0, TestApp::new(3).0]);
+    both.apply(0, ClockAction::Step);
+    both.apply(0, app_state::TalkAction::Record("a".to_owned()));
+    both.apply(1, TravelAction::Seek(0));
+    both.assert_in_sync();
+    assert_eq!(both.tabs[0].recording().map(|recording| recording.origin.start.position), Some(0));
+}
+
+#[test]
 fn a_tab_that_animates_the_steps_keeps_up() {
     let animated = TestApp::new(3).0.after(ClockAction::Animate(true));
     let mut both = TwoTabs::new([TestApp::new(5).0, animated]);
