@@ -61,11 +61,14 @@ proptest! {
     ) {
         let (area, mut tabs) = (Area::default(), [Tab::new(), Tab::new()]);
         let (mut expected, mut open) = (Vec::<String>::new(), [None::<String>, None]);
+        // A tab that is reloaded after another has replaced its version no longer has a place in the list.
+        let mut has_place = [true; 2];
         for (number, (nth, kind, file)) in deeds.into_iter().enumerate() {
             if kind == 4 {
                 let before = list(&area);
                 tabs[nth].reload(&area);
                 prop_assert_eq!(list(&area), before);
+                has_place[nth] = open[nth].as_ref().is_some_and(|name| expected.contains(name));
                 continue;
             }
             match (kind, open[nth].take()) {
@@ -75,7 +78,7 @@ proptest! {
                 (1 | 2, Some(old)) => {
                     let name = format!("edit {number}");
                     tabs[nth].apply(&area, TalkAction::Rename(0, name.clone()));
-                    expected.retain(|listed| *listed != old);
+                    expected.retain(|listed| *listed != old || !has_place[nth]);
                     open[nth] = Some(name);
                 }
                 _ => {
@@ -83,6 +86,7 @@ proptest! {
                     open[nth] = Some(format!("file {file}"));
                 }
             }
+            has_place[nth] = true;
             expected.extend(open[nth].clone());
             expected.sort();
             expected.dedup();
