@@ -12,6 +12,9 @@ use crate::model::observation::Observation;
 /// over in another cluster, and its log does not show whether it has.
 const MAX_INITIAL_TERM: u64 = 2;
 
+/// The number of elections to remember.
+const MAX_LEADERS: usize = 10_000;
+
 /// The generations of one Raft group, numbered from 0.
 #[derive(Default)]
 pub(super) struct Generations {
@@ -28,6 +31,8 @@ pub(super) struct Generations {
     /// another cluster.
     has_leader: bool,
     has_terms: bool,
+    /// The first leader of each recent term in each generation, and whether it may be in another one.
+    leaders: BTreeMap<(u64, usize), (String, bool)>,
 }
 
 impl Generations {
@@ -84,6 +89,24 @@ impl Generations {
     /// Returns whether a server may belong to another generation than the one that it is in.
     pub(super) fn is_uncertain(&self, server: &str) -> bool {
         self.uncertain.contains(server)
+    }
+
+    /// Records that a server leads a term. Returns whether another server leads it in another generation,
+    /// and either of them may belong to the other's.
+    pub(super) fn record_leader(&mut self, server: &str, term: u64, generation: usize) -> bool {
+        if self.leaders.contains_key(&(term, generation)) {
+            return false;
+        }
+        let is_uncertain = self.is_uncertain(server);
+        let mut rivals =
+            self.leaders.range((term, 0)..=(term, usize::MAX)).map(|(_, leader)| leader);
+        let has_rival =
+            rivals.any(|(rival, may_be_here)| rival != server && (is_uncertain || *may_be_here));
+        self.leaders.insert((term, generation), (server.to_owned(), is_uncertain));
+        if self.leaders.len() > MAX_LEADERS {
+            self.leaders.pop_first();
+        }
+        has_rival
     }
 
     /// Returns whether a line names a leader that is certainly in `generation`, and its current term.

@@ -17,7 +17,7 @@ use super::stalls::{NO_LEADER, RunWarning};
 use crate::format::{LineContent, LineMetadata, MAX_NAMES, Notice, ParsedLine, Recovery};
 use crate::input::go_test::{TestId, TestResult};
 use crate::model::location::{Position, TraceLocation};
-use crate::model::observation::ObservedEvent;
+use crate::model::observation::{ObservedEvent, ObservedRole};
 use crate::model::reason::{TraceError, TraceReason};
 
 /// The maximum number of runs in a trace.
@@ -164,6 +164,7 @@ impl Session {
         let server = &content.observations[0].server;
         let is_uncertain = self.generations.get(&key.0).is_some_and(|all| all.is_uncertain(server));
         let guess = content.metadata.guess.clone().or_else(|| is_uncertain.then(Recovery::guess));
+        self.compare_leaders_across_recoveries(content, &key, at);
         let checkers = &mut self.open_runs.entry(key).or_default().checkers;
         if self.run >= MAX_RUNS || checkers.len() > MAX_NAMES {
             let (key, max) = match self.run >= MAX_RUNS {
@@ -194,6 +195,24 @@ impl Session {
             self.warn_in_run(self.run, warning, is_listed_once);
         }
         Ok(found)
+    }
+
+    /// Warns if a line's server leads a term that has a leader in another run, which may be its own.
+    fn compare_leaders_across_recoveries(
+        &mut self,
+        content: &LineContent,
+        (group, generation): &(GroupKey, usize),
+        at: Position,
+    ) {
+        let step = &content.observations[0];
+        if let Some(term) =
+            step.state.term.filter(|_| step.state.role == Some(ObservedRole::Leader))
+            && let Some(generations) = self.generations.get_mut(group)
+            && generations.record_leader(&step.server, term, *generation)
+        {
+            let reason = Recovery::guess().with("rule", "election-safety");
+            self.warn_in_run(self.run, ("ambiguous-input", at, reason), false);
+        }
     }
 
     /// Adds a warning about an event. One that is listed once gets a count for the whole trace.

@@ -264,12 +264,15 @@ impl Group {
     /// address.
     fn server(&mut self, line: &str, source: &str) -> Option<String> {
         let Some(address) = address(line) else {
-            // A server that logs its address does so in every line but the one that ends its election.
+            // A text log has the address in every line but the one that ends an election.
+            let is_source = |author: &String| {
+                author == source && (enters_state(line) || line.contains("\"@message\""))
+            };
             let may_have_won =
                 |author: &String| !enters_state(line) && self.elections.contains_key(author);
             return self
                 .only_author(source)
-                .filter(|author| author == source || may_have_won(author));
+                .filter(|author| is_source(author) || may_have_won(author));
         };
         if is_wildcard(address) {
             let name = self.listener(source, port(address).unwrap_or_default());

@@ -741,3 +741,30 @@ fn a_second_leader_is_noticed_however_late_its_server_recovers() {
         assert!(count == 1 || found.contains("only if no recovery separates"), "{found}");
     }
 }
+
+#[test]
+fn no_end_of_a_log_turns_its_server_into_two() {
+    let lines = include_str!("../verdicts/vault-peers-json/v2.log").split_inclusive('\n');
+    let lines: Vec<String> = lines.map(|line| format!("vault-2  | {line}")).collect();
+    for start in 0..lines.len() {
+        let (whole, end) = (lines.concat(), lines[start..].concat());
+        assert_verdict(
+            None,
+            &[("v2.log.1", whole.as_bytes()), ("v2.log", end.as_bytes())],
+            "0",
+            &end,
+        );
+    }
+}
+
+#[test]
+fn two_leaders_get_a_warning_if_a_third_server_has_started_over_between_them() {
+    let line = |time, text| format!("2027-01-05T10:{time}Z INFO: {text}\n");
+    let first =
+        line("00:00", "a1 became leader at term 7") + &line("10:00", "a1 became leader at term 8");
+    let second = line("10:01", "b2 became leader at term 8");
+    let wiped = line("00:01", "c3 became follower at term 7")
+        + &line("05:00", "c3 became follower at term 0");
+    let found = findings(None, &[&first, &second, &wiped]);
+    assert!(found.contains("`election-safety` only if no recovery"), "{found}");
+}

@@ -24,7 +24,7 @@ pub(super) enum Start {
 pub(super) struct LineOrder {
     /// The term that the cluster had reached at its latest commit or message.
     term: u64,
-    /// The time of that line.
+    /// The latest time of such a line. In a concatenation, that need not be the last one.
     time: Option<f64>,
     previous_server: String,
     /// Whether some server has logged again after another one, which rules out a concatenation.
@@ -35,7 +35,8 @@ pub(super) struct LineOrder {
 impl LineOrder {
     /// Records a commit or a message.
     pub(super) fn advance(&mut self, term: u64, time: Option<f64>) {
-        (self.term, self.time) = (self.term.max(term), time.or(self.time));
+        self.term = self.term.max(term);
+        self.time = time.into_iter().chain(self.time).reduce(f64::max);
     }
 
     /// Records a line, and returns the new value of its server's `start`.

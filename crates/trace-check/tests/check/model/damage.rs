@@ -107,8 +107,10 @@ fn correct_run(dice: &mut Dice, storages: &[Storage]) -> World {
 fn no_damaged_trace_in_our_format_is_accused() {
     use Storage::{Background, CopiedBeforeKill, DiesBeforeLine, Synchronous};
     let mut warned = 0;
-    // In the last two, some lines of the second test are taken for leftovers of the first.
-    for seed in seeds(0..u64::from(cases(40).cases)).chain([425_275_542, 15_142_656]) {
+    // With the first two, some lines of a test are taken for leftovers of another. With the third, a gap
+    // hides the boundary between two servers' files.
+    let rare = [425_275_542, 15_142_656, 678_751_590];
+    for seed in seeds(0..u64::from(cases(40).cases)).chain(rare) {
         let mut dice = Dice::new(seed);
         let world =
             correct_run(&mut dice, &[Synchronous, DiesBeforeLine, Background, CopiedBeforeKill]);
