@@ -20,8 +20,8 @@ use crate::ui::field::watch_fields;
 use crate::ui::loading_screen::{self, FetchError};
 use crate::ui::{browser, keyboard, language};
 
-/// The name of the main file of the deferred code, without the hash.
-const DEFERRED_FILE: &str = "page_deferred.wasm";
+/// The names of the files of the deferred code, any of which may have failed to load.
+const DEFERRED_FILES: &str = "page*.wasm";
 
 /// Starts the page. `fetch` loads the deferred code.
 pub fn run(fetch: Fetch) {
@@ -40,7 +40,7 @@ pub fn run(fetch: Fetch) {
                 if start::is_joining_room() { Scope::Participant } else { Scope::Everything };
             code = deferred::fetch_with_texts(fetch, scope, &texts).await;
             if code.is_none() {
-                return loading_screen::show_error(FetchError::Blocked, DEFERRED_FILE);
+                return loading_screen::show_error(FetchError::Blocked, DEFERRED_FILES);
             }
         }
         let requested = code.and_then(|code| (code.requested_run)());

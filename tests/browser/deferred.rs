@@ -51,7 +51,7 @@ fn a_link_that_needs_the_module_is_not_replaced_by_a_fresh_cluster() {
     page.until("an error is shown", |page| {
         page.script("return !!document.querySelector('#opening [role=alert]');", &[])
     });
-    let help = loader_text("en", "blocked_help").replace("{1}", "page_deferred.wasm");
+    let help = loader_text("en", "blocked_help").replace("{1}", "page*.wasm");
     assert!(page.body().contains(&help), "{}", page.body());
     page.browser_errors();
 }
