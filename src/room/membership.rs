@@ -57,6 +57,13 @@ pub(super) fn save_membership(membership: Option<(&Client, Option<usize>)>) {
     }
 }
 
+/// Stores the name and the code in the join form, where the loading screen finds them after a reload.
+pub(super) fn save_form(name: &str, code: &str) {
+    // The code is restored only for the invitation that it was typed for.
+    let draft = [name, code, &query_param(ROOM_PARAM).unwrap_or_default()];
+    Area::Tab.set(FORM_KEY, &serde_json::to_string(&draft).unwrap_or_default());
+}
+
 /// Discards what was typed on the loading screen, which a reload would otherwise restore.
 pub(super) fn discard_form() {
     Area::Tab.remove(FORM_KEY);

@@ -95,9 +95,10 @@ fn a_reload_keeps_the_name_and_an_untouched_form_passes_on_the_focus() {
     phone.press(&["B", "o"]);
     assert_eq!((phone.count("#opening"), field(&phone, "name")), (0, "Bo".to_owned()));
     phone.navigate("?lang=en&room=BBBBBB");
-    phone.press(&["A", "n", "n"]);
+    assert_eq!(field(&phone, "name"), "Bo");
+    phone.press(&["End", "b"]);
     phone.navigate("?lang=en&room=CCCCCC");
-    assert_eq!([field(&phone, "name"), field(&phone, "code")], ["Ann", "CCCCCC"]);
+    assert_eq!([field(&phone, "name"), field(&phone, "code")], ["Bob", "CCCCCC"]);
 }
 
 #[test]

@@ -7,6 +7,7 @@ use yew::prelude::*;
 use super::frame::Frame;
 use crate::room::badge::Resume;
 use crate::room::controller::RoomState;
+use crate::room::membership::save_form;
 use crate::ui::button::Button;
 use crate::ui::field::keep_keys;
 use crate::ui::shared::use_shared;
@@ -24,9 +25,18 @@ pub(super) fn JoinScreen() -> Html {
         set_name.set(name.clone());
         set_code.set(code.clone().unwrap_or_default());
     });
-    let edit = |text: &UseStateHandle<String>| {
-        let text = text.setter();
-        move |event: InputEvent| text.set(event.target_unchecked_into::<HtmlInputElement>().value())
+    let typed = |event: InputEvent| event.target_unchecked_into::<HtmlInputElement>().value();
+    let (set_name, current_code) = (name.setter(), code.clone());
+    let edit_name = move |event| {
+        let name = typed(event);
+        save_form(&name, &current_code);
+        set_name.set(name);
+    };
+    let (set_code, current_name) = (code.setter(), name.clone());
+    let edit_code = move |event| {
+        let code = typed(event);
+        save_form(&current_name, &code);
+        set_code.set(code);
     };
     let code_field = use_node_ref();
     use_effect_with((room.error(), code_field.clone()), |(error, field)| {
@@ -51,11 +61,11 @@ pub(super) fn JoinScreen() -> Html {
             if is_own { <Resume /> }
             <form class="room-join" {onsubmit}>
                 <label>{ shared.text(key!("room-name")) }
-                    <input name="name" value={(*name).clone()} oninput={edit(&name)} autocomplete="nickname"
+                    <input name="name" value={(*name).clone()} oninput={edit_name} autocomplete="nickname"
                         maxlength="40" dir="auto" autofocus=true />
                 </label>
                 <label>{ shared.text(key!("room-code")) }
-                    <input name="code" ref={code_field} value={(*code).clone()} oninput={edit(&code)} autocomplete="off"
+                    <input name="code" ref={code_field} value={(*code).clone()} oninput={edit_code} autocomplete="off"
                         autocapitalize="characters" spellcheck="false" maxlength="12" required=true />
                 </label>
                 <button type="submit" class="button main" disabled={is_joining}>{ shared.text(key!("room-join")) }</button>
