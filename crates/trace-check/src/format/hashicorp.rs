@@ -142,20 +142,29 @@ impl HashicorpFormat {
     /// about any that write to `source`.
     fn record_peers_json(&mut self, source: &str) -> bool {
         let is_new = !matches!(self.recoveries.get(source), Some(Recovery::PeersJson(_)));
-        let authors = self.groups.values().filter_map(|group| group.authors.get(source)).flatten();
-        for name in authors.map(String::as_str).chain([source]) {
-            self.recoveries.insert(name.to_owned(), Recovery::PeersJson(Vec::new()));
+        for name in self.names_in(source) {
+            self.recoveries.insert(name, Recovery::PeersJson(Vec::new()));
         }
         is_new
+    }
+
+    /// Returns the name of a source, and those of the servers that have written to it.
+    fn names_in(&self, source: &str) -> Vec<String> {
+        let authors = self.groups.values().filter_map(|group| group.authors.get(source)).flatten();
+        authors.cloned().chain([source.to_owned()]).collect()
     }
 
     /// Records the configuration that a server loads when it starts.
     fn record_configuration(&mut self, line: &str, source: String) {
         let members: Vec<String> = addresses(line).map(str::to_owned).collect();
-        match self.recoveries.get_mut(&source) {
-            Some(Recovery::PeersJson(listed)) => *listed = members,
-            _ if members.is_empty() => drop(self.recoveries.insert(source, Recovery::NewState)),
-            _ => {}
+        if !matches!(self.recoveries.get(&source), Some(Recovery::PeersJson(_))) {
+            self.recoveries.extend(members.is_empty().then_some((source, Recovery::NewState)));
+            return;
+        }
+        for name in self.names_in(&source) {
+            if let Some(Recovery::PeersJson(listed)) = self.recoveries.get_mut(&name) {
+                listed.clone_from(&members);
+            }
         }
     }
 }

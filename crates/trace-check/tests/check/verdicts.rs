@@ -739,6 +739,11 @@ fn a_second_leader_is_noticed_however_late_its_server_recovers() {
             check(reader(None), &[("c1.log", first.as_bytes()), ("c2.log", second.as_bytes())]);
         assert_eq!(outcome.summary.violations, count, "{found}");
         assert!(count == 1 || found.contains("only if no recovery separates"), "{found}");
+        let mut shared: Vec<&str> =
+            first.split_inclusive('\n').chain(second.split_inclusive('\n')).collect();
+        shared.sort_by_key(|line| &line[.."2027-01-05T10:00:00".len()]);
+        let found = findings(None, &[&shared.concat()]);
+        assert!(found.contains("election-safety"), "{found}");
     }
 }
 
