@@ -69,10 +69,20 @@ impl FileName {
     /// Returns whether the file holds all lines of one server and no others: it is one of several, or
     /// is named so. A long number may be a date, which would make the file one part of a log.
     pub(super) fn is_one_servers(&self) -> bool {
-        let name = self.own.rsplit(['/', '\\']).next().unwrap_or_default();
-        let is_named_so =
-            self.all.len() > 1 || is_server_word(word(name)) && self.number().is_some();
-        is_named_so && self.is_unique() && numbers(name).all(|digits| digits.len() <= MAX_DIGITS)
+        let is_plausible = self.all.len() > 1 || self.is_named_like_a_server();
+        is_plausible
+            && self.is_unique()
+            && numbers(self.base()).all(|digits| digits.len() <= MAX_DIGITS)
+    }
+
+    /// Returns whether the name is one such as `node3`.
+    pub(super) fn is_named_like_a_server(&self) -> bool {
+        is_server_word(word(self.base())) && self.number().is_some()
+    }
+
+    /// Returns the name without a directory.
+    fn base(&self) -> &str {
+        self.own.rsplit(['/', '\\']).next().unwrap_or_default()
     }
 
     /// Returns whether the files could be numbered like servers, one of which has this number.

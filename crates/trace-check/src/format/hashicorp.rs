@@ -30,6 +30,10 @@ pub(super) struct HashicorpFormat {
     groups: BTreeMap<Option<String>, Group>,
     /// The recoveries that no step has followed yet, by server or by container, host or file.
     recoveries: BTreeMap<String, Recovery>,
+    /// The latest term of the server that is named after the file.
+    own_term: Option<u64>,
+    /// Whether that term has gone back, as it does in a file that collects several servers' lines.
+    may_have_several_authors: bool,
 }
 
 /// The servers of one Raft group.
@@ -123,7 +127,7 @@ impl TraceFormat for HashicorpFormat {
         };
         let own = self.recoveries.remove(&step.server);
         metadata.recovery = self.recoveries.remove(&source).or(own);
-        let is_guessed = step.server == self.file.own && !self.file.is_one_servers();
+        let is_guessed = step.server == self.file.own && self.doubts_file_name(step.state.term);
         metadata.guess = is_guessed.then(FileName::guess);
         (metadata.group, metadata.is_group_implied) = (product, true);
         let time = time::find(line).map(|time| time.text.to_owned());
@@ -136,6 +140,14 @@ impl HashicorpFormat {
     fn source(&self, line: &str) -> String {
         let host = wrappers::syslog(line).filter(|_| self.has_several_hosts).map(|it| it.0);
         wrappers::container(line).or(host).unwrap_or(&self.file.own).to_owned()
+    }
+
+    /// Records the term of a step whose server is named after the file, and returns whether that name is a guess.
+    fn doubts_file_name(&mut self, term: Option<u64>) -> bool {
+        let has_gone_back = term.is_some() && term < self.own_term;
+        self.own_term = term.or(self.own_term);
+        self.may_have_several_authors |= has_gone_back && !self.file.is_named_like_a_server();
+        self.may_have_several_authors || !self.file.is_one_servers()
     }
 
     /// Records a recovery, and returns whether it is a new one. Its lines name no server, so it may be

@@ -773,3 +773,23 @@ fn two_leaders_get_a_warning_if_a_third_server_has_started_over_between_them() {
     let found = findings(None, &[&first, &second, &wiped]);
     assert!(found.contains("`election-safety` only if no recovery"), "{found}");
 }
+
+#[test]
+fn a_second_file_does_not_make_the_first_one_servers() {
+    let line = |second, term| {
+        format!(
+            r#"{{"@message":"entering candidate state","@module":"agent.server.raft","@timestamp":"2027-01-05T11:27:5{second}Z","node":{{}},"term":{term}}}"#
+        )
+    };
+    let log = format!("{}\n{}\n", line(2, 4), line(3, 3));
+    for other in [String::new(), "agent started\n".to_owned(), line(4, 9) + "\n"] {
+        for (name, count) in [("dc1.log", "0"), ("node1.log", "1")] {
+            assert_verdict(
+                None,
+                &[(name, log.as_bytes()), ("dc2.log", other.as_bytes())],
+                count,
+                name,
+            );
+        }
+    }
+}
