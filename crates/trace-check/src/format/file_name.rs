@@ -53,6 +53,24 @@ fn extends(name: &str, base: &str) -> bool {
     name.strip_prefix(base).is_some_and(|rest| !rest.starts_with(char::is_alphanumeric))
 }
 
+/// Returns a name without its directory.
+fn base(name: &str) -> &str {
+    name.rsplit(['/', '\\']).next().unwrap_or_default()
+}
+
+/// Returns whether two names may stand for one server's log. Their directories tell them apart only if
+/// the names have no number, and neither path is the end of the other.
+fn may_be_one_log(one: &str, other: &str) -> bool {
+    let has_number = numbers(base(one)).next().is_some();
+    let [one, other] =
+        [one, other].map(|name| if has_number { base(name) } else { name.trim_prefix("./") });
+    let includes = |long: &str, short: &str| {
+        extends(long, short)
+            || long.strip_suffix(short).is_some_and(|directory| directory.ends_with(['/', '\\']))
+    };
+    includes(one, other) || includes(other, one)
+}
+
 impl FileName {
     /// Returns the last number in the name.
     pub(super) fn number(&self) -> Option<u64> {
@@ -63,7 +81,7 @@ impl FileName {
     pub(crate) fn is_unique(&self) -> bool {
         let own = without_suffixes(&self.own);
         let others = self.all.iter().map(|name| without_suffixes(name));
-        others.filter(|other| extends(other, own) || extends(own, other)).count() == 1
+        others.filter(|other| may_be_one_log(own, other)).count() == 1
     }
 
     /// Returns whether the file holds all lines of one server and no others: it is one of several, or
@@ -72,17 +90,12 @@ impl FileName {
         let is_plausible = self.all.len() > 1 || self.is_named_like_a_server();
         is_plausible
             && self.is_unique()
-            && numbers(self.base()).all(|digits| digits.len() <= MAX_DIGITS)
+            && numbers(base(&self.own)).all(|digits| digits.len() <= MAX_DIGITS)
     }
 
     /// Returns whether the name is one such as `node3`.
     pub(super) fn is_named_like_a_server(&self) -> bool {
-        is_server_word(word(self.base())) && self.number().is_some()
-    }
-
-    /// Returns the name without a directory.
-    fn base(&self) -> &str {
-        self.own.rsplit(['/', '\\']).next().unwrap_or_default()
+        is_server_word(word(base(&self.own))) && self.number().is_some()
     }
 
     /// Returns whether the files could be numbered like servers, one of which has this number.

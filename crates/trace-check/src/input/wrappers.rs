@@ -65,6 +65,8 @@ pub(crate) fn syslog(line: &str) -> Option<(&str, &str)> {
 /// Returns whether a line marks a gap where lines were left out, such as `[...]` in an excerpt,
 /// the `--` that `grep` prints between matches, or journald's notice about its rate limit.
 pub(crate) fn marks_omission(line: &str) -> bool {
+    // Skip the container name that `docker compose logs` puts before each line.
+    let line = line.split_once(" | ").map_or(line, |(_, rest)| rest);
     const MAX_MARKER_BYTES: usize = 60;
     let line = line.trim();
     let text = line.trim_matches(|it| "[]()<>.…-* ".contains(it));

@@ -793,3 +793,19 @@ fn a_second_file_does_not_make_the_first_one_servers() {
         }
     }
 }
+
+#[test]
+fn two_paths_are_two_servers_only_if_they_tell_them_apart() {
+    let (older, newer) =
+        (br#"{"time":1,"event":"leader","term":2}"#, br#"{"time":2,"event":"leader","term":2}"#);
+    for (one, other, count) in [
+        ("node1.log", "./node1.log", "0"),
+        ("old/node1.log", "new/node1.log", "0"),
+        ("w1.log", "/home/w1.log", "0"),
+        ("./raft.log", "backup/raft.log", "0"),
+        ("node1/raft.log", "node2/raft.log", "1"),
+        ("old/node1.log", "new/node2.log", "1"),
+    ] {
+        assert_verdict(None, &[(one, older), (other, newer)], count, &format!("{one} {other}"));
+    }
+}
