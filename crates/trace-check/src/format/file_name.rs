@@ -15,6 +15,22 @@ const MAX_DIGITS: usize = 2;
 pub(crate) struct FileName {
     pub(crate) own: String,
     pub(crate) all: Vec<String>,
+    /// Whether the file's path is that of a stream, or names the same server as another file's.
+    pub(crate) has_doubtful_path: bool,
+}
+
+/// Returns whether one of these paths may fail to identify a server of its own.
+pub(crate) fn is_doubtful_path(path: &str, all: &[String]) -> bool {
+    let is_stream = ["-", "/dev/stdin"].contains(&path) || path.contains("/fd/");
+    let own = last_server_name(path);
+    is_stream
+        || own.is_some() && all.iter().filter(|other| last_server_name(other) == own).count() > 1
+}
+
+/// Returns the last word of a path that is a name such as `node3`.
+fn last_server_name(path: &str) -> Option<&str> {
+    let mut words = path.rsplit(|symbol: char| !symbol.is_alphanumeric());
+    words.find(|name| word(name) != *name && is_server_word(word(name)))
 }
 
 /// Returns a name without the number at its end.
@@ -89,6 +105,7 @@ impl FileName {
     pub(super) fn is_one_servers(&self) -> bool {
         let is_plausible = self.all.len() > 1 || self.is_named_like_a_server();
         is_plausible
+            && !self.has_doubtful_path
             && self.is_unique()
             && numbers(base(&self.own)).all(|digits| digits.len() <= MAX_DIGITS)
     }
@@ -101,8 +118,10 @@ impl FileName {
     /// Returns whether the files could be numbered like servers, one of which has this number.
     pub(super) fn is_numbered_like(&self, server: u64) -> bool {
         let count = |number| self.all.iter().filter(|name| last_number(name) == number).count();
-        let is_in_range =
-            if server == 0 { count(Some(0)) > 0 } else { server < 10_u64.pow(MAX_DIGITS as u32) };
+        // A file with a server's name may lack its peers' files, but not if they are numbered from 0.
+        let is_near = |own: u64| server > 0 && server.ilog10() == own.max(1).ilog10();
+        let is_in_range = count(Some(server)) > 0
+            || self.is_named_like_a_server() && self.number().is_some_and(is_near);
         is_in_range && self.number().is_some() && count(self.number()) == 1
     }
 

@@ -22,7 +22,7 @@ mod shiviz;
 mod tla_model;
 mod tla_trace;
 
-pub(crate) use self::file_name::FileName;
+pub(crate) use self::file_name::{FileName, is_doubtful_path};
 pub use self::guess::guess_format;
 use self::json::has_keys;
 pub use self::line::MAX_NAMES;

@@ -18,7 +18,9 @@ use self::clusters::Clusters;
 use self::file::FileLines;
 pub use self::file::{SNIFF_BYTES, decode_prefix, is_known};
 use self::order::{Duplicates, Parts, TimedEvent};
-use crate::format::{FileName, LineContent, LineOrigin, Notice, ParsedLine, PatternSet, Recovery};
+use crate::format::{
+    FileName, LineContent, LineOrigin, Notice, ParsedLine, PatternSet, Recovery, is_doubtful_path,
+};
 use crate::input::time::{self, Clock};
 use crate::model::options::TraceOptions;
 use crate::model::reason::{TraceError, TraceReason};
@@ -78,10 +80,13 @@ impl TraceReader {
             return Err(reason.at(1).in_file(MAX_FILES));
         }
         let (names, bytes) = (server_names(&files), Rc::new(Cell::new(0)));
+        let paths: Vec<String> = files.iter().map(|file| file.path.clone()).collect();
         let patterns = self.patterns.map(Rc::new);
         let mut sources = Vec::new();
         for (index, file) in files.into_iter().enumerate() {
-            let name = FileName { own: names[index].clone(), all: names.clone() };
+            let has_doubtful_path = is_doubtful_path(&file.path, &paths);
+            let name =
+                FileName { own: names[index].clone(), all: names.clone(), has_doubtful_path };
             let content = Box::new(CountingReader { inner: file.content, bytes: bytes.clone() });
             let format = patterns.clone().map(PatternSet::into_format);
             let lines = FileLines::open(content, index, name, format);

@@ -803,9 +803,26 @@ fn two_paths_are_two_servers_only_if_they_tell_them_apart() {
         ("old/node1.log", "new/node1.log", "0"),
         ("w1.log", "/home/w1.log", "0"),
         ("./raft.log", "backup/raft.log", "0"),
+        ("-", "node1.log", "0"),
+        ("/dev/fd/63", "node1.log", "0"),
+        ("Copy of node1.log", "node1.log", "0"),
+        ("node1/old/raft.log", "node1/raft.log", "0"),
+        ("node1/stdout.log", "node1/stderr.log", "0"),
         ("node1/raft.log", "node2/raft.log", "1"),
         ("old/node1.log", "new/node2.log", "1"),
     ] {
         assert_verdict(None, &[(one, older), (other, newer)], count, &format!("{one} {other}"));
+    }
+}
+
+#[test]
+fn files_are_numbered_like_servers_only_if_the_lines_use_their_numbers() {
+    let leader = br#"{"time":1,"event":"leader","term":5}"#;
+    let follower = br#"{"time":2,"event":"receive","from":1,"message":{"type":"AppendEntries","term":5},"term":5}"#;
+    for names in
+        [["vm11.jsonl", "vm12.jsonl"], ["vm4.jsonl", "vm5.jsonl"], ["node11.jsonl", "node12.jsonl"]]
+    {
+        let (outcome, found) = check(reader(None), &[(names[0], leader), (names[1], follower)]);
+        assert!(outcome.summary.violations == 0 && found.contains("ambiguous-input"), "{found}");
     }
 }
