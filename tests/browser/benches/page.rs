@@ -52,6 +52,7 @@ const WATCH: &str = "
 ";
 
 fn main() {
+    raster::measure();
     let browser = Browser::start();
     use_projector(&browser);
     browser.devtools("Performance.enable", json!({}));
@@ -70,8 +71,6 @@ fn main() {
     playback::measure(&browser);
     interaction::measure(&browser);
     talk::measure(&browser);
-    drop(browser);
-    raster::measure();
 }
 
 /// Gives the page the size of a projector.

@@ -1,7 +1,7 @@
 //! Measures the CPU time that rasterizing takes during playback, at several speeds.
 //!
 //! It comes from Chromium's trace, because the threads that rasterize also compile WebAssembly and
-//! collect garbage. Tracing slows the page down, so this uses a browser of its own.
+//! collect garbage. Tracing slows the page down, so this uses browsers of its own.
 
 use std::thread::sleep;
 
@@ -18,10 +18,11 @@ const CATEGORY: &str = "disabled-by-default-devtools.timeline";
 pub fn measure() {
     let preferences =
         json!({ "enableNetwork": false, "enablePage": false, "traceCategories": CATEGORY });
-    let browser = Browser::start_logging("", &[], &preferences);
-    use_projector(&browser);
     let mut slowest = None;
     for factor in SPEEDS {
+        // ChromeDriver returns no more raster tasks after the first measurement in a browser.
+        let browser = Browser::start_logging("", &[], &preferences);
+        use_projector(&browser);
         open(&browser, &page(&format!("seed=7&speed={factor}")));
         sleep(WARM_UP);
         browser.log("performance");
