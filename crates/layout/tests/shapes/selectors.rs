@@ -7,8 +7,8 @@ use std::fs;
 
 const STYLES: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../../static/style");
 
-/// Returns whether a `:has()` in this selector list has an argument that any new element or a vote's
-/// circle might match, or selects elements that have no class or rare tag to tell them by.
+/// Returns whether this selector list has a `:has()` whose argument matches frequently inserted
+/// elements, or that is followed by a selector as broad as `*` or `div`.
 fn is_expensive(selectors: &str) -> bool {
     selectors.split(":has(").skip(1).any(|rest| {
         let (argument, after) = rest.split_once(')').unwrap_or((rest, ""));

@@ -74,8 +74,8 @@ fn base(name: &str) -> &str {
     name.rsplit(['/', '\\']).next().unwrap_or_default()
 }
 
-/// Returns whether two names may stand for one server's log. Their directories tell them apart only if
-/// the names have no number, and neither path is the end of the other.
+/// Returns whether two files may both belong to one server's log. A different directory implies a different
+/// server only if the file name has no number and neither path is a suffix of the other.
 fn may_be_one_log(one: &str, other: &str) -> bool {
     let has_number = numbers(base(one)).next().is_some();
     let [one, other] =
