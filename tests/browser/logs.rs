@@ -2,7 +2,8 @@
 
 use crate::catalog::{pattern, t};
 use crate::layout::TARGETS;
-use crate::page::{PHONE, PROJECTOR, Page, REDUCED_MOTION};
+use crate::page::{PHONE, PROJECTOR, Page, REDUCED_MOTION, Screen};
+use crate::share::drop_file;
 
 /// Returns the first visible log index.
 fn first_visible_index(page: &Page) -> u64 {
@@ -65,6 +66,29 @@ fn two_leaders_hold_different_entries_at_one_index() {
     page.click("Play");
     page.wait_until("all servers agree", |state| state.has_converged());
     assert!(!page.has("columnheader", &conflict));
+}
+
+#[test]
+fn an_overwritten_word_is_shown_only_where_it_leaves_its_replacement_readable() {
+    let page = Page::open_with(PROJECTOR, REDUCED_MOTION, "seed=1");
+    let script = "cluster 7\nboot! S1 term 3 log another@3\nboot! S2 term 2 log earlier@2\n\
+                  timeout S1\nrun 1s\n";
+    drop_file(&page, script);
+    let step = || page.press(&["ArrowRight"]);
+    page.repeat_until(step, "S2 overwrites its entry", |page| page.count(".entry + .removed") == 1);
+    // Whether the old value is on top at its own center, and at the center of the new term.
+    let old_value_on_top = || -> [bool; 2] {
+        page.state();
+        let script = "const old = document.querySelector('.entry + .removed');
+            return [old, old.previousElementSibling.querySelector('sub')].map((element) => {
+              const { x, y, width, height } = element.getBoundingClientRect();
+              return old.contains(document.elementFromPoint(x + width / 2, y + height / 2));
+            });";
+        page.script(script, &[])
+    };
+    assert_eq!(old_value_on_top(), [true, false]);
+    page.resize(Screen { width: 1366, height: 650, touch: false });
+    page.until("the low row shows only the new value", |_| old_value_on_top() == [false, false]);
 }
 
 #[test]
