@@ -607,7 +607,7 @@ fn browser_tests(session: &Session) -> Result<Command> {
 /// and browser.
 fn engine(session: &mut Session, name: &str) -> Result<()> {
     let mut command = browser_tests(session)?;
-    command.env("RUST_TEST_THREADS", "1");
+    set_threads_per_core(&mut command, 1);
     command.envs(tools::FIREFOX.find().map(|path| ("RAFT_WORKSHOP_FIREFOX", path)));
     session.count_tests(&mut command, engine_filters(name, &session.runner_arguments))
 }
