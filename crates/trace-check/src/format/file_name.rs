@@ -22,19 +22,21 @@ pub(crate) struct FileName {
 /// Returns whether one of these paths may fail to identify a server of its own.
 pub(crate) fn is_doubtful_path(path: &str, all: &[String]) -> bool {
     let is_stream = ["-", "/dev/stdin"].contains(&path) || path.contains("/fd/");
-    let own = last_server_name(path);
-    is_stream
-        || own.is_some() && all.iter().filter(|other| last_server_name(other) == own).count() > 1
+    let own = server_number(path);
+    is_stream || own.is_some() && all.iter().filter(|other| server_number(other) == own).count() > 1
 }
 
-/// Returns the last word of a path that is a name such as `node3`.
-fn last_server_name(path: &str) -> Option<&str> {
-    let mut words = path.rsplit(|symbol: char| !symbol.is_alphanumeric());
-    words.find(|name| word(name) != *name && is_server_word(word(name)))
+/// Returns the number of the last name in a path that is like `node3` or `Node-03`.
+fn server_number(path: &str) -> Option<u64> {
+    path.rmatch_indices(|symbol: char| symbol.is_ascii_digit()).find_map(|(digit, _)| {
+        let before = path[..digit].trim_end_matches(['-', '_']);
+        let letters = before.rsplit(|symbol: char| !symbol.is_alphabetic()).next()?;
+        numbers(&path[digit..]).next().filter(|_| is_server_word(letters))?.parse().ok()
+    })
 }
 
 /// Returns a name without the number at its end.
-fn word(name: &str) -> &str {
+pub(crate) fn word(name: &str) -> &str {
     name.trim_end_matches(|character: char| character.is_ascii_digit())
 }
 
@@ -89,7 +91,7 @@ fn may_be_one_log(one: &str, other: &str) -> bool {
 
 impl FileName {
     /// Returns the last number in the name.
-    pub(super) fn number(&self) -> Option<u64> {
+    pub(crate) fn number(&self) -> Option<u64> {
         last_number(&self.own)
     }
 
@@ -100,38 +102,27 @@ impl FileName {
         others.filter(|other| may_be_one_log(own, other)).count() == 1
     }
 
+    /// Returns whether neither the name nor the path suggests that the file is only a part of a log.
+    pub(crate) fn is_whole_log(&self) -> bool {
+        self.is_unique() && !self.has_doubtful_path
+    }
+
     /// Returns whether the file holds all lines of one server and no others: it is one of several, or
     /// is named so. A long number may be a date, which would make the file one part of a log.
-    pub(super) fn is_one_servers(&self) -> bool {
+    pub(crate) fn is_one_servers(&self) -> bool {
         let is_plausible = self.all.len() > 1 || self.is_named_like_a_server();
         is_plausible
-            && !self.has_doubtful_path
-            && self.is_unique()
+            && self.is_whole_log()
             && numbers(base(&self.own)).all(|digits| digits.len() <= MAX_DIGITS)
     }
 
     /// Returns whether the name is one such as `node3`.
-    pub(super) fn is_named_like_a_server(&self) -> bool {
+    pub(crate) fn is_named_like_a_server(&self) -> bool {
         is_server_word(word(base(&self.own))) && self.number().is_some()
     }
 
-    /// Returns whether the files could be numbered like servers, one of which has this number.
-    pub(super) fn is_numbered_like(&self, server: u64) -> bool {
-        let count = |number| self.all.iter().filter(|name| last_number(name) == number).count();
-        // A file with a server's name may lack its peers' files, but not if they are numbered from 0.
-        let is_near = |own: u64| server > 0 && server.ilog10() == own.max(1).ilog10();
-        let is_in_range = count(Some(server)) > 0
-            || self.is_named_like_a_server() && self.number().is_some_and(is_near);
-        is_in_range && self.number().is_some() && count(self.number()) == 1
-    }
-
-    /// Returns whether some file has this server's name, except perhaps for the number.
-    pub(super) fn is_spelled_like(&self, server: &str) -> bool {
-        self.all.iter().any(|name| word(name) == word(server))
-    }
-
     /// Returns the warning that replaces a violation if nothing confirms the name.
-    pub(super) fn guess() -> TraceReason {
+    pub(crate) fn guess() -> TraceReason {
         TraceReason::new(key!("trace-server-guessed"))
     }
 }

@@ -18,6 +18,9 @@ use crate::model::reason::TraceReason;
 /// The maximum number of servers in a trace.
 pub const MAX_NAMES: usize = 1_000;
 
+/// The server of a sampled step that does not name one.
+pub(crate) const UNNAMED: &str = "";
+
 /// The location of a line in its file.
 #[derive(Clone, PartialEq, Eq, Debug, Default, Serialize, Deserialize)]
 pub(crate) struct LineOrigin {
@@ -109,6 +112,8 @@ pub(crate) struct LineMetadata {
     pub(crate) announces_recovery: bool,
     /// The address in the line, if its server is known by another name.
     pub(crate) address: Option<String>,
+    /// Whether the line has no `server` field, so that its server is named after the file.
+    pub(crate) is_named_after_file: bool,
     /// The warning that replaces a violation, if the line's server, time or run is a guess.
     pub(crate) guess: Option<TraceReason>,
     /// The byte offset in the line at which this step ends. More steps may follow on the same line.
@@ -290,6 +295,15 @@ pub(crate) trait TraceFormat {
     /// Gives the parser the file's name and its first lines. If a line does not say which server
     /// wrote it, the parser can derive the server's name from the file name.
     fn begin_file(&mut self, _file: &FileName, _sample: &[String]) {}
+
+    /// Returns the step in one of the file's first lines, if the format allows it to omit its server.
+    /// That server is then [`UNNAMED`].
+    fn sample_step(&self, _line: &str) -> Option<Observation> {
+        None
+    }
+
+    /// Sets the server of the steps that omit theirs.
+    fn set_default_server(&mut self, _server: Option<&str>) {}
 
     /// Returns phrases that, in an application log, occur only in the lines that report a step.
     fn step_phrases(&self) -> &'static [&'static str] {

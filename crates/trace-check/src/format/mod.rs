@@ -22,13 +22,13 @@ mod shiviz;
 mod tla_model;
 mod tla_trace;
 
-pub(crate) use self::file_name::{FileName, is_doubtful_path};
+pub(crate) use self::file_name::{FileName, is_doubtful_path, word};
 pub use self::guess::guess_format;
 use self::json::has_keys;
 pub use self::line::MAX_NAMES;
 pub(crate) use self::line::{
     Applied, LineContent, LineMetadata, LineOrigin, Notice, ParsedLine, Recovery, System,
-    TraceFormat,
+    TraceFormat, UNNAMED,
 };
 pub use self::patterns::{MAX_DESCRIPTION_BYTES, PatternSet, RecognizedFields, pattern_for};
 use self::shiviz::ShiVizFormat;

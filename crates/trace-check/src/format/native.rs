@@ -8,9 +8,8 @@ use serde_json::Value;
 use text::{Key, key};
 
 use super::fields::{Fields, KeyKind, NormalizedName, Parsed, integer, line_key};
-use super::file_name::FileName;
 use super::json::{keys, object_starts, unquoted};
-use super::line::{Applied, LineContent, LineMetadata, LineOrigin, Notice, TraceFormat};
+use super::line::{Applied, LineContent, LineMetadata, LineOrigin, Notice, TraceFormat, UNNAMED};
 use crate::model::observation::{
     MAX_INDEX, Observation, ObservedEntryId, ObservedEvent, ObservedLog, ObservedMessage,
     ObservedRole, ObservedRpc, ObservedSnapshot, ObservedState,
@@ -27,9 +26,6 @@ const HEADER_FIELDS: [&str; 3] = ["version", "complete", "options"];
 /// The Raft state fields. A line that has one of them counts as a step even if we do not recognize
 /// its event name.
 const STATE_FIELDS: [&str; 5] = ["term", "role", "votedFor", "log", "commit"];
-
-/// The fields whose value is a server's name.
-const NAME_FIELDS: [&str; 4] = ["from", "to", "votedFor", "server"];
 
 /// The maximum number of JSON objects per line that the parser tries to read as a step.
 const MAX_ATTEMPTS: usize = 8;
@@ -69,43 +65,19 @@ pub(super) struct NativeFormat {
     /// The server of the lines without a `server` field, which is named after the file. There is
     /// none if a line names another server.
     default_server: Option<String>,
-    /// Whether the file may hold several servers' steps, or its lines may call the server otherwise.
-    is_default_guessed: bool,
     /// The role that each unrecognized `role` value, such as `2`, stands for. We learn this from
     /// events that imply a role.
     role_codes: BTreeMap<String, ObservedRole>,
 }
 
 impl TraceFormat for NativeFormat {
-    fn begin_file(&mut self, file: &FileName, sample: &[String]) {
-        let steps =
-            || sample.iter().filter(|line| is_step(line)).filter_map(|line| first_object(line));
-        let names_in = |step: Fields| NAME_FIELDS.map(|field| vote(step.json(field)?)?);
-        let mentioned = || steps().flat_map(names_in).flatten();
-        let first = mentioned().next();
-        // If the lines refer to servers by number, the server in `node2.log` is `2`.
-        let is_numbered = first.as_ref().is_some_and(|peer| peer.parse::<u64>().is_ok());
-        let number = file.number().filter(|_| is_numbered);
-        let server = number.map_or_else(|| file.own.clone(), |number| number.to_string());
-        let mut authors = steps().filter_map(|step| name(step.json("server")?)).peekable();
-        let is_author = authors.peek().is_some();
-        if authors.any(|author| author != server) {
-            return;
-        }
-        let fits_peers = match number {
-            Some(_) => {
-                mentioned().all(|peer| peer.parse().is_ok_and(|peer| file.is_numbered_like(peer)))
-            }
-            None => first.is_none_or(|peer| file.is_spelled_like(&peer)),
-        };
-        let is_mentioned = !is_numbered && mentioned().any(|peer| peer == server);
-        // A candidate votes for itself, which shows its name.
-        let own_votes =
-            || steps().filter(is_candidacy).filter_map(|step| vote(step.json("votedFor")?)?);
-        let fits_lines = fits_peers || own_votes().next().is_some();
-        let is_named_so = file.is_one_servers() && fits_lines || is_mentioned && file.is_unique();
-        let is_confirmed = is_author || is_named_so && own_votes().all(|own| own == server);
-        (self.default_server, self.is_default_guessed) = (Some(server), !is_confirmed);
+    fn sample_step(&self, line: &str) -> Option<Observation> {
+        let mut parser = Self { default_server: Some(UNNAMED.to_owned()), ..Self::default() };
+        parser.read(line, &LineOrigin::default()).ok()?.observations.pop()
+    }
+
+    fn set_default_server(&mut self, server: Option<&str>) {
+        self.default_server = server.map(str::to_owned);
     }
 
     fn read(&mut self, line: &str, _: &LineOrigin) -> Result<LineContent, TraceReason> {
@@ -139,11 +111,6 @@ impl TraceFormat for NativeFormat {
         let problem = problem.or_else(|| has_stray_key.then(stray));
         Ok(problem.map_or_default(LineContent::unreadable))
     }
-}
-
-fn first_object(line: &str) -> Option<Fields> {
-    let (fields, _) = Fields::parse(&line[object_starts(line).next()?..]).ok()?;
-    Some(fields)
 }
 
 /// Returns whether a damaged line seems to be part of the trace.
@@ -194,7 +161,7 @@ impl NativeFormat {
         let mut step =
             Step { fields, server: &name, kind, snapshot_rpc: None, notices: RefCell::default() };
         step.snapshot_rpc = step.parse_snapshot_rpc();
-        metadata.guess = (server.is_none() && self.is_default_guessed).then(FileName::guess);
+        metadata.is_named_after_file = server.is_none();
         if kind.is_empty() {
             step.notice(Notice::UnknownEvent(event.clone()));
         }
@@ -250,10 +217,6 @@ fn event_kind(event: &str) -> &'static str {
         b"precandidate" => "pre-candidate",
         _ => "",
     }
-}
-
-fn is_candidacy(step: &Fields) -> bool {
-    step.json("event").and_then(Value::as_str).is_some_and(|event| event_kind(event) == "candidate")
 }
 
 fn parse_role(name: &str) -> Option<ObservedRole> {

@@ -14,13 +14,13 @@ use regex_lite::{Captures, Match, Regex};
 use serde_json::{Map, Value};
 use text::key;
 
-use super::file_name::FileName;
 use super::line::{LineContent, LineOrigin, TraceFormat};
 use super::native::NativeFormat;
 use super::regex::{MAX_PATTERN_BYTES, compile};
 use super::run_on::Endings;
 use super::shiviz::{self, ShiVizFormat};
 use crate::input::time;
+use crate::model::observation::Observation;
 use crate::model::reason::{TraceError, TraceReason};
 
 /// The maximum size of a pattern file, in bytes.
@@ -226,14 +226,14 @@ struct PatternFormat {
 }
 
 impl TraceFormat for PatternFormat {
-    fn begin_file(&mut self, file: &FileName, sample: &[String]) {
-        if self.description.lines.iter().all(|pattern| pattern.has_server) {
-            return;
-        }
-        let matches = sample.iter().filter_map(|line| self.description.first_match(line));
-        let objects = matches.filter_map(|(pattern, found)| pattern.object(&found).ok());
-        let lines = objects.map(|object| object.to_string());
-        self.native.begin_file(file, &lines.collect::<Vec<_>>());
+    fn sample_step(&self, line: &str) -> Option<Observation> {
+        let (pattern, found) = self.description.first_match(line)?;
+        self.native.sample_step(&pattern.object(&found).ok()?.to_string())
+    }
+
+    fn set_default_server(&mut self, server: Option<&str>) {
+        let may_omit_server = self.description.lines.iter().any(|pattern| !pattern.has_server);
+        self.native.set_default_server(server.filter(|_| may_omit_server));
     }
 
     fn may_be_step(&self, line: &str) -> bool {

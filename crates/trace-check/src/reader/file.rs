@@ -12,6 +12,7 @@ use text::{Key, key};
 
 use super::cut_values::{LastValues, Surroundings};
 use super::leftovers::{Leftovers, is_boot};
+use super::naming::Mentions;
 use super::order::ServerClocks;
 use crate::format::{
     FileName, LineContent, LineMetadata, LineOrigin, Notice, ParsedLine, System, TraceFormat,
@@ -157,7 +158,10 @@ fn read_error(error: &io::Error) -> TraceReason {
 pub(super) struct FileLines<'a> {
     records: Records<BufReader<Box<dyn Read + 'a>>>,
     index: usize,
-    name: FileName,
+    pub(super) name: FileName,
+    pub(super) mentions: Mentions,
+    /// The server of the lines that do not name one.
+    default_server: Option<String>,
     /// The parser for the file's format. Until a format is detected, this holds an error with our
     /// best guess at what kind of file it is.
     format: Result<Box<dyn TraceFormat>, TraceReason>,
@@ -218,6 +222,9 @@ impl<'a> FileLines<'a> {
         };
         let is_merged = name.all.len() > 1;
         format.iter_mut().for_each(|format| format.begin_file(&name, &sample));
+        let mentions = format.as_ref().map_or_default(|format| {
+            Mentions::in_steps(sample.iter().filter_map(|line| format.sample_step(line)))
+        });
         let text: Box<dyn Read> = Box::new(Cursor::new(bytes).chain(text));
         let mut records = Records::new(BufReader::with_capacity(BUFFER_BYTES, text), &beginning);
         let lines = first_raw_lines(&beginning);
@@ -237,6 +244,8 @@ impl<'a> FileLines<'a> {
             records,
             index,
             name,
+            mentions,
+            default_server: None,
             format,
             is_verbatim,
             has_wrappers: beginning
@@ -261,6 +270,12 @@ impl<'a> FileLines<'a> {
             line_below: String::new(),
             has_events: false,
         })
+    }
+
+    /// Sets the server of the lines that do not name one.
+    pub(super) fn set_default_server(&mut self, server: Option<&str>) {
+        self.default_server = server.map(str::to_owned);
+        self.format.iter_mut().for_each(|format| format.set_default_server(server));
     }
 
     /// Returns the system that wrote the file, if the file is an application log.
@@ -344,6 +359,7 @@ impl<'a> FileLines<'a> {
             && let Some(mut format) = detect_line_format([line].into_iter())
         {
             format.begin_file(&self.name, &[line.to_owned()]);
+            format.set_default_server(self.default_server.as_deref());
             self.format = Ok(format);
         }
         if !self.is_verbatim || !is_first_step {

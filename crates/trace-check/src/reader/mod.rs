@@ -4,6 +4,7 @@ mod clusters;
 mod cut_values;
 mod file;
 mod leftovers;
+mod naming;
 mod order;
 
 use std::cell::Cell;
@@ -17,6 +18,7 @@ use text::key;
 use self::clusters::Clusters;
 use self::file::FileLines;
 pub use self::file::{SNIFF_BYTES, decode_prefix, is_known};
+use self::naming::Naming;
 use self::order::{Duplicates, Parts, TimedEvent};
 use crate::format::{
     FileName, LineContent, LineOrigin, Notice, ParsedLine, PatternSet, Recovery, is_doubtful_path,
@@ -82,7 +84,7 @@ impl TraceReader {
         let (names, bytes) = (server_names(&files), Rc::new(Cell::new(0)));
         let paths: Vec<String> = files.iter().map(|file| file.path.clone()).collect();
         let patterns = self.patterns.map(Rc::new);
-        let mut sources = Vec::new();
+        let mut sources: Vec<Source> = Vec::new();
         for (index, file) in files.into_iter().enumerate() {
             let has_doubtful_path = is_doubtful_path(&file.path, &paths);
             let name =
@@ -92,6 +94,11 @@ impl TraceReader {
             let lines = FileLines::open(content, index, name, format);
             let lines = lines.map_err(|error| error.in_file(index))?;
             sources.push(Source::new(lines));
+        }
+        let named = sources.iter().map(|source| (&source.lines.name, &source.lines.mentions));
+        let naming = Naming::new(&named.collect::<Vec<_>>());
+        for (index, source) in sources.iter_mut().enumerate() {
+            source.lines.set_default_server(naming.server_of(index));
         }
         // A timestamp without a year or a date takes them from one that has them, if there is one.
         let starts = || sources.iter().filter_map(|source: &Source| source.lines.start.as_ref());
@@ -107,6 +114,7 @@ impl TraceReader {
         let Self { options, expects_etcd, .. } = self;
         Ok(TraceLines {
             sources,
+            naming,
             duplicates,
             parts,
             clusters,
@@ -237,6 +245,7 @@ impl<'a> Source<'a> {
 /// order, and those of an application log are sorted.
 pub(crate) struct TraceLines<'a> {
     sources: Vec<Source<'a>>,
+    naming: Naming,
     duplicates: Duplicates,
     parts: Parts,
     clusters: Clusters,
@@ -267,7 +276,8 @@ impl TraceLines<'_> {
     /// trace.
     pub(crate) fn next_line(&mut self) -> Result<Option<ParsedLine>, TraceError> {
         let mut line = self.earliest()?.or_else(|| self.unused_patterns());
-        if let Some((_, content)) = &mut line {
+        if let Some((origin, content)) = &mut line {
+            self.naming.mark(origin.file, content);
             content.metadata.options = self.options.or(content.metadata.options);
             content.metadata.expects_etcd |= self.expects_etcd;
         }

@@ -373,7 +373,7 @@ fn a_line_without_a_server_takes_the_file_name_unless_a_line_names_another() {
 /// including its own. `author` is the lines' `server` field.
 fn election(author: &str, servers: usize, votes: usize) -> String {
     let request = r#""message":{"type":"RequestVote","term":1}"#;
-    let mut steps = vec![r#""event":"candidate","term":1"#.to_owned()];
+    let mut steps = vec![r#""event":"candidate","term":1,"votedFor":1"#.to_owned()];
     steps.extend((2..=servers).map(|voter| format!(r#""event":"send","to":{voter},{request}"#)));
     for voter in 2..=servers {
         let reply = json!({ "type": "RequestVoteReply", "term": 1, "voteGranted": voter <= votes });
@@ -399,8 +399,8 @@ fn assert_majority(files: &[(&str, &str)], is_majority: bool) -> String {
 #[test]
 fn the_name_of_one_servers_file_is_a_voter_although_no_line_names_it() {
     for (servers, votes) in tallies() {
-        let files =
-            [("idle", r#"{"event":"restart","term":0}"#), ("node1", &election("", servers, votes))];
+        let idle = (format!("node{}", servers + 1), r#"{"event":"restart","term":0}"#);
+        let files = [(&*idle.0, idle.1), ("node1", &election("", servers, votes))];
         let findings = assert_majority(&files, 2 * votes > servers + 1);
         assert!(!findings.contains("`server`"), "{findings}");
     }

@@ -808,6 +808,10 @@ fn two_paths_are_two_servers_only_if_they_tell_them_apart() {
         ("Copy of node1.log", "node1.log", "0"),
         ("node1/old/raft.log", "node1/raft.log", "0"),
         ("node1/stdout.log", "node1/stderr.log", "0"),
+        ("node-1/stdout.log", "node-1/stderr.log", "0"),
+        ("node_1.log", "old-node_1.log", "0"),
+        ("Node01.log", "node1.log", "0"),
+        ("node-1/raft.log", "node-2/raft.log", "1"),
         ("node1/raft.log", "node2/raft.log", "1"),
         ("old/node1.log", "new/node2.log", "1"),
     ] {
@@ -819,9 +823,9 @@ fn two_paths_are_two_servers_only_if_they_tell_them_apart() {
 fn files_are_numbered_like_servers_only_if_the_lines_use_their_numbers() {
     let leader = br#"{"time":1,"event":"leader","term":5}"#;
     let follower = br#"{"time":2,"event":"receive","from":1,"message":{"type":"AppendEntries","term":5},"term":5}"#;
-    for names in
-        [["vm11.jsonl", "vm12.jsonl"], ["vm4.jsonl", "vm5.jsonl"], ["node11.jsonl", "node12.jsonl"]]
-    {
+    let (_, found) = check(reader(None), &[("node1.log", leader), ("node2.log", follower)]);
+    assert_eq!(found, "", "the leader's file is numbered, although its own lines have no number");
+    for names in [["vm4", "vm5"], ["node4", "node5"], ["node0", "node1"], ["node11", "node12"]] {
         let (outcome, found) = check(reader(None), &[(names[0], leader), (names[1], follower)]);
         assert!(outcome.summary.violations == 0 && found.contains("ambiguous-input"), "{found}");
     }

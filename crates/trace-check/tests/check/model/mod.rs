@@ -2,6 +2,7 @@
 //! is accused, and every loss that a trace proves is reported.
 
 mod damage;
+mod file_names;
 mod lines;
 mod logs;
 mod server;

@@ -1,0 +1,218 @@
+//! Names the server of the lines without a `server` field after their file.
+//!
+//! A file's name makes two claims: that the file holds one server's lines, and that the other lines call
+//! that server by this name. If the first is in doubt, the file's lines are guesses. If the second is,
+//! so are the lines of any file that refer to another server.
+
+use std::collections::BTreeSet;
+
+use crate::format::{FileName, LineContent, UNNAMED, word};
+use crate::model::observation::{Observation, ObservedEvent, ObservedRpc};
+
+/// The servers that the first steps of a file mention.
+#[derive(Default)]
+pub(super) struct Mentions {
+    /// Whether a step has no `server` field.
+    has_unnamed_step: bool,
+    /// The values of the `server` fields.
+    authors: BTreeSet<String>,
+    /// The votes of new candidates, which vote for themselves.
+    own_votes: BTreeSet<String>,
+    /// The other ends of the messages.
+    peers: BTreeSet<String>,
+    members: BTreeSet<String>,
+    /// All of the above, and the other votes.
+    all: BTreeSet<String>,
+}
+
+impl Mentions {
+    /// Reads steps until they show that the file has several servers.
+    pub(super) fn in_steps(steps: impl Iterator<Item = Observation>) -> Self {
+        let mut mentions = Self::default();
+        for step in steps {
+            mentions.add(&step);
+            if mentions.authors.len() > 1 {
+                break;
+            }
+        }
+        let Self { authors, peers, members, all, .. } = &mut mentions;
+        all.extend([authors, peers, members].into_iter().flat_map(|names| names.iter().cloned()));
+        mentions
+    }
+
+    fn add(&mut self, step: &Observation) {
+        match step.server == UNNAMED {
+            true => self.has_unnamed_step = true,
+            false => _ = self.authors.insert(step.server.clone()),
+        }
+        self.own_votes.extend(own_vote(step).cloned());
+        // A message that Raft does not define may come from a client.
+        let message = step.event.message().filter(|message| message.rpc != ObservedRpc::Other);
+        let ends = message.into_iter().flat_map(|message| [&message.from, &message.to]);
+        self.peers.extend(ends.filter(|end| **end != step.server).cloned());
+        self.members.extend(step.state.members.iter().flatten().cloned());
+        self.all.extend(step.state.voted_for.clone().flatten());
+    }
+}
+
+fn own_vote(step: &Observation) -> Option<&String> {
+    step.state.voted_for.as_ref()?.as_ref().filter(|_| step.event == ObservedEvent::TimedOut)
+}
+
+/// Returns whether the meaning of a step depends on what its own server is called.
+fn depends_on_names(step: &Observation) -> bool {
+    step.event.message().is_some()
+        || !step.state.members.is_empty()
+        || !step.state.next_index.is_empty()
+        || own_vote(step).is_some()
+}
+
+/// A file, and the name that its server gets.
+struct NamedFile<'a> {
+    file: &'a FileName,
+    mentions: &'a Mentions,
+    server: String,
+}
+
+impl NamedFile<'_> {
+    /// Returns whether no step names another server as its author.
+    fn has_one_author(&self) -> bool {
+        self.mentions.authors.iter().all(|author| *author == self.server)
+    }
+
+    /// Returns whether the file's own lines show the name, as an author or as a candidate's vote.
+    fn shows_name(&self) -> bool {
+        let Mentions { authors, own_votes, .. } = self.mentions;
+        let evidence = if authors.is_empty() { own_votes } else { authors };
+        evidence.iter().eq([&self.server])
+    }
+
+    /// Returns whether the file's own lines suggest that its server has another name.
+    fn contradicts_name(&self) -> bool {
+        let Mentions { own_votes, peers, members, .. } = self.mentions;
+        let is_no_member = !members.is_empty() && !members.contains(&self.server);
+        !self.shows_name()
+            && (!own_votes.is_empty() || peers.contains(&self.server) || is_no_member)
+    }
+}
+
+/// The files of a trace, and what their lines mention together.
+struct Evidence<'a> {
+    files: Vec<NamedFile<'a>>,
+    mentioned: BTreeSet<&'a String>,
+    is_numbered: bool,
+}
+
+impl<'a> Evidence<'a> {
+    fn new(files: &[(&'a FileName, &'a Mentions)]) -> Self {
+        let mentioned: BTreeSet<_> = files.iter().flat_map(|(_, mentions)| &mentions.all).collect();
+        // If the lines refer to servers by number, the server in `node2.log` is `2`.
+        let is_numbered = mentioned.iter().any(|name| name.parse::<u64>().is_ok());
+        let name = |&(file, mentions): &(&'a FileName, &'a Mentions)| {
+            let number = file.number().filter(|_| is_numbered);
+            let server = number.map_or_else(|| file.own.clone(), |number| number.to_string());
+            NamedFile { file, mentions, server }
+        };
+        Self { files: files.iter().map(name).collect(), mentioned, is_numbered }
+    }
+
+    /// Returns the files whose steps take their server from the file's name.
+    fn unnamed(&self) -> impl Iterator<Item = &NamedFile<'a>> {
+        self.files.iter().filter(|file| file.mentions.has_unnamed_step && file.has_one_author())
+    }
+
+    /// Returns whether a file holds the lines of one server, which has no other file.
+    fn is_one_servers(&self, own: &NamedFile) -> bool {
+        let (file, mentions) = (own.file, own.mentions);
+        let names = || self.files.iter().map(|file| &file.server);
+        let fits_lines = if !mentions.own_votes.is_empty() {
+            own.shows_name()
+        } else if self.is_numbered && !file.is_named_like_a_server() {
+            mentions.all.iter().all(|mention| names().any(|name| name == mention))
+        } else {
+            let is_spelled_alike = |mention| names().any(|name| word(name) == word(mention));
+            mentions.all.is_empty() || mentions.all.iter().map(String::as_str).any(is_spelled_alike)
+        };
+        let is_mentioned = !self.is_numbered && mentions.all.contains(&own.server);
+        let is_plausible = file.is_one_servers() || is_mentioned && file.is_whole_log();
+        let has_namesake = names().filter(|name| **name == own.server).count() > 1;
+        !mentions.authors.is_empty() || is_plausible && fits_lines && !has_namesake
+    }
+
+    /// Returns whether the lines call a file's server by the name that it gets.
+    fn confirms_name(&self, own: &NamedFile) -> bool {
+        if own.shows_name() {
+            return true;
+        }
+        if self.unnamed().any(NamedFile::contradicts_name) {
+            return false;
+        }
+        let is_named_alike = |other: &NamedFile| {
+            word(&other.file.own) == word(&own.file.own) || self.mentioned.contains(&own.server)
+        };
+        if self.files.iter().any(|other| other.shows_name() && is_named_alike(other)) {
+            return true;
+        }
+        let authors = self.files.iter().flat_map(|file| &file.mentions.authors);
+        let writers: BTreeSet<_> = self.unnamed().map(|file| &file.server).chain(authors).collect();
+        match writers.len() {
+            // No other file refers to the server. Its own lines may do so by position, counting from 0.
+            1 => own.server == "0" || self.mentioned.iter().all(|name| *name != "0"),
+            // Equal sets rule out that the files are numbered or spelled differently from the servers.
+            _ => writers == self.mentioned,
+        }
+    }
+}
+
+/// What a file's name says about its server.
+struct FileServer {
+    /// The server of the lines without one. There is none if a line names another server.
+    name: Option<String>,
+    is_one_servers: bool,
+    is_name_shown: bool,
+    is_name_confirmed: bool,
+}
+
+/// The servers that are named after the files of a trace.
+pub(super) struct Naming {
+    files: Vec<FileServer>,
+    /// Whether the lines may call one of them by another name.
+    is_ambiguous: bool,
+}
+
+impl Naming {
+    pub(super) fn new(files: &[(&FileName, &Mentions)]) -> Self {
+        let evidence = Evidence::new(files);
+        let judge = |file: &NamedFile| FileServer {
+            name: file.has_one_author().then(|| file.server.clone()),
+            is_one_servers: evidence.is_one_servers(file),
+            is_name_shown: file.shows_name(),
+            // A file whose steps begin after the sample has added nothing to the evidence.
+            is_name_confirmed: (file.mentions.has_unnamed_step || file.shows_name())
+                && evidence.confirms_name(file),
+        };
+        let is_ambiguous = evidence
+            .unnamed()
+            .any(|file| evidence.is_one_servers(file) && !evidence.confirms_name(file));
+        Self { files: evidence.files.iter().map(judge).collect(), is_ambiguous }
+    }
+
+    /// Returns the server of a file's lines that do not name one.
+    pub(super) fn server_of(&self, file: usize) -> Option<&str> {
+        self.files[file].name.as_deref()
+    }
+
+    /// Marks a line of this file as a guess if it depends on a name that is in doubt.
+    pub(super) fn mark(&mut self, file: usize, content: &mut LineContent) {
+        let Some(step) = content.observations.first() else { return };
+        let (file, is_unnamed) = (&self.files[file], content.metadata.is_named_after_file);
+        if is_unnamed && file.is_one_servers && !file.is_name_shown {
+            let is_to_itself = step.event.message().is_some_and(|sent| sent.from == sent.to);
+            let votes_for_another = own_vote(step).is_some_and(|vote| *vote != step.server);
+            self.is_ambiguous |= !file.is_name_confirmed || is_to_itself || votes_for_another;
+        }
+        if is_unnamed && !file.is_one_servers || self.is_ambiguous && depends_on_names(step) {
+            content.metadata.guess = Some(FileName::guess());
+        }
+    }
+}
