@@ -72,7 +72,7 @@ fn two_leaders_hold_different_entries_at_one_index() {
 fn an_overwritten_word_is_shown_only_where_it_leaves_its_replacement_readable() {
     let page = Page::open_with(PROJECTOR, REDUCED_MOTION, "seed=1");
     let script = "cluster 7\nboot! S1 term 3 log another@3\nboot! S2 term 2 log earlier@2\n\
-                  timeout S1\nrun 1s\n";
+                  timeout S1\n";
     drop_file(&page, script);
     let step = || page.press(&["ArrowRight"]);
     page.repeat_until(step, "S2 overwrites its entry", |page| page.count(".entry + .removed") == 1);
