@@ -90,9 +90,12 @@ fn may_be_one_log(one: &str, other: &str) -> bool {
 }
 
 impl FileName {
-    /// Returns the last number in the name.
+    /// Returns the number after a word such as `node`, or else the last one, unless another name ends with it too.
     pub(crate) fn number(&self) -> Option<u64> {
-        last_number(&self.own)
+        let is_unique = |number: &u64| {
+            self.all.iter().filter(|name| last_number(name) == Some(*number)).count() == 1
+        };
+        server_number(&self.own).or_else(|| last_number(&self.own).filter(is_unique))
     }
 
     /// Returns whether no other file could be an earlier or a later part of this one.
@@ -102,23 +105,17 @@ impl FileName {
         others.filter(|other| may_be_one_log(own, other)).count() == 1
     }
 
-    /// Returns whether neither the name nor the path suggests that the file is only a part of a log.
+    /// Returns whether neither the name nor the path suggests that the file is only a part of a log. A
+    /// long number may be a date.
     pub(crate) fn is_whole_log(&self) -> bool {
-        self.is_unique() && !self.has_doubtful_path
-    }
-
-    /// Returns whether the file holds all lines of one server and no others: it is one of several, or
-    /// is named so. A long number may be a date, which would make the file one part of a log.
-    pub(crate) fn is_one_servers(&self) -> bool {
-        let is_plausible = self.all.len() > 1 || self.is_named_like_a_server();
-        is_plausible
-            && self.is_whole_log()
+        self.is_unique()
+            && !self.has_doubtful_path
             && numbers(base(&self.own)).all(|digits| digits.len() <= MAX_DIGITS)
     }
 
-    /// Returns whether the name is one such as `node3`.
+    /// Returns whether the name contains one such as `node3`.
     pub(crate) fn is_named_like_a_server(&self) -> bool {
-        is_server_word(word(base(&self.own))) && self.number().is_some()
+        server_number(&self.own).is_some()
     }
 
     /// Returns the warning that replaces a violation if nothing confirms the name.

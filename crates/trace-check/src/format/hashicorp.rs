@@ -147,7 +147,8 @@ impl HashicorpFormat {
         let has_gone_back = term.is_some() && term < self.own_term;
         self.own_term = term.or(self.own_term);
         self.may_have_several_authors |= has_gone_back && !self.file.is_named_like_a_server();
-        self.may_have_several_authors || !self.file.is_one_servers()
+        let is_plausible = self.file.all.len() > 1 || self.file.is_named_like_a_server();
+        self.may_have_several_authors || !is_plausible || !self.file.is_whole_log()
     }
 
     /// Records a recovery, and returns whether it is a new one. Its lines name no server, so it may be

@@ -100,7 +100,6 @@ impl NamedFile<'_> {
 struct Evidence<'a> {
     files: Vec<NamedFile<'a>>,
     mentioned: BTreeSet<&'a String>,
-    is_numbered: bool,
 }
 
 impl<'a> Evidence<'a> {
@@ -113,7 +112,7 @@ impl<'a> Evidence<'a> {
             let server = number.map_or_else(|| file.own.clone(), |number| number.to_string());
             NamedFile { file, mentions, server }
         };
-        Self { files: files.iter().map(name).collect(), mentioned, is_numbered }
+        Self { files: files.iter().map(name).collect(), mentioned }
     }
 
     /// Returns the files whose steps take their server from the file's name.
@@ -123,20 +122,22 @@ impl<'a> Evidence<'a> {
 
     /// Returns whether a file holds the lines of one server, which has no other file.
     fn is_one_servers(&self, own: &NamedFile) -> bool {
-        let (file, mentions) = (own.file, own.mentions);
-        let names = || self.files.iter().map(|file| &file.server);
-        let fits_lines = if !mentions.own_votes.is_empty() {
-            own.shows_name()
-        } else if self.is_numbered && !file.is_named_like_a_server() {
-            mentions.all.iter().all(|mention| names().any(|name| name == mention))
+        let NamedFile { file, mentions, server } = own;
+        if file.is_named_like_a_server() && !mentions.authors.is_empty() {
+            return true;
+        }
+        let fits_lines = if file.is_named_like_a_server() {
+            let is_spelled_alike = |mention: &String| word(mention) == word(server);
+            mentions.all.is_empty() || mentions.all.iter().any(is_spelled_alike)
         } else {
-            let is_spelled_alike = |mention| names().any(|name| word(name) == word(mention));
-            mentions.all.is_empty() || mentions.all.iter().map(String::as_str).any(is_spelled_alike)
+            // Any other name may be that of a run or of a whole cluster's log, unless the lines use it.
+            // The number of a single file proves nothing.
+            let is_only_a_number = *server != file.own && self.files.len() == 1;
+            self.mentioned.contains(server) && !mentions.peers.contains(server) && !is_only_a_number
         };
-        let is_mentioned = !self.is_numbered && mentions.all.contains(&own.server);
-        let is_plausible = file.is_one_servers() || is_mentioned && file.is_whole_log();
-        let has_namesake = names().filter(|name| **name == own.server).count() > 1;
-        !mentions.authors.is_empty() || is_plausible && fits_lines && !has_namesake
+        let fits_votes = mentions.own_votes.is_empty() || own.shows_name();
+        let has_namesake = self.files.iter().filter(|other| other.server == *server).count() > 1;
+        file.is_whole_log() && fits_lines && fits_votes && !has_namesake
     }
 
     /// Returns whether the lines call a file's server by the name that it gets.

@@ -185,17 +185,17 @@ fn files_are_merged_by_time_and_name_their_servers() {
         2026/01/02 10:00:01 {"event":"leader","term":3}"#;
     let late = br#"{"time":"2026-01-02T11:00:02+01:00","event":"leader","term":3}"#;
     let files: [(&str, &[u8]); 3] =
-        [("a/late.log", late), ("b/node2.log.gz", &gzip(early)), ("empty", b"")];
+        [("a/node1.log", late), ("b/node2.log.gz", &gzip(early)), ("empty", b"")];
     expect![[r#"
-        a/late.log:1 election-safety: server late becomes leader of term 3, but 2 already leads that term
+        a/node1.log:1 election-safety: server 1 becomes leader of term 3, but 2 already leads that term
         empty:1 file: the file is empty
     "#]].assert_eq(&check(TraceReader::default(), &files).1);
     let patterns =
         PatternSet::for_server_files("leader won term {term}").expect("the pattern is valid");
     let files: [(&str, &[u8]); 2] =
-        [("a/raft.log", b"10:00:02 won term 8"), ("b/raft.log", b"10:00:01 won term 8")];
+        [("n1/raft.log", b"10:00:02 won term 8"), ("n2/raft.log", b"10:00:01 won term 8")];
     expect![[r#"
-        a/raft.log:1 election-safety: server a/raft.log becomes leader of term 8, but b/raft.log already leads that term
+        n1/raft.log:1 election-safety: server n1/raft.log becomes leader of term 8, but n2/raft.log already leads that term
     "#]].assert_eq(&check(TraceReader::with_patterns(patterns), &files).1);
     let (outcome, _) = check(TraceReader::default(), &[("f", ONE.as_bytes()); MAX_FILES + 1]);
     assert_eq!(outcome.error.map(|error| error.file), Some(MAX_FILES));
@@ -448,8 +448,9 @@ fn a_file_name_supports_a_violation_only_if_it_identifies_the_server() {
         (&["node2.log"][..], "1", true),
         (&["n2.log"], r#""n1""#, true),
         (&["alice.log"], r#""alice""#, true),
-        (&["alice.log", "bob.log"], r#""bob""#, true),
-        (&["raft-1.log", "raft-2.log"], "2", true),
+        (&["node1-run1.log", "node2-run1.log"], "2", true),
+        (&["before.log", "after.log"], "null", false),
+        (&["run1.log", "run2.log"], "3", false),
         (&["run1.jsonl"], "1", false),
         (&[""], "null", false),
         (&["node2.log"], r#""10.0.0.1""#, false),

@@ -371,14 +371,16 @@ fn a_number_in_a_files_name_is_not_always_its_server() {
     let candidate = r#"{"event":"restart","role":"follower","term":0,"votedFor":null,"time":1}
         {"event":"candidate","role":"candidate","term":1,"votedFor":0,"time":2}"#;
     let voter = r#"{"event":"receive","from":0,"message":{"type":"RequestVote","term":1},"term":1,"votedFor":0,"time":3}"#;
-    for names in [
-        ["s0-8080.log", "s1-8081.log"],
-        ["n0_2027-01-06.log", "n1_2027-01-06.log"],
-        ["node1.log", "node2.log"],
+    for (names, is_right) in [
+        (["s0-8080.log", "s1-8081.log"], true),
+        (["n0_2027-01-06.log", "n1_2027-01-06.log"], true),
+        (["raft-8080.log", "raft-8081.log"], false),
+        (["node1.log", "node2.log"], false),
     ] {
         let files = [(names[0], candidate.as_bytes()), (names[1], voter.as_bytes())];
         let (outcome, found) = check(reader(None), &files);
-        assert!(outcome.summary.violations == 0 && found.contains("file’s name"), "{found}");
+        assert_eq!(outcome.summary.violations, 0, "{found}");
+        assert_eq!(found.contains("file’s name"), !is_right, "{names:?}: {found}");
     }
 }
 
@@ -812,6 +814,10 @@ fn two_paths_are_two_servers_only_if_they_tell_them_apart() {
         ("node_1.log", "old-node_1.log", "0"),
         ("Node01.log", "node1.log", "0"),
         ("node-1/raft.log", "node-2/raft.log", "1"),
+        ("all.log", "node1.log", "0"),
+        ("a/raft.log", "b/raft.log", "0"),
+        ("node1-run1.log", "node2-run1.log", "1"),
+        ("node1.log.1", "node2.log.1", "1"),
         ("node1/raft.log", "node2/raft.log", "1"),
         ("old/node1.log", "new/node2.log", "1"),
     ] {
@@ -829,4 +835,27 @@ fn files_are_numbered_like_servers_only_if_the_lines_use_their_numbers() {
         let (outcome, found) = check(reader(None), &[(names[0], leader), (names[1], follower)]);
         assert!(outcome.summary.violations == 0 && found.contains("ambiguous-input"), "{found}");
     }
+}
+
+#[test]
+fn a_name_unlike_a_servers_counts_only_if_the_lines_use_it_for_one_server() {
+    let leader = |peer: &str| {
+        let reply = json!({ "type": "RequestVoteReply", "term": 1, "voteGranted": true });
+        let vote = json!({ "event": "receive", "from": peer, "message": reply, "term": 1 });
+        format!("{vote}\n{}\n", json!({ "event": "leader", "term": 1 }))
+    };
+    for (names, peers, count) in [
+        (["alice.log", "bob.log"], ["bob", "alice"], "1"),
+        (["raft-1.log", "raft-2.log"], ["2", "1"], "1"),
+        (["alice.log", "all.log"], ["bob", "bob"], "0"),
+        (["run1.log", "run2.log"], ["1", "2"], "0"),
+    ] {
+        let [one, other] = peers.map(leader);
+        let files = [(names[0], one.as_bytes()), (names[1], other.as_bytes())];
+        assert_verdict(None, &files, count, &format!("{names:?}"));
+    }
+    let mixed = br#"{"server":1,"event":"candidate","term":2,"votedFor":1}
+        {"event":"receive","from":1,"message":{"type":"RequestVote","term":2},"role":"follower"}
+        {"server":1,"event":"leader","term":2}"#;
+    assert_verdict(None, &[("run1.log", mixed)], "0", "a single numbered run");
 }

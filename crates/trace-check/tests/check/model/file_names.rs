@@ -12,8 +12,8 @@ use crate::check::cases::check;
 /// Ways to name the file of a server. The servers are numbered from 0, so only the first three are right.
 const NAMES: [fn(usize) -> String; 8] = [
     |id| format!("node{id}.log"),
-    |id| format!("raft-0{id}.log"),
     |id| format!("n_{id}/raft.log"),
+    |id| format!("raft-0{id}.log"),
     |id| format!("node{}.log", id + 1),
     |id| format!("vm{}.log", id + 1),
     |id| format!("node{}.log", id + 7),
@@ -60,6 +60,10 @@ fn no_correct_run_is_accused_whatever_its_files_are_called() {
             for _ in 0..dice.pick(&[0, 0, 1, 2, SERVERS - 1]) {
                 files.remove(dice.below(files.len()));
             }
+            // A copy or a concatenation often lies beside the files.
+            let copied = files.iter().take(dice.pick(&[0, 0, 1, SERVERS]));
+            let copy: Vec<_> = copied.flat_map(|(_, steps)| steps.clone()).collect();
+            files.extend((!copy.is_empty()).then(|| ("all.log".to_owned(), copy)));
             let (violations, findings) = verdict(&files);
             let names: Vec<_> = files.iter().map(|(name, _)| name).collect();
             assert_eq!(violations, 0, "seed {seed}: {names:?} {omitted:?} {form:?}\n{findings}");
@@ -68,7 +72,7 @@ fn no_correct_run_is_accused_whatever_its_files_are_called() {
 }
 
 #[test]
-fn two_leaders_of_a_term_are_found_in_files_with_the_right_names() {
+fn two_leaders_of_a_term_are_found_in_files_that_are_named_like_their_servers() {
     for seed in seeds(0..u64::from(cases(12).cases)) {
         let (mut dice, world) = (Dice::new(!seed), World::run(seed, Storage::Synchronous));
         let trace = &Form::FULL.write(&world, &mut dice)[0];
@@ -77,7 +81,7 @@ fn two_leaders_of_a_term_are_found_in_files_with_the_right_names() {
             for steps in &mut files[..2] {
                 steps.push(serde_json::json!({ "event": "leader", "term": 999, "time": 999_999 }));
             }
-            let files: Vec<_> = (0..SERVERS).map(dice.pick(&NAMES[..3])).zip(files).collect();
+            let files: Vec<_> = (0..SERVERS).map(dice.pick(&NAMES[..2])).zip(files).collect();
             let (_, findings) = verdict(&files);
             assert!(findings.contains("leader of term 999, but"), "seed {seed}:\n{findings}");
         }
