@@ -4,7 +4,8 @@ use crate::accessibility;
 use crate::catalog::t;
 use crate::host::RoomHost;
 use crate::page::{PHONE, Page};
-use crate::room::{enter_room, open_room, room_status, wait_for_participants};
+use crate::role_play::{start, titles};
+use crate::room::{enter_room, join, open_room, room_status, wait_for_participants};
 
 /// A script that keeps the app from starting until `startApp` is called.
 const HOLD_APP: &str = "
@@ -119,4 +120,28 @@ fn a_failed_download_of_the_games_is_silent_and_is_retried() {
         page.script("return failures >= 3;", &[])
     });
     phone.browser_errors();
+}
+
+#[test]
+fn a_latecomer_sees_no_cluster_while_the_games_are_on_their_way() {
+    let host = RoomHost::start();
+    let (presenter, code) = open_room(&host, "seed=7");
+    let _first = join(&host, &code, "Ann");
+    wait_for_participants(&presenter, 1);
+    start(&presenter, titles()[1]);
+    let phone = Page::visit(&host.url, PHONE, &format!("lang=en&room={code}"));
+    phone.script::<()>(
+        "const ask = fetch;
+         const released = new Promise((release) => window.releaseGames = release);
+         window.fetch = (what, how) => String(what).endsWith('_games.wasm')
+             ? released.then(() => ask(what, how)) : ask(what, how);",
+        &[],
+    );
+    let phone = enter_room(phone, "Bob");
+    phone.until("the phone waits", |page| page.body().contains(t!("deferred-loading")));
+    assert!(
+        !phone.script::<bool>("return document.querySelector('.stage').checkVisibility();", &[])
+    );
+    phone.script::<()>("releaseGames();", &[]);
+    phone.until("the game is shown", |page| page.count(".phone[data-screen]") == 1);
 }

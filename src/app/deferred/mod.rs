@@ -36,7 +36,13 @@ pub fn Deferred(props: &DeferredProps) -> Html {
     };
     // If the download failed, `LoadError` shows a single error for all the parts.
     code.and_then(|code| (code.render)(props.part.clone())).unwrap_or_else(|| {
-        html! { if status == Status::Loading && props.part.needs_loading_message() { <Loading /> } }
+        html! {
+            <>
+                // An empty screen hides the phone's own cluster, which is not the game's.
+                if matches!(props.part, Part::GameScreens) { <div class="phone" /> }
+                if status == Status::Loading && props.part.needs_loading_message() { <Loading /> }
+            </>
+        }
     })
 }
 
