@@ -35,6 +35,17 @@ fn server_number(path: &str) -> Option<u64> {
     })
 }
 
+/// Returns the number of a name that can only be one server's, such as `node3`, `raft-node3.log.1` or
+/// `n3/raft.log`. In `raft-n3`, the letter may stand for a size or a seed.
+fn own_server_number(name: &str) -> Option<u64> {
+    let stem = |part| str::split(part, ".log").next().unwrap_or(part);
+    let part = name.rsplit(['/', '\\']).map(stem).find(|part| numbers(part).next().is_some())?;
+    let before = part.split(|symbol: char| symbol.is_ascii_digit()).next()?;
+    let last_word = before.split(['-', '_', '.']).rfind(|word| !word.is_empty())?;
+    let is_named = is_server_word(before) || last_word.len() > 1 && is_server_word(last_word);
+    last_number(part).filter(|_| is_named && numbers(part).count() == 1)
+}
+
 /// Returns a name without the number at its end.
 pub(crate) fn word(name: &str) -> &str {
     name.trim_end_matches(|character: char| character.is_ascii_digit())
@@ -90,12 +101,12 @@ fn may_be_one_log(one: &str, other: &str) -> bool {
 }
 
 impl FileName {
-    /// Returns the number after a word such as `node`, or else the last one, unless another name ends with it too.
+    /// Returns the number of a name such as `node3`, or else the last one, unless it is also another name's last.
     pub(crate) fn number(&self) -> Option<u64> {
         let is_unique = |number: &u64| {
             self.all.iter().filter(|name| last_number(name) == Some(*number)).count() == 1
         };
-        server_number(&self.own).or_else(|| last_number(&self.own).filter(is_unique))
+        own_server_number(&self.own).or_else(|| last_number(&self.own).filter(is_unique))
     }
 
     /// Returns whether no other file could be an earlier or a later part of this one.
@@ -113,9 +124,9 @@ impl FileName {
             && numbers(base(&self.own)).all(|digits| digits.len() <= MAX_DIGITS)
     }
 
-    /// Returns whether the name contains one such as `node3`.
+    /// Returns whether the name is one such as `node3`.
     pub(crate) fn is_named_like_a_server(&self) -> bool {
-        server_number(&self.own).is_some()
+        own_server_number(&self.own).is_some()
     }
 
     /// Returns the warning that replaces a violation if nothing confirms the name.

@@ -130,10 +130,13 @@ impl<'a> Evidence<'a> {
             let is_spelled_alike = |mention: &String| word(mention) == word(server);
             mentions.all.is_empty() || mentions.all.iter().any(is_spelled_alike)
         } else {
-            // Any other name may be that of a run or of a whole cluster's log, unless the lines use it.
-            // The number of a single file proves nothing.
-            let is_only_a_number = *server != file.own && self.files.len() == 1;
-            self.mentioned.contains(server) && !mentions.peers.contains(server) && !is_only_a_number
+            // Any other name may be that of a run or a part, unless the lines use it. Its number may match a
+            // server's by chance, so that takes the server's own lines and another file.
+            let is_used = match server.parse::<u64>() {
+                Ok(_) => own.shows_name() && self.files.len() > 1,
+                Err(_) => self.mentioned.contains(server),
+            };
+            is_used && !mentions.peers.contains(server)
         };
         let fits_votes = mentions.own_votes.is_empty() || own.shows_name();
         let has_namesake = self.files.iter().filter(|other| other.server == *server).count() > 1;

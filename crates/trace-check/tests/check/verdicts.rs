@@ -372,8 +372,9 @@ fn a_number_in_a_files_name_is_not_always_its_server() {
         {"event":"candidate","role":"candidate","term":1,"votedFor":0,"time":2}"#;
     let voter = r#"{"event":"receive","from":0,"message":{"type":"RequestVote","term":1},"term":1,"votedFor":0,"time":3}"#;
     for (names, is_right) in [
-        (["s0-8080.log", "s1-8081.log"], true),
-        (["n0_2027-01-06.log", "n1_2027-01-06.log"], true),
+        (["node0.log", "node1.log"], true),
+        (["s0-8080.log", "s1-8081.log"], false),
+        (["n0_2027-01-06.log", "n1_2027-01-06.log"], false),
         (["raft-8080.log", "raft-8081.log"], false),
         (["node1.log", "node2.log"], false),
     ] {
@@ -816,7 +817,10 @@ fn two_paths_are_two_servers_only_if_they_tell_them_apart() {
         ("node-1/raft.log", "node-2/raft.log", "1"),
         ("all.log", "node1.log", "0"),
         ("a/raft.log", "b/raft.log", "0"),
-        ("node1-run1.log", "node2-run1.log", "1"),
+        ("node1-run1.log", "node2-run1.log", "0"),
+        ("node1-s7.log", "node2-s7.log", "0"),
+        ("n3/1/raft.log", "n3/2/raft.log", "0"),
+        ("node-10.0.0.1.log", "node-10.0.0.2.log", "0"),
         ("node1.log.1", "node2.log.1", "1"),
         ("node1/raft.log", "node2/raft.log", "1"),
         ("old/node1.log", "new/node2.log", "1"),
@@ -846,7 +850,7 @@ fn a_name_unlike_a_servers_counts_only_if_the_lines_use_it_for_one_server() {
     };
     for (names, peers, count) in [
         (["alice.log", "bob.log"], ["bob", "alice"], "1"),
-        (["raft-1.log", "raft-2.log"], ["2", "1"], "1"),
+        (["raft-1.log", "raft-2.log"], ["2", "1"], "0"),
         (["alice.log", "all.log"], ["bob", "bob"], "0"),
         (["run1.log", "run2.log"], ["1", "2"], "0"),
     ] {
@@ -858,4 +862,24 @@ fn a_name_unlike_a_servers_counts_only_if_the_lines_use_it_for_one_server() {
         {"event":"receive","from":1,"message":{"type":"RequestVote","term":2},"role":"follower"}
         {"server":1,"event":"leader","term":2}"#;
     assert_verdict(None, &[("run1.log", mixed)], "0", "a single numbered run");
+}
+
+#[test]
+fn files_of_different_servers_are_never_merged_silently() {
+    let leader = |time: u8| {
+        let boot = json!({ "time": time, "event": "restart", "term": 0, "members": [1, 2, 3] });
+        format!("{boot}\n{}\n", json!({ "time": time + 2, "event": "leader", "term": 1 }))
+    };
+    let (one, other) = (leader(1), leader(2));
+    let prefixes = ["", "raft-", "n3/", "n3-", "server1/logs/", "run1/"];
+    let words = ["", "node", "n", "vm", "node-10.0.0."];
+    let suffixes = ["", "-s7", "-n3", "-run1", ".log.1", "/raft", "/raft1", "-8080"];
+    for (prefix, word) in prefixes.into_iter().flat_map(|prefix| words.map(|word| (prefix, word))) {
+        for suffix in suffixes {
+            let names = [1, 2].map(|id| format!("{prefix}{word}{id}{suffix}.log"));
+            let files = [(&*names[0], one.as_bytes()), (&*names[1], other.as_bytes())];
+            let (_, found) = check(reader(None), &files);
+            assert!(found.contains("election-safety"), "{names:?}: {found}");
+        }
+    }
 }
