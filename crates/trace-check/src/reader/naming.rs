@@ -173,6 +173,8 @@ struct FileServer {
     /// The server of the lines without one. There is none if a line names another server.
     name: Option<String>,
     is_one_servers: bool,
+    /// Whether the file's name is one such as `node3`.
+    has_server_name: bool,
     is_name_shown: bool,
     is_name_confirmed: bool,
 }
@@ -190,6 +192,7 @@ impl Naming {
         let judge = |file: &NamedFile| FileServer {
             name: file.has_one_author().then(|| file.server.clone()),
             is_one_servers: evidence.is_one_servers(file),
+            has_server_name: file.file.is_named_like_a_server(),
             is_name_shown: file.shows_name(),
             // A file whose steps begin after the sample has added nothing to the evidence.
             is_name_confirmed: (file.mentions.has_unnamed_step || file.shows_name())
@@ -209,11 +212,14 @@ impl Naming {
     /// Marks a line of this file as a guess if it depends on a name that is in doubt.
     pub(super) fn mark(&mut self, file: usize, content: &mut LineContent) {
         let Some(step) = content.observations.first() else { return };
-        let (file, is_unnamed) = (&self.files[file], content.metadata.is_named_after_file);
-        if is_unnamed && file.is_one_servers && !file.is_name_shown {
+        let (file, is_unnamed) = (&mut self.files[file], content.metadata.is_named_after_file);
+        if is_unnamed {
+            // The sample was only the start of the file, so a later line can still contradict the name.
             let is_to_itself = step.event.message().is_some_and(|sent| sent.from == sent.to);
             let votes_for_another = own_vote(step).is_some_and(|vote| *vote != step.server);
-            self.is_ambiguous |= !file.is_name_confirmed || is_to_itself || votes_for_another;
+            file.is_one_servers &= !votes_for_another && (file.has_server_name || !is_to_itself);
+            let is_unconfirmed = !file.is_name_confirmed || is_to_itself && !file.is_name_shown;
+            self.is_ambiguous |= file.is_one_servers && is_unconfirmed;
         }
         if is_unnamed && !file.is_one_servers || self.is_ambiguous && depends_on_names(step) {
             content.metadata.guess = Some(FileName::guess());

@@ -883,3 +883,13 @@ fn files_of_different_servers_are_never_merged_silently() {
         }
     }
 }
+
+#[test]
+fn a_line_contradicts_its_files_name_however_late_it_comes() {
+    let candidate = |id: u8| json!({ "event": "candidate", "term": id, "votedFor": id });
+    for padding in [0, trace_check::SNIFF_BYTES as usize / 8] {
+        let log = format!("{}\n{}{}\n", candidate(1), "waiting\n".repeat(padding), candidate(2));
+        let (outcome, found) = check(reader(None), &[("node1.log", log.as_bytes())]);
+        assert!(outcome.summary.violations == 0 && found.contains("file’s name"), "{found}");
+    }
+}
