@@ -114,6 +114,8 @@ pub(crate) struct LineMetadata {
     pub(crate) address: Option<String>,
     /// Whether the line has no `server` field, so that its server is named after the file.
     pub(crate) is_named_after_file: bool,
+    /// The name that another field of such a line gives its server.
+    pub(crate) own_name: Option<String>,
     /// The warning that replaces a violation, if the line's server, time or run is a guess.
     pub(crate) guess: Option<TraceReason>,
     /// The byte offset in the line at which this step ends. More steps may follow on the same line.
@@ -296,9 +298,9 @@ pub(crate) trait TraceFormat {
     /// wrote it, the parser can derive the server's name from the file name.
     fn begin_file(&mut self, _file: &FileName, _sample: &[String]) {}
 
-    /// Returns the step in one of the file's first lines, if the format allows it to omit its server.
+    /// Parses one of the file's first lines, if the format allows a step to omit its server.
     /// That server is then [`UNNAMED`].
-    fn sample_step(&self, _line: &str) -> Option<Observation> {
+    fn read_sample(&self, _line: &str) -> Option<LineContent> {
         None
     }
 

@@ -71,9 +71,9 @@ pub(super) struct NativeFormat {
 }
 
 impl TraceFormat for NativeFormat {
-    fn sample_step(&self, line: &str) -> Option<Observation> {
+    fn read_sample(&self, line: &str) -> Option<LineContent> {
         let mut parser = Self { default_server: Some(UNNAMED.to_owned()), ..Self::default() };
-        parser.read(line, &LineOrigin::default()).ok()?.observations.pop()
+        parser.read(line, &LineOrigin::default()).ok()
     }
 
     fn set_default_server(&mut self, server: Option<&str>) {
@@ -162,6 +162,7 @@ impl NativeFormat {
             Step { fields, server: &name, kind, snapshot_rpc: None, notices: RefCell::default() };
         step.snapshot_rpc = step.parse_snapshot_rpc();
         metadata.is_named_after_file = server.is_none();
+        metadata.own_name = server.is_none().then(|| step.own_name()).flatten();
         if kind.is_empty() {
             step.notice(Notice::UnknownEvent(event.clone()));
         }
@@ -445,6 +446,18 @@ impl Step<'_> {
         };
     }
 
+    /// Returns the name that the step gives its own server: its end of a message, or its vote in an
+    /// election that it starts or wins.
+    fn own_name(&self) -> Option<String> {
+        let end = match self.kind {
+            "candidate" | "leader" => return vote(self.fields.json("votedFor")?)?,
+            "send" => "from",
+            "receive" => "to",
+            _ => return None,
+        };
+        name(self.fields.json(end).or_else(|| self.message_fields()?.json(end))?)
+    }
+
     fn observation(&self, role: Option<ObservedRole>) -> Option<Observation> {
         let server = self.server.to_owned();
         if self.kind == "drop" {
@@ -617,7 +630,8 @@ impl Step<'_> {
             // Treat the array indexes as server names, but only if this server's own name is a
             // valid index.
             Some(Value::Array(all))
-                if self.server.parse().is_ok_and(|index: usize| index < all.len()) =>
+                if self.server == UNNAMED
+                    || self.server.parse().is_ok_and(|index: usize| index < all.len()) =>
             {
                 all.iter().enumerate().map(|(nth, next)| (nth.to_string(), next)).collect()
             }

@@ -20,7 +20,6 @@ use super::regex::{MAX_PATTERN_BYTES, compile};
 use super::run_on::Endings;
 use super::shiviz::{self, ShiVizFormat};
 use crate::input::time;
-use crate::model::observation::Observation;
 use crate::model::reason::{TraceError, TraceReason};
 
 /// The maximum size of a pattern file, in bytes.
@@ -226,9 +225,9 @@ struct PatternFormat {
 }
 
 impl TraceFormat for PatternFormat {
-    fn sample_step(&self, line: &str) -> Option<Observation> {
+    fn read_sample(&self, line: &str) -> Option<LineContent> {
         let (pattern, found) = self.description.first_match(line)?;
-        self.native.sample_step(&pattern.object(&found).ok()?.to_string())
+        self.native.read_sample(&pattern.object(&found).ok()?.to_string())
     }
 
     fn set_default_server(&mut self, server: Option<&str>) {

@@ -223,7 +223,7 @@ impl<'a> FileLines<'a> {
         let is_merged = name.all.len() > 1;
         format.iter_mut().for_each(|format| format.begin_file(&name, &sample));
         let mentions = format.as_ref().map_or_default(|format| {
-            Mentions::in_steps(sample.iter().filter_map(|line| format.sample_step(line)))
+            Mentions::in_lines(sample.iter().filter_map(|line| format.read_sample(line)))
         });
         let text: Box<dyn Read> = Box::new(Cursor::new(bytes).chain(text));
         let mut records = Records::new(BufReader::with_capacity(BUFFER_BYTES, text), &beginning);

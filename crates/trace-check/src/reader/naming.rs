@@ -7,7 +7,7 @@
 use std::collections::BTreeSet;
 
 use crate::format::{FileName, LineContent, UNNAMED, word};
-use crate::model::observation::{Observation, ObservedEvent, ObservedRpc};
+use crate::model::observation::{Observation, ObservedRpc};
 
 /// The servers that the first steps of a file mention.
 #[derive(Default)]
@@ -16,27 +16,28 @@ pub(super) struct Mentions {
     has_unnamed_step: bool,
     /// The values of the `server` fields.
     authors: BTreeSet<String>,
-    /// The votes of new candidates, which vote for themselves.
-    own_votes: BTreeSet<String>,
+    /// The names that steps without that field give their own server.
+    own_names: BTreeSet<String>,
     /// The other ends of the messages.
     peers: BTreeSet<String>,
     members: BTreeSet<String>,
-    /// All of the above, and the other votes.
+    /// All of the above, the votes and the keys of `nextIndex`.
     all: BTreeSet<String>,
 }
 
 impl Mentions {
-    /// Reads steps until they show that the file has several servers.
-    pub(super) fn in_steps(steps: impl Iterator<Item = Observation>) -> Self {
+    /// Reads lines until they show that the file has several servers.
+    pub(super) fn in_lines(lines: impl Iterator<Item = LineContent>) -> Self {
         let mut mentions = Self::default();
-        for step in steps {
-            mentions.add(&step);
+        for line in lines {
+            line.observations.iter().for_each(|step| mentions.add(step));
+            mentions.own_names.extend(line.metadata.own_name);
             if mentions.authors.len() > 1 {
                 break;
             }
         }
-        let Self { authors, peers, members, all, .. } = &mut mentions;
-        all.extend([authors, peers, members].into_iter().flat_map(|names| names.iter().cloned()));
+        let Self { authors, own_names, peers, members, all, .. } = &mut mentions;
+        all.extend([&*authors, own_names, peers, members].into_iter().flatten().cloned());
         mentions
     }
 
@@ -45,18 +46,14 @@ impl Mentions {
             true => self.has_unnamed_step = true,
             false => _ = self.authors.insert(step.server.clone()),
         }
-        self.own_votes.extend(own_vote(step).cloned());
         // A message that Raft does not define may come from a client.
         let message = step.event.message().filter(|message| message.rpc != ObservedRpc::Other);
         let ends = message.into_iter().flat_map(|message| [&message.from, &message.to]);
         self.peers.extend(ends.filter(|end| **end != step.server).cloned());
         self.members.extend(step.state.members.iter().flatten().cloned());
         self.all.extend(step.state.voted_for.clone().flatten());
+        self.all.extend(step.state.next_index.iter().map(|(peer, _)| peer.clone()));
     }
-}
-
-fn own_vote(step: &Observation) -> Option<&String> {
-    step.state.voted_for.as_ref()?.as_ref().filter(|_| step.event == ObservedEvent::TimedOut)
 }
 
 /// Returns whether the meaning of a step depends on what its own server is called.
@@ -64,7 +61,6 @@ fn depends_on_names(step: &Observation) -> bool {
     step.event.message().is_some()
         || !step.state.members.is_empty()
         || !step.state.next_index.is_empty()
-        || own_vote(step).is_some()
 }
 
 /// A file, and the name that its server gets.
@@ -80,19 +76,19 @@ impl NamedFile<'_> {
         self.mentions.authors.iter().all(|author| *author == self.server)
     }
 
-    /// Returns whether the file's own lines show the name, as an author or as a candidate's vote.
+    /// Returns whether the file's own lines show the name, in `server` or in another field.
     fn shows_name(&self) -> bool {
-        let Mentions { authors, own_votes, .. } = self.mentions;
-        let evidence = if authors.is_empty() { own_votes } else { authors };
+        let Mentions { authors, own_names, .. } = self.mentions;
+        let evidence = if authors.is_empty() { own_names } else { authors };
         evidence.iter().eq([&self.server])
     }
 
     /// Returns whether the file's own lines suggest that its server has another name.
     fn contradicts_name(&self) -> bool {
-        let Mentions { own_votes, peers, members, .. } = self.mentions;
+        let Mentions { own_names, peers, members, .. } = self.mentions;
         let is_no_member = !members.is_empty() && !members.contains(&self.server);
         !self.shows_name()
-            && (!own_votes.is_empty() || peers.contains(&self.server) || is_no_member)
+            && (!own_names.is_empty() || peers.contains(&self.server) || is_no_member)
     }
 }
 
@@ -138,9 +134,9 @@ impl<'a> Evidence<'a> {
             };
             is_used && !mentions.peers.contains(server)
         };
-        let fits_votes = mentions.own_votes.is_empty() || own.shows_name();
+        let fits_own_names = mentions.own_names.is_empty() || own.shows_name();
         let has_namesake = self.files.iter().filter(|other| other.server == *server).count() > 1;
-        file.is_whole_log() && fits_lines && fits_votes && !has_namesake
+        file.is_whole_log() && fits_lines && fits_own_names && !has_namesake
     }
 
     /// Returns whether the lines call a file's server by the name that it gets.
@@ -216,8 +212,9 @@ impl Naming {
         if is_unnamed {
             // The sample was only the start of the file, so a later line can still contradict the name.
             let is_to_itself = step.event.message().is_some_and(|sent| sent.from == sent.to);
-            let votes_for_another = own_vote(step).is_some_and(|vote| *vote != step.server);
-            file.is_one_servers &= !votes_for_another && (file.has_server_name || !is_to_itself);
+            let has_other_name =
+                content.metadata.own_name.as_ref().is_some_and(|own| *own != step.server);
+            file.is_one_servers &= !has_other_name && (file.has_server_name || !is_to_itself);
             let is_unconfirmed = !file.is_name_confirmed || is_to_itself && !file.is_name_shown;
             self.is_ambiguous |= file.is_one_servers && is_unconfirmed;
         }

@@ -893,3 +893,29 @@ fn a_line_contradicts_its_files_name_however_late_it_comes() {
         assert!(outcome.summary.violations == 0 && found.contains("file’s name"), "{found}");
     }
 }
+
+#[test]
+fn every_field_that_names_a_steps_own_server_can_contradict_the_files_name() {
+    let heartbeat = json!({ "type": "AppendEntries", "term": 5 });
+    for (server, count) in [(2, "1"), (3, "0")] {
+        for mut step in [
+            json!({ "event": "candidate", "votedFor": server }),
+            json!({ "event": "leader", "votedFor": server }),
+            json!({ "event": "receive", "from": 1, "to": server, "message": heartbeat }),
+            json!({ "event": "send", "from": server, "to": 1, "message": heartbeat }),
+        ] {
+            step["term"] = 5.into();
+            let log = format!("{step}\n{}\n", json!({ "event": "state", "term": 4 }));
+            assert_verdict(None, &[("node2.log", log.as_bytes())], count, &log);
+        }
+    }
+}
+
+#[test]
+fn next_index_shows_that_the_servers_are_numbered() {
+    for next in [json!({ "1": 2, "2": 0, "3": 2 }), json!([2, 2, 0])] {
+        let leader = json!({ "event": "leader", "term": 2, "log": [1], "nextIndex": next });
+        let log = format!("{}\n{leader}\n", json!({ "event": "candidate", "term": 2, "log": [1] }));
+        assert_eq!(check(reader(None), &[("node2.log", log.as_bytes())]).1, "");
+    }
+}
