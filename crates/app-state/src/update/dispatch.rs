@@ -30,7 +30,8 @@ impl AppState {
         let was_playing = self.is_playing();
         match action.into() {
             Action::Run(Deferred { action: RunAction::Mirror(mirrored), .. }) => {
-                self = Self::clone(&mirrored)
+                self = Self::clone(&mirrored);
+                scenes::keep_within_recording(&mut self);
             }
             action if self.room.is_standby() && action.needs_conductor() => {
                 queue(&mut self, action)

@@ -68,8 +68,9 @@ impl TwoTabs {
         // A follower's running clock never passes the conductor's.
         let until = tab.room().presenter_time().expect("the page follows the conductor");
         let finish = tab.playback().animation().map(|it| ClockAction::FinishStep(it.number));
-        self.tabs[other] =
-            finish.into_iter().fold(tab, AppState::after).after(ClockAction::Tick(until));
+        // Like the page, a paused tab gets no tick.
+        let tick = tab.is_playing().then_some(ClockAction::Tick(until));
+        self.tabs[other] = finish.into_iter().chain(tick).fold(tab, AppState::after);
     }
 
     #[track_caller]
