@@ -149,6 +149,10 @@ pub fn play(script: &str, mut outputs: Outputs<'_>) -> Result<(), StopReason> {
     runner.check_reachable().map_err(|sentence| {
         StopReason::ScriptError(script::Error { line: last_line, message: sentence })
     })?;
+    // The page also refuses a lesson whose sample solution misses its goal or exceeds its limits.
+    if let Ok(lesson) = lesson::read("lesson", script) {
+        lesson.check().map_err(StopReason::ScriptError)?;
+    }
     outputs.trace_writer.map_or(Ok(()), |mut trace_writer| trace_writer.flush())
 }
 

@@ -63,6 +63,21 @@ fn every_shell_example_runs() {
     }
 }
 
+#[test]
+fn the_example_challenge_plays_only_with_its_whole_solution() {
+    let is_challenge =
+        |block: &&CodeBlock| block.page() == "lessons.md" && block.text.contains("\ngoal ");
+    let (blocks, dir) = (blocks(), TempDir::new("challenge"));
+    let example = blocks.iter().find(is_challenge).expect("the manual has a challenge");
+    let commands: Vec<&str> = example.text.lines().collect();
+    for (commands, code) in [(&commands[..], 0), (&commands[..commands.len() - 1], 1)] {
+        let front = "---\ntitle: T\nsummary: S\nminutes: 1\norder: 1\n---";
+        let lesson = format!("{front}\n\nTry it.\n\n```raft\n{}\n```\n", commands.join("\n"));
+        fs::write(dir.0.join("lesson.md"), lesson).expect("the folder is writable");
+        run(&dir, &example.location, "raft-workshop play lesson.md", code);
+    }
+}
+
 fn checkout() -> TempDir {
     let dir = TempDir::new("readme");
     let examples = concat!(env!("CARGO_MANIFEST_DIR"), "/../examples");
