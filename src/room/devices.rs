@@ -114,7 +114,7 @@ fn PresenterLink(props: &PresenterLinkProps) -> Html {
                 <div class="panel-row">
                     <Button name={shared.text(key!("share-copy"))} {onclick} />
                     <input class="share-link" type="text" readonly=true value={props.link.clone()}
-                        aria-label={shared.text(key!("share-link"))} onfocus={select_all} />
+                        aria-label={shared.text(key!("room-device-link"))} onfocus={select_all} />
                 </div>
                 <p role="status">{ status.map(|key| shared.text(key)) }</p>
             </div>

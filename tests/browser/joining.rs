@@ -122,13 +122,8 @@ fn a_failed_download_of_the_games_is_silent_and_is_retried() {
     phone.browser_errors();
 }
 
-#[test]
-fn a_latecomer_sees_no_cluster_while_the_games_are_on_their_way() {
-    let host = RoomHost::start();
-    let (presenter, code) = open_room(&host, "seed=7");
-    let _first = join(&host, &code, "Ann");
-    wait_for_participants(&presenter, 1);
-    start(&presenter, titles()[1]);
+/// Joins a room, and holds back the download of the games until `releaseGames` is called.
+fn join_without_games(host: &RoomHost, code: &str) -> Page {
     let phone = Page::visit(&host.url, PHONE, &format!("lang=en&room={code}"));
     phone.script::<()>(
         "const ask = fetch;
@@ -137,11 +132,34 @@ fn a_latecomer_sees_no_cluster_while_the_games_are_on_their_way() {
              ? released.then(() => ask(what, how)) : ask(what, how);",
         &[],
     );
-    let phone = enter_room(phone, "Bob");
+    enter_room(phone, "Bob")
+}
+
+#[test]
+fn a_latecomer_sees_no_cluster_while_the_games_are_on_their_way() {
+    let host = RoomHost::start();
+    let (presenter, code) = open_room(&host, "seed=7");
+    let _first = join(&host, &code, "Ann");
+    wait_for_participants(&presenter, 1);
+    start(&presenter, titles()[1]);
+    let phone = join_without_games(&host, &code);
     phone.until("the phone waits", |page| page.body().contains(t!("deferred-loading")));
     assert!(
         !phone.script::<bool>("return document.querySelector('.stage').checkVisibility();", &[])
     );
     phone.script::<()>("releaseGames();", &[]);
     phone.until("the game is shown", |page| page.count(".phone[data-screen]") == 1);
+}
+
+#[test]
+fn a_challenge_says_that_it_is_loading_until_the_games_arrive() {
+    let host = RoomHost::start();
+    let (presenter, code) = open_room(&host, "seed=7&lesson=challenges");
+    let phone = join_without_games(&host, &code);
+    wait_for_participants(&presenter, 1);
+    presenter.click(t!("room-back-to-stage"));
+    phone.click(t!("room-try"));
+    phone.until("the phone waits", |page| page.body().contains(t!("deferred-loading")));
+    phone.script::<()>("releaseGames();", &[]);
+    phone.until("the challenge is shown", |page| page.count(".deferred") == 0);
 }

@@ -64,12 +64,15 @@ pub struct LoadErrorProps {
 #[component]
 pub fn LoadError(props: &LoadErrorProps) -> Html {
     let shared = use_shared();
-    if use_context::<DeferredState>().is_none_or(|it| it.status != Status::Failed) {
+    let Some(DeferredState { code, status: Status::Failed }) = use_context::<DeferredState>()
+    else {
         return html! {};
-    }
+    };
+    // A participant already has the code that sends their answers.
+    let error = if code.is_some() { key!("deferred-incomplete") } else { key!("deferred-missing") };
     html! {
         <div class="deferred" role="alert">
-            <p>{ shared.text(key!("deferred-missing")) }</p>
+            <p>{ shared.text(error) }</p>
             <Button class="main" name={shared.text(key!("deferred-again"))} onclick={props.fetch.clone()} />
         </div>
     }

@@ -199,9 +199,11 @@ impl Part {
             | Self::PlanOverview(_)
             | Self::PrintView(_) => true,
             Self::ParticipantSeat(state) => state.playback().prompt().is_some(),
+            // A participant can attempt a challenge before the games have loaded.
+            Self::Lesson(state) => state.lessons().is_open(),
             Self::Walkthrough(state) => state.ui().searched_rules().is_some(),
             Self::Panel(state) => state.ui().panel().is_some_and(|panel| !panel.covers_stage()),
-            // The user cannot open a lesson, act as a server or run a script until the deferred
+            // The user cannot act as a server or run a script until the deferred
             // code has loaded.
             Self::Projector(_)
             | Self::Participant(_)
@@ -209,7 +211,6 @@ impl Part {
             | Self::Tools(_)
             | Self::UnsavedWarning
             | Self::FromHere(_)
-            | Self::Lesson(_)
             | Self::Roles(_)
             | Self::SeatBar(_)
             | Self::SeatPanel(_)

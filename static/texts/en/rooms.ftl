@@ -63,6 +63,7 @@ room-end = End room
 room-add-device = Second device
 room-device = Your device { $number }
 room-device-qr = Scan to present from another device
+room-device-link = Link to present from another device
 room-device-help = Scan this with your tablet or phone to control the room from there too. Keep the link private: the first device to open it becomes a presenter. It works once, and only while it is on screen.
 room-has-differed = was out of sync
 room-answered = { $answered } of { $people } answered

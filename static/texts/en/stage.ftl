@@ -285,4 +285,5 @@ number-seconds = { $seconds } s
 deferred-loading = Loading the rest of the page…
 deferred-needed = This part of the page has not loaded yet
 deferred-missing = Part of the page could not be loaded. The panels and lessons are unavailable, and the run is not saved. Check your connection and any content blocker, then try again.
+deferred-incomplete = Part of the page could not be loaded. Check your connection and any content blocker, then try again.
 deferred-again = Try again

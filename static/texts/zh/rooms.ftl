@@ -53,6 +53,7 @@ room-end = 结束房间
 room-add-device = 第二台设备
 room-device = 你的设备 { $number }
 room-device-qr = 扫码后可用另一台设备主持
+room-device-link = 从另一台设备演示的链接
 room-device-help = 用平板或手机扫码，即可同时在该设备上控制房间。请勿泄露链接：第一个打开它的设备将获得主持权限。链接只能使用一次，且仅在显示期间有效。
 room-has-differed = 曾不同步
 room-answered = 已作答 { $answered } / { $people } 人

@@ -266,4 +266,5 @@ number-seconds = { $seconds } s
 deferred-loading = 正在加载页面的其余部分…
 deferred-needed = 页面的这一部分尚未加载
 deferred-missing = 页面的一部分加载失败。面板和课程不可用，运行记录也不会保存。请检查网络连接和内容拦截器后重试。
+deferred-incomplete = 页面的一部分加载失败。请检查网络连接和内容拦截器后重试。
 deferred-again = 重试
