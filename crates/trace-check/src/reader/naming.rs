@@ -7,7 +7,7 @@
 use std::collections::BTreeSet;
 
 use crate::format::{FileName, LineContent, UNNAMED, word};
-use crate::model::observation::{Observation, ObservedRpc};
+use crate::model::observation::{Observation, ObservedEvent, ObservedRpc};
 
 /// The servers that the first steps of a file mention.
 #[derive(Default)]
@@ -79,16 +79,18 @@ impl NamedFile<'_> {
     /// Returns whether the file's own lines show the name, in `server` or in another field.
     fn shows_name(&self) -> bool {
         let Mentions { authors, own_names, .. } = self.mentions;
-        let evidence = if authors.is_empty() { own_names } else { authors };
-        evidence.iter().eq([&self.server])
+        authors.union(own_names).eq([&self.server])
     }
 
-    /// Returns whether the file's own lines suggest that its server has another name.
+    /// Returns whether a line gives the server another name, or has it send a message to itself.
     fn contradicts_name(&self) -> bool {
-        let Mentions { own_names, peers, members, .. } = self.mentions;
-        let is_no_member = !members.is_empty() && !members.contains(&self.server);
-        !self.shows_name()
-            && (!own_names.is_empty() || peers.contains(&self.server) || is_no_member)
+        let Mentions { own_names, peers, .. } = self.mentions;
+        peers.contains(&self.server) || own_names.iter().any(|own| *own != self.server)
+    }
+
+    /// Returns whether the file's `members` lack the name.
+    fn is_no_member(&self) -> bool {
+        !self.mentions.members.is_empty() && !self.mentions.members.contains(&self.server)
     }
 }
 
@@ -119,24 +121,19 @@ impl<'a> Evidence<'a> {
     /// Returns whether a file holds the lines of one server, which has no other file.
     fn is_one_servers(&self, own: &NamedFile) -> bool {
         let NamedFile { file, mentions, server } = own;
-        if file.is_named_like_a_server() && !mentions.authors.is_empty() {
-            return true;
-        }
         let fits_lines = if file.is_named_like_a_server() {
             let is_spelled_alike = |mention: &String| word(mention) == word(server);
             mentions.all.is_empty() || mentions.all.iter().any(is_spelled_alike)
         } else {
             // Any other name may be that of a run or a part, unless the lines use it. Its number may match a
             // server's by chance, so that takes the server's own lines and another file.
-            let is_used = match server.parse::<u64>() {
+            match server.parse::<u64>() {
                 Ok(_) => own.shows_name() && self.files.len() > 1,
                 Err(_) => self.mentioned.contains(server),
-            };
-            is_used && !mentions.peers.contains(server)
+            }
         };
-        let fits_own_names = mentions.own_names.is_empty() || own.shows_name();
         let has_namesake = self.files.iter().filter(|other| other.server == *server).count() > 1;
-        file.is_whole_log() && fits_lines && fits_own_names && !has_namesake
+        file.is_whole_log() && fits_lines && !own.contradicts_name() && !has_namesake
     }
 
     /// Returns whether the lines call a file's server by the name that it gets.
@@ -144,7 +141,7 @@ impl<'a> Evidence<'a> {
         if own.shows_name() {
             return true;
         }
-        if self.unnamed().any(NamedFile::contradicts_name) {
+        if self.unnamed().any(|file| file.contradicts_name() || file.is_no_member()) {
             return false;
         }
         let is_named_alike = |other: &NamedFile| {
@@ -169,8 +166,6 @@ struct FileServer {
     /// The server of the lines without one. There is none if a line names another server.
     name: Option<String>,
     is_one_servers: bool,
-    /// Whether the file's name is one such as `node3`.
-    has_server_name: bool,
     is_name_shown: bool,
     is_name_confirmed: bool,
 }
@@ -180,6 +175,7 @@ pub(super) struct Naming {
     files: Vec<FileServer>,
     /// Whether the lines may call one of them by another name.
     is_ambiguous: bool,
+    is_complete: bool,
 }
 
 impl Naming {
@@ -188,7 +184,6 @@ impl Naming {
         let judge = |file: &NamedFile| FileServer {
             name: file.has_one_author().then(|| file.server.clone()),
             is_one_servers: evidence.is_one_servers(file),
-            has_server_name: file.file.is_named_like_a_server(),
             is_name_shown: file.shows_name(),
             // A file whose steps begin after the sample has added nothing to the evidence.
             is_name_confirmed: (file.mentions.has_unnamed_step || file.shows_name())
@@ -197,7 +192,7 @@ impl Naming {
         let is_ambiguous = evidence
             .unnamed()
             .any(|file| evidence.is_one_servers(file) && !evidence.confirms_name(file));
-        Self { files: evidence.files.iter().map(judge).collect(), is_ambiguous }
+        Self { files: evidence.files.iter().map(judge).collect(), is_ambiguous, is_complete: false }
     }
 
     /// Returns the server of a file's lines that do not name one.
@@ -207,6 +202,7 @@ impl Naming {
 
     /// Marks a line of this file as a guess if it depends on a name that is in doubt.
     pub(super) fn mark(&mut self, file: usize, content: &mut LineContent) {
+        self.is_complete |= content.metadata.is_complete;
         let Some(step) = content.observations.first() else { return };
         let (file, is_unnamed) = (&mut self.files[file], content.metadata.is_named_after_file);
         if is_unnamed {
@@ -214,11 +210,13 @@ impl Naming {
             let is_to_itself = step.event.message().is_some_and(|sent| sent.from == sent.to);
             let has_other_name =
                 content.metadata.own_name.as_ref().is_some_and(|own| *own != step.server);
-            file.is_one_servers &= !has_other_name && (file.has_server_name || !is_to_itself);
-            let is_unconfirmed = !file.is_name_confirmed || is_to_itself && !file.is_name_shown;
-            self.is_ambiguous |= file.is_one_servers && is_unconfirmed;
+            file.is_one_servers &= !has_other_name && !is_to_itself;
+            self.is_ambiguous |= file.is_one_servers && !file.is_name_confirmed;
         }
-        if is_unnamed && !file.is_one_servers || self.is_ambiguous && depends_on_names(step) {
+        // In a complete trace, the checker fills in a candidate's vote for itself.
+        let assumes_vote = self.is_complete && step.event == ObservedEvent::TimedOut;
+        let is_author_guessed = !file.is_one_servers || assumes_vote && !file.is_name_shown;
+        if is_unnamed && is_author_guessed || self.is_ambiguous && depends_on_names(step) {
             content.metadata.guess = Some(FileName::guess());
         }
     }

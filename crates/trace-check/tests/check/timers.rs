@@ -73,6 +73,8 @@ fn a_candidate_keeps_its_role_through_lines_that_omit_it() {
 #[test]
 fn the_indexes_of_a_next_index_array_are_server_names() {
     let wins = |fields| violations(&wins_after("candidate", fields));
-    assert_eq!(wins(r#""log":[1],"nextIndex":[2,0,2]"#), []);
-    assert_eq!(wins(r#""log":[1],"nextIndex":[2,0,7]"#), [(3, "next-index")]);
+    assert_eq!(wins(r#""log":[1],"nextIndex":[2,0,2],"members":[0,1,2]"#), []);
+    assert_eq!(wins(r#""log":[1],"nextIndex":[2,0,7],"members":[0,1,2]"#), [(3, "next-index")]);
+    assert_eq!(wins(r#""log":[1],"nextIndex":[0,2,2,2],"members":[1,2,3]"#), []);
+    assert_eq!(wins(r#""log":[1],"nextIndex":[0,2,2]"#), []);
 }

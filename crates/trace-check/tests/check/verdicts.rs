@@ -919,3 +919,27 @@ fn next_index_shows_that_the_servers_are_numbered() {
         assert_eq!(check(reader(None), &[("node2.log", log.as_bytes())]).1, "");
     }
 }
+
+#[test]
+fn no_other_line_outweighs_one_that_contradicts_the_files_name() {
+    let request = r#""event":"receive","from":2,"message":{"type":"RequestVote","term":5}"#;
+    for first in [r#""server":2,"event":"state""#, r#""event":"candidate","votedFor":2"#] {
+        for last in [request, r#""event":"leader","votedFor":1"#] {
+            let steps = [(first, 5), (r#""event":"state""#, 4), (last, 5)];
+            let log =
+                steps.map(|(fields, term)| format!("{{{fields},\"term\":{term}}}\n")).concat();
+            assert_verdict(None, &[("node2.log", log.as_bytes())], "0", &log);
+        }
+    }
+}
+
+#[test]
+fn a_files_name_does_not_fill_in_a_vote() {
+    for vote in [0, 8001] {
+        let boot = json!({ "complete": true, "event": "restart", "term": 0, "votedFor": null });
+        let election = json!({ "event": "candidate", "term": 1 });
+        let restart = json!({ "event": "restart", "term": 1, "votedFor": vote });
+        let log = format!("{boot}\n{election}\n{restart}\n");
+        assert_verdict(None, &[("node1.log", log.as_bytes())], "0", &log);
+    }
+}

@@ -245,6 +245,16 @@ impl CheckedStep<'_> {
             && self.before.last_known.role == Some(ObservedRole::Candidate)
     }
 
+    /// Returns a new leader's `nextIndex` for each peer. An array has a position 0 even if the servers
+    /// are numbered from 1, so the values count only once a line has shown a server 0.
+    pub(crate) fn initial_next_index(&self) -> &[(String, u64)] {
+        let memberships = self.before.last_known.members.iter().chain(&self.after.members);
+        let has_server_0 =
+            memberships.chain([&self.cluster.names]).any(|names| names.contains("0"));
+        let has_position_0 = self.after.next_index.iter().any(|(peer, _)| peer == "0");
+        if has_position_0 && !has_server_0 { &[] } else { &self.after.next_index }
+    }
+
     /// Returns whether the server is missing from the membership reported before or after the step.
     pub(crate) fn is_non_member(&self) -> bool {
         [&self.before.last_known.members, &self.after.members]
