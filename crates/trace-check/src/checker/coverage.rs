@@ -293,8 +293,13 @@ pub(super) const RESTART_LOG: Needs = needs("restart, log (2×)", |step| {
 .at(|step| step.is_restart() && step.before.last_known.term > Some(0))
 .reading(&[(MESSAGE | TERM | LOG, always), (RPC_TERM | RPC_LOG, has_ack)]);
 pub(super) const NEXT_INDEX: Needs = needs("candidate, leader, log, nextIndex", |step| {
-    Some(step.wins_election() && step.after.log.is_some() && !step.initial_next_index().is_empty())
+    Some(
+        step.wins_election()
+            && step.after.log.is_some()
+            && step.initial_next_index().next().is_some(),
+    )
 })
+.at(|step| step.wins_election() && !step.after.next_index.is_empty())
 .reading(&[(TERM | LOG, may_become_leader)]);
 pub(super) const VOTE_REQUEST: Needs = needs(
     "receive RequestVote, votedFor, log, message.lastLogIndex, message.lastLogTerm",

@@ -567,8 +567,7 @@ fn next_index(step: &CheckedStep) -> Option<TraceReason> {
     let has_no_op = log.last().is_none_or(|last| Some(last.term) == step.term());
     let next = log.last_index() + 1;
     let allowed = next - u64::from(has_no_op)..=next;
-    let (other, reported) =
-        step.initial_next_index().iter().find(|(_, next)| !allowed.contains(next))?;
+    let (other, reported) = step.initial_next_index().find(|(_, next)| !allowed.contains(next))?;
     let reason = TraceReason::new(key!("trace-next-index-kept")).with("other", other.as_str());
     Some(reason.with("actual", *reported).with("expected", next))
 }

@@ -92,6 +92,8 @@ pub(crate) struct LineMetadata {
     pub(crate) unaddressed_snapshot_rpc: Option<ObservedRpc>,
     /// Whether the line lists the log's entries, rather than only its last index and term.
     pub(crate) lists_entries: bool,
+    /// Whether `nextIndex` is an array, whose positions need not all be servers.
+    pub(crate) has_next_index_array: bool,
     /// Whether the server starts a round of pre-vote.
     pub(crate) starts_pre_vote: bool,
     /// Whether the line is an `append` event.

@@ -7,7 +7,7 @@
 use std::collections::BTreeSet;
 
 use crate::format::{FileName, LineContent, UNNAMED, word};
-use crate::model::observation::{Observation, ObservedEvent, ObservedRpc};
+use crate::model::observation::{Observation, ObservedEvent, ObservedMessage, ObservedRpc};
 
 /// The servers that the first steps of a file mention.
 #[derive(Default)]
@@ -41,19 +41,29 @@ impl Mentions {
         mentions
     }
 
+    /// Returns whether a step is by, from or to this server, or has it among its members.
+    pub(super) fn shows_server(&self, name: &str) -> bool {
+        [&self.authors, &self.peers, &self.members].iter().any(|names| names.contains(name))
+    }
+
     fn add(&mut self, step: &Observation) {
         match step.server == UNNAMED {
             true => self.has_unnamed_step = true,
             false => _ = self.authors.insert(step.server.clone()),
         }
         // A message that Raft does not define may come from a client.
-        let message = step.event.message().filter(|message| message.rpc != ObservedRpc::Other);
+        let message = own_message(step).filter(|message| message.rpc != ObservedRpc::Other);
         let ends = message.into_iter().flat_map(|message| [&message.from, &message.to]);
         self.peers.extend(ends.filter(|end| **end != step.server).cloned());
         self.members.extend(step.state.members.iter().flatten().cloned());
         self.all.extend(step.state.voted_for.clone().flatten());
         self.all.extend(step.state.next_index.iter().map(|(peer, _)| peer.clone()));
     }
+}
+
+/// Returns the message that a step sends or receives. A dropped one may be between any two servers.
+fn own_message(step: &Observation) -> Option<&ObservedMessage> {
+    step.event.message().filter(|_| !matches!(step.event, ObservedEvent::Lost(_)))
 }
 
 /// Returns whether the meaning of a step depends on what its own server is called.
@@ -207,7 +217,7 @@ impl Naming {
         let (file, is_unnamed) = (&mut self.files[file], content.metadata.is_named_after_file);
         if is_unnamed {
             // The sample was only the start of the file, so a later line can still contradict the name.
-            let is_to_itself = step.event.message().is_some_and(|sent| sent.from == sent.to);
+            let is_to_itself = own_message(step).is_some_and(|message| message.from == message.to);
             let has_other_name =
                 content.metadata.own_name.as_ref().is_some_and(|own| *own != step.server);
             file.is_one_servers &= !has_other_name && !is_to_itself;

@@ -245,14 +245,21 @@ impl CheckedStep<'_> {
             && self.before.last_known.role == Some(ObservedRole::Candidate)
     }
 
-    /// Returns a new leader's `nextIndex` for each peer. An array has a position 0 even if the servers
-    /// are numbered from 1, so the values count only once a line has shown a server 0.
-    pub(crate) fn initial_next_index(&self) -> &[(String, u64)] {
-        let memberships = self.before.last_known.members.iter().chain(&self.after.members);
-        let has_server_0 =
-            memberships.chain([&self.cluster.names]).any(|names| names.contains("0"));
-        let has_position_0 = self.after.next_index.iter().any(|(peer, _)| peer == "0");
-        if has_position_0 && !has_server_0 { &[] } else { &self.after.next_index }
+    /// Returns a new leader's `nextIndex` for each peer. A position in an array stands for a peer only if
+    /// a line has shown a server 0, and that peer is a member or, without `members`, has been shown too.
+    pub(crate) fn initial_next_index(&self) -> impl Iterator<Item = &(String, u64)> {
+        let reported = [&self.after.members, &self.before.last_known.members];
+        let memberships = reported.into_iter().find(|sets| !sets.is_empty());
+        let is_member = move |name: &str| match memberships {
+            Some(sets) => sets.iter().any(|members| members.contains(name)),
+            None => self.cluster.names.contains(name),
+        };
+        let counts_from_0 = is_member("0") || self.cluster.names.contains("0");
+        let is_array = self.cluster.line.has_next_index_array;
+        self.after
+            .next_index
+            .iter()
+            .filter(move |(peer, _)| !is_array || counts_from_0 && is_member(peer))
     }
 
     /// Returns whether the server is missing from the membership reported before or after the step.
