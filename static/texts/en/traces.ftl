@@ -361,7 +361,6 @@ trace-reversed-large = the file lists its newest line first, and reversing it ne
 trace-lines-omitted = lines were left out here, so the steps right after this point are only partly checked
 trace-line-incomplete = it is incomplete or names no server
 trace-server-guessed = this line violates `{ $rule }` only if a file’s name identifies the server of its lines. Log the server’s name in each line, or give each server a file of its own, named like `node2.log`
-trace-vote-guessed = this line violates `{ $rule }` only if `votedFor` 0 is a vote for a server 0, which no earlier line shows. Log no vote as null, or log `members`
 trace-recovery-guessed = this line violates `{ $rule }` only if no recovery separates the servers, and the logs do not show which of them took part in one. Give each server’s whole log, in one file and in order
 trace-dates-guessed = this line violates `{ $rule }` only if the lines were put in the right order, which their timestamps leave open. Write the times like 2025-01-31T10:00:00Z, or give each server’s lines in one file and in order
 trace-address-shared = this line violates `{ $rule }` only if its servers are in one cluster, but one address appears with two node IDs. Check each cluster’s logs separately

@@ -335,7 +335,6 @@ trace-reversed-large = 文件把最新的行排在最前，倒序读取所需内
 trace-lines-omitted = 此处省略了一些行，因此紧随其后的步骤只检查了一部分
 trace-line-incomplete = 它不完整或没有指明服务器
 trace-server-guessed = 只有当文件名确实表示写下其中各行的服务器时，这一行才违反 `{ $rule }`。请在每一行记录服务器名称，或为每台服务器使用单独的文件，命名如 `node2.log`
-trace-vote-guessed = 只有当 `votedFor` 为 0 表示投票给服务器 0 时，这一行才违反 `{ $rule }`，但之前的行中没有这台服务器。请用 null 表示未投票，或记录 `members`
 trace-recovery-guessed = 只有当这些服务器没有被一次集群恢复分开时，这一行才违反 `{ $rule }`，但日志没有表明哪些服务器参与了恢复。请提供每台服务器的完整日志，按顺序放在一个文件中
 trace-dates-guessed = 只有当各行的顺序正确时，这一行才违反 `{ $rule }`，但时间戳无法确定顺序。请把时间写成 2025-01-31T10:00:00Z 的形式，或把每台服务器的各行按顺序放在一个文件中
 trace-address-shared = 只有当这些服务器属于同一个集群时，这一行才违反 `{ $rule }`，但同一个地址对应了两个节点 ID。请分别检查每个集群的日志

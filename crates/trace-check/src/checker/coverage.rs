@@ -296,7 +296,7 @@ pub(super) const NEXT_INDEX: Needs = needs("candidate, leader, log, nextIndex", 
     Some(
         step.wins_election()
             && step.after.log.is_some()
-            && step.initial_next_index().next().is_some(),
+            && step.initial_next_index().count() == step.after.next_index.len().max(1),
     )
 })
 .at(|step| step.wins_election() && !step.after.next_index.is_empty())

@@ -6,7 +6,6 @@ mod file;
 mod leftovers;
 mod naming;
 mod order;
-mod server_zero;
 
 use std::cell::Cell;
 use std::collections::{BTreeSet, VecDeque};
@@ -21,7 +20,6 @@ use self::file::FileLines;
 pub use self::file::{SNIFF_BYTES, decode_prefix, is_known};
 use self::naming::Naming;
 use self::order::{Duplicates, Parts, TimedEvent};
-use self::server_zero::ServerZero;
 use crate::format::{
     FileName, LineContent, LineOrigin, Notice, ParsedLine, PatternSet, Recovery, is_doubtful_path,
 };
@@ -102,8 +100,6 @@ impl TraceReader {
         for (index, source) in sources.iter_mut().enumerate() {
             source.lines.set_default_server(naming.server_of(index));
         }
-        let is_shown = sources.iter().any(|source| source.lines.mentions.shows_server("0"));
-        let server_zero = ServerZero { is_shown };
         // A timestamp without a year or a date takes them from one that has them, if there is one.
         let starts = || sources.iter().filter_map(|source: &Source| source.lines.start.as_ref());
         let start = starts().find(|(_, is_absolute)| *is_absolute).or_else(|| starts().next());
@@ -119,7 +115,6 @@ impl TraceReader {
         Ok(TraceLines {
             sources,
             naming,
-            server_zero,
             duplicates,
             parts,
             clusters,
@@ -251,7 +246,6 @@ impl<'a> Source<'a> {
 pub(crate) struct TraceLines<'a> {
     sources: Vec<Source<'a>>,
     naming: Naming,
-    server_zero: ServerZero,
     duplicates: Duplicates,
     parts: Parts,
     clusters: Clusters,
@@ -284,7 +278,6 @@ impl TraceLines<'_> {
         let mut line = self.earliest()?.or_else(|| self.unused_patterns());
         if let Some((origin, content)) = &mut line {
             self.naming.mark(origin.file, content);
-            self.server_zero.mark(content);
             content.metadata.options = self.options.or(content.metadata.options);
             content.metadata.expects_etcd |= self.expects_etcd;
         }

@@ -41,11 +41,6 @@ impl Mentions {
         mentions
     }
 
-    /// Returns whether a step is by, from or to this server, or has it among its members.
-    pub(super) fn shows_server(&self, name: &str) -> bool {
-        [&self.authors, &self.peers, &self.members].iter().any(|names| names.contains(name))
-    }
-
     fn add(&mut self, step: &Observation) {
         match step.server == UNNAMED {
             true => self.has_unnamed_step = true,

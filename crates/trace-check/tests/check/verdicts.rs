@@ -951,15 +951,3 @@ fn a_dropped_message_does_not_contradict_the_files_name() {
         {"event":"restart","term":4,"votedFor":null}"#;
     assert_verdict(None, &[("node1.log", log)], "1", "a lost vote");
 }
-
-#[test]
-fn a_vote_for_0_may_be_no_vote_until_a_line_shows_that_server() {
-    for (other, is_proven) in [(0, true), (3, false)] {
-        let steps = [(other, other), (1, 0), (1, 2)].map(|(server, vote)| {
-            json!({ "server": server, "event": "state", "term": 1, "votedFor": vote }).to_string()
-        });
-        let found = findings(None, &[&steps.join("\n")]);
-        assert!(found.contains("vote-once"), "{found}");
-        assert_eq!(found.contains("ambiguous-input"), !is_proven, "{found}");
-    }
-}
