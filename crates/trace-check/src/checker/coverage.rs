@@ -293,13 +293,11 @@ pub(super) const RESTART_LOG: Needs = needs("restart, log (2×)", |step| {
 .at(|step| step.is_restart() && step.before.last_known.term > Some(0))
 .reading(&[(MESSAGE | TERM | LOG, always), (RPC_TERM | RPC_LOG, has_ack)]);
 pub(super) const NEXT_INDEX: Needs = needs("candidate, leader, log, nextIndex", |step| {
-    Some(
-        step.wins_election()
-            && step.after.log.is_some()
-            && step.initial_next_index().count() == step.after.next_index.len().max(1),
-    )
+    let peers = step.initial_next_index().count();
+    let has_all_peers = peers == step.after.next_index.len() || !step.memberships().is_empty();
+    Some(step.wins_election() && step.after.log.is_some() && peers > 0 && has_all_peers)
 })
-.at(|step| step.wins_election() && !step.after.next_index.is_empty())
+.at(|step| step.wins_election())
 .reading(&[(TERM | LOG, may_become_leader)]);
 pub(super) const VOTE_REQUEST: Needs = needs(
     "receive RequestVote, votedFor, log, message.lastLogIndex, message.lastLogTerm",

@@ -462,9 +462,12 @@ impl Step<'_> {
     fn observation(&self, role: Option<ObservedRole>) -> Option<Observation> {
         let server = self.server.to_owned();
         if self.kind == "drop" {
-            // A dropped message may be logged by the test network, which does not know the server's
-            // state.
-            let event = ObservedEvent::Lost(self.message()?);
+            // A dropped message may be logged by the test network, which is no server and does not know
+            // the servers' state. The step then belongs to the sender.
+            let message = self.message()?;
+            let is_by_network = self.fields.json("server").is_some() && server != message.to;
+            let server = if is_by_network { message.from.clone() } else { server };
+            let event = ObservedEvent::Lost(message);
             return Some(Observation { server, event, state: ObservedState::default() });
         }
         Some(Observation {
@@ -642,6 +645,12 @@ impl Step<'_> {
             }
         };
         let others = all.into_iter().filter(|(name, _)| name != self.server);
-        others.filter_map(|(name, next)| Some((name, integer(next)?))).collect()
+        let index = |next: &Value| {
+            integer(next).or_else(|| {
+                self.warn("nextIndex", next, key!("trace-value-next-index"));
+                None
+            })
+        };
+        others.filter_map(|(name, next)| Some((name, index(next)?))).collect()
     }
 }

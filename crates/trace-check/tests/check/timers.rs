@@ -79,5 +79,6 @@ fn the_indexes_of_a_next_index_array_are_server_names() {
     assert_eq!(wins(r#""log":[1],"nextIndex":[0,2,2]"#), []);
     assert_eq!(wins(r#""log":[1],"nextIndex":[2,2,2,0,0],"members":[0,1,2]"#), []);
     assert_eq!(wins(r#""log":[1],"nextIndex":[7,2,2,0],"members":[0,1,2]"#), [(3, "next-index")]);
+    assert_eq!(wins(r#""log":[1],"nextIndex":{"0":0,"2":2,"4":1},"members":[1,2,3]"#), []);
     assert_eq!(wins(r#""log":[1],"nextIndex":{"0":7}"#), [(3, "next-index")]);
 }

@@ -951,3 +951,20 @@ fn a_dropped_message_does_not_contradict_the_files_name() {
         {"event":"restart","term":4,"votedFor":null}"#;
     assert_verdict(None, &[("node1.log", log)], "1", "a lost vote");
 }
+
+#[test]
+fn the_network_that_logs_a_drop_is_no_voter() {
+    let log = br#"{"server":1,"event":"candidate","term":1}
+        {"server":"net","event":"drop","from":1,"to":3,"message":{"type":"RequestVote","term":1}}
+        {"server":1,"event":"receive","from":2,"message":{"type":"RequestVoteReply","term":1,"voteGranted":true}}
+        {"server":1,"event":"leader","term":1}"#;
+    assert_verdict(None, &[("f", log)], "0", "two votes of three");
+}
+
+#[test]
+fn a_next_index_that_is_no_index_gets_a_warning() {
+    let leader =
+        json!({ "server": 1, "event": "leader", "term": 1, "nextIndex": { "1": -1, "2": -2 } });
+    let found = findings(None, &[&leader.to_string()]);
+    assert!(found.contains("`nextIndex` is -2"), "{found}");
+}

@@ -245,21 +245,27 @@ impl CheckedStep<'_> {
             && self.before.last_known.role == Some(ObservedRole::Candidate)
     }
 
-    /// Returns a new leader's `nextIndex` for each peer. A position in an array stands for a peer only if
-    /// a line has shown a server 0, and that peer is a member or, without `members`, has been shown too.
+    /// Returns a new leader's `nextIndex` for each peer. A key or a position that is not among the
+    /// `members` is unused. Without them, a position needs a server of that number, and a server 0.
     pub(crate) fn initial_next_index(&self) -> impl Iterator<Item = &(String, u64)> {
-        let reported = [&self.after.members, &self.before.last_known.members];
-        let memberships = reported.into_iter().find(|sets| !sets.is_empty());
-        let is_member = move |name: &str| match memberships {
-            Some(sets) => sets.iter().any(|members| members.contains(name)),
-            None => self.cluster.names.contains(name),
-        };
-        let counts_from_0 = is_member("0") || self.cluster.names.contains("0");
+        let (names, memberships) = (&self.cluster.names, self.memberships());
+        let is_member = |name: &str| memberships.iter().any(|members| members.contains(name));
         let is_array = self.cluster.line.has_next_index_array;
-        self.after
-            .next_index
-            .iter()
-            .filter(move |(peer, _)| !is_array || counts_from_0 && is_member(peer))
+        let is_readable = !is_array || is_member("0") || names.contains("0");
+        let is_peer = move |name: &str| match memberships {
+            [] => !is_array || names.contains(name),
+            _ => is_member(name),
+        };
+        self.after.next_index.iter().filter(move |(peer, _)| is_readable && is_peer(peer))
+    }
+
+    /// Returns the `members` that the server has reported last, if any.
+    pub(crate) fn memberships(&self) -> &[BTreeSet<String>] {
+        if self.after.members.is_empty() {
+            &self.before.last_known.members
+        } else {
+            &self.after.members
+        }
     }
 
     /// Returns whether the server is missing from the membership reported before or after the step.
