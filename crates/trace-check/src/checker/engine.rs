@@ -244,6 +244,11 @@ impl TraceChecker {
 
     fn locate_violations(&mut self, observation: &Observation) -> Vec<(Position, TraceViolation)> {
         let Observation { server, event, .. } = observation;
+        // A lost message is no server's step, and its line may be the test network's. Only `raft.tla` can
+        // reject it.
+        if matches!(event, ObservedEvent::Lost(_)) && self.cluster.line.tla_error.is_none() {
+            return Vec::new();
+        }
         self.cluster.register(server, event);
         if matches!(event, ObservedEvent::FreeText { .. }) {
             self.summary.has_clocks = true;

@@ -183,6 +183,12 @@ impl Session {
         if checker.names().len() > known_names && self.names.len() < MAX_NAMES {
             self.names.extend(checker.names().iter().cloned());
         }
+        // The checker skips a lost message, but the viewer draws it.
+        if let ObservedEvent::Lost(lost) = &content.observations[0].event
+            && self.names.len() < MAX_NAMES
+        {
+            self.names.extend([server, &lost.from, &lost.to].map(String::clone));
+        }
         let mut warnings: Vec<_> =
             checker.warnings.drain(..).map(|(kind, reason)| (kind, at, reason)).collect();
         warnings.retain(|(kind, ..)| *kind != UNPROVEN_LOSS || !self.expects_etcd);

@@ -462,12 +462,9 @@ impl Step<'_> {
     fn observation(&self, role: Option<ObservedRole>) -> Option<Observation> {
         let server = self.server.to_owned();
         if self.kind == "drop" {
-            // A dropped message may be logged by the test network, which is no server and does not know
-            // the servers' state. The step then belongs to the sender.
-            let message = self.message()?;
-            let is_by_network = self.fields.json("server").is_some() && server != message.to;
-            let server = if is_by_network { message.from.clone() } else { server };
-            let event = ObservedEvent::Lost(message);
+            // A dropped message may be logged by the test network, which does not know the server's
+            // state.
+            let event = ObservedEvent::Lost(self.message()?);
             return Some(Observation { server, event, state: ObservedState::default() });
         }
         Some(Observation {

@@ -953,12 +953,33 @@ fn a_dropped_message_does_not_contradict_the_files_name() {
 }
 
 #[test]
-fn the_network_that_logs_a_drop_is_no_voter() {
-    let log = br#"{"server":1,"event":"candidate","term":1}
-        {"server":"net","event":"drop","from":1,"to":3,"message":{"type":"RequestVote","term":1}}
+fn no_drop_changes_a_verdict() {
+    let (request, command) =
+        (json!({ "type": "RequestVote", "term": 1 }), json!({ "type": "Put" }));
+    let drops = [
+        json!({ "server": "net", "event": "drop", "from": 2, "to": 3, "message": request }),
+        json!({ "server": "net", "event": "drop", "from": 1, "message": request }),
+        json!({ "server": "net", "event": "drop", "from": "client", "to": 1, "message": command }),
+        json!({ "server": 2, "event": "drop", "to": 1, "message": request }),
+    ];
+    let correct = r#"{"server":3,"event":"restart","term":0}
+        {"server":1,"event":"candidate","term":1,"log":[]}
         {"server":1,"event":"receive","from":2,"message":{"type":"RequestVoteReply","term":1,"voteGranted":true}}
-        {"server":1,"event":"leader","term":1}"#;
-    assert_verdict(None, &[("f", log)], "0", "two votes of three");
+        {"server":1,"event":"leader","term":1,"log":[]}
+        {"server":1,"event":"append","term":1,"log":[1]}
+        {"server":1,"event":"receive","from":2,"message":{"type":"AppendEntriesReply","term":1,"success":true,"matchIndex":1}}
+        {"server":2,"event":"restart","term":0,"log":[]}"#;
+    let faulty = format!("{correct}\n{}", json!({ "server": 1, "event": "restart", "term": 0 }));
+    for (trace, count) in [(correct, "0"), (&faulty, "1")] {
+        for drop in drops.each_ref().map(ToString::to_string) {
+            for position in 0..=trace.lines().count() {
+                let mut lines: Vec<&str> = trace.lines().collect();
+                lines.insert(position, &drop);
+                let log = lines.join("\n");
+                assert_verdict(None, &[("f", log.as_bytes())], count, &log);
+            }
+        }
+    }
 }
 
 #[test]
