@@ -129,6 +129,8 @@ pub struct TraceChecker {
     reported: BTreeSet<(&'static str, String, Option<u64>)>,
     pub(super) coverage: Coverage,
     durability: Durability,
+    /// Whether a line has shown a term and a vote that may never have reached the disk.
+    has_unwritten_lines: bool,
     claims: Claims,
     completeness: Completeness,
     /// The kind and the text of each warning about the latest line.
@@ -211,6 +213,7 @@ impl TraceChecker {
         {
             self.skip_gap(content);
         }
+        self.has_unwritten_lines |= metadata.may_be_unwritten();
         let cluster = &mut self.cluster;
         (cluster.line, cluster.position) = (metadata.clone(), position);
         cluster.time = content.time.as_ref().and_then(|time| time.parse().ok());
@@ -222,14 +225,13 @@ impl TraceChecker {
 
     /// Forgets what the lines missing before `resumed` could have changed.
     pub(super) fn skip_gap(&mut self, resumed: &LineContent) {
-        // The requests of the current term, and of the one that the trace resumes in, are incomplete.
-        let resumed_terms = resumed.observations.iter().filter_map(|step| step.state.term);
         let known_terms = self.servers.values().filter_map(|server| server.last_known.term);
-        self.durability.skip_gap(resumed_terms.chain(known_terms).max().unwrap_or_default());
+        self.durability.skip_gap(known_terms.max().unwrap_or_default());
+        let may_be_unwritten = self.has_unwritten_lines || resumed.metadata.may_be_unwritten();
         for (name, server) in &mut self.servers {
             self.cluster.has_lost_members |= !server.last_known.members.is_empty();
             server.forget_recent_steps();
-            if resumed.metadata.may_be_unwritten() {
+            if may_be_unwritten {
                 self.durability.roll_back_vote(name, server, &ObservedState::default());
             }
         }
@@ -244,12 +246,11 @@ impl TraceChecker {
 
     fn locate_violations(&mut self, observation: &Observation) -> Vec<(Position, TraceViolation)> {
         let Observation { server, event, .. } = observation;
-        // A lost message is no server's step, and its line may be the test network's. Only `raft.tla` can
-        // reject it.
+        self.cluster.register(server, event);
+        // A lost message is no server's step. Only `raft.tla` can reject it.
         if matches!(event, ObservedEvent::Lost(_)) && self.cluster.line.tla_error.is_none() {
             return Vec::new();
         }
-        self.cluster.register(server, event);
         if matches!(event, ObservedEvent::FreeText { .. }) {
             self.summary.has_clocks = true;
             return Vec::new();

@@ -989,3 +989,37 @@ fn a_next_index_that_is_no_index_gets_a_warning() {
     let found = findings(None, &[&leader.to_string()]);
     assert!(found.contains("`nextIndex` is -2"), "{found}");
 }
+
+#[test]
+fn the_receivers_of_lost_messages_count_as_voters() {
+    let request = json!({ "type": "RequestVote", "term": 1 });
+    let drop =
+        |to| json!({ "server": "net", "event": "drop", "from": 1, "to": to, "message": request });
+    let election = r#"{"server":1,"event":"candidate","term":1}
+        {"server":1,"event":"receive","from":2,"message":{"type":"RequestVoteReply","term":1,"voteGranted":true}}
+        {"server":1,"event":"leader","term":1}"#;
+    let log = format!("{}\n{}\n{election}", drop(3), drop(4));
+    assert_verdict(None, &[("f", log.as_bytes())], "1", "two votes of four");
+}
+
+#[test]
+fn a_gap_hides_as_much_whichever_line_follows_it() {
+    let late_reply = [
+        r#"{"server":2,"event":"restart","term":1,"log":[]}"#,
+        r#"{"server":2,"event":"receive","from":1,"message":{"type":"AppendEntries","term":2,"prevLogIndex":0,"prevLogTerm":0,"entries":[2]},"term":2,"log":[2]}
+           {"server":1,"event":"receive","from":2,"message":{"type":"AppendEntriesReply","term":2,"success":true},"term":2,"role":"leader","log":[2]}
+           {"server":2,"event":"restart","term":2,"log":[]}"#,
+    ];
+    let unwritten_term = [
+        r#"{"server":1,"instance":"a","event":"restart","term":1,"votedFor":null}
+           {"server":1,"instance":"a","event":"candidate","term":2,"votedFor":1}"#,
+        r#"{"server":1,"instance":"b","event":"state","term":1}"#,
+    ];
+    let drop = r#"{"server":"net","event":"drop","from":1,"to":3,"message":{"type":"AppendEntries","term":1}}"#;
+    for [before, after] in [late_reply, unwritten_term] {
+        for first in ["", drop, r#"{"server":3,"event":"state","term":1}"#] {
+            let log = format!("{before}\n[...]\n{first}\n{after}");
+            assert_verdict(None, &[("f", log.as_bytes())], "0", &log);
+        }
+    }
+}

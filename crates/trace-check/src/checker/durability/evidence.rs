@@ -7,6 +7,7 @@ use super::disk::KnownDisk;
 use super::majorities::Lacked;
 use super::order::Start;
 use super::unanswered::UnansweredRequests;
+use crate::checker::knowledge::CheckedStep;
 use crate::model::location::Position;
 use crate::model::observation::ObservedLog;
 
@@ -35,6 +36,22 @@ pub(super) struct Evidence {
     pub(super) lacked: Lacked,
     pub(super) has_had_entries: bool,
     pub(super) start: Start,
+    /// The number of gaps before the server's latest line with a term.
+    gaps: usize,
+    /// The term of its first such line after the latest gap, in which that term may have begun.
+    pub(super) resumed_term: u64,
+}
+
+impl Evidence {
+    /// Gives up on the requests of a step's term, if this is the server's first step after a gap.
+    pub(super) fn resume(&mut self, gaps: usize, step: &CheckedStep) {
+        let term = step.term().max(step.event.message().and_then(|message| message.term));
+        if let Some(term) = term.filter(|_| self.gaps < gaps) {
+            (self.gaps, self.resumed_term) = (gaps, term);
+            self.requests.give_up(term);
+            self.snapshots.give_up(term);
+        }
+    }
 }
 
 /// The first log after a restart. The lines that prove it too short may still follow.

@@ -38,6 +38,8 @@ pub(super) struct Durability {
     /// The highest term of an [`evidence::LoadedLog`].
     loaded_term: u64,
     order: LineOrder,
+    /// The number of gaps so far.
+    gaps: usize,
 }
 
 /// Runs `action` on a server's evidence, without allocating its name again.
@@ -62,6 +64,7 @@ impl Durability {
 
     /// Records that requests in `term`, and changes of the membership, may be missing from the trace.
     pub(super) fn skip_gap(&mut self, term: u64) {
+        self.gaps += 1;
         self.majorities.has_membership_changed = true;
         for evidence in self.servers.values_mut() {
             evidence.requests.give_up(term);
@@ -135,6 +138,7 @@ impl Durability {
             evidence.has_had_entries |= step.after.commit.max(step.applied_index()) > Some(0);
             evidence.has_had_entries |=
                 step.after.log.as_ref().is_some_and(|log| log.last_index() > 0);
+            evidence.resume(self.gaps, step);
             persisted::record_state(&mut evidence.disk, step);
             persisted::record_request(&mut evidence.requests, step);
             persisted::record_snapshot(&mut evidence.snapshots, step);
@@ -271,6 +275,9 @@ impl Durability {
         let is_request = matches!(message.rpc, ObservedRpc::AppendEntries { .. });
         if is_request && is_ordered && message.from == step.server {
             let end = persisted::request_end(&message.rpc);
+            // A gap may hide a shorter request.
+            let has_all = servers.get(step.server).is_some_and(|sender| term > sender.resumed_term);
+            let end = if has_all { end } else { Prefix::default() };
             update(servers, &message.to, |receiver| receiver.requests.record_sent(term, end));
         }
     }
