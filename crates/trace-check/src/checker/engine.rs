@@ -246,11 +246,12 @@ impl TraceChecker {
 
     fn locate_violations(&mut self, observation: &Observation) -> Vec<(Position, TraceViolation)> {
         let Observation { server, event, .. } = observation;
-        self.cluster.register(server, event);
-        // A lost message is no server's step. Only `raft.tla` can reject it.
+        // A lost message is no server's step: its line may be the test network's, and an earlier test's. Only
+        // `raft.tla` can reject it.
         if matches!(event, ObservedEvent::Lost(_)) && self.cluster.line.tla_error.is_none() {
             return Vec::new();
         }
+        self.cluster.register(server, event);
         if matches!(event, ObservedEvent::FreeText { .. }) {
             self.summary.has_clocks = true;
             return Vec::new();

@@ -991,7 +991,7 @@ fn a_next_index_that_is_no_index_gets_a_warning() {
 }
 
 #[test]
-fn the_receivers_of_lost_messages_count_as_voters() {
+fn the_receivers_of_lost_messages_may_be_an_earlier_tests() {
     let request = json!({ "type": "RequestVote", "term": 1 });
     let drop =
         |to| json!({ "server": "net", "event": "drop", "from": 1, "to": to, "message": request });
@@ -999,7 +999,7 @@ fn the_receivers_of_lost_messages_count_as_voters() {
         {"server":1,"event":"receive","from":2,"message":{"type":"RequestVoteReply","term":1,"voteGranted":true}}
         {"server":1,"event":"leader","term":1}"#;
     let log = format!("{}\n{}\n{election}", drop(3), drop(4));
-    assert_verdict(None, &[("f", log.as_bytes())], "1", "two votes of four");
+    assert_verdict(None, &[("f", log.as_bytes())], "0", "two votes of two");
 }
 
 #[test]
@@ -1016,8 +1016,21 @@ fn a_gap_hides_as_much_whichever_line_follows_it() {
         r#"{"server":1,"instance":"b","event":"state","term":1}"#,
     ];
     let drop = r#"{"server":"net","event":"drop","from":1,"to":3,"message":{"type":"AppendEntries","term":1}}"#;
-    for [before, after] in [late_reply, unwritten_term] {
-        for first in ["", drop, r#"{"server":3,"event":"state","term":1}"#] {
+    let stale =
+        r#"{"server":2,"event":"receive","from":3,"message":{"type":"RequestVote","term":1}}"#;
+    let earlier_request = [
+        r#"{"server":2,"event":"restart","term":1,"log":[]}
+           {"server":2,"event":"receive","from":1,"message":{"type":"AppendEntries","term":2,"prevLogIndex":0,"prevLogTerm":0,"entries":[2]}}"#,
+        late_reply[1].split_once('\n').expect("there are several lines").1,
+    ];
+    let bootstrap = [
+        r#"{"server":4,"event":"restart","term":0,"log":[]}"#,
+        r#"{"server":4,"event":"state","term":1,"log":[1],"commit":1,"members":[4,5,6]}
+           {"server":5,"event":"restart","term":0,"log":[]}
+           {"server":6,"event":"restart","term":0,"log":[]}"#,
+    ];
+    for [before, after] in [late_reply, unwritten_term, earlier_request, bootstrap] {
+        for first in ["", drop, stale, r#"{"server":3,"event":"state","term":1}"#] {
             let log = format!("{before}\n[...]\n{first}\n{after}");
             assert_verdict(None, &[("f", log.as_bytes())], "0", &log);
         }

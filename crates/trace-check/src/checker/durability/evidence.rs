@@ -9,7 +9,7 @@ use super::order::Start;
 use super::unanswered::UnansweredRequests;
 use crate::checker::knowledge::CheckedStep;
 use crate::model::location::Position;
-use crate::model::observation::ObservedLog;
+use crate::model::observation::{ObservedEvent, ObservedLog};
 
 /// The evidence about one server.
 #[derive(Clone, Debug, Default)]
@@ -43,11 +43,15 @@ pub(super) struct Evidence {
 }
 
 impl Evidence {
-    /// Gives up on the requests of a step's term, if this is the server's first step after a gap.
+    /// Gives up on the requests of a step's term, until the server has shown its term after a gap.
     pub(super) fn resume(&mut self, gaps: usize, step: &CheckedStep) {
         let term = step.term().max(step.event.message().and_then(|message| message.term));
         if let Some(term) = term.filter(|_| self.gaps < gaps) {
-            (self.gaps, self.resumed_term) = (gaps, term);
+            self.resumed_term = self.resumed_term.max(term);
+            // A message may be stale and a `send` line late, so only the term in another line ends the doubt.
+            if step.term().is_some() && !matches!(step.event, ObservedEvent::Sent(_)) {
+                self.gaps = gaps;
+            }
             self.requests.give_up(term);
             self.snapshots.give_up(term);
         }

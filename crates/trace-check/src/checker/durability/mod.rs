@@ -67,8 +67,8 @@ impl Durability {
         self.gaps += 1;
         self.majorities.has_membership_changed = true;
         for evidence in self.servers.values_mut() {
-            evidence.requests.give_up(term);
-            evidence.snapshots.give_up(term);
+            evidence.requests.skip_gap(term);
+            evidence.snapshots.skip_gap(term);
             evidence.loaded.iter_mut().for_each(|loaded| loaded.catch_up.interrupt());
         }
     }
@@ -129,7 +129,10 @@ impl Durability {
             let mut losses = evidence.check_own_disk(step, is_ordered, order.is_interleaved);
             (losses.has_promises, losses.has_majorities) = (has_promises, majorities.are_known());
             let earlier_commit = if is_ordered { self.known_commit } else { evidence.known_commit };
-            if let Some(lacked) = lacked_commits(step, earlier_commit) {
+            // A gap may hide that the entries were bootstrapped before this server joined.
+            let may_have_joined = self.gaps > 0 && !evidence.has_had_entries;
+            if let Some(lacked) = lacked_commits(step, earlier_commit).filter(|_| !may_have_joined)
+            {
                 if !evidence.has_had_entries {
                     majorities.record_newcomer(step.server, lacked.1);
                 }

@@ -61,6 +61,11 @@ impl UnansweredRequests {
         }
     }
 
+    /// Gives up on the latest term, which is `term` unless a request has shown a higher one.
+    pub(super) fn skip_gap(&mut self, term: u64) {
+        self.give_up(term.max(self.term));
+    }
+
     /// Returns the term of the leader's entry at `index`, if the latest request ended with it.
     pub(super) fn term_at(&self, term: u64, index: u64) -> Option<u64> {
         self.latest.filter(|latest| self.term == term && latest.index == index)?.term

@@ -102,9 +102,7 @@ impl KnownRequests {
 impl ClusterKnowledge {
     pub(crate) fn register(&mut self, server: &str, event: &ObservedEvent) {
         let mut add_name = |name: &str| {
-            // The line of a lost message may be the test network's.
-            let is_network = name == server && matches!(event, ObservedEvent::Lost(_));
-            if !is_network && !self.names.contains(name) {
+            if !self.names.contains(name) {
                 self.names.insert(name.to_owned());
             }
         };
