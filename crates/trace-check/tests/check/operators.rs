@@ -54,7 +54,7 @@ fn votes_that_are_missing_from_an_excerpt_are_a_warning() {
     };
     expect![[r#"
         f:10 missing-votes: the log does not show a majority of votes for d in term 4; lines may be missing, so check its unfiltered log
-        f:9 omitted-lines: lines were left out here, so the steps right after this point are only partly checked
+        f:9 omitted-lines: lines were left out here, so the steps after this point are only partly checked
     "#]].assert_eq(&(with("unrelated") + &with("...")));
 }
 

@@ -40,6 +40,7 @@ pub(super) struct Durability {
     order: LineOrder,
     /// The number of gaps so far.
     gaps: usize,
+    has_had_leader: bool,
 }
 
 /// Runs `action` on a server's evidence, without allocating its name again.
@@ -121,6 +122,7 @@ impl Durability {
 
     /// Records a step, and returns what it shows to be lost.
     pub(super) fn observe(&mut self, step: &CheckedStep, commits: ShownCommits) -> Losses {
+        self.has_had_leader |= step.is_leader();
         let lost_earlier = self.majorities.record_members(&step.after.members);
         let Self { servers, majorities, order, .. } = self;
         let (mut losses, is_ordered) = update(servers, step.server, |evidence| {
@@ -129,8 +131,9 @@ impl Durability {
             let mut losses = evidence.check_own_disk(step, is_ordered, order.is_interleaved);
             (losses.has_promises, losses.has_majorities) = (has_promises, majorities.are_known());
             let earlier_commit = if is_ordered { self.known_commit } else { evidence.known_commit };
-            // A gap may hide that the entries were bootstrapped before this server joined.
-            let may_have_joined = self.gaps > 0 && !evidence.has_had_entries;
+            // Until a leader shows up, a gap may hide that the entries were bootstrapped before this server.
+            let may_have_joined =
+                self.gaps > 0 && !self.has_had_leader && !evidence.has_had_entries;
             if let Some(lacked) = lacked_commits(step, earlier_commit).filter(|_| !may_have_joined)
             {
                 if !evidence.has_had_entries {
