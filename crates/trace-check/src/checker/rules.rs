@@ -448,8 +448,8 @@ fn majority_elects(step: &CheckedStep) -> Option<TraceReason> {
             reason.with("other", voter.as_str()).with("before", *old_term)
         }
         _ => {
-            let voters: Vec<&str> =
-                [step.server].into_iter().chain(votes.iter().map(String::as_str)).collect();
+            let others = votes.iter().map(String::as_str).filter(|voter| *voter != step.server);
+            let voters: Vec<&str> = [step.server].into_iter().chain(others).collect();
             TraceReason::new(key!("trace-no-majority")).with("voters", voters.join(", "))
         }
     };

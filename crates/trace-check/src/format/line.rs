@@ -108,6 +108,8 @@ pub(crate) struct LineMetadata {
     pub(crate) cluster: usize,
     /// The recovery that the server has gone through since its previous line.
     pub(crate) recovery: Option<Recovery>,
+    /// The line's timestamp, as a number that orders it among the others.
+    pub(crate) timestamp: Option<f64>,
     /// Whether the line has no timestamp with a year and a day.
     pub(crate) lacks_date: bool,
     /// Whether the line reports a recovery, which a later step of its server carries.

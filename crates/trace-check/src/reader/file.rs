@@ -448,6 +448,7 @@ impl<'a> FileLines<'a> {
         };
         let time = timestamp.map(|timestamp| self.clock.read(timestamp));
         self.time = time.or(self.time);
+        metadata.timestamp = time;
         metadata.lacks_date = timestamp.is_none_or(|timestamp| !timestamp.has_date());
         let is_sorted = metadata.system.is_some();
         if let Some(time) = time.filter(|_| !is_sorted) {

@@ -15,6 +15,8 @@ pub(super) enum Start {
     /// Its first line has a later time than the commits and messages before it, if there are any.
     InOrder,
     EarlierTime,
+    /// Its latest line has an earlier time than some line before it, as in rotated files that were joined.
+    Behind,
     /// Its file may have been appended to the others, or it may have started late.
     Doubtful,
 }
@@ -26,6 +28,8 @@ pub(super) struct LineOrder {
     term: u64,
     /// The latest time of such a line. In a concatenation, that need not be the last one.
     time: Option<f64>,
+    /// The latest time of any line.
+    line_time: Option<f64>,
     previous_server: String,
     /// Whether some server has logged again after another one, which rules out a concatenation.
     pub(super) is_interleaved: bool,
@@ -53,10 +57,16 @@ impl LineOrder {
             server.clone_into(&mut self.previous_server);
         }
         let times = cluster.time.zip(self.time);
+        let line_time = cluster.time.or(cluster.line.timestamp);
+        let is_behind = line_time.is_some() && line_time < self.line_time;
+        self.line_time = if is_behind { self.line_time } else { line_time.or(self.line_time) };
         match start {
             Start::Unseen if times.is_some_and(|(own, earlier)| own < earlier) => {
                 Start::EarlierTime
             }
+            Start::EarlierTime => start,
+            _ if is_behind => Start::Behind,
+            Start::Behind if line_time.is_some() => Start::Doubtful,
             Start::Unseen if cluster.has_gap && times.is_none() => Start::Doubtful,
             Start::Unseen if self.term == 0 => Start::InOrder,
             Start::Unseen if term < Some(self.term) => Start::Doubtful,
@@ -71,7 +81,7 @@ impl LineOrder {
     pub(super) fn holds_for(&self, start: Start) -> bool {
         match start {
             _ if self.is_merged => false,
-            Start::EarlierTime => false,
+            Start::EarlierTime | Start::Behind => false,
             Start::Doubtful => self.is_interleaved,
             Start::Unseen | Start::InCurrentTerm | Start::InOrder => true,
         }
