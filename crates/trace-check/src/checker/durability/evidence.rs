@@ -36,9 +36,9 @@ pub(super) struct Evidence {
     pub(super) lacked: Lacked,
     pub(super) has_had_entries: bool,
     pub(super) start: Start,
-    /// The number of gaps before the server's latest line with a term.
+    /// The number of gaps after which the server has shown its own term.
     gaps: usize,
-    /// The term of its first such line after the latest gap, in which that term may have begun.
+    /// The highest term that may have begun in one of those gaps, or in a later one.
     pub(super) resumed_term: u64,
 }
 
