@@ -1,5 +1,6 @@
 // Lets your Raft tell what it does, for `raft-workshop check`: docs/trace-format.md says where to call it.
 
+#include <chrono>
 #include <iostream>
 #include <optional>
 #include <sstream>
@@ -24,7 +25,9 @@ struct Server {
     /// besides the state, as JSON: `,"from":2,"message":{…}`.
     void tell(const std::string& event, const std::string& more = "") const {
         std::ostringstream line;
-        line << R"({"server":)" << id << R"(,"event":")" << event << R"(","term":)" << current_term;
+        std::chrono::duration<double> time = std::chrono::system_clock::now().time_since_epoch();
+        line << R"({"time":)" << std::to_string(time.count());
+        line << R"(,"server":)" << id << R"(,"event":")" << event << R"(","term":)" << current_term;
         line << R"(,"role":")" << role << R"(","votedFor":)";
         line << (voted_for ? std::to_string(*voted_for) : "null") << R"(,"log":[)";
         for (size_t index = 0; index < log.size(); index++) {

@@ -1,5 +1,6 @@
 // Lets your Raft tell what it does, for `raft-workshop check`: docs/trace-format.md says where to call it.
 
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -25,8 +26,8 @@ class Server {
     void tell(String event, String more) {
         List<Long> terms = log.stream().map(Entry::term).toList();
         System.out.println(String.format(
-            "{\"server\":%d,\"event\":\"%s\",\"term\":%d,\"role\":\"%s\",\"votedFor\":%d,\"log\":%s,\"commit\":%d,\"members\":%s%s}",
-            id, event, currentTerm, role, votedFor, terms, commitIndex, members, more));
+            "{\"time\":\"%s\",\"server\":%d,\"event\":\"%s\",\"term\":%d,\"role\":\"%s\",\"votedFor\":%d,\"log\":%s,\"commit\":%d,\"members\":%s%s}",
+            Instant.now(), id, event, currentTerm, role, votedFor, terms, commitIndex, members, more));
     }
 
     public static void main(String[] arguments) {

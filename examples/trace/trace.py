@@ -1,11 +1,13 @@
 """Lets your Raft tell what it does, for `raft-workshop check`: docs/trace-format.md says where to call it."""
 
 import json
+import time
 
 
 def tell(event, server, **more):
     """One line about a server, right after a step, while it holds its lock."""
     line = {
+        "time": time.time(),
         "server": server.id,
         "event": event,
         "term": server.current_term,

@@ -1,6 +1,8 @@
 //! Logs the steps of your Raft for `raft-workshop check`. docs/trace-format.md explains where to
 //! call `trace`.
 
+use std::time::UNIX_EPOCH;
+
 /// A placeholder for your own server type.
 struct Server {
     id: u64,
@@ -24,8 +26,9 @@ impl Server {
         let Self { id, members, role, current_term, commit_index, .. } = self;
         let voted_for = self.voted_for.map_or("null".to_owned(), |id| id.to_string());
         let log: Vec<u64> = self.log.iter().map(|entry| entry.term).collect();
+        let time = UNIX_EPOCH.elapsed().unwrap_or_default().as_secs_f64();
         println!(
-            r#"{{"server":{id},"event":"{event}","term":{current_term},"role":"{role}","votedFor":{voted_for},"log":{log:?},"commit":{commit_index},"members":{members:?}{more}}}"#
+            r#"{{"time":{time},"server":{id},"event":"{event}","term":{current_term},"role":"{role}","votedFor":{voted_for},"log":{log:?},"commit":{commit_index},"members":{members:?}{more}}}"#
         );
     }
 }
