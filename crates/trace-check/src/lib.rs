@@ -86,7 +86,7 @@ pub fn check_files(
     mut found: impl FnMut(TraceFinding, &TraceRun),
 ) -> TraceOutcome {
     let lines = reader.open(files);
-    let mut session = Session::new(lines.as_ref().is_ok_and(|lines| lines.is_merged()));
+    let mut session = Session::new(lines.as_ref().is_ok_and(|lines| lines.is_merged));
     let read = lines.and_then(|mut lines| {
         while let Some(line) = lines.next_line()? {
             for finding in session.check_line(&line).map_err(|error| error.in_file(line.0.file))? {

@@ -356,6 +356,7 @@ trace-log-without-terms = Read in the { $system } format, this log does not give
 trace-log-other-system = If your servers do not use { $system }, write patterns to read the skipped lines too.
 trace-file-reversed = A file lists its newest line first, so it was read in reverse.
 trace-file-sorted = The lines of a file were out of order, so they were sorted by time.
+trace-file-unordered = The lines of different servers may be out of order, as in buffered or concatenated output, so the file was checked like one file per server. That finds fewer violations.
 trace-duplicates-skipped = The logs overlap, so repeated events were skipped.
 trace-reversed-large = the file lists its newest line first, and reversing it needs more than the limit of { $max } MB; reverse it with tac first
 trace-lines-omitted = lines were left out here, so the steps after this point are only partly checked

@@ -330,6 +330,7 @@ trace-log-without-terms = 按 { $system } 格式读取时，这份日志没有�
 trace-log-other-system = 如果你的服务器没有使用 { $system }，请编写模式来读取被跳过的行。
 trace-file-reversed = 有文件把最新的行排在最前，因此按倒序读取。
 trace-file-sorted = 有文件的行顺序错乱，因此已按时间排序。
+trace-file-unordered = 不同服务器的行可能顺序错乱（例如输出经过缓冲或文件被拼接），因此按每台服务器一个文件的方式检查。这样能发现的违规较少。
 trace-duplicates-skipped = 日志有重叠，因此跳过了重复的事件。
 trace-reversed-large = 文件把最新的行排在最前，倒序读取所需内存超过了 { $max } MB 的上限；请先用 tac 将它倒序
 trace-lines-omitted = 此处省略了一些行，因此之后的步骤只检查了一部分

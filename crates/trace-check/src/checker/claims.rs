@@ -1,5 +1,5 @@
 //! Checks acknowledgments against the follower's log when the order of the two servers' lines proves
-//! nothing, because they come from different files.
+//! nothing, as when they come from different files.
 //!
 //! The follower's line with the entry can come before or after the
 //! leader's line with the reply. But it comes before the follower leaves the reply's term.

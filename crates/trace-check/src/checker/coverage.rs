@@ -67,7 +67,7 @@ fn has_ack_out_of_order(step: &CheckedStep) -> bool {
     receives(step)
         && has_ack(step)
         && step.is_leader()
-        && (step.cluster.is_out_of_order || is_sender_unseen)
+        && (!step.cluster.is_ordered() || is_sender_unseen)
 }
 
 fn has_leader_request(step: &CheckedStep) -> bool {

@@ -15,7 +15,7 @@ use super::knowledge::{CheckedStep, ClusterKnowledge, KnownServer, LogChange, Lo
 use super::report::{Coverage, MISSING_VOTES, SILENT_SERVER, UNPROVEN_LOSS, UNWRITTEN_VOTE};
 use super::rules::{
     ANY_ACTION, ANY_OPTION, APPLY_IN_ORDER, CONSISTENCY_CHECK, LEADER_COMPLETENESS,
-    ONLY_LEADER_SENDS, RULES, RaftRule, RuleKind, STATE_MACHINE_SAFETY,
+    ONLY_LEADER_SENDS, RULES, RaftRule, RuleKind, STATE_MACHINE_SAFETY, listed_rules,
 };
 use super::shown_commits::ShownCommits;
 use super::stalls::Stalls;
@@ -169,9 +169,8 @@ impl TraceChecker {
     }
 
     /// Applies the settings that hold for the whole trace.
-    pub(super) fn configure(&mut self, options: TraceOptions, is_complete: bool, is_merged: bool) {
+    pub(super) fn configure(&mut self, options: TraceOptions, is_complete: bool) {
         self.allow(options);
-        self.cluster.is_merged = is_merged;
         if is_complete && !self.cluster.has_gap {
             self.expect_every_step();
         }
@@ -248,8 +247,14 @@ impl TraceChecker {
         let Observation { server, event, .. } = observation;
         // A lost message is no server's step: its line may be the test network's, and an earlier test's. Only
         // `raft.tla` can reject it.
-        if matches!(event, ObservedEvent::Lost(_)) && self.cluster.line.tla_error.is_none() {
-            return Vec::new();
+        if matches!(event, ObservedEvent::Lost(_)) {
+            let reason = self.cluster.line.tla_error.take();
+            let reason = reason.map(|reason| reason.with("server", server.as_str()));
+            let at = self.cluster.position;
+            return reason
+                .and_then(|reason| violation(ANY_ACTION, at, reason))
+                .into_iter()
+                .collect();
         }
         self.cluster.register(server, event);
         if matches!(event, ObservedEvent::FreeText { .. }) {
@@ -280,7 +285,6 @@ impl TraceChecker {
         known: &mut KnownServer,
     ) {
         let (Observation { server, event, .. }, cluster) = (observation, &mut self.cluster);
-        cluster.is_out_of_order = !self.durability.place(server, after.term, cluster);
         let is_restart = *event == ObservedEvent::Restarted;
         if cluster.line.may_be_unwritten() && (is_restart || cluster.line.precedes_restart) {
             let warning = self.durability.roll_back_vote(server, known, after);
@@ -291,7 +295,8 @@ impl TraceChecker {
         if cluster.line.has_unusable_message() {
             (known.saw_term_start, known.watched_after) = (false, None);
         }
-        cluster.requests.register(event, cluster.is_merged.then_some(known.max_answered_index));
+        let own_answers = cluster.line.is_out_of_order.then_some(known.max_answered_index);
+        cluster.requests.register(event, own_answers);
         match event {
             ObservedEvent::Received(message) => known.receive(message, after),
             ObservedEvent::Answered(_, index) => {
@@ -299,7 +304,7 @@ impl TraceChecker {
             }
             ObservedEvent::Restarted => {
                 known.restart(after.applied);
-                let on_disk = self.durability.restart(server, after.term, &cluster.committed);
+                let on_disk = self.durability.restart(server, after.term, cluster);
                 known.forget_commits_after(on_disk);
                 known.possible.forget_log();
             }
@@ -425,10 +430,7 @@ impl TraceChecker {
         // Raft state unchanged.
         let is_apply_only = *after == ObservedState::default()
             && (applied_index.is_some() || self.cluster.line.applied.is_some());
-        known.learn(
-            after,
-            is_apply_only || matches!(event, ObservedEvent::Sent(_) | ObservedEvent::Lost(_)),
-        );
+        known.learn(after, is_apply_only || matches!(event, ObservedEvent::Sent(_)));
         known.just_applied =
             applied_index.or(known.just_applied).filter(|_| after.commit.is_none());
         if let Some(index) = applied_index {
@@ -451,7 +453,7 @@ impl TraceChecker {
 /// Returns a violation of the rule called `name` by the server that `reason` names.
 fn violation(name: &str, at: Position, reason: TraceReason) -> Option<(Position, TraceViolation)> {
     let (rule, server) =
-        (RULES.iter().find(|rule| rule.name == name)?, reason.server()?.to_owned());
+        (listed_rules().find(|rule| rule.name == name)?, reason.server()?.to_owned());
     Some((at, TraceViolation { line: at.location.line, server, rule, reason }))
 }
 

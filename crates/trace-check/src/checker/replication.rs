@@ -127,8 +127,8 @@ pub(super) fn only_leader_appends(step: &CheckedStep) -> Option<TraceReason> {
     let is_new =
         entry.index > step.before.previous_line.log.as_ref()?.last_index() && log.has(entry);
     let mut other_logs = step.others.values().filter_map(|it| it.last_known.log.as_ref());
-    // In another file, the leader's line with the entry may still follow.
-    let may_be_replicated = step.cluster.is_merged
+    // The leader's line with the entry may still follow.
+    let may_be_replicated = !step.cluster.is_ordered()
         || step.before.possible.may_have_received(entry.index)
         || other_logs.any(|it| it.has(entry));
     (is_new && !may_be_replicated)

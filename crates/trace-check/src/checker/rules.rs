@@ -854,26 +854,25 @@ fn linearizability(step: &CheckedStep) -> Option<TraceReason> {
 /// If the trace has `send` lines for this RPC type, the message must match one of them. Otherwise
 /// the message must be consistent with the sender's state.
 fn message_was_sent(step: &CheckedStep) -> Option<TraceReason> {
-    let message = step.event.message().filter(|message| message.rpc.is_in_figure_2())?;
+    let message = step.received().filter(|message| message.rpc.is_in_figure_2())?;
     if !step.cluster.is_complete {
         return None;
     }
-    let sender = step.others.get(&message.from).map(|sender| &sender.previous_line);
+    let known = step.others.get(&message.from)?;
+    let sender = &known.previous_line;
     let grants = message.rpc == ObservedRpc::RequestVoteReply { granted: true };
-    // In another file, the line that sends the message may still follow until its term has ended.
-    let may_follow = step.cluster.is_merged
-        && sender.is_none_or(|sender| {
-            let has_other_vote =
-                matches!(&sender.voted_for, Some(Some(vote)) if *vote != message.to);
-            let is_refuted = grants && has_other_vote && sender.term == message.term;
-            (message.term.is_none() || sender.term <= message.term) && !is_refuted
-        });
-    let was_sent = if may_follow {
+    let has_other_vote = matches!(&sender.voted_for, Some(Some(vote)) if *vote != message.to);
+    let is_refuted = grants && has_other_vote && sender.term == message.term;
+    // The line that sends the message may precede an excerpt. Out of order, it may still follow until
+    // its term has ended.
+    let may_precede = known.first_term.is_none_or(|first| first > 0 && message.term <= Some(first));
+    let may_follow =
+        !step.cluster.is_ordered() && (message.term.is_none() || sender.term <= message.term);
+    let was_sent = if (may_precede || may_follow) && !is_refuted {
         true
     } else if let Some(sent) = step.cluster.sent.get(&discriminant(&message.rpc)) {
         sent.contains(&message.digest())
     } else {
-        let sender = sender?;
         let (term, sender_term) = (message.term?, sender.term?);
         let has_voted = sender.voted_for.as_ref().is_none_or(|it| it.as_ref() == Some(&message.to));
         term < sender_term || term == sender_term && (has_voted || !grants)

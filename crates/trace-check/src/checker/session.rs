@@ -175,7 +175,7 @@ impl Session {
         }
         let cluster = checkers.entry(content.metadata.cluster).or_default();
         for checker in cluster.both() {
-            checker.configure(self.summary.options, self.is_complete, self.is_merged);
+            checker.configure(self.summary.options, self.is_complete);
         }
         let known_names = cluster.all.names().len();
         let (found, unproven) = cluster.check_line(content, guess, at)?;

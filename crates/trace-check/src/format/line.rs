@@ -112,6 +112,10 @@ pub(crate) struct LineMetadata {
     pub(crate) timestamp: Option<f64>,
     /// Whether the line has no timestamp with a year and a day.
     pub(crate) lacks_date: bool,
+    /// Whether its timestamp is only a time of day.
+    pub(crate) lacks_day: bool,
+    /// Whether the line's position among the other servers' lines proves nothing.
+    pub(crate) is_out_of_order: bool,
     /// Whether the line reports a recovery, which a later step of its server carries.
     pub(crate) announces_recovery: bool,
     /// The address in the line, if its server is known by another name.

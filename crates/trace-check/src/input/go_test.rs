@@ -13,7 +13,7 @@ const MAX_CHARS: usize = 200;
 const MAX_INSTANCES: usize = 100_000;
 
 /// The test to which a line belongs.
-#[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Debug, Default)]
+#[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Default)]
 pub(crate) struct TestId {
     /// The number of earlier tests in the same file.
     ordinal: usize,

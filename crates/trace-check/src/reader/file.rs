@@ -12,8 +12,8 @@ use text::{Key, key};
 
 use super::cut_values::{LastValues, Surroundings};
 use super::leftovers::{Leftovers, is_boot};
+use super::line_order::LineOrder;
 use super::naming::Mentions;
-use super::order::ServerClocks;
 use crate::format::{
     FileName, LineContent, LineMetadata, LineOrigin, Notice, ParsedLine, System, TraceFormat,
     detect_format, detect_line_format, guess_format,
@@ -182,7 +182,7 @@ pub(super) struct FileLines<'a> {
     /// The dates such as `01/03/2025` at the start of the file.
     pub(super) dates: Vec<AmbiguousDate>,
     pub(super) clock: Clock,
-    server_clocks: ServerClocks,
+    pub(super) order: LineOrder,
     /// The digest of the file's beginning, unless that is blank.
     pub(super) identity: Option<u64>,
     /// The most recently read timestamp on a line that reports an event. It is tracked only if the
@@ -234,8 +234,8 @@ impl<'a> FileLines<'a> {
         if is_reversed {
             records.reverse().map_err(read_error)?;
         }
-        let mut server_clocks = ServerClocks::default();
-        server_clocks.has_gone_back = direction == Direction::Unknown;
+        let mut order = LineOrder::default();
+        order.has_gone_back = direction == Direction::Unknown;
         let start = lines.into_iter().find_map(|line| {
             let is_absolute = time::find(&line)?.is_absolute();
             Some((line, is_absolute))
@@ -259,7 +259,7 @@ impl<'a> FileLines<'a> {
             dates: time::ambiguous_dates(&beginning),
             start,
             clock: Clock::default(),
-            server_clocks,
+            order,
             identity: (!beginning.trim().is_empty()).then(|| digest(&beginning)),
             time: None,
             is_reversed,
@@ -286,6 +286,14 @@ impl<'a> FileLines<'a> {
     /// Returns the next line, whether or not it reports an event, and the time that orders it
     /// relative to the lines of other files. Returns `None` at the end of the file.
     pub(super) fn next_line(&mut self) -> Result<Option<(ParsedLine, f64)>, TraceError> {
+        while self.order.needs_line() {
+            let line = self.next_line_of_test();
+            self.order.push(line);
+        }
+        self.order.pop()
+    }
+
+    fn next_line_of_test(&mut self) -> Result<Option<(ParsedLine, f64)>, TraceError> {
         // Only the lines around a test's start or result can belong to another test.
         if !self.tests.has_tests() && !self.tests.is_between_tests() && self.leftovers.is_idle() {
             let line = self.read_timed_line()?;
@@ -433,33 +441,25 @@ impl<'a> FileLines<'a> {
 
     /// Advances the clock to a step's time, and marks the step if its order is a guess. `field` is
     /// the time that the step's format has found.
-    fn read_time(
-        &mut self,
-        step: &Observation,
-        field: Option<&str>,
-        raw: &str,
-        metadata: &mut LineMetadata,
-    ) {
+    fn read_time(&mut self, field: Option<&str>, raw: &str, metadata: &mut LineMetadata) {
         metadata.system = self.system();
         let timestamp = match metadata.system {
             Some(_) => time::find(raw),
-            None if self.is_merged || self.start.is_some() => time::of_step(field, raw),
+            None if self.is_merged || self.start.is_some() || field.is_some() => {
+                time::of_step(field, raw)
+            }
             None => None,
         };
         let time = timestamp.map(|timestamp| self.clock.read(timestamp));
         self.time = time.or(self.time);
         metadata.timestamp = time;
         metadata.lacks_date = timestamp.is_none_or(|timestamp| !timestamp.has_date());
-        let is_sorted = metadata.system.is_some();
-        if let Some(time) = time.filter(|_| !is_sorted) {
-            let lacks_day = timestamp.is_some_and(|timestamp| timestamp.lacks_day());
-            self.server_clocks.record(step, metadata, time, lacks_day);
-        }
-        let is_ordered_by_time = (is_sorted || self.is_merged) && self.time.is_some();
+        metadata.lacks_day = timestamp.is_some_and(|timestamp| timestamp.lacks_day());
+        let is_ordered_by_time =
+            (metadata.system.is_some() || self.is_merged) && self.time.is_some();
         let is_reversal_guessed =
             self.is_reversed && time::find(raw).is_none_or(|timestamp| timestamp.lacks_day());
-        if self.server_clocks.has_gone_back && !is_sorted
-            || is_reversal_guessed
+        if is_reversal_guessed
             || self.clock.is_order_guessed && (is_ordered_by_time || self.is_reversed)
         {
             metadata.guess = Some(TraceReason::new(key!("trace-dates-guessed")));
@@ -498,7 +498,6 @@ impl<'a> FileLines<'a> {
                 }));
                 if self.tests.id != test {
                     self.last_values = LastValues::default();
-                    self.server_clocks.forget_times();
                     self.format.iter_mut().for_each(|format| format.forget_steps());
                 }
             }
@@ -510,7 +509,7 @@ impl<'a> FileLines<'a> {
                     self.tests.record_term(&last.server, term);
                 }
                 self.has_events = true;
-                self.read_time(last, content.time.as_deref(), raw, metadata);
+                self.read_time(content.time.as_deref(), raw, metadata);
             }
         }
         // Unless a line marks the start of a test, an earlier gap may hide its first steps.

@@ -17,7 +17,7 @@ use crate::model::reason::{TraceError, TraceReason};
 const LOOKAHEAD: usize = 500;
 
 /// A line and its time, the end of the file, or an error.
-type Read = Result<Option<(ParsedLine, f64)>, TraceError>;
+pub(super) type Read = Result<Option<(ParsedLine, f64)>, TraceError>;
 
 /// Returns whether a server starts from an empty state.
 pub(super) fn is_boot(step: &Observation) -> bool {

@@ -4,6 +4,7 @@ mod clusters;
 mod cut_values;
 mod file;
 mod leftovers;
+mod line_order;
 mod naming;
 mod order;
 
@@ -33,6 +34,9 @@ pub const MAX_FILES: usize = 256;
 /// The number of events of an application log that are sorted together. Few logs have that many,
 /// because most of their lines are not about Raft.
 const MAX_SORTED_EVENTS: usize = 100_000;
+
+/// The number of bytes that all files together are read ahead of the checker.
+const MAX_LOOKAHEAD_BYTES: u64 = 16 << 20;
 
 /// One file of a trace.
 pub struct TraceFile<'a> {
@@ -109,11 +113,20 @@ impl TraceReader {
         if let Some(timestamp) = start.and_then(|(line, _)| time::find(line)) {
             clock.read(timestamp);
         }
-        sources.iter_mut().for_each(|source| source.lines.clock = clock);
+        // An empty file and a copy do not count.
+        let identities: BTreeSet<_> =
+            sources.iter().filter_map(|source| source.lines.identity).collect();
+        let is_merged = identities.len() > 1;
+        let lookahead = (MAX_LOOKAHEAD_BYTES / paths.len().max(1) as u64).min(SNIFF_BYTES.into());
+        for Source { lines, .. } in &mut sources {
+            (lines.clock, lines.order.is_merged, lines.order.lookahead) =
+                (clock, is_merged, lookahead);
+        }
         let (duplicates, parts, clusters) = Default::default();
         let Self { options, expects_etcd, .. } = self;
         Ok(TraceLines {
             sources,
+            is_merged,
             naming,
             duplicates,
             parts,
@@ -245,6 +258,8 @@ impl<'a> Source<'a> {
 /// order, and those of an application log are sorted.
 pub(crate) struct TraceLines<'a> {
     sources: Vec<Source<'a>>,
+    /// Whether the lines come from several files.
+    pub(crate) is_merged: bool,
     naming: Naming,
     duplicates: Duplicates,
     parts: Parts,
@@ -263,13 +278,6 @@ impl TraceLines<'_> {
     /// bytes.
     pub(crate) fn bytes(&self) -> u64 {
         self.bytes.get()
-    }
-
-    /// Returns whether the lines come from several files. An empty file and a copy do not count.
-    pub(crate) fn is_merged(&self) -> bool {
-        let identities: BTreeSet<_> =
-            self.sources.iter().filter_map(|source| source.lines.identity).collect();
-        identities.len() > 1
     }
 
     /// Returns the next line, whether or not it reports an event. Returns `None` at the end of the

@@ -4,9 +4,8 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use crate::format::{LineMetadata, ParsedLine};
-use crate::input::time::DAY;
 use crate::model::digest::digest;
-use crate::model::observation::{Observation, ObservedEvent, ObservedRole};
+use crate::model::observation::{ObservedEvent, ObservedRole};
 
 /// The longest backward jump that is attributed to a clock adjustment, in seconds. It allows for
 /// the end of daylight saving time.
@@ -169,39 +168,6 @@ impl Duplicates {
         let count = self.counts.entry((digest, event.line.0.file, event.segment)).or_default();
         *count += 1;
         *count <= reported
-    }
-}
-
-/// Notices when a server's time goes back in a trace, whose lines are not sorted. The file's parts may
-/// then have been concatenated in the wrong order, so the lines of every server are in doubt.
-#[derive(Default)]
-pub(super) struct ServerClocks {
-    /// The latest time and term of each server, by the digest of its group and name.
-    latest: BTreeMap<u64, (f64, Option<u64>)>,
-    pub(super) has_gone_back: bool,
-}
-
-impl ServerClocks {
-    /// Records the time of a step.
-    pub(super) fn record(
-        &mut self,
-        step: &Observation,
-        metadata: &LineMetadata,
-        time: f64,
-        lacks_day: bool,
-    ) {
-        let server = digest((&metadata.group, &step.server));
-        let (previous, previous_term) = *self.latest.entry(server).or_insert((time, None));
-        let term = step.state.term.or(previous_term);
-        self.latest.insert(server, (time, term));
-        // Without a date, what looks like the next day may be an earlier one.
-        let is_day_guessed = lacks_day && (time / DAY).floor() > (previous / DAY).floor();
-        self.has_gone_back |= time < previous || is_day_guessed && term < previous_term;
-    }
-
-    /// Forgets the times, because another test begins, which may start its own clock.
-    pub(super) fn forget_times(&mut self) {
-        self.latest.clear();
     }
 }
 

@@ -98,7 +98,7 @@ impl<'a> TraceReading<'a> {
     pub fn new(reader: TraceReader, files: Vec<TraceFile<'a>>) -> Self {
         let lines = reader.open(files);
         Self {
-            session: Session::new(lines.as_ref().is_ok_and(TraceLines::is_merged)),
+            session: Session::new(lines.as_ref().is_ok_and(|lines| lines.is_merged)),
             lines,
             servers: BTreeMap::new(),
             in_flight: MessagesInFlight::default(),

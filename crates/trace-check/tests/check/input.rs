@@ -411,7 +411,8 @@ fn the_name_of_one_servers_file_is_a_voter_although_no_line_names_it() {
 fn commit(servers: usize, copies: usize, members: &str) -> String {
     let leader = format!(r#""server":1,"role":"leader","term":1,"log":[1]{members}"#);
     let request = r#""event":"receive","from":1,"message":{"type":"AppendEntries","term":1}"#;
-    let mut steps = vec![format!(r#"{leader},"event":"state","commit":0"#)];
+    let election = r#""server":1,"event":"candidate","term":1"#.to_owned();
+    let mut steps = vec![election, format!(r#"{leader},"event":"state","commit":0"#)];
     for follower in 2..=servers {
         let log = if follower <= copies { "[1]" } else { "[]" };
         steps.push(format!(r#""server":{follower},{request},"term":1,"log":{log}"#));

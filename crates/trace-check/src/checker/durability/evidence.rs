@@ -5,11 +5,10 @@ use std::rc::Rc;
 use super::catch_up::CatchUp;
 use super::disk::KnownDisk;
 use super::majorities::Lacked;
-use super::order::Start;
 use super::unanswered::UnansweredRequests;
 use crate::checker::knowledge::CheckedStep;
 use crate::model::location::Position;
-use crate::model::observation::{ObservedEvent, ObservedLog};
+use crate::model::observation::{ObservedEvent, ObservedLog, ObservedRpc};
 
 /// The evidence about one server.
 #[derive(Clone, Debug, Default)]
@@ -35,27 +34,42 @@ pub(super) struct Evidence {
     pub(super) undated_commit: u64,
     pub(super) lacked: Lacked,
     pub(super) has_had_entries: bool,
-    pub(super) start: Start,
-    /// The number of gaps after which the server has shown its own term.
-    gaps: usize,
+    /// The number of gaps after which the server has shown its own term, once it has shown one.
+    gaps: Option<usize>,
     /// The highest term that may have begun in one of those gaps, or in a later one.
     pub(super) resumed_term: u64,
 }
 
 impl Evidence {
     /// Gives up on the requests of a step's term, until the server has shown its term after a gap.
+    /// The start of an excerpt is a gap too.
     pub(super) fn resume(&mut self, gaps: usize, step: &CheckedStep) {
+        if self.gaps.is_none() && is_first_step(step) {
+            self.gaps = Some(0);
+        }
         let term = step.term().max(step.event.message().and_then(|message| message.term));
-        if let Some(term) = term.filter(|_| self.gaps < gaps) {
+        if let Some(term) = term.filter(|_| self.gaps < Some(gaps)) {
             self.resumed_term = self.resumed_term.max(term);
             // A message may be stale and a `send` line late, so only the term in another line ends the doubt.
             if step.term().is_some() && !matches!(step.event, ObservedEvent::Sent(_)) {
-                self.gaps = gaps;
+                self.gaps = Some(gaps);
             }
             self.requests.give_up(term);
             self.snapshots.give_up(term);
         }
     }
+}
+
+/// Returns whether a step is that of a new server in a new cluster, so that no line is missing before it.
+fn is_first_step(step: &CheckedStep) -> bool {
+    let has_empty_log = step.after.log.as_ref().is_none_or(|log| log.last_index() == 0);
+    step.term() == Some(1)
+        && match step.event.message().map(|message| &message.rpc) {
+            Some(ObservedRpc::AppendEntries { prev: Some(prev), .. }) => prev.index == 0,
+            Some(ObservedRpc::RequestVote { .. }) => has_empty_log,
+            Some(ObservedRpc::InstallSnapshot(_)) => true,
+            _ => *step.event == ObservedEvent::TimedOut,
+        }
 }
 
 /// The first log after a restart. The lines that prove it too short may still follow.

@@ -37,12 +37,7 @@ pub(super) fn lacked_commits(step: &CheckedStep, earlier_commit: u64) -> Option<
 
 impl Evidence {
     /// Compares a line with what must be on its server's disk.
-    pub(super) fn check_own_disk(
-        &mut self,
-        step: &CheckedStep,
-        is_ordered: bool,
-        is_interleaved: bool,
-    ) -> Losses {
+    pub(super) fn check_own_disk(&mut self, step: &CheckedStep) -> Losses {
         let dated = self.date_loss(step);
         self.follow_catch_up(step);
         if let Some(log) = &step.after.log {
@@ -50,13 +45,9 @@ impl Evidence {
             self.removed = removed.filter(|index| *index > log.last_index());
         }
         let losses = match &step.after.log {
-            Some(log) if mem::take(&mut self.awaits_log) => {
-                self.check_loaded_log(step, log, is_ordered)
-            }
+            Some(log) if mem::take(&mut self.awaits_log) => self.check_loaded_log(step, log),
             Some(log) => {
-                // An appended excerpt can start in the current term, so this needs more evidence.
-                let while_running = self.check_running_log(step, log, is_ordered && is_interleaved);
-                Losses { while_running, ..Losses::default() }
+                Losses { while_running: self.check_running_log(step, log), ..Losses::default() }
             }
             None => Losses::default(),
         };
@@ -64,16 +55,11 @@ impl Evidence {
     }
 
     /// Checks the first log that a server shows after a restart.
-    fn check_loaded_log(
-        &mut self,
-        step: &CheckedStep,
-        log: &Rc<ObservedLog>,
-        is_ordered: bool,
-    ) -> Losses {
+    fn check_loaded_log(&mut self, step: &CheckedStep, log: &Rc<ObservedLog>) -> Losses {
         let (cluster, committed) = (step.cluster, &step.cluster.committed);
         let term = step.term().or(step.before.last_known.term.filter(|_| cluster.is_complete));
         let written_term = term.filter(|_| is_term_written(step));
-        let peers = EarlierReplies::new(is_ordered, written_term);
+        let peers = EarlierReplies::new(cluster.is_ordered(), written_term);
         if let Some((term, leaders)) = term.and_then(|term| Some((term, step.leader_log(term)?))) {
             self.disk.compare_with_leader(term, leaders);
         }
@@ -105,20 +91,16 @@ impl Evidence {
     }
 
     /// Checks the log of a running server, unless it only extends the one before.
-    fn check_running_log(
-        &mut self,
-        step: &CheckedStep,
-        log: &ObservedLog,
-        is_ordered: bool,
-    ) -> Option<u64> {
+    fn check_running_log(&mut self, step: &CheckedStep, log: &ObservedLog) -> Option<u64> {
         let is_extended = step.before.last_known.log.as_ref().is_some_and(|before| {
             step.change.lost.is_none() && before.last_index() <= log.last_index()
         });
         // A line about a message that has left may be late.
-        if is_extended || matches!(step.event, ObservedEvent::Sent(_) | ObservedEvent::Lost(_)) {
+        if is_extended || matches!(step.event, ObservedEvent::Sent(_)) {
             return None;
         }
-        let peers = EarlierReplies::new(is_ordered, step.term().filter(|_| is_term_written(step)));
+        let written_term = step.term().filter(|_| is_term_written(step));
+        let peers = EarlierReplies::new(step.cluster.is_ordered(), written_term);
         self.disk.take_loss(log, step.term(), peers, &step.cluster.committed)
     }
 

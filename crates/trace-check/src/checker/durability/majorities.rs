@@ -60,11 +60,8 @@ impl Commit {
             _ if self.members.is_empty() => false,
             // Joint consensus needs a majority of each set.
             (Closeness::Same, _) => shares.any(Ordering::is_ge),
-            (Closeness::Adjacent, false) => shares.all(Ordering::is_ge),
             // A majority of an adjacent membership can avoid half of these members, but no more.
-            (Closeness::Adjacent, true) | (Closeness::Unknown, false) => {
-                shares.all(Ordering::is_gt)
-            }
+            (Closeness::Adjacent, _) | (Closeness::Unknown, false) => shares.all(Ordering::is_gt),
             (Closeness::Unknown, true) => false,
         }
     }

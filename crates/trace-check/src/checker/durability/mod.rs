@@ -1,15 +1,14 @@
 //! The model of what must be on the servers' disks.
 //!
 //! `disk` and `majorities` have its rules and their proofs. `persisted` and `unanswered` find what
-//! a line adds to the model, `losses` compares the logs with it, and `order` and `catch_up` say which lines are
-//! known to be earlier. `unproven` covers what the lines leave open.
+//! a line adds to the model, `losses` compares the logs with it, and `catch_up` says which replies
+//! precede a restart. `unproven` covers what the lines leave open.
 
 mod catch_up;
 mod disk;
 mod evidence;
 mod losses;
 mod majorities;
-mod order;
 mod persisted;
 mod unanswered;
 mod unproven;
@@ -20,7 +19,6 @@ use self::disk::{EarlierReplies, Prefix};
 use self::evidence::Evidence;
 use self::losses::{EarlierLoss, lacked_commits};
 use self::majorities::{Closeness, CommitReport, Majorities};
-use self::order::LineOrder;
 pub(super) use self::unproven::unproven_loss;
 use super::committed::CommittedLog;
 use super::knowledge::{CheckedStep, ClusterKnowledge, KnownServer, Losses};
@@ -37,7 +35,6 @@ pub(super) struct Durability {
     known_commit: u64,
     /// The highest term of an [`evidence::LoadedLog`].
     loaded_term: u64,
-    order: LineOrder,
     /// The number of gaps so far.
     gaps: usize,
     has_had_leader: bool,
@@ -74,37 +71,17 @@ impl Durability {
         }
     }
 
-    /// Records a line's place among the others. Call this before any other method sees the line.
-    /// Returns whether its server's lines are in order with the others'.
-    pub(super) fn place(
-        &mut self,
-        server: &str,
-        term: Option<u64>,
-        cluster: &ClusterKnowledge,
-    ) -> bool {
-        update(&mut self.servers, server, |evidence| {
-            let before = evidence.start;
-            evidence.start = self.order.place(server, term, cluster, before);
-            let is_ordered = self.order.holds_for(evidence.start);
-            if evidence.start != before && !is_ordered {
-                // The peers' lines that showed its vote may be from its future.
-                evidence.disk.vote = Default::default();
-            }
-            is_ordered
-        })
-    }
-
     /// Records a restart in `term`. Returns the index up to which it must load the committed entries.
     pub(super) fn restart(
         &mut self,
         server: &str,
         term: Option<u64>,
-        committed: &CommittedLog,
+        cluster: &ClusterKnowledge,
     ) -> u64 {
         update(&mut self.servers, server, |evidence| {
             evidence.awaits_log = true;
-            let peers = EarlierReplies::new(self.order.holds_for(evidence.start), term);
-            evidence.disk.settle(peers, committed)
+            let peers = EarlierReplies::new(cluster.is_ordered(), term);
+            evidence.disk.settle(peers, &cluster.committed)
         })
     }
 
@@ -124,11 +101,11 @@ impl Durability {
     pub(super) fn observe(&mut self, step: &CheckedStep, commits: ShownCommits) -> Losses {
         self.has_had_leader |= step.is_leader();
         let lost_earlier = self.majorities.record_members(&step.after.members);
-        let Self { servers, majorities, order, .. } = self;
-        let (mut losses, is_ordered) = update(servers, step.server, |evidence| {
-            let is_ordered = order.holds_for(evidence.start);
+        let Self { servers, majorities, .. } = self;
+        let is_ordered = step.cluster.is_ordered();
+        let mut losses = update(servers, step.server, |evidence| {
             let has_promises = self.known_commit > 0 || evidence.disk.has_acknowledgments();
-            let mut losses = evidence.check_own_disk(step, is_ordered, order.is_interleaved);
+            let mut losses = evidence.check_own_disk(step);
             (losses.has_promises, losses.has_majorities) = (has_promises, majorities.are_known());
             let earlier_commit = if is_ordered { self.known_commit } else { evidence.known_commit };
             // Until a leader shows up, a gap may hide that the entries were bootstrapped before this server.
@@ -152,10 +129,10 @@ impl Durability {
             if let Some(loaded) = &evidence.loaded {
                 self.loaded_term = self.loaded_term.max(loaded.term);
             }
-            (losses, is_ordered)
+            losses
         });
         losses.majority = lost_earlier.or(losses.majority);
-        self.record_commits(step, commits, is_ordered);
+        self.record_commits(step, commits);
         self.record_message(step);
         losses
     }
@@ -181,9 +158,7 @@ impl Durability {
             .and_then(|(index, request)| Some((index, request.term?, &request.from)));
         let dated = requested.into_iter().chain(own);
         let news = dated.filter(|(index, term, by)| committed.record(*index, *term, by));
-        let earliest = news.map(|(_, term, _)| term).min()?;
-        self.order.advance(earliest, None);
-        Some(earliest)
+        news.map(|(_, term, _)| term).min()
     }
 
     /// Checks the logs that were loaded after the commit or the acknowledgment that a line shows
@@ -213,11 +188,8 @@ impl Durability {
     }
 
     /// Starts to track the majorities for a line's commits.
-    fn record_commits(&mut self, step: &CheckedStep, commits: ShownCommits, is_ordered: bool) {
-        if commits.highest() > self.known_commit {
-            self.known_commit = commits.highest();
-            self.order.advance(1, step.cluster.time);
-        }
+    fn record_commits(&mut self, step: &CheckedStep, commits: ShownCommits) {
+        self.known_commit = self.known_commit.max(commits.highest());
         // An application log shows the members only in part.
         if step.cluster.line.system.is_some() {
             return;
@@ -234,7 +206,7 @@ impl Durability {
                 Closeness::Unknown,
             );
         }
-        let closeness = self.closeness_to_own_commit(step, commits.own, is_ordered);
+        let closeness = self.closeness_to_own_commit(step, commits.own);
         self.majorities.record_shown(commits.own, step.server, step.reported_members(), closeness);
     }
 
@@ -242,27 +214,20 @@ impl Durability {
     ///
     /// A change begins only after the previous one is committed, so a server's members are at most
     /// one change away from those at its commit index.
-    fn closeness_to_own_commit(
-        &self,
-        step: &CheckedStep,
-        index: u64,
-        is_ordered: bool,
-    ) -> Closeness {
-        if step.reported_members().is_none() || !is_ordered {
+    fn closeness_to_own_commit(&self, step: &CheckedStep, index: u64) -> Closeness {
+        if step.reported_members().is_none() || !step.cluster.is_ordered() {
             return Closeness::Unknown;
         }
         // The state machine may be several changes behind the commit index.
         if step.after.commit != Some(index) && self.majorities.fixed_members().is_none() {
             return Closeness::Unknown;
         }
-        // In a concatenation, the leader's lines about a change may still follow.
-        let may_lead = step.after.role.is_none() || step.is_leader();
-        if self.order.is_interleaved || may_lead { Closeness::Adjacent } else { Closeness::Unknown }
+        Closeness::Adjacent
     }
 
     /// Records what a line's message proves about its sender, and what its receiver can answer.
     fn record_message(&mut self, step: &CheckedStep) {
-        let Self { servers, order, .. } = self;
+        let servers = &mut self.servers;
         if let Some(term) = step.term().filter(|_| step.cluster.line.has_unusable_message()) {
             // The message may be a shorter request than all the others.
             for evidence in servers.values_mut() {
@@ -272,14 +237,11 @@ impl Durability {
         let Some(message) = step.event.message() else { return };
         let is_between_servers = message.from != message.to && message.rpc != ObservedRpc::Other;
         let Some(term) = message.term.filter(|_| is_between_servers) else { return };
-        order.advance(term, step.cluster.time);
-        let is_ordered = update(servers, &message.from, |sender| {
-            let is_ordered = order.holds_for(sender.start);
-            persisted::record_message(sender, step, (message, term), is_ordered);
-            is_ordered
+        update(servers, &message.from, |sender| {
+            persisted::record_message(sender, step, (message, term));
         });
         let is_request = matches!(message.rpc, ObservedRpc::AppendEntries { .. });
-        if is_request && is_ordered && message.from == step.server {
+        if is_request && message.from == step.server {
             let end = persisted::request_end(&message.rpc);
             // A gap may hide a shorter request.
             let has_all = servers.get(step.server).is_some_and(|sender| term > sender.resumed_term);

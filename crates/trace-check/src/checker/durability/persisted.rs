@@ -95,15 +95,15 @@ pub(super) fn request_end(rpc: &ObservedRpc) -> Prefix {
 }
 
 /// Records what a message of `term` proves about its sender, which persists its state before it
-/// sends. `is_ordered` says whether the sender's lines are in order with the others'.
+/// sends.
 pub(super) fn record_message(
     sender: &mut Evidence,
     step: &CheckedStep,
     (message, term): (&ObservedMessage, u64),
-    is_ordered: bool,
 ) {
     let Evidence { disk, presumed_disk, requests, snapshots, .. } = sender;
     let witness = if message.from == step.server { Witness::Itself } else { Witness::Peer };
+    let is_ordered = step.cluster.is_ordered();
     let is_earlier = witness == Witness::Itself || is_ordered;
     if is_earlier {
         disk.record_vote(term, implied_vote(message));
@@ -115,12 +115,12 @@ pub(super) fn record_message(
             disk.acknowledge(term, Prefix { index, term: entry_term }, witness);
         }
         ObservedRpc::AppendEntriesReply { success: true, .. } if is_earlier => {
-            if let Some(prefix) = requests.answer(term, message, witness) {
+            if let Some(prefix) = requests.answer(term, message, witness, is_ordered) {
                 disk.acknowledge(term, prefix, witness);
             }
         }
         ObservedRpc::InstallSnapshotReply if is_earlier => {
-            if let Some(prefix) = snapshots.answer(term, message, witness) {
+            if let Some(prefix) = snapshots.answer(term, message, witness, is_ordered) {
                 disk.acknowledge(term, prefix, witness);
             }
         }

@@ -72,11 +72,13 @@ impl UnansweredRequests {
     }
 
     /// Counts a successful reply in `term`, and returns the shortest prefix that it can acknowledge.
+    /// Only if the reply's line `is_ordered` are all the leader's earlier requests known.
     pub(super) fn answer(
         &mut self,
         term: u64,
         reply: &ObservedMessage,
         witness: Witness,
+        is_ordered: bool,
     ) -> Option<Prefix> {
         self.enter(term);
         self.has_sent_replies |= witness == Witness::Itself;
@@ -89,6 +91,6 @@ impl UnansweredRequests {
         }
         let end = self.ends.pop().map(|Reverse(end)| end);
         self.is_incomplete |= end.is_none();
-        end.or(self.shortest_sent.filter(|_| self.latest.is_none()))
+        end.or(self.shortest_sent.filter(|_| is_ordered && self.latest.is_none()))
     }
 }

@@ -37,12 +37,6 @@ pub(crate) struct ClusterKnowledge {
     /// Whether a server has received a snapshot that it needs without installing it at once. Such
     /// an implementation asks the state machine first, so a `restore` may never take effect.
     pub(crate) may_reject_snapshots: bool,
-    /// Whether the trace was merged from several files by timestamp. Clocks differ, so the order of
-    /// two servers' lines then proves nothing.
-    pub(crate) is_merged: bool,
-    /// Whether the current line's place among the other servers' lines proves nothing. That is also
-    /// so if its server's file was appended to theirs.
-    pub(crate) is_out_of_order: bool,
     pub(crate) committed: CommittedLog,
     /// Maps an entry's index and term to the term of the entry before it. By Log Matching, all logs
     /// must agree on that term (§5.3).
@@ -144,6 +138,12 @@ impl ClusterKnowledge {
     pub(crate) fn committed_term(&self, index: u64, server: &KnownServer) -> Option<u64> {
         let entry = self.committed.entries.get(&index);
         entry.filter(|_| index <= server.committed).map(|entry| entry.term)
+    }
+
+    /// Returns whether every other server's lines so far happened before the current one, and all its
+    /// later lines after it.
+    pub(crate) fn is_ordered(&self) -> bool {
+        !self.line.is_out_of_order
     }
 
     /// Returns whether every change to a follower's log has a line.

@@ -23,6 +23,8 @@ pub(crate) struct KnownServer {
     /// The state exactly as the server's previous trace line reported it. Variables that the line
     /// omitted are unknown here, because they may have changed since they were last reported.
     pub(crate) previous_line: ObservedState,
+    /// The first term that the server has reported. The trace may be an excerpt that starts in it.
+    pub(crate) first_term: Option<u64>,
     /// Whether the last reported log was reported in the current term.
     pub(crate) has_log_in_term: bool,
     /// The highest commit index reported. A restart lowers it to the entries that must be on disk.
@@ -284,6 +286,7 @@ impl KnownServer {
     pub(crate) fn learn(&mut self, state: &ObservedState, is_unchanged: bool) {
         self.has_new_members = state.commit.is_none() && self.gains_members(state);
         self.last_known.learn(state);
+        self.first_term = self.first_term.or(state.term);
         self.commit_in_term = state.commit.or(self.commit_in_term);
         let commit = state.commit.unwrap_or_default();
         (self.committed, self.reached) = (self.committed.max(commit), self.reached.max(commit));

@@ -73,7 +73,9 @@ impl CheckedStep<'_> {
     /// Returns whether another server's last term may be one that it loses in a restart and then
     /// enters again, before it sends the line's message.
     pub(crate) fn may_sender_reuse_term(&self) -> bool {
-        self.cluster.is_merged && self.cluster.line.may_be_unwritten() && self.received().is_some()
+        !self.cluster.is_ordered()
+            && self.cluster.line.may_be_unwritten()
+            && self.received().is_some()
     }
 
     /// Returns the log that the sender of the received message has now, if it is still in the message's
@@ -81,7 +83,7 @@ impl CheckedStep<'_> {
     pub(crate) fn current_sender_log(&self) -> Option<&ObservedLog> {
         let message = self.received()?;
         let sender = &self.others.get(&message.from)?.previous_line;
-        let is_current = !self.cluster.is_out_of_order && self.cluster.shows_log_changes();
+        let is_current = self.cluster.is_ordered() && self.cluster.shows_log_changes();
         sender.log.as_deref().filter(|_| is_current && sender.term == message.term)
     }
 
@@ -207,10 +209,11 @@ impl CheckedStep<'_> {
     /// not show the peer's log reliably.
     pub(crate) fn peer_has_entry(&self, peer: &str, index: u64) -> Option<bool> {
         let cluster = self.cluster;
-        // Further servers may still follow in a concatenation, or be hidden in a gap.
-        let knows_servers =
-            !cluster.is_out_of_order && !cluster.has_gap || self.reported_members().is_some();
-        let is_reliable = cluster.reports_appends && !cluster.is_merged && knows_servers;
+        // A server that stored the entry before an excerpt or in a gap may have no line.
+        let is_watched = self.before.watched_after.is_some_and(|end| end < index);
+        let is_whole = self.before.saw_term_start && !cluster.has_gap;
+        let knows_servers = is_watched || is_whole || self.reported_members().is_some();
+        let is_reliable = cluster.reports_appends && cluster.is_ordered() && knows_servers;
         let known =
             self.others.get(peer).filter(|_| is_reliable && self.has_seen_all_requests(peer))?;
         // If the peer has moved on to a later term, it may have lost the entry since it replied.

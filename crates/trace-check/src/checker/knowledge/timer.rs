@@ -14,10 +14,10 @@ pub(crate) struct Timer {
     last_seen: f64,
 }
 
-/// Returns whether the server itself logs this event. A test harness may log a crash or a lost
-/// message long after the server has stopped.
+/// Returns whether the server itself logs this event. A test harness may log a crash long after the
+/// server has stopped.
 pub(crate) fn is_from_server(event: &ObservedEvent) -> bool {
-    !matches!(event, ObservedEvent::Lost(_) | ObservedEvent::Crashed)
+    *event != ObservedEvent::Crashed
 }
 
 impl Timer {

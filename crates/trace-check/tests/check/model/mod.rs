@@ -1,6 +1,7 @@
 //! Tests the model of the disks in both directions, on random runs of a small Raft: no correct run
 //! is accused, and every loss that a trace proves is reported.
 
+mod arrangements;
 mod damage;
 mod file_names;
 mod lines;
