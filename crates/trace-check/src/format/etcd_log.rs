@@ -6,6 +6,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use super::file_name::FileName;
 use super::line::{LineContent, LineOrigin, MAX_NAMES, Recovery, System, TraceFormat};
 use super::raft_rs::{Panics, number_after};
+use crate::input::search::split_around;
 use crate::input::{time, wrappers};
 use crate::model::observation::ObservedRole::{Candidate, Follower, Leader};
 use crate::model::observation::{
@@ -96,7 +97,7 @@ impl EtcdLogFormat {
         let metadata = &mut content.metadata;
         metadata.starts_pre_vote = line.contains("pre-candidate");
         metadata.used_options.extend(metadata.starts_pre_vote.then_some(TraceOption::PreVote));
-        let changed = || id_after(line.split_once(" changed leader ")?.1, " to ");
+        let changed = || id_after(split_around(line, " changed leader ")?.1, " to ");
         let leader = id_after(line, " elected leader ").or_else(changed);
         metadata.known_leader = number_after(line, " at term").zip(leader);
         if let Some(server) = id_after(line, "raft.node: ") {
@@ -118,7 +119,7 @@ impl EtcdLogFormat {
 
     /// Parses `ID [term: 5] received a MsgAppResp message with higher term from ID [term: 7]`.
     fn record_newer_reply(&mut self, line: &str) -> Option<()> {
-        let (before, rest) = line.split_once("Resp message with higher term")?;
+        let (before, rest) = split_around(line, "Resp message with higher term")?;
         let (server, _) = id_before(before, " [term")?;
         let reply = (number_after(rest, "[term")?, id_after(rest, " from ")?);
         self.newer_replies.insert((group(line), server), reply);
@@ -229,7 +230,7 @@ fn peers(line: &str) -> Option<Vec<String>> {
         let voters = rest.split_once(')')?.0.split(' ').filter_map(|id| id.parse::<u64>().ok());
         return Some(voters.map(|id| format!("{id:x}")).chain([server]).collect());
     }
-    let peers = line.split_once(" [peers: [")?.1.split_once(']')?.0;
+    let peers = split_around(line, " [peers: [")?.1.split_once(']')?.0;
     Some(peers.split(',').filter(is_id).map(str::to_owned).collect())
 }
 
@@ -249,7 +250,7 @@ fn is_id(word: &&str) -> bool {
 
 /// Returns the server ID before `marker`, and the text after `marker`.
 fn id_before<'a>(line: &'a str, marker: &str) -> Option<(String, &'a str)> {
-    let (before, rest) = line.split_once(marker)?;
+    let (before, rest) = split_around(line, marker)?;
     let id = before.rsplit([' ', '"', '\t']).next().filter(is_id)?;
     Some((id.to_owned(), rest))
 }
@@ -260,6 +261,6 @@ fn id_after_any(line: &str, markers: [&str; 2]) -> Option<String> {
 }
 
 fn id_after(line: &str, marker: &str) -> Option<String> {
-    let id = line.split_once(marker)?.1.split(|it: char| !it.is_alphanumeric()).next();
+    let id = split_around(line, marker)?.1.split(|it: char| !it.is_alphanumeric()).next();
     id.filter(is_id).map(str::to_owned)
 }

@@ -8,6 +8,7 @@ use text::key;
 use super::file_name::FileName;
 use super::line::{LineContent, LineOrigin, MAX_NAMES, Recovery, System, TraceFormat};
 use super::raft_rs::number_after;
+use crate::input::search::split_around;
 use crate::input::{time, wrappers};
 use crate::model::observation::ObservedRole::{self, Candidate, Follower, Leader};
 use crate::model::observation::{Observation, ObservedEvent, ObservedState};
@@ -61,7 +62,7 @@ fn role(line: &str) -> Option<ObservedRole> {
     if line.contains("election won") || line.contains("Election won") {
         return Some(Leader);
     }
-    match line.split_once("entering ")?.1.split_once(" state")?.0 {
+    match split_around(line, "entering ")?.1.split_once(" state")?.0 {
         "follower" | "Follower" => Some(Follower),
         "candidate" | "Candidate" => Some(Candidate),
         "leader" | "Leader" => Some(Leader),
@@ -209,7 +210,7 @@ fn addresses(line: &str) -> impl Iterator<Item = &str> {
 
 /// Returns the address or the node ID in `Node at 10.0.0.1:8300 [Leader]`.
 fn address(line: &str) -> Option<&str> {
-    let (address, _) = line.split_once("Node at ")?.1.split_once(' ')?;
+    let (address, _) = split_around(line, "Node at ")?.1.split_once(' ')?;
     Some(address).filter(|address| !address.is_empty())
 }
 

@@ -164,6 +164,7 @@ impl Panics {
 
 /// Returns the first number that directly follows `name`.
 pub(super) fn number_after(text: &str, name: &str) -> Option<u64> {
+    text.contains(name).then_some(())?;
     text.split(name).skip(1).find_map(|after| {
         let value = after.trim_start_matches(['"', '=', ':', ' ']);
         let number = value.split(|it: char| !it.is_ascii_digit()).next()?.parse().ok();

@@ -5,6 +5,9 @@ use std::collections::BTreeMap;
 use std::mem;
 use std::rc::Rc;
 
+use super::search::split_around;
+use super::wrappers::without_container;
+
 /// The maximum length of a test name or failure message, in characters. Longer ones are truncated.
 const MAX_CHARS: usize = 200;
 
@@ -93,13 +96,12 @@ impl TestTracker {
 
     /// Reads a line that is not a trace event. Returns the result that it reports, if any.
     pub(crate) fn read(&mut self, line: &str) -> Option<TestResult> {
-        // Skip the container name that `docker compose logs` puts before each line.
-        let line = line.split_once(" | ").map_or(line, |(_, rest)| rest).trim();
+        let line = without_container(line).trim();
         // A terminal echoes Ctrl-C at the start of the next line.
         let line = line.trim_start_matches("^C");
         let shorten = |text: &str| text::truncate(text.trim(), MAX_CHARS);
         // A title or a verdict may follow a line that was cut off.
-        if let Some((_, name)) = line.split_once("=== RUN") {
+        if let Some((_, name)) = split_around(line, "=== RUN") {
             self.start(Some(shorten(name).into()));
         } else if line.starts_with("Test (") || line.starts_with("Test: ") {
             // The tester prints the title after it has started the servers, so the first title

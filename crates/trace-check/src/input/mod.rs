@@ -2,5 +2,6 @@
 
 pub(crate) mod go_test;
 pub(crate) mod records;
+pub(crate) mod search;
 pub(crate) mod time;
 pub(crate) mod wrappers;

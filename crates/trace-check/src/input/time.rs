@@ -5,6 +5,8 @@ use std::mem::discriminant;
 
 use memchr::memchr_iter;
 
+use super::search::split_around;
+
 pub(crate) const DAY: f64 = 86_400.0;
 const NOON: f64 = DAY / 2.0;
 const YEAR: f64 = 365.2425 * DAY;
@@ -181,7 +183,7 @@ fn numeric(line: &str) -> Option<Timestamp<'_>> {
         Some((text, text.parse().ok().filter(|it: &f64| it.is_finite())?))
     }
     let field = |key: &&str| {
-        let value = line.split_once(key)?.1.trim_start().strip_prefix(':')?;
+        let value = split_around(line, key)?.1.trim_start().strip_prefix(':')?;
         number(value.trim_start_matches([' ', '"']))
     };
     let leading = || number(line).filter(|(_, value)| unix_seconds(*value).is_some());
@@ -286,6 +288,8 @@ const DATE_LAYOUTS: [&str; 25] = [
 
 /// Parses the date that precedes a time, and returns it with its offset.
 fn date_at_end(before: &[u8]) -> Option<(usize, Date)> {
+    // Every layout ends with a digit, which at most two separators follow.
+    before.iter().rev().take(3).any(u8::is_ascii_digit).then_some(())?;
     short_date_at_end(before).or_else(|| {
         let start = before.len().saturating_sub(MAX_DATE_BYTES);
         let (offset, date) = short_date_at_end(&abbreviate_month(&before[start..])?)?;

@@ -5,6 +5,8 @@ use std::borrow::Cow;
 
 use serde::Deserialize;
 
+use super::search::split_around;
+
 /// A line of output from Docker's `json-file` driver, `go test -json` or `journalctl -o json`.
 #[derive(Deserialize)]
 struct Wrapper {
@@ -49,14 +51,19 @@ fn without_colors(line: &str) -> String {
 pub(crate) fn container(line: &str) -> Option<&str> {
     let name = match line.strip_prefix("[pod/") {
         Some(rest) => rest.split(['/', ']']).next()?,
-        None => line.split_once(" | ")?.0.trim(),
+        None => split_around(line, " | ")?.0.trim(),
     };
     Some(name).filter(|name| !name.is_empty() && !name.contains([' ', '"']))
 }
 
+/// Returns a line without the container's name that `docker compose logs` puts before it.
+pub(super) fn without_container(line: &str) -> &str {
+    split_around(line, " | ").map_or(line, |(_, rest)| rest)
+}
+
 /// Returns the host and the program in a syslog line such as `Mar 01 10:00:00 host consul[7]: …`.
 pub(crate) fn syslog(line: &str) -> Option<(&str, &str)> {
-    let mut words = line.split_once("]: ")?.0.rsplit(' ');
+    let mut words = split_around(line, "]: ")?.0.rsplit(' ');
     let (program, process) = words.next()?.split_once('[')?;
     process.parse::<u32>().ok()?;
     Some((words.next()?, program))
@@ -65,10 +72,8 @@ pub(crate) fn syslog(line: &str) -> Option<(&str, &str)> {
 /// Returns whether a line marks a gap where lines were left out, such as `[...]` in an excerpt,
 /// the `--` that `grep` prints between matches, or journald's notice about its rate limit.
 pub(crate) fn marks_omission(line: &str) -> bool {
-    // Skip the container name that `docker compose logs` puts before each line.
-    let line = line.split_once(" | ").map_or(line, |(_, rest)| rest);
     const MAX_MARKER_BYTES: usize = 60;
-    let line = line.trim();
+    let line = without_container(line).trim();
     let text = line.trim_matches(|it| "[]()<>.…-* ".contains(it));
     if text.is_empty() {
         return line == "--" || line.contains("...") || line.contains('…');
