@@ -15,8 +15,11 @@ use crate::model::digest::digest;
 use crate::model::observation::{Observation, ObservedEvent};
 use crate::model::reason::{TraceError, TraceReason};
 
+/// The number of bytes to read ahead. It is several times the size of a large output buffer.
+const LOOKAHEAD_BYTES: u64 = 256 << 10;
+
 /// The number of bytes that a line counts for at least, which bounds the memory for short lines.
-const MIN_LINE_BYTES: u64 = 64;
+const MIN_LINE_BYTES: u64 = 128;
 
 /// The number of lines in which a server handles one event, such as a request and its reply.
 const MAX_BLOCK_LINES: usize = 2;
@@ -124,8 +127,6 @@ impl Queued {
 /// Holds back a file's lines until the following ones have been compared with them.
 #[derive(Default)]
 pub(super) struct LineOrder {
-    /// The number of bytes to read ahead.
-    pub(super) lookahead: u64,
     /// Whether the file's parts may have been joined in the wrong order, so that the order of even one
     /// server's lines is a guess from here on.
     pub(super) has_gone_back: bool,
@@ -141,7 +142,7 @@ pub(super) struct LineOrder {
 impl LineOrder {
     /// Returns whether another line must be pushed before one can be popped.
     pub(super) fn needs_line(&self) -> bool {
-        self.end.is_none() && self.queued_bytes <= self.lookahead
+        self.end.is_none() && self.queued_bytes <= LOOKAHEAD_BYTES
     }
 
     pub(super) fn push(&mut self, read: Read) {

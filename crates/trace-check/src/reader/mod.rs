@@ -35,9 +35,6 @@ pub const MAX_FILES: usize = 256;
 /// because most of their lines are not about Raft.
 const MAX_SORTED_EVENTS: usize = 100_000;
 
-/// The number of bytes that all files together are read ahead of the checker.
-const MAX_LOOKAHEAD_BYTES: u64 = 16 << 20;
-
 /// One file of a trace.
 pub struct TraceFile<'a> {
     path: String,
@@ -117,10 +114,8 @@ impl TraceReader {
         let identities: BTreeSet<_> =
             sources.iter().filter_map(|source| source.lines.identity).collect();
         let is_merged = identities.len() > 1;
-        let lookahead = (MAX_LOOKAHEAD_BYTES / paths.len().max(1) as u64).min(SNIFF_BYTES.into());
         for Source { lines, .. } in &mut sources {
-            (lines.clock, lines.order.is_merged, lines.order.lookahead) =
-                (clock, is_merged, lookahead);
+            (lines.clock, lines.order.is_merged) = (clock, is_merged);
         }
         let (duplicates, parts, clusters) = Default::default();
         let Self { options, expects_etcd, .. } = self;
