@@ -74,6 +74,16 @@ fn a_command_that_fails_leaves_its_output_file_as_it_was() {
     }
 }
 
+#[test]
+fn the_path_of_a_directory_never_becomes_a_file() {
+    let (dir, script) = (empty_dir("directory-output"), file("directory.raft", SCRIPT));
+    for out in ["new/", "new/."] {
+        let output = program(&["trace", &script, "--out", out]).current_dir(&dir).output();
+        assert_eq!(output.expect("the program starts").status.code(), Some(2), "{out}");
+        assert!(!dir.join("new").exists(), "{out}");
+    }
+}
+
 #[cfg(unix)]
 #[test]
 fn a_replaced_file_keeps_its_permissions_and_its_symbolic_link() {
