@@ -1,10 +1,11 @@
 //! Keeps a guess from supporting a violation.
 //!
 //! From the first line that rests on a guess, a second checker reads the trace with a gap in place of
-//! each such line. Only its violations are proofs.
+//! each such line. It starts afresh wherever the lines may not continue the earlier ones. Only its
+//! violations are proofs.
 
 use super::engine::{TraceChecker, TraceViolation};
-use crate::format::LineContent;
+use crate::format::{LineContent, LineMetadata};
 use crate::model::location::Position;
 use crate::model::reason::{TraceError, TraceReason};
 
@@ -33,6 +34,13 @@ impl ClusterCheckers {
         guess: Option<TraceReason>,
         at: Position,
     ) -> Result<(Found, Vec<(Position, TraceReason)>), TraceError> {
+        if content.metadata.begins_part {
+            let reason = guess.clone().unwrap_or_else(LineMetadata::order_guess);
+            let mut fresh = TraceChecker::default();
+            fresh.allow(self.all.cluster.options);
+            fresh.skip_gap(content);
+            self.certain = Some((fresh, reason));
+        }
         if let (None, Some(guess)) = (&self.certain, &guess) {
             self.certain = Some((self.all.clone(), guess.clone()));
         }

@@ -116,6 +116,8 @@ pub(crate) struct LineMetadata {
     pub(crate) lacks_day: bool,
     /// Whether the line's position among the other servers' lines proves nothing.
     pub(crate) is_out_of_order: bool,
+    /// Whether the line may not follow its server's previous one, because the time goes back or skips.
+    pub(crate) begins_part: bool,
     /// Whether the line reports a recovery, which a later step of its server carries.
     pub(crate) announces_recovery: bool,
     /// The address in the line, if its server is known by another name.
@@ -138,6 +140,11 @@ pub(crate) struct LineMetadata {
 }
 
 impl LineMetadata {
+    /// Returns the warning that replaces a violation if the order of a server's lines is uncertain.
+    pub(crate) fn order_guess() -> TraceReason {
+        TraceReason::new(text::key!("trace-dates-guessed"))
+    }
+
     /// Returns whether even the term and the vote in the line may never reach the disk.
     pub(crate) fn may_be_unwritten(&self) -> bool {
         self.system.is_some() || self.instance.is_some()
@@ -200,7 +207,7 @@ impl System {
 }
 
 /// A step of the state machine.
-#[derive(Clone, Copy, Debug)]
+#[derive(Clone, Copy, Hash, Debug)]
 pub(crate) enum Applied {
     /// The state machine applied the entry at this index.
     Entry(u64),

@@ -39,6 +39,21 @@ const MAX_DATE_BYTES: usize = "September 30, 2025, ".len();
 const NUMERIC_KEYS: [&str; 5] =
     ["\"ts\"", "\"time\"", "\"Time\"", "timestamp\"", "\"__REALTIME_TIMESTAMP\""];
 
+/// The JSON keys under which loggers write a line's time, and collectors the line itself.
+const LINE_TIME_KEYS: [&str; 11] = [
+    "time",
+    "ts",
+    "timestamp",
+    "@timestamp",
+    "date",
+    "datetime",
+    "asctime",
+    "__REALTIME_TIMESTAMP",
+    "log",
+    "output",
+    "message",
+];
+
 /// A timestamp in a line.
 #[derive(Clone, Copy)]
 pub(crate) struct Timestamp<'a> {
@@ -462,8 +477,19 @@ pub(crate) fn of_step<'a>(time: Option<&'a str>, line: &'a str) -> Option<Timest
         Some(Timestamp { text, date: Date::Number, seconds })
     };
     let own = time.and_then(|time| number(time).or_else(|| find(time)));
-    own.filter(Timestamp::is_absolute)
-        .or_else(|| find(line).filter(|it| own.is_none() || it.date != Date::Missing).or(own))
+    own.filter(Timestamp::is_absolute).or_else(|| {
+        let other = find(line).filter(|other| !is_in_other_field(line, other));
+        other.filter(|other| own.is_none() || other.date != Date::Missing).or(own)
+    })
+}
+
+/// Returns whether a timestamp in a line is in a JSON field that may hold any time, such as a deadline.
+fn is_in_other_field(line: &str, timestamp: &Timestamp) -> bool {
+    let offset = line.substr_range(timestamp.text).map_or(0, |range| range.start);
+    line[..offset].rsplit_once("\":").is_some_and(|(before, _)| {
+        let key = before.rsplit('"').next().unwrap_or_default().trim_end_matches('\\');
+        !LINE_TIME_KEYS.iter().any(|known| key.eq_ignore_ascii_case(known))
+    })
 }
 
 /// Returns how often time increases in these lines, and how often it decreases.

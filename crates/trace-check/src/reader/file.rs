@@ -75,17 +75,9 @@ fn first_raw_lines(beginning: &str) -> Vec<String> {
     lines
 }
 
-/// The order in which a file lists its lines.
-#[derive(Clone, Copy, PartialEq, Eq)]
-enum Direction {
-    OldestFirst,
-    NewestFirst,
-    Unknown,
-}
-
-/// Returns the order of a file that starts with these lines. The servers in a trace may have unrelated
-/// clocks, and a time of day starts again every night, so those need more evidence for a reversal.
-fn direction(format: &dyn TraceFormat, lines: &[String]) -> Direction {
+/// Returns whether a file that starts with these lines lists its newest line first. The servers in a trace
+/// may have unrelated clocks, and a time of day starts again every night, so those need more evidence.
+fn is_newest_first(format: &dyn TraceFormat, lines: &[String]) -> bool {
     let has_dates =
         lines.iter().find_map(|line| time::find(line)).is_some_and(|time| time.is_absolute());
     let min_steps = if format.system().is_some() && has_dates { 1 } else { 2 };
@@ -97,13 +89,7 @@ fn direction(format: &dyn TraceFormat, lines: &[String]) -> Direction {
     };
     let (forward, backward) =
         time::count_steps(lines.iter().map(String::as_str).filter(is_from_logger));
-    if format.has_vector_clocks() || backward <= forward {
-        Direction::OldestFirst
-    } else if backward >= min_steps && backward > 10 * forward {
-        Direction::NewestFirst
-    } else {
-        Direction::Unknown
-    }
+    !format.has_vector_clocks() && backward >= min_steps && backward > 10 * forward
 }
 
 fn record_text(record: &[u8]) -> Cow<'_, str> {
@@ -228,14 +214,10 @@ impl<'a> FileLines<'a> {
         let text: Box<dyn Read> = Box::new(Cursor::new(bytes).chain(text));
         let mut records = Records::new(BufReader::with_capacity(BUFFER_BYTES, text), &beginning);
         let lines = first_raw_lines(&beginning);
-        let direction =
-            format.as_ref().map_or(Direction::OldestFirst, |format| direction(&**format, &lines));
-        let is_reversed = direction == Direction::NewestFirst;
+        let is_reversed = format.as_ref().is_ok_and(|format| is_newest_first(&**format, &lines));
         if is_reversed {
             records.reverse().map_err(read_error)?;
         }
-        let mut order = LineOrder::default();
-        order.has_gone_back = direction == Direction::Unknown;
         let start = lines.into_iter().find_map(|line| {
             let is_absolute = time::find(&line)?.is_absolute();
             Some((line, is_absolute))
@@ -259,7 +241,7 @@ impl<'a> FileLines<'a> {
             dates: time::ambiguous_dates(&beginning),
             start,
             clock: Clock::default(),
-            order,
+            order: LineOrder::default(),
             identity: (!beginning.trim().is_empty()).then(|| digest(&beginning)),
             time: None,
             is_reversed,
@@ -462,7 +444,7 @@ impl<'a> FileLines<'a> {
         if is_reversal_guessed
             || self.clock.is_order_guessed && (is_ordered_by_time || self.is_reversed)
         {
-            metadata.guess = Some(TraceReason::new(key!("trace-dates-guessed")));
+            metadata.guess = Some(LineMetadata::order_guess());
         }
     }
 

@@ -8,9 +8,9 @@ use std::collections::{BTreeMap, VecDeque};
 
 use text::key;
 
-use super::leftovers::Read;
-use crate::format::{LineContent, Notice, ParsedLine};
-use crate::input::time::DAY;
+use super::leftovers::{Read, is_boot};
+use super::server_clock::{Place, ServerClock};
+use crate::format::{LineContent, LineMetadata, Notice, ParsedLine};
 use crate::model::digest::digest;
 use crate::model::observation::{Observation, ObservedEvent};
 use crate::model::reason::{TraceError, TraceReason};
@@ -28,9 +28,7 @@ const MAX_BLOCK_LINES: usize = 2;
 #[derive(Default)]
 struct ServerLines {
     count: usize,
-    first_time: Option<f64>,
-    time: Option<f64>,
-    term: Option<u64>,
+    clock: Option<ServerClock>,
     highest_term: u64,
     /// The latest time in the file when the server wrote its previous line. It held its lock until
     /// then, so its next step cannot be earlier.
@@ -57,13 +55,11 @@ struct RunLines {
     may_be_concatenated: bool,
     /// Whether a line contradicts the order by more than a race between two servers explains.
     is_disordered: bool,
-    /// The earliest time to which a server's own clock has gone back from later lines.
-    returns_to: Option<f64>,
 }
 
 impl RunLines {
-    /// Records a line that ends with `step`. Returns whether its server's own lines are out of order.
-    fn record(&mut self, step: &Observation, content: &LineContent) -> bool {
+    /// Records a line that ends with `step`. Returns its place among its server's lines.
+    fn record(&mut self, step: &Observation, content: &LineContent) -> Place {
         let line = &content.metadata;
         if let ObservedEvent::Received(message) = &step.event {
             let sender = self.servers.entry(digest(&message.from)).or_default();
@@ -83,24 +79,16 @@ impl RunLines {
 
         own.highest_term = own.highest_term.max(term.unwrap_or_default());
         self.is_disordered |= term.is_some() && own.highest_term < own.sent_term;
-        let has_lower_term = term.is_some() && term < own.term;
-        own.term = term.or(own.term);
 
-        let Some(time) = time else { return false };
+        let Some(time) = time else { return Place::default() };
         self.is_disordered |= Some(time) < own.busy_until;
         self.latest_time = Some(self.latest_time.map_or(time, |latest| latest.max(time)));
         own.busy_until = self.latest_time;
         while self.queued_times.pop_back_if(|queued| *queued > time).is_some() {}
         self.queued_times.push_back(time);
 
-        let previous = own.time.replace(time).unwrap_or(time);
-        let first = *own.first_time.get_or_insert(time);
-        if first < time && time < previous {
-            self.returns_to = Some(self.returns_to.map_or(time, |known| known.min(time)));
-        }
-        // Without a date, what looks like the next day may be an earlier one.
-        let is_day_guessed = line.lacks_day && (time / DAY).floor() > (previous / DAY).floor();
-        time < previous || is_day_guessed && has_lower_term
+        let start = || ServerClock::starting_at(time, line.lacks_date && is_boot(step));
+        own.clock.get_or_insert_with(start).record(time, step, term, line)
     }
 }
 
@@ -108,16 +96,20 @@ impl RunLines {
 #[derive(Default)]
 struct Queued {
     line: (ParsedLine, f64),
-    /// The digest of the test and the group, if the line is a server's step.
-    run: Option<u64>,
+    /// The digests of the test and the group, and of the server, if the line is a step.
+    author: Option<(u64, u64)>,
     /// Whether an earlier line has a later time.
     is_late: bool,
     /// Whether the line is a later server's, and not its first. It may continue an appended file.
     is_continuation: bool,
-    has_gone_back: bool,
+    place: Place,
 }
 
 impl Queued {
+    fn time(&self) -> Option<f64> {
+        self.line.0.1.metadata.timestamp
+    }
+
     fn bytes(&self) -> u64 {
         let range = &self.line.0.0.bytes;
         (range.end - range.start).max(MIN_LINE_BYTES)
@@ -127,9 +119,6 @@ impl Queued {
 /// Holds back a file's lines until the following ones have been compared with them.
 #[derive(Default)]
 pub(super) struct LineOrder {
-    /// Whether the file's parts may have been joined in the wrong order, so that the order of even one
-    /// server's lines is a guess from here on.
-    pub(super) has_gone_back: bool,
     /// Whether the file is one of several, whose order proves nothing in any case.
     pub(super) is_merged: bool,
     queue: VecDeque<Queued>,
@@ -156,16 +145,31 @@ impl LineOrder {
         let steps =
             observations.iter().filter(|step| !matches!(step.event, ObservedEvent::Lost(_)));
         if let Some(step) = steps.last() {
-            let id = *queued.run.insert(digest((&metadata.test, &metadata.group)));
+            let (id, name) = (digest((&metadata.test, &metadata.group)), digest(&step.server));
             let run = self.runs.entry(id).or_default();
+            queued.author = Some((id, name));
             queued.is_late = metadata.timestamp.is_some() && metadata.timestamp < run.latest_time;
-            let name = digest(&step.server);
             queued.is_continuation =
                 run.first_server.is_some_and(|first| first != name) && run.previous_server == name;
-            queued.has_gone_back = run.record(step, content);
+            queued.place = run.record(step, content);
+        }
+        if queued.place.overlaps {
+            self.mark_overlap(&queued);
         }
         self.queued_bytes += queued.bytes();
         self.queue.push_back(queued);
+    }
+
+    /// Marks the queued lines between which a late line of their server belongs.
+    fn mark_overlap(&mut self, late: &Queued) {
+        let own = self.queue.iter_mut().rev().filter(|queued| queued.author == late.author);
+        for queued in own.filter(|queued| queued.time().is_some()) {
+            let is_later = queued.time() >= late.time();
+            if !is_later && (queued.place.overlaps || !queued.place.is_behind) {
+                break;
+            }
+            queued.place.overlaps |= is_later;
+        }
     }
 
     /// Returns the next line, marked with what its position proves.
@@ -174,17 +178,17 @@ impl LineOrder {
             return self.end.clone().unwrap_or(Ok(())).map(|()| None);
         };
         self.queued_bytes -= queued.bytes();
-        let Queued { mut line, run, is_late, is_continuation, has_gone_back } = queued;
-        let metadata = &mut line.0.1.metadata;
-        let Some(run) = run.and_then(|id| self.runs.get_mut(&id)) else { return Ok(Some(line)) };
+        let Queued { mut line, author, is_late, is_continuation, place } = queued;
+        let Some((id, name)) = author else { return Ok(Some(line)) };
+        let (metadata, run) = (&mut line.0.1.metadata, self.runs.entry(id).or_default());
 
         // An application log is sorted instead.
         let is_trace = metadata.system.is_none();
-        self.has_gone_back |=
-            has_gone_back || run.returns_to.is_some_and(|time| metadata.timestamp > Some(time));
-        if self.has_gone_back && is_trace {
-            metadata.guess = Some(TraceReason::new(key!("trace-dates-guessed")));
+        let clock = run.servers.get(&name).and_then(|server| server.clock.as_ref());
+        if is_trace && (place.overlaps || clock.is_some_and(ServerClock::runs_backward)) {
+            metadata.guess = Some(LineMetadata::order_guess());
         }
+        metadata.begins_part = is_trace && place.begins_part;
 
         let is_early = metadata.timestamp.is_some_and(|time| {
             run.queued_times.pop_front_if(|earliest| *earliest == time).is_none()
@@ -193,7 +197,8 @@ impl LineOrder {
         let may_be_in_part = !run.is_interleaved && (is_continuation || self.end.is_none());
         metadata.is_out_of_order =
             self.is_merged || is_doubtful || may_be_in_part || is_late || is_early;
-        if is_doubtful && is_trace && !self.is_merged && !self.has_remark {
+        let has_several_servers = run.first_server != Some(name);
+        if is_doubtful && has_several_servers && is_trace && !self.is_merged && !self.has_remark {
             self.has_remark = true;
             metadata.notices.push(Notice::Remark(TraceReason::new(key!("trace-file-unordered"))));
         }

@@ -7,6 +7,7 @@ mod leftovers;
 mod line_order;
 mod naming;
 mod order;
+mod server_clock;
 
 use std::cell::Cell;
 use std::collections::{BTreeSet, VecDeque};
@@ -20,9 +21,10 @@ use self::clusters::Clusters;
 use self::file::FileLines;
 pub use self::file::{SNIFF_BYTES, decode_prefix, is_known};
 use self::naming::Naming;
-use self::order::{Duplicates, Parts, TimedEvent};
+use self::order::{Copies, Duplicates, Parts, TimedEvent};
 use crate::format::{
-    FileName, LineContent, LineOrigin, Notice, ParsedLine, PatternSet, Recovery, is_doubtful_path,
+    FileName, LineContent, LineMetadata, LineOrigin, Notice, ParsedLine, PatternSet, Recovery,
+    is_doubtful_path,
 };
 use crate::input::time::{self, Clock};
 use crate::model::options::TraceOptions;
@@ -117,13 +119,14 @@ impl TraceReader {
         for Source { lines, .. } in &mut sources {
             (lines.clock, lines.order.is_merged) = (clock, is_merged);
         }
-        let (duplicates, parts, clusters) = Default::default();
+        let (duplicates, copies, parts, clusters) = Default::default();
         let Self { options, expects_etcd, .. } = self;
         Ok(TraceLines {
             sources,
             is_merged,
             naming,
             duplicates,
+            copies,
             parts,
             clusters,
             bytes,
@@ -257,6 +260,7 @@ pub(crate) struct TraceLines<'a> {
     pub(crate) is_merged: bool,
     naming: Naming,
     duplicates: Duplicates,
+    copies: Copies,
     parts: Parts,
     clusters: Clusters,
     bytes: Rc<Cell<u64>>,
@@ -326,6 +330,12 @@ impl TraceLines<'_> {
                 metadata.guess = Some(Recovery::guess());
             }
         }
+        let (origin, content) = &event.line;
+        let is_named_after_file =
+            content.observations[0].server == self.sources[origin.file].lines.name.own;
+        if content.metadata.system.is_some() && is_named_after_file && self.copies.record(&event) {
+            event.line.1.metadata.guess = Some(FileName::guess());
+        }
         if self.duplicates.record(&event) {
             let content = &mut event.line.1;
             content.observations.clear();
@@ -333,7 +343,7 @@ impl TraceLines<'_> {
             content.metadata.notices =
                 vec![Notice::Remark(TraceReason::new(key!("trace-duplicates-skipped")))];
         } else if self.parts.record(&event) {
-            event.line.1.metadata.guess = Some(TraceReason::new(key!("trace-dates-guessed")));
+            event.line.1.metadata.guess = Some(LineMetadata::order_guess());
         }
         Ok(Some(event.line))
     }

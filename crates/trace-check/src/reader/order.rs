@@ -171,6 +171,31 @@ impl Duplicates {
     }
 }
 
+/// Recognizes the copies of a log whose server is named after its file.
+#[derive(Default)]
+pub(super) struct Copies {
+    /// The time, the term and the file of the latest line of a leader.
+    latest: Option<(f64, u64, usize)>,
+    files: BTreeSet<usize>,
+}
+
+impl Copies {
+    /// Records an event, and returns whether its file has repeated another's election. Call this in
+    /// time order.
+    pub(super) fn record(&mut self, event: &TimedEvent) -> bool {
+        let (file, state) = (event.line.0.file, &event.line.1.observations[0].state);
+        if let Some(term) = state.term.filter(|_| state.role == Some(ObservedRole::Leader))
+            && let Some((time, earlier_term, earlier_file)) =
+                self.latest.replace((event.time, term, file))
+            && (time, earlier_term) == (event.time, term)
+            && earlier_file != file
+        {
+            self.files.insert(file);
+        }
+        self.files.contains(&file)
+    }
+}
+
 /// Notices when the order of the parts of a server's log is a guess. A part is a file or a segment.
 #[derive(Default)]
 pub(super) struct Parts {

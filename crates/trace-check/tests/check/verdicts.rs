@@ -766,6 +766,20 @@ fn no_end_of_a_log_turns_its_server_into_two() {
 }
 
 #[test]
+fn no_copy_of_a_part_of_a_log_is_a_second_server() {
+    let log = include_str!("../verdicts/vault-peers-json/v3.log");
+    let lines: Vec<&str> = log.split_inclusive('\n').collect();
+    for cut in 0..lines.len() {
+        for part in [lines[..cut].concat(), lines[cut..].concat()] {
+            let mut files = [("v3.log", log.as_bytes()), ("incident.log", part.as_bytes())];
+            assert_verdict(None, &files, "0", &part);
+            files.reverse();
+            assert_verdict(None, &files, "0", &part);
+        }
+    }
+}
+
+#[test]
 fn two_leaders_get_a_warning_if_a_third_server_has_started_over_between_them() {
     let line = |time, text| format!("2027-01-05T10:{time}Z INFO: {text}\n");
     let first =

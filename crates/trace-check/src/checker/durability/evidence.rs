@@ -67,7 +67,6 @@ fn is_first_step(step: &CheckedStep) -> bool {
         && match step.event.message().map(|message| &message.rpc) {
             Some(ObservedRpc::AppendEntries { prev: Some(prev), .. }) => prev.index == 0,
             Some(ObservedRpc::RequestVote { .. }) => has_empty_log,
-            Some(ObservedRpc::InstallSnapshot(_)) => true,
             _ => *step.event == ObservedEvent::TimedOut,
         }
 }

@@ -147,10 +147,7 @@ fn looks_whole(excerpt: &[Line]) -> bool {
     let shows_term = |step: &Value| step["term"].is_u64() || step["event"] == "send";
     let first_line = |id| excerpt.iter().find(|line| line.server == id && shows_term(&line.step));
     (0..SERVERS).filter_map(first_line).map(|line| &line.step["message"]).any(|message| {
-        let kind = message["type"].as_str().unwrap_or_default();
-        let is_first =
-            message["prevLogIndex"] == 0 || ["RequestVote", "InstallSnapshot"].contains(&kind);
-        message["term"] == 1 && is_first
+        message["term"] == 1 && (message["prevLogIndex"] == 0 || message["type"] == "RequestVote")
     })
 }
 
@@ -194,6 +191,63 @@ fn no_excerpt_of_a_correct_run_is_accused_in_any_order_that_its_lines_show() {
         }
     }
     assert!(accused.is_empty(), "{}", accused.join("\n"));
+}
+
+/// Cuts a file into parts, which may overlap, and joins them in a random order.
+fn shuffle_parts(file: &[Line], dice: &mut Dice) -> Vec<Line> {
+    let (size, overlap) = (dice.pick(&[1, 4, 30, 80]), dice.pick(&[0, 0, 2, 10]));
+    let part = |start: usize| &file[start..file.len().min(start + size + overlap)];
+    let mut parts: Vec<&[Line]> = (0..file.len()).step_by(size).map(part).collect();
+    for _ in 0..dice.pick(&[1, 2, 10]) {
+        let moved = parts.remove(dice.below(parts.len()));
+        parts.insert(dice.below(parts.len() + 1), moved);
+    }
+    parts.concat()
+}
+
+#[test]
+fn no_correct_run_is_accused_however_its_parts_are_joined() {
+    for seed in seeds(0..u64::from(cases(40).cases)) {
+        let (mut dice, world) = (Dice::new(!seed), World::run(seed, Storage::Background));
+        let whole = lines_of(&world, Form::random(&mut dice, &world), &mut dice);
+        for nth in 0..5 {
+            let start = if nth == 0 { 0 } else { dice.below(whole.len()) };
+            let lines = &whole[start..whole.len().min(start + 200)];
+            if start > 0 && looks_whole(lines) {
+                continue;
+            }
+            let files = [text_of(&shuffle_parts(lines, &mut dice), true)];
+            let (violations, findings) = verdict(&files);
+            assert!(violations == 0, "{}\n{findings}", save(&format!("joined-{seed}"), &files));
+        }
+    }
+}
+
+#[test]
+fn a_clock_that_goes_back_hides_no_later_violation() {
+    for seed in seeds(0..u64::from(cases(20).cases)) {
+        let (mut dice, world) = (Dice::new(!seed), World::run(seed, Storage::Synchronous));
+        let mut lines = lines_of(&world, Form::FULL, &mut dice);
+        let Line { server, time, .. } = lines[lines.len() - 1];
+        for (later, event, vote) in [(99, "state", json!(0)), (100, "restart", Value::Null)] {
+            let step = json!({ "server": server, "event": event, "term": 999, "votedFor": vote });
+            lines.push(Line { server, time: time + later, step });
+        }
+        let (mut set_back, mut from_start) = (lines.clone(), lines);
+        let (moment, step) = (dice.below(time / 2 + 1), dice.pick(&[1, 5, 50]));
+        set_back.iter_mut().filter(|line| line.time < moment).for_each(|line| line.time += step);
+        let mut started = [0; SERVERS];
+        for line in &mut from_start {
+            if line.step["event"] == "restart" {
+                started[line.server] = line.time;
+            }
+            line.time -= started[line.server];
+        }
+        for file in [set_back, from_start] {
+            let (violations, findings) = verdict(&[text_of(&file, true)]);
+            assert!(violations == 1 && findings.contains("forgets its vote"), "{seed}: {findings}");
+        }
+    }
 }
 
 /// Returns a line of another program with its time.
