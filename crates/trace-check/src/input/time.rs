@@ -5,8 +5,6 @@ use std::mem::discriminant;
 
 use memchr::memchr_iter;
 
-use super::search::split_around;
-
 pub(crate) const DAY: f64 = 86_400.0;
 const NOON: f64 = DAY / 2.0;
 const YEAR: f64 = 365.2425 * DAY;
@@ -63,6 +61,9 @@ pub(crate) struct Timestamp<'a> {
     seconds: f64,
 }
 
+/// A function that returns a line's timestamp.
+pub(crate) type Finder = fn(&str) -> Option<Timestamp<'_>>;
+
 /// The known parts of a date.
 #[derive(Clone, Copy, PartialEq)]
 enum Date {
@@ -107,7 +108,7 @@ impl AmbiguousDate {
 }
 
 /// Returns the ambiguous dates in a text whose first timestamp has one.
-pub(crate) fn ambiguous_dates(text: &str) -> Vec<AmbiguousDate> {
+pub(crate) fn ambiguous_dates(text: &str, find: Finder) -> Vec<AmbiguousDate> {
     let mut timestamps = text.split(['\n', '\r']).filter_map(find).peekable();
     let ambiguous = |timestamp: &Timestamp| match timestamp.date {
         Date::Ambiguous(date) => Some(date),
@@ -150,14 +151,39 @@ impl Timestamp<'_> {
 /// Returns a line's timestamp. If a log collector has put a timestamp without a year before the
 /// program's own, the more complete one is returned.
 pub(crate) fn find(line: &str) -> Option<Timestamp<'_>> {
+    find_among(line, &|_| true)
+}
+
+/// Like [`find`], for a step of a trace, whose other fields may hold any time, such as a deadline.
+pub(crate) fn find_in_step(line: &str) -> Option<Timestamp<'_>> {
+    find_among(line, &|offset| is_place_of_own_time(&line[..offset]))
+}
+
+/// Finds a timestamp at an offset that `is_allowed` accepts.
+fn find_among<'a>(line: &'a str, is_allowed: &dyn Fn(usize) -> bool) -> Option<Timestamp<'a>> {
     let mut times = memchr_iter(b':', line.as_bytes())
-        .filter(|colon| has_shape(&line.as_bytes()[*colon..], ":00:00"))
+        .filter(|colon| has_shape(&line.as_bytes()[*colon..], ":00:00") && is_allowed(*colon))
         .filter_map(|colon| Some(parse(line, hour_start(&line.as_bytes()[..colon])?, colon)));
-    numeric(line).or_else(|| {
+    numeric(line, is_allowed).or_else(|| {
         let first = times.next()?;
         let second = times.next().filter(|it| it.is_absolute() && !first.is_absolute());
         Some(second.unwrap_or(first))
     })
+}
+
+/// Returns whether a line's own time can follow this text: outside JSON, or under one of the
+/// [`LINE_TIME_KEYS`] of the outermost object.
+fn is_place_of_own_time(before: &str) -> bool {
+    let count = |brace| memchr_iter(brace, before.as_bytes()).count();
+    let key = || {
+        let (start, _) = before.rsplit_once(r#"":"#)?;
+        start.rsplit('"').next()
+    };
+    match count(b'{').saturating_sub(count(b'}')) {
+        0 => true,
+        1 => key().is_none_or(|key| LINE_TIME_KEYS.iter().any(|own| key.eq_ignore_ascii_case(own))),
+        _ => false,
+    }
 }
 
 /// Returns the offset of the hour with which this text ends. It may have a single digit.
@@ -192,14 +218,18 @@ pub(crate) fn starts_with_timestamp(text: &str) -> bool {
 }
 
 /// Finds a numeric time in a JSON field, or a Unix time at the start of the line.
-fn numeric(line: &str) -> Option<Timestamp<'_>> {
+fn numeric<'a>(line: &'a str, is_allowed: &dyn Fn(usize) -> bool) -> Option<Timestamp<'a>> {
     fn number(text: &str) -> Option<(&str, f64)> {
         let text = text.split([',', '}', '"', ' ', '\t']).next()?;
         Some((text, text.parse().ok().filter(|it: &f64| it.is_finite())?))
     }
     let field = |key: &&str| {
-        let value = split_around(line, key)?.1.trim_start().strip_prefix(':')?;
-        number(value.trim_start_matches([' ', '"']))
+        line.contains(key).then_some(())?;
+        line.match_indices(key).find_map(|(start, _)| {
+            let value = line[start + key.len()..].trim_start().strip_prefix(':')?;
+            number(value.trim_start_matches([' ', '"']))
+                .filter(|_| is_allowed(line.len() - value.len()))
+        })
     };
     let leading = || number(line).filter(|(_, value)| unix_seconds(*value).is_some());
     let (text, value) = NUMERIC_KEYS.iter().find_map(field).or_else(leading)?;
@@ -478,26 +508,16 @@ pub(crate) fn of_step<'a>(time: Option<&'a str>, line: &'a str) -> Option<Timest
     };
     let own = time.and_then(|time| number(time).or_else(|| find(time)));
     own.filter(Timestamp::is_absolute).or_else(|| {
-        let other = find(line).filter(|other| !is_in_other_field(line, other));
-        other.filter(|other| own.is_none() || other.date != Date::Missing).or(own)
+        find_in_step(line).filter(|other| own.is_none() || other.date != Date::Missing).or(own)
     })
 }
 
-/// Returns whether a timestamp in a line is in a JSON field that may hold any time, such as a deadline.
-fn is_in_other_field(line: &str, timestamp: &Timestamp) -> bool {
-    let offset = line.substr_range(timestamp.text).map_or(0, |range| range.start);
-    line[..offset].rsplit_once("\":").is_some_and(|(before, _)| {
-        let key = before.rsplit('"').next().unwrap_or_default().trim_end_matches('\\');
-        !LINE_TIME_KEYS.iter().any(|known| key.eq_ignore_ascii_case(known))
-    })
-}
-
-/// Returns how often time increases in these lines, and how often it decreases.
-pub(crate) fn count_steps<'a>(lines: impl Iterator<Item = &'a str>) -> (usize, usize) {
+/// Returns how often time increases among these timestamps, and how often it decreases.
+pub(crate) fn count_steps<'a>(timestamps: impl Iterator<Item = Timestamp<'a>>) -> (usize, usize) {
     // A file may mix the output of several loggers, so compare only timestamps of the same form.
     let mut clocks = Vec::new();
     let (mut forward, mut backward) = (0, 0);
-    for timestamp in lines.filter_map(find) {
+    for timestamp in timestamps {
         let form = discriminant(&timestamp.date);
         let nth = clocks.iter().position(|(it, _)| *it == form).unwrap_or_else(|| {
             clocks.push((form, Clock::default()));

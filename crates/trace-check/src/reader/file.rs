@@ -75,11 +75,16 @@ fn first_raw_lines(beginning: &str) -> Vec<String> {
     lines
 }
 
+/// Returns the function that finds the timestamps in the log of `system`, or else in a trace.
+fn time_finder(system: Option<System>) -> time::Finder {
+    if system.is_some() { time::find } else { time::find_in_step }
+}
+
 /// Returns whether a file that starts with these lines lists its newest line first. The servers in a trace
 /// may have unrelated clocks, and a time of day starts again every night, so those need more evidence.
 fn is_newest_first(format: &dyn TraceFormat, lines: &[String]) -> bool {
-    let has_dates =
-        lines.iter().find_map(|line| time::find(line)).is_some_and(|time| time.is_absolute());
+    let find = time_finder(format.system());
+    let has_dates = lines.iter().find_map(|line| find(line)).is_some_and(|time| time.is_absolute());
     let min_steps = if format.system().is_some() && has_dates { 1 } else { 2 };
     // The other output around a trace may mention any time.
     let is_from_logger = |line: &&str| {
@@ -88,7 +93,7 @@ fn is_newest_first(format: &dyn TraceFormat, lines: &[String]) -> bool {
             || format.may_be_step(&wrappers::unwrap(line, true))
     };
     let (forward, backward) =
-        time::count_steps(lines.iter().map(String::as_str).filter(is_from_logger));
+        time::count_steps(lines.iter().map(String::as_str).filter(is_from_logger).filter_map(find));
     !format.has_vector_clocks() && backward >= min_steps && backward > 10 * forward
 }
 
@@ -163,7 +168,7 @@ pub(super) struct FileLines<'a> {
     rest: Option<(String, usize)>,
     tests: TestTracker,
     leftovers: Leftovers,
-    /// The file's first line with a timestamp, and whether that has a complete date.
+    /// The file's first timestamp, and whether it has a complete date.
     pub(super) start: Option<(String, bool)>,
     /// The dates such as `01/03/2025` at the start of the file.
     pub(super) dates: Vec<AmbiguousDate>,
@@ -218,10 +223,9 @@ impl<'a> FileLines<'a> {
         if is_reversed {
             records.reverse().map_err(read_error)?;
         }
-        let start = lines.into_iter().find_map(|line| {
-            let is_absolute = time::find(&line)?.is_absolute();
-            Some((line, is_absolute))
-        });
+        let find = time_finder(format.as_ref().ok().and_then(|format| format.system()));
+        let start = lines.iter().find_map(|line| find(line));
+        let start = start.map(|timestamp| (timestamp.text.to_owned(), timestamp.is_absolute()));
         Ok(Self {
             records,
             index,
@@ -238,7 +242,7 @@ impl<'a> FileLines<'a> {
             rest: None,
             tests: TestTracker::default(),
             leftovers: Leftovers::default(),
-            dates: time::ambiguous_dates(&beginning),
+            dates: time::ambiguous_dates(&beginning, find),
             start,
             clock: Clock::default(),
             order: LineOrder::default(),
@@ -439,8 +443,8 @@ impl<'a> FileLines<'a> {
         metadata.lacks_day = timestamp.is_some_and(|timestamp| timestamp.lacks_day());
         let is_ordered_by_time =
             (metadata.system.is_some() || self.is_merged) && self.time.is_some();
-        let is_reversal_guessed =
-            self.is_reversed && time::find(raw).is_none_or(|timestamp| timestamp.lacks_day());
+        let is_reversal_guessed = self.is_reversed
+            && time_finder(metadata.system)(raw).is_none_or(|timestamp| timestamp.lacks_day());
         if is_reversal_guessed
             || self.clock.is_order_guessed && (is_ordered_by_time || self.is_reversed)
         {

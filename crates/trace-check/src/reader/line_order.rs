@@ -8,7 +8,7 @@ use std::collections::{BTreeMap, VecDeque};
 
 use text::key;
 
-use super::leftovers::{Read, is_boot};
+use super::leftovers::Read;
 use super::server_clock::{Place, ServerClock};
 use crate::format::{LineContent, LineMetadata, Notice, ParsedLine};
 use crate::model::digest::digest;
@@ -87,7 +87,8 @@ impl RunLines {
         while self.queued_times.pop_back_if(|queued| *queued > time).is_some() {}
         self.queued_times.push_back(time);
 
-        let start = || ServerClock::starting_at(time, line.lacks_date && is_boot(step));
+        let is_restart = step.event == ObservedEvent::Restarted;
+        let start = || ServerClock::starting_at(time, line.lacks_date && is_restart);
         own.clock.get_or_insert_with(start).record(time, step, term, line)
     }
 }

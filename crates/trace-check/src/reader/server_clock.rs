@@ -12,7 +12,7 @@ use crate::model::digest::digest;
 use crate::model::observation::{Observation, ObservedEvent};
 
 /// The largest share of a process's time by which two of its starts can differ in duration.
-const STARTUP_SHARE: f64 = 0.02;
+const STARTUP_SHARE: f64 = 0.05;
 
 /// What a line's time shows about its place among its server's lines.
 #[derive(Clone, Copy, Default)]
@@ -36,7 +36,7 @@ pub(super) struct ServerClock {
     term: Option<u64>,
     /// The digest of the previous step, if a server never takes such a step twice.
     unique_step: Option<u64>,
-    /// Whether the first line starts a new server, and its time has no date.
+    /// Whether the first line is a restart, and its time has no date.
     may_count_from_start: bool,
     /// The time of the first line that is not a restart.
     first_step: Option<f64>,
@@ -67,7 +67,8 @@ impl ServerClock {
 
     /// Returns whether a restart at this time shows a clock that counts from the start of the process.
     fn starts_again_at(&self, time: f64) -> bool {
-        let is_near_start = time - self.earliest <= (self.latest - self.earliest) * STARTUP_SHARE;
+        let is_near_start =
+            (time - self.earliest).abs() <= (self.latest - self.earliest) * STARTUP_SHARE;
         let precedes_steps = time < self.previous && Some(time) <= self.first_step;
         self.may_count_from_start && precedes_steps && is_near_start
     }

@@ -250,6 +250,38 @@ fn a_clock_that_goes_back_hides_no_later_violation() {
     }
 }
 
+#[test]
+fn no_time_in_a_field_of_the_users_own_changes_a_report() {
+    for seed in seeds(0..u64::from(cases(20).cases)) {
+        let (mut dice, world) = (Dice::new(!seed), World::run(seed, Storage::RepliesEarly));
+        let mut lines = lines_of(&world, Form::FULL, &mut dice);
+        lines.truncate(dice.pick(&[4, 300]));
+        let has_times = dice.one_in(2);
+        let report = |lines: &[Line]| {
+            let text = |Line { time, step, .. }: &Line| {
+                let mut step = step.clone();
+                step["time"] = has_times.then(|| format!("10:00:00.{time:04}")).into();
+                format!("{step}\n")
+            };
+            let file: String = lines.iter().map(text).collect();
+            let (outcome, findings) = check(TraceReader::default(), &[("f", file.as_bytes())]);
+            (findings, outcome.report.remarks(&Texts::english()))
+        };
+        let plain = report(&lines);
+        let key = dice.pick(&["time", "ts", "timestamp"]);
+        let (is_nested, is_number) = (dice.one_in(2), dice.one_in(2));
+        for Line { time, step, .. } in &mut lines {
+            let falling = 9_999 - *time;
+            let value = match is_number {
+                true => json!(1_800_000_000 + falling),
+                false => json!(format!("2031-07-04T10:00:00.{falling:04}Z")),
+            };
+            step["deadline"] = if is_nested { json!({ key: value }) } else { value };
+        }
+        assert_eq!(report(&lines), plain, "seed {seed}");
+    }
+}
+
 /// Returns a line of another program with its time.
 fn stamped(program: Program, Line { time, step, .. }: &Line) -> String {
     let text = step["text"].as_str().expect("the line has a text");
