@@ -57,7 +57,10 @@ impl Generations {
         });
         let (generation, term, is_certain) = match (known, &recovery) {
             (Some((generation, term)), None) => {
-                (generation, term, !self.is_uncertain(&step.server))
+                // A gap may hide that this server has started over, or joined a later recovery.
+                let is_early = step.state.term.is_some_and(|term| term <= MAX_INITIAL_TERM);
+                let may_have_left = line.omissions > 0 && (is_early || generation != self.latest);
+                (generation, term, !self.is_uncertain(&step.server) && !may_have_left)
             }
             (None, None) => (self.latest, 0, self.latest == 0),
             (_, Some(kind)) => {
@@ -65,7 +68,7 @@ impl Generations {
                 (self.latest, 0, is_certain)
             }
         };
-        if is_certain || self.names_leader_of(generation, line) {
+        if is_certain || self.follows_leader_of(generation, &step.server, line) {
             self.uncertain.remove(&step.server);
         } else {
             self.uncertain.insert(step.server.clone());
@@ -109,10 +112,11 @@ impl Generations {
         has_rival
     }
 
-    /// Returns whether a line names a leader that is certainly in `generation`, and its current term.
-    fn names_leader_of(&self, generation: usize, line: &LineMetadata) -> bool {
+    /// Returns whether `server` names another leader that is certainly in `generation`, and its current term.
+    fn follows_leader_of(&self, generation: usize, server: &str, line: &LineMetadata) -> bool {
         line.known_leader.as_ref().is_some_and(|(term, leader)| {
-            self.servers.get(leader) == Some(&(generation, *term)) && !self.is_uncertain(leader)
+            let is_current = self.servers.get(leader) == Some(&(generation, *term));
+            is_current && leader != server && !self.is_uncertain(leader)
         })
     }
 

@@ -49,8 +49,8 @@ struct Group {
     listeners: BTreeMap<(String, String), String>,
     /// The containers, hosts or files whose first lines come from different addresses.
     shared_sources: BTreeSet<String>,
-    /// The term of each server's current election. Most lines omit it.
-    elections: BTreeMap<String, u64>,
+    /// The servers whose latest line is that of a candidate or a leader with a known term.
+    candidates: BTreeSet<String>,
 }
 
 /// Returns whether this format can parse the line.
@@ -95,7 +95,7 @@ impl TraceFormat for HashicorpFormat {
     }
 
     fn forget_steps(&mut self) {
-        self.groups.values_mut().for_each(|group| group.elections.clear());
+        self.groups.values_mut().for_each(|group| group.candidates.clear());
     }
 
     fn record_recovery(&mut self, line: &str) -> bool {
@@ -244,10 +244,9 @@ impl Group {
         let server = self.server(line, source)?;
         let term =
             ["term=", "\"term\"", "in term"].iter().find_map(|name| number_after(line, name));
-        let election = self.elections.remove(&server);
-        let term = term.or(election.filter(|_| role == Leader));
-        if let Some(term) = term.filter(|_| role != Follower) {
-            self.elections.insert(server.clone(), term);
+        let has_won = self.candidates.remove(&server) && role == Leader;
+        if has_won || term.is_some() && role != Follower {
+            self.candidates.insert(server.clone());
         }
         // With pre-vote, a candidate logs a term that it may never enter, so we do not assume that
         // it voted for itself.
@@ -292,7 +291,7 @@ impl Group {
                 author == source && (enters_state(line) || line.contains("\"@message\""))
             };
             let may_have_won =
-                |author: &String| !enters_state(line) && self.elections.contains_key(author);
+                |author: &String| !enters_state(line) && self.candidates.contains(author);
             return self
                 .only_author(source)
                 .filter(|author| is_source(author) || may_have_won(author));

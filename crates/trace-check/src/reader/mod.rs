@@ -109,7 +109,7 @@ impl TraceReader {
         let dates: Vec<_> =
             sources.iter().flat_map(|source| &source.lines.dates).copied().collect();
         let mut clock = Clock::for_dates(&dates);
-        if let Some(timestamp) = start.and_then(|(line, _)| time::find(line)) {
+        if let Some(timestamp) = start.and_then(|(text, _)| time::find(text)) {
             clock.read(timestamp);
         }
         // An empty file and a copy do not count.
@@ -216,7 +216,13 @@ impl<'a> Source<'a> {
                 if content.metadata.announces_recovery {
                     self.open_recoveries.push(*time);
                 } else if content.metadata.recovery.is_some() {
-                    self.open_recoveries.pop_if(|announced| *announced <= *time);
+                    // In joined parts, the step that follows a recovery's line need not be the next in time.
+                    let server = &content.observations[0].server;
+                    let steps = self.unsorted.iter();
+                    let own = steps.filter(|event| event.line.1.observations[0].server == *server);
+                    let before = own.map(|event| event.time).filter(|earlier| earlier < time);
+                    let previous = before.fold(f64::NEG_INFINITY, f64::max);
+                    self.open_recoveries.pop_if(|announced| (previous..=*time).contains(announced));
                 }
             }
             match read {
@@ -239,6 +245,7 @@ impl<'a> Source<'a> {
             }
             if self.end.is_some() || self.unsorted.len() == MAX_SORTED_EVENTS {
                 let was_disordered = order::sort(&mut self.unsorted);
+                order::fill_in_terms(&mut self.unsorted);
                 order::mark_restarts(&mut self.unsorted);
                 order::mark_cut_restarts(&mut self.unsorted);
                 if was_disordered {

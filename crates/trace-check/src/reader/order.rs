@@ -11,9 +11,6 @@ use crate::model::observation::{ObservedEvent, ObservedRole};
 /// the end of daylight saving time.
 const MAX_CLOCK_STEP: f64 = 2.0 * 3600.0;
 
-/// The amount by which concurrent threads may log timestamps out of order, in seconds.
-const MAX_JITTER: f64 = 0.5;
-
 /// A line that reports an event, with the keys that order it.
 pub(super) struct TimedEvent {
     pub(super) line: ParsedLine,
@@ -22,7 +19,7 @@ pub(super) struct TimedEvent {
     /// The index of the event's segment in its file. A segment is a stretch of the file in which
     /// time runs forward. A file that was concatenated from rotated logs has several.
     pub(super) segment: usize,
-    /// The time at which that segment begins. If timestamps are coarse, two segments can have
+    /// The time at which its server's lines in that segment begin. If timestamps are coarse, two segments can have
     /// events at the same time, and those of the older segment come first.
     pub(super) segment_start: f64,
     /// Whether its server's lines may have gone back in time in the file, although we kept their order.
@@ -52,33 +49,35 @@ impl TimedEvent {
 /// If a server's time goes back a little and the line is new, its clock was adjusted, so its lines
 /// keep their order.
 pub(super) fn sort(events: &mut [TimedEvent]) -> bool {
-    // The first and the latest time of each server in its current segment, and its latest term.
+    // The first and the latest time of each server in its current segment.
     let mut spans = BTreeMap::new();
     let mut previous_digests = BTreeMap::new();
     let (mut seen, mut adjusted) = (BTreeSet::new(), BTreeSet::new());
-    let (mut segment, mut segment_start) = (0, events.first().map_or(0.0, |it| it.segment_start));
+    let (mut segment, mut own_starts) = (0, Vec::new());
     for event in events.iter_mut() {
         let (time, is_repeated) = (event.time, !seen.insert(event.digest()));
-        let (first, latest, latest_term) =
-            spans.entry(event.server()).or_insert((time, time, None));
+        let (first, latest) = spans.entry(event.server()).or_insert((time, time));
         // Within one tick of a coarse clock, lines that return may be an overlap.
         let previous = previous_digests.insert(event.server(), event.digest());
         event.may_be_misplaced = is_repeated && time == *latest && previous != Some(event.digest());
-        let is_earlier = time < *first - MAX_JITTER || time < *latest - MAX_CLOCK_STEP;
+        let is_earlier = time < *first || time < *latest - MAX_CLOCK_STEP;
         if is_earlier || is_repeated && time < *latest {
             (*first, *latest) = (time, time);
-            (segment, segment_start) = (segment + 1, time);
+            segment += 1;
         }
-        let term = event.line.1.observations[0].state.term.or(*latest_term);
-        if time < *latest - MAX_JITTER || time < *latest && term < *latest_term {
+        if time < *latest {
             adjusted.insert(event.server());
         }
-        (*latest, *latest_term) = (latest.max(time), term);
-        (event.time, event.segment, event.segment_start) = (*latest, segment, segment_start);
+        *latest = latest.max(time);
+        (event.time, event.segment) = (*latest, segment);
+        own_starts.push(*first);
     }
     // The later lines may belong before any of the earlier ones, so those are in doubt too.
-    for event in events.iter_mut() {
+    for (event, own_start) in events.iter_mut().zip(own_starts) {
         event.may_be_misplaced |= adjusted.contains(&event.server());
+        if segment > 0 {
+            event.segment_start = own_start;
+        }
     }
     // Sorting the indexes compiles to much less code than sorting the large events.
     let mut order: Vec<usize> = (0..events.len()).collect();
@@ -96,6 +95,24 @@ pub(super) fn sort(events: &mut [TimedEvent]) -> bool {
         order[at] = at;
     }
     segment > 0
+}
+
+/// Gives a leader the term of its election, which hashicorp/raft logs only in the line before.
+pub(super) fn fill_in_terms(events: &mut [TimedEvent]) {
+    let mut elections = BTreeMap::new();
+    for event in events {
+        let (server, metadata) = (event.server(), &event.line.1.metadata);
+        // The two lines belong together only within a test and a segment, and without a gap.
+        let place = (metadata.test.clone(), metadata.omissions, event.segment);
+        let state = &mut event.line.1.observations[0].state;
+        let election = elections.remove(&server).filter(|(earlier, _)| *earlier == place);
+        if state.role == Some(ObservedRole::Leader) {
+            state.term = state.term.or(election.and_then(|(_, term)| term));
+        }
+        if state.role != Some(ObservedRole::Follower) {
+            elections.insert(server, (place, state.term));
+        }
+    }
 }
 
 /// Marks the lines with which a restart begins. etcd and raft-rs log "became follower" with the term

@@ -329,17 +329,57 @@ fn the_viewer_shows_all_entries_that_a_restart_has_lost() {
     }
 }
 
+/// Returns the name and the text of each log in each correct run of a real system.
+fn real_runs() -> [Vec<(String, String)>; 3] {
+    ["consul-recovered-recreated", "etcd-restored-forced-recreated", "vault-peers-json"].map(
+        |case| {
+            let entries = fs::read_dir(format!("tests/verdicts/{case}")).expect("the case exists");
+            let read = |file: fs::DirEntry| {
+                let log = fs::read_to_string(file.path()).expect("the file is readable");
+                (file.file_name().display().to_string(), log)
+            };
+            let mut logs: Vec<_> = entries.flatten().map(read).collect();
+            logs.sort();
+            logs
+        },
+    )
+}
+
+proptest! {
+    #![proptest_config(cases(300))]
+
+    #[test]
+    fn a_correct_log_is_not_accused_however_its_parts_are_joined_or_left_out(
+        (run, file) in (0..3_usize, any::<prop::sample::Index>()),
+        cuts in any::<[prop::sample::Index; 2]>(),
+        order in Just([0, 1, 2]).prop_shuffle(),
+        (is_shortened, is_joined) in any::<(bool, bool)>(),
+    ) {
+        let mut logs = real_runs()[run].clone();
+        let log = &mut file.get_mut(&mut logs).1;
+        let lines: Vec<&str> = log.split_inclusive('\n').collect();
+        let mut cuts = cuts.map(|cut| cut.index(lines.len()));
+        cuts.sort_unstable();
+        let parts = [0..cuts[0], cuts[0]..cuts[1], cuts[1]..lines.len()].map(|part| lines[part].concat());
+        let has_recovery = ["forcing restart", "peers.json", "recovery"].iter().any(|word| parts[1].contains(word));
+        *log = match is_shortened && !has_recovery {
+            true => format!("{}[...]\n{}", parts[0], parts[2]),
+            false => order.map(|nth| parts[nth].as_str()).concat(),
+        };
+        // The JSON lines of Vault name no server.
+        if is_joined && run < 2 {
+            logs = vec![("all.log".into(), logs.iter().map(|log| log.1.as_str()).collect())];
+        }
+        let files: Vec<_> = logs.iter().map(|log| (log.0.as_str(), log.1.as_bytes())).collect();
+        let (outcome, found) = check(reader(None), &files);
+        prop_assert_eq!(outcome.summary.violations, 0, "{:?}\n{}", cuts, found);
+    }
+}
+
 /// Rotates one log of each correct run of a real system at every line, with and without an overlap.
 #[test]
 fn a_correct_log_is_not_accused_wherever_it_is_rotated() {
-    for case in ["consul-recovered-recreated", "etcd-restored-forced-recreated", "vault-peers-json"]
-    {
-        let entries = fs::read_dir(format!("tests/verdicts/{case}")).expect("the case exists");
-        let read = |file: fs::DirEntry| {
-            let log = fs::read_to_string(file.path()).expect("the file is readable");
-            (file.file_name().display().to_string(), log)
-        };
-        let logs: Vec<(String, String)> = entries.flatten().map(read).collect();
+    for logs in real_runs() {
         for (name, log) in &logs {
             let lines: Vec<&str> = log.split_inclusive('\n').collect();
             for (start, overlap) in (1..lines.len()).flat_map(|start| [(start, 0), (start, 3)]) {
