@@ -143,9 +143,8 @@ impl LineOrder {
         let mut queued = Queued { line, ..Queued::default() };
         let content @ LineContent { observations, metadata, .. } = &queued.line.0.1;
         // A lost message is logged by the test network.
-        let steps =
-            observations.iter().filter(|step| !matches!(step.event, ObservedEvent::Lost(_)));
-        if let Some(step) = steps.last() {
+        let is_step = |step: &&Observation| !matches!(step.event, ObservedEvent::Lost(_));
+        if let Some(step) = observations.iter().rfind(is_step) {
             let (id, name) = (digest((&metadata.test, &metadata.group)), digest(&step.server));
             let run = self.runs.entry(id).or_default();
             queued.author = Some((id, name));
