@@ -364,6 +364,7 @@ trace-line-incomplete = it is incomplete or names no server
 trace-server-guessed = this line violates `{ $rule }` only if a file’s name identifies the server of its lines. Log the server’s name in each line, or give each server a file of its own, named like `node2.log`
 trace-recovery-guessed = this line violates `{ $rule }` only if no recovery separates the servers, and the logs do not show which of them took part in one. Give each server’s whole log, in one file and in order
 trace-dates-guessed = this line violates `{ $rule }` only if the lines were put in the right order, which their timestamps leave open. Write the times like 2025-01-31T10:00:00Z, or give each server’s lines in one file and in order
+trace-line-repeated = this line violates `{ $rule }` only if its server wrote the same line twice at one time. Otherwise two parts of the log overlap: pass them as separate files
 trace-address-shared = this line violates `{ $rule }` only if its servers are in one cluster, but one address appears with two node IDs. Check each cluster’s logs separately
 trace-not-utf8 = the text is not UTF-8; convert the file to UTF-8
 trace-timer-silent = server { $server } has waited { $waited } without starting an election, but its timeout is { $timeout }. It logged nothing for longer than that, so it was blocked or paused

@@ -206,10 +206,8 @@ impl TraceChecker {
             self.servers.remove(&first.server);
             self.durability.forget_disk(&first.server);
         }
-        if metadata.omissions > 0
-            && self.omissions.insert(position.location.file, metadata.omissions)
-                != Some(metadata.omissions)
-        {
+        let gaps = metadata.omissions + metadata.final_gaps;
+        if gaps > 0 && self.omissions.insert(position.location.file, gaps) != Some(gaps) {
             self.skip_gap(content);
         }
         self.has_unwritten_lines |= metadata.may_be_unwritten();

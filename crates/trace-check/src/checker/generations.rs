@@ -20,7 +20,10 @@ const MAX_LEADERS: usize = 10_000;
 pub(super) struct Generations {
     /// Each server's generation, and its latest term in that generation.
     servers: BTreeMap<String, (usize, u64)>,
-    /// The servers that appeared or recovered after a recovery, and may be in another cluster.
+    /// The number of gaps before each server's latest line. A gap may hide a recovery.
+    gaps: BTreeMap<String, usize>,
+    /// The servers that appeared or recovered after a recovery or logged after a gap, and may be in
+    /// another cluster.
     uncertain: BTreeSet<String>,
     /// The servers that have been named as leaders, but have no line of their own yet.
     only_named: BTreeSet<String>,
@@ -43,6 +46,8 @@ impl Generations {
         line: &LineMetadata,
     ) -> (usize, Option<Recovery>) {
         let known = self.servers.get(&step.server).copied();
+        let earlier_gaps = self.gaps.insert(step.server.clone(), line.omissions);
+        let follows_gap = earlier_gaps.unwrap_or_default() != line.omissions;
         let goes_back = known
             .zip(step.state.term)
             .is_some_and(|((_, before), term)| term <= MAX_INITIAL_TERM && term < before);
@@ -57,10 +62,7 @@ impl Generations {
         });
         let (generation, term, is_certain) = match (known, &recovery) {
             (Some((generation, term)), None) => {
-                // A gap may hide that this server has started over, or joined a later recovery.
-                let is_early = step.state.term.is_some_and(|term| term <= MAX_INITIAL_TERM);
-                let may_have_left = line.omissions > 0 && (is_early || generation != self.latest);
-                (generation, term, !self.is_uncertain(&step.server) && !may_have_left)
+                (generation, term, !self.is_uncertain(&step.server) && !follows_gap)
             }
             (None, None) => (self.latest, 0, self.latest == 0),
             (_, Some(kind)) => {

@@ -4,6 +4,8 @@
 //! each such line. It starts afresh wherever the lines may not continue the earlier ones. Only its
 //! violations are proofs.
 
+use text::key;
+
 use super::engine::{TraceChecker, TraceViolation};
 use crate::format::{LineContent, LineMetadata};
 use crate::model::location::Position;
@@ -26,6 +28,14 @@ impl ClusterCheckers {
         [&mut self.all].into_iter().chain(self.certain.as_mut().map(|(checker, _)| checker))
     }
 
+    /// Makes the checker of the proofs forget all lines before this one.
+    fn start_afresh(&mut self, content: &LineContent, warning: TraceReason) {
+        let mut fresh = TraceChecker::default();
+        fresh.allow(self.all.cluster.options);
+        fresh.skip_gap(content);
+        self.certain = Some((fresh, warning));
+    }
+
     /// Checks a line, which rests on `guess` if there is one. Returns the proven violations, and a
     /// warning for each of the others.
     pub(super) fn check_line(
@@ -34,17 +44,16 @@ impl ClusterCheckers {
         guess: Option<TraceReason>,
         at: Position,
     ) -> Result<(Found, Vec<(Position, TraceReason)>), TraceError> {
-        if content.metadata.begins_part {
-            let reason = guess.clone().unwrap_or_else(LineMetadata::order_guess);
-            let mut fresh = TraceChecker::default();
-            fresh.allow(self.all.cluster.options);
-            fresh.skip_gap(content);
-            self.certain = Some((fresh, reason));
-        }
         if let (None, Some(guess)) = (&self.certain, &guess) {
             self.certain = Some((self.all.clone(), guess.clone()));
         }
         let found = self.all.check_line(content, at)?;
+        // A server may repeat a line. If it cannot, the line begins an overlap of two parts.
+        if content.metadata.is_repeated && !found.is_empty() {
+            self.start_afresh(content, TraceReason::new(key!("trace-line-repeated")));
+        } else if content.metadata.begins_part {
+            self.start_afresh(content, LineMetadata::order_guess());
+        }
         let Some((certain, first_guess)) = &mut self.certain else {
             return Ok((found, Vec::new()));
         };

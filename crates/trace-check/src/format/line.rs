@@ -69,8 +69,10 @@ pub(crate) struct LineMetadata {
     pub(crate) is_group_implied: bool,
     /// The system whose application log the line comes from.
     pub(crate) system: Option<System>,
-    /// The number of gaps before this line, in its file and its test, and at the ends of earlier files.
+    /// The number of gaps before this line, in its file and its test.
     pub(crate) omissions: usize,
+    /// The number of other files that have ended in a gap before this line.
+    pub(crate) final_gaps: usize,
     /// Whether the line shows the state that the server's next line, a restart, has loaded.
     pub(crate) precedes_restart: bool,
     /// The server's own report that it has lost acknowledged entries.
@@ -118,6 +120,10 @@ pub(crate) struct LineMetadata {
     pub(crate) is_out_of_order: bool,
     /// Whether the line may not follow its server's previous one, because the time goes back or skips.
     pub(crate) begins_part: bool,
+    /// The digest of the line's text.
+    pub(crate) digest: u64,
+    /// Whether an earlier line has the same text and the same time.
+    pub(crate) is_repeated: bool,
     /// Whether the line reports a recovery, which a later step of its server carries.
     pub(crate) announces_recovery: bool,
     /// The address in the line, if its server is known by another name.
@@ -207,7 +213,7 @@ impl System {
 }
 
 /// A step of the state machine.
-#[derive(Clone, Copy, Hash, Debug)]
+#[derive(Clone, Copy, Debug)]
 pub(crate) enum Applied {
     /// The state machine applied the entry at this index.
     Entry(u64),

@@ -127,10 +127,12 @@ impl Timestamp<'_> {
         self.date == Date::Missing
     }
 
-    /// Returns whether this may be what a cut has left of a date that starts with the year, as the
-    /// other one does.
-    pub(crate) fn may_be_cut_from(&self, other: &Timestamp) -> bool {
-        matches!((self.date, other.date), (Date::Ambiguous(_), Date::Full(..)))
+    pub(crate) fn has_ambiguous_date(&self) -> bool {
+        matches!(self.date, Date::Ambiguous(_))
+    }
+
+    pub(crate) fn has_full_date(&self) -> bool {
+        matches!(self.date, Date::Full(..))
     }
 
     /// Returns whether the timestamp has a complete date. A small number has none, because its clock

@@ -115,16 +115,17 @@ fn read_log_line(
     has_lost_start: impl Fn() -> bool,
 ) -> Result<LineContent, TraceReason> {
     let damaged = || LineContent::unreadable(TraceReason::new(key!("trace-line-incomplete")));
-    let is_step = format.step_phrases().iter().any(|phrase| line.contains(phrase));
+    let has_phrase = format.step_phrases().iter().any(|phrase| line.contains(phrase));
     let is_object = line.trim_start().starts_with("{\"");
     let is_open_object = line.starts_with("{\"") && !line.trim_end().ends_with('}');
-    if is_open_object || is_step && (!is_balanced(line) || !is_object && has_lost_start()) {
+    if is_open_object || has_phrase && (!is_balanced(line) || !is_object && has_lost_start()) {
         let mut content = damaged();
         content.metadata.announces_recovery = format.record_recovery(line);
         return Ok(content);
     }
     let content = format.read(line, origin)?;
-    Ok(if is_step && content.observations.is_empty() { damaged() } else { content })
+    let is_damaged = if content.observations.is_empty() { has_phrase } else { !is_balanced(line) };
+    Ok(if is_damaged { damaged() } else { content })
 }
 
 /// Returns whether a line closes the square brackets and quotes that it opens.
@@ -400,17 +401,19 @@ impl<'a> FileLines<'a> {
             return Some(key!("trace-not-utf8"));
         }
         let is_object = line.trim_end().ends_with('}');
-        let is_cut = !is_object && (time::follows_digit(line) || self.has_cut_value(line, step))
-            || self.has_cut_date(line);
+        let is_cut = !is_object && (time::follows_digit(line) || self.has_cut_value(line, step));
         is_cut.then_some(key!("trace-line-incomplete"))
     }
 
-    /// Returns whether this is the file's first line, and it starts inside the year of its date.
-    fn has_cut_date(&mut self, line: &str) -> bool {
-        self.records.line_number == 1
-            && time::find(line)
-                .zip(time::find(&record_text(self.records.peek())))
-                .is_some_and(|(own, next)| own.may_be_cut_from(&next))
+    /// Returns whether a timestamp has lost the start of the year that the file's first timestamp, or the
+    /// next line's, has.
+    fn has_cut_year(&mut self, own: &time::Timestamp) -> bool {
+        if !own.has_ambiguous_date() {
+            return false;
+        }
+        let next = record_text(self.records.peek());
+        let first = self.start.as_ref().map_or("", |(text, _)| text);
+        [first, &next].into_iter().filter_map(time::find).any(|other| other.has_full_date())
     }
 
     /// Returns whether a line ends in a value that has lost its end.
@@ -436,6 +439,8 @@ impl<'a> FileLines<'a> {
             }
             None => None,
         };
+        let has_cut_year = timestamp.is_some_and(|timestamp| self.has_cut_year(&timestamp));
+        let timestamp = timestamp.filter(|_| !has_cut_year);
         let time = timestamp.map(|timestamp| self.clock.read(timestamp));
         self.time = time.or(self.time);
         metadata.timestamp = time;
@@ -446,6 +451,7 @@ impl<'a> FileLines<'a> {
         let is_reversal_guessed = self.is_reversed
             && time_finder(metadata.system)(raw).is_none_or(|timestamp| timestamp.lacks_day());
         if is_reversal_guessed
+            || has_cut_year
             || self.clock.is_order_guessed && (is_ordered_by_time || self.is_reversed)
         {
             metadata.guess = Some(LineMetadata::order_guess());
@@ -495,6 +501,7 @@ impl<'a> FileLines<'a> {
                     self.tests.record_term(&last.server, term);
                 }
                 self.has_events = true;
+                metadata.digest = digest(line);
                 self.read_time(content.time.as_deref(), raw, metadata);
             }
         }

@@ -189,6 +189,7 @@ impl LineOrder {
             metadata.guess = Some(LineMetadata::order_guess());
         }
         metadata.begins_part = is_trace && place.begins_part;
+        metadata.is_repeated = is_trace && place.is_repeated;
 
         let is_early = metadata.timestamp.is_some_and(|time| {
             run.queued_times.pop_front_if(|earliest| *earliest == time).is_none()

@@ -314,13 +314,13 @@ impl TraceLines<'_> {
         // A gap at the end of a file comes before the remaining steps of the others.
         let finished = self.sources.iter().filter(|source| source.ready.is_empty());
         let final_gaps = finished.filter(|source| source.lines.ends_in_gap).count();
-        let pending = self.sources.iter_mut().filter(|source| !source.ready.is_empty());
-        let earliest = pending.min_by(|one, other| one.ready[0].cmp_time(&other.ready[0]));
-        let Some(mut event) = earliest.and_then(|source| source.ready.pop_front()) else {
+        let Some(mut event) =
+            self.next_file().and_then(|file| self.sources[file].ready.pop_front())
+        else {
             return Ok(None);
         };
         let LineContent { observations, metadata, .. } = &mut event.line.1;
-        metadata.omissions += final_gaps;
+        metadata.final_gaps = final_gaps;
         // Application logs are read ahead for sorting, so later lines have connected the servers too.
         if metadata.system.is_some() {
             let server = &mut observations[0].server;
@@ -353,6 +353,17 @@ impl TraceLines<'_> {
             event.line.1.metadata.guess = Some(LineMetadata::order_guess());
         }
         Ok(Some(event.line))
+    }
+
+    /// Returns the index of the file with the next event. A file's times need not ascend, so before a
+    /// server moves on to another file, its current one is read up to its next line there.
+    fn next_file(&self) -> Option<usize> {
+        let next_events = self.sources.iter().filter_map(|source| source.ready.front());
+        let earliest = next_events.min_by(|one, other| one.cmp_time(other))?;
+        let current = self.parts.file_left_by(earliest).filter(|file| {
+            self.sources[*file].ready.front().is_some_and(|next| next.server() != earliest.server())
+        });
+        Some(current.unwrap_or(earliest.line.0.file))
     }
 
     /// Returns a final synthetic line that reports the patterns that matched nothing.

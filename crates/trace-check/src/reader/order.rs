@@ -32,7 +32,7 @@ impl TimedEvent {
     }
 
     /// Returns the event's Raft group and server.
-    fn server(&self) -> (Option<String>, String) {
+    pub(super) fn server(&self) -> (Option<String>, String) {
         let content = &self.line.1;
         (content.metadata.group.clone(), content.observations[0].server.clone())
     }
@@ -237,6 +237,15 @@ struct Latest {
 }
 
 impl Parts {
+    /// Returns the file that has the earlier lines of an event's server, if that is another one.
+    pub(super) fn file_left_by(&self, event: &TimedEvent) -> Option<usize> {
+        let (origin, content) = &event.line;
+        let latest =
+            self.latest.get(&content.observations[0].server)?.get(&content.metadata.group)?;
+        let (file, _) = latest.part?;
+        (file != origin.file && latest.time < event.time).then_some(file)
+    }
+
     /// Records an event, and returns whether its server's order is a guess by now. Call this in time order.
     pub(super) fn record(&mut self, event: &TimedEvent) -> bool {
         let (origin, content) = &event.line;
@@ -248,7 +257,7 @@ impl Parts {
             let lacks_date = content.metadata.lacks_date || latest.lacks_date;
             let is_interleaved = latest.earlier_parts.contains(&part);
             latest.earlier_parts.insert(earlier);
-            latest.is_order_guessed |= lacks_date || is_interleaved || event.time == latest.time;
+            latest.is_order_guessed |= lacks_date || is_interleaved || event.time <= latest.time;
             let is_near = event.time - latest.time <= MAX_CLOCK_STEP;
             latest.is_new_part_doubtful = [earlier.0 == origin.file || is_near; 2];
         }

@@ -3,16 +3,18 @@
 //! If that time goes back, the clock was set back, or parts of the log were joined in the wrong order.
 //! Either way each part is an excerpt of its own, except where two parts cover the same time.
 
-use std::mem;
+use std::collections::BTreeSet;
 
 use super::leftovers::is_boot;
 use crate::format::LineMetadata;
 use crate::input::time::DAY;
-use crate::model::digest::digest;
 use crate::model::observation::{Observation, ObservedEvent};
 
 /// The largest share of a process's time by which two of its starts can differ in duration.
 const STARTUP_SHARE: f64 = 0.05;
+
+/// The number of a server's lines with one time among which a repetition is noticed.
+const MAX_SIMULTANEOUS_LINES: usize = 10_000;
 
 /// What a line's time shows about its place among its server's lines.
 #[derive(Clone, Copy, Default)]
@@ -21,8 +23,10 @@ pub(super) struct Place {
     pub(super) begins_part: bool,
     /// Whether an earlier line has a later time.
     pub(super) is_behind: bool,
-    /// Whether its time lies within the span of the earlier parts, or it is a copy of the previous line.
+    /// Whether its time lies within the span of the earlier parts.
     pub(super) overlaps: bool,
+    /// Whether an earlier line has the same text and the same time.
+    pub(super) is_repeated: bool,
 }
 
 /// The times of one server's lines.
@@ -34,8 +38,8 @@ pub(super) struct ServerClock {
     latest: f64,
     place: Place,
     term: Option<u64>,
-    /// The digest of the previous step, if a server never takes such a step twice.
-    unique_step: Option<u64>,
+    /// The digests of the lines at the previous time.
+    simultaneous: BTreeSet<u64>,
     /// Whether the first line is a restart, and its time has no date.
     may_count_from_start: bool,
     /// The time of the first line that is not a restart.
@@ -53,7 +57,7 @@ impl ServerClock {
             latest: time,
             place: Place::default(),
             term: None,
-            unique_step: None,
+            simultaneous: BTreeSet::new(),
             may_count_from_start,
             first_step: None,
             net_advances: 0,
@@ -83,11 +87,10 @@ impl ServerClock {
     ) -> Place {
         let has_lower_term = term.is_some() && term < self.term;
         self.term = term.or(self.term);
-        let is_unique = line.applied.is_some()
-            || matches!(step.event, ObservedEvent::TimedOut | ObservedEvent::Applied(..));
-        let unique_step = is_unique.then(|| digest((step, line.applied, time.to_bits())));
-        let is_repeated =
-            mem::replace(&mut self.unique_step, unique_step) == unique_step && is_unique;
+        if time != self.previous || self.simultaneous.len() == MAX_SIMULTANEOUS_LINES {
+            self.simultaneous.clear();
+        }
+        let is_repeated = !self.simultaneous.insert(line.digest);
         if step.event != ObservedEvent::Restarted {
             self.first_step.get_or_insert(time);
         } else if self.starts_again_at(time) && !has_lower_term && !is_boot(step) {
@@ -105,7 +108,8 @@ impl ServerClock {
         self.place = Place {
             begins_part: has_gone_back || self.place.is_behind && !is_behind,
             is_behind,
-            overlaps: is_repeated || is_behind && time >= self.earlier_parts_start,
+            is_repeated,
+            overlaps: is_behind && time >= self.earlier_parts_start,
         };
         self.net_advances += i64::from(time > self.previous) - i64::from(time < self.previous);
         (self.previous, self.latest) = (time, self.latest.max(time));

@@ -340,7 +340,9 @@ fn a_restart_may_lose_only_uncommitted_entries_of_an_earlier_term() {
                 // The second restart loses nothing more.
                 let trace = [before, between, after, after].join("\n");
                 let lines: Vec<usize> = violations(&trace).iter().map(|(line, _)| *line).collect();
-                assert_eq!(lines, Vec::from_iter((kept < must_keep).then_some(3)), "{trace}");
+                // In etcd's log, a gap may hide a recovery.
+                let is_proven = kept < must_keep && (between != "[...]" || before.starts_with('{'));
+                assert_eq!(lines, Vec::from_iter(is_proven.then_some(3)), "{trace}");
             }
         }
     }

@@ -329,6 +329,13 @@ fn the_viewer_shows_all_entries_that_a_restart_has_lost() {
     }
 }
 
+/// Returns the number of violations in named files, and the findings.
+fn verdict_of(logs: &[(String, String)]) -> (usize, String) {
+    let files: Vec<_> = logs.iter().map(|log| (log.0.as_str(), log.1.as_bytes())).collect();
+    let (outcome, found) = check(reader(None), &files);
+    (outcome.summary.violations, found)
+}
+
 /// Returns the name and the text of each log in each correct run of a real system.
 fn real_runs() -> [Vec<(String, String)>; 3] {
     ["consul-recovered-recreated", "etcd-restored-forced-recreated", "vault-peers-json"].map(
@@ -361,8 +368,7 @@ proptest! {
         let mut cuts = cuts.map(|cut| cut.index(lines.len()));
         cuts.sort_unstable();
         let parts = [0..cuts[0], cuts[0]..cuts[1], cuts[1]..lines.len()].map(|part| lines[part].concat());
-        let has_recovery = ["forcing restart", "peers.json", "recovery"].iter().any(|word| parts[1].contains(word));
-        *log = match is_shortened && !has_recovery {
+        *log = match is_shortened && cuts[0] > 1 {
             true => format!("{}[...]\n{}", parts[0], parts[2]),
             false => order.map(|nth| parts[nth].as_str()).concat(),
         };
@@ -370,9 +376,25 @@ proptest! {
         if is_joined && run < 2 {
             logs = vec![("all.log".into(), logs.iter().map(|log| log.1.as_str()).collect())];
         }
-        let files: Vec<_> = logs.iter().map(|log| (log.0.as_str(), log.1.as_bytes())).collect();
-        let (outcome, found) = check(reader(None), &files);
-        prop_assert_eq!(outcome.summary.violations, 0, "{:?}\n{}", cuts, found);
+        let (violations, found) = verdict_of(&logs);
+        prop_assert_eq!(violations, 0, "{:?}\n{}", cuts, found);
+    }
+
+    #[test]
+    fn a_correct_json_log_is_not_accused_wherever_a_line_is_split_or_cut_off(
+        (run, file, place) in (0..3_usize, any::<prop::sample::Index>(), any::<prop::sample::Index>()),
+        keeps_rest: bool,
+    ) {
+        let mut logs = real_runs()[run].clone();
+        let log = &mut file.get_mut(&mut logs).1;
+        let (head, rest) = log.split_at(place.index(log.len()));
+        let is_recognizable = head.rsplit('\n').next().is_some_and(|line| line.starts_with("{\""));
+        if is_recognizable {
+            let rest = if keeps_rest { rest } else { rest.split_once('\n').map_or("", |(_, rest)| rest) };
+            *log = format!("{head}\n{rest}");
+        }
+        let (violations, found) = verdict_of(&logs);
+        prop_assert_eq!(violations, 0, "{}", found);
     }
 }
 

@@ -224,6 +224,37 @@ fn no_correct_run_is_accused_however_its_parts_are_joined() {
 }
 
 #[test]
+fn no_correct_run_is_accused_wherever_its_shared_file_is_rotated() {
+    for seed in seeds(0..u64::from(cases(30).cases)) {
+        let (mut dice, world) = (Dice::new(!seed), World::run(seed, Storage::Background));
+        let mut lines = lines_of(&world, Form::random(&mut dice, &world), &mut dice);
+        lines.truncate(300);
+        let mut coarse = lines.clone();
+        coarse.iter_mut().for_each(|line| line.time /= 40);
+        skew_clocks(&mut lines, dice.pick(&[1, 5, 60]), &mut dice);
+        let arrangement = dice.pick(&[Arrangement::AsWritten, Arrangement::Buffered(5)]);
+        let mut file = arrangement.apply(&lines, &mut dice).concat();
+        file.iter_mut().for_each(|line| line.time += 1_800_000_000);
+        for _ in 0..4 {
+            let (cut, overlap) = (dice.below(file.len()), dice.pick(&[0, 0, 3, 20]));
+            let parts = |file: &[Line]| {
+                [&file[..file.len().min(cut + overlap)], &file[cut..]]
+                    .map(|part| text_of(part, true))
+            };
+            let [older, newer] = parts(&file);
+            for files in [vec![newer, older], vec![parts(&coarse).concat()]] {
+                let (violations, findings) = verdict(&files);
+                assert!(
+                    violations == 0,
+                    "{}\n{findings}",
+                    save(&format!("rotated-{seed}"), &files)
+                );
+            }
+        }
+    }
+}
+
+#[test]
 fn a_clock_that_goes_back_hides_no_later_violation() {
     for seed in seeds(0..u64::from(cases(20).cases)) {
         let (mut dice, world) = (Dice::new(!seed), World::run(seed, Storage::Synchronous));
