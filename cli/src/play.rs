@@ -10,7 +10,7 @@ use std::process::ExitCode;
 use anyhow::{Result, bail};
 
 use crate::diagnostic::{excerpt, trimmed_span};
-use crate::input::{is_saved_run, is_trace, read};
+use crate::input::{is_saved_run, is_stdin, is_trace, read};
 use crate::lesson_warnings::lesson_warnings;
 use crate::output::{Format, print_diagnostic, report_error, stdout};
 use crate::output_file::OutputFile;
@@ -171,8 +171,9 @@ impl<'a> PlaySource<'a> {
 
 /// Fails if writing the trace would overwrite the script.
 fn check_not_same_file(file: &Path, trace: &Path) -> Result<()> {
+    let file = if is_stdin(file) { Path::new("/dev/stdin") } else { file };
     match (fs::canonicalize(file), fs::canonicalize(trace)) {
-        (Ok(input), Ok(output)) if input == output => {
+        (Ok(input), Ok(output)) if input == output && input.is_file() => {
             bail!("cannot write the trace to {}: that would overwrite the script", trace.display())
         }
         _ => Ok(()),

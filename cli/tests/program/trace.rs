@@ -153,6 +153,16 @@ fn untraceable_input_is_reported() {
     assert_eq!(fs::read(&script).ok().as_deref(), Some(SCRIPT));
 }
 
+#[cfg(target_os = "linux")]
+#[test]
+fn a_trace_does_not_overwrite_the_script_on_standard_input() {
+    let script = file("redirected.raft", SCRIPT);
+    let input = fs::File::open(&script).expect("the script exists");
+    let output = program(&["trace", "-", "--out", &script]).stdin(input).output();
+    assert_eq!(output.expect("the program starts").status.code(), Some(2));
+    assert_eq!(fs::read(&script).ok().as_deref(), Some(SCRIPT));
+}
+
 #[test]
 fn a_trace_that_would_overwrite_its_script_is_named_as_it_was_typed() {
     let script = file("typed.raft", SCRIPT);
