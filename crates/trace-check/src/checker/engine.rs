@@ -362,6 +362,8 @@ impl TraceChecker {
         let own_entry = step.new_leader_commit().zip(step.term());
         let applied_index = step.applied_index();
         let reached = applied_index.and_then(|index| step.reached_before(index));
+        let first_term = if step.may_be_first() { Some(0) } else { after.term };
+        known.first_term = known.first_term.or(first_term);
         known.track_sender_log(after);
         known.track_snapshots(event, after, &self.cluster.line, self.cluster.reports_restores);
         self.cluster.learn(server, known, after, change);

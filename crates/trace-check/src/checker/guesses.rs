@@ -49,7 +49,7 @@ impl ClusterCheckers {
         }
         let found = self.all.check_line(content, at)?;
         // A server may repeat a line. If it cannot, the line begins an overlap of two parts.
-        if content.metadata.is_repeated && !found.is_empty() {
+        if content.metadata.may_be_copy && !found.is_empty() {
             self.start_afresh(content, TraceReason::new(key!("trace-line-repeated")));
         } else if content.metadata.begins_part {
             self.start_afresh(content, LineMetadata::order_guess());

@@ -156,6 +156,8 @@ pub(super) struct Fields {
     /// answers them without a search.
     present: u64,
     pub(super) unknown: Vec<String>,
+    /// Whether a key is [`KeyKind::Ignored`].
+    pub(super) has_logger_field: bool,
     /// The number of keys, including unknown and ignored ones.
     pub(super) count: usize,
     /// The fields that appear twice with different values. The first value is used.
@@ -197,6 +199,7 @@ impl Fields {
                 }
                 kind => {
                     json.value()?;
+                    fields.has_logger_field |= kind == KeyKind::Ignored;
                     fields.unknown.extend((kind == KeyKind::Unknown).then(|| key.to_owned()));
                 }
             }
@@ -343,6 +346,7 @@ impl<'de> Visitor<'de> for LenientSeed {
             fields.count += 1;
             let (KeyKind::Field(name) | KeyKind::Synonym(name)) = key_kind else {
                 object.next_value::<IgnoredAny>()?;
+                fields.has_logger_field |= key_kind == KeyKind::Ignored;
                 fields.unknown.extend(unknown);
                 continue;
             };

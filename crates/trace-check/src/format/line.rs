@@ -106,7 +106,8 @@ pub(crate) struct LineMetadata {
     pub(crate) is_leader_guessed: bool,
     /// The servers that the line shows to be in one cluster, besides those in its events.
     pub(crate) peers: Vec<String>,
-    /// In an application log, a number that is shared by the servers that its lines connect.
+    /// In an application log, a number that is shared by the servers that its lines connect. In a trace,
+    /// it is 0.
     pub(crate) cluster: usize,
     /// The recovery that the server has gone through since its previous line.
     pub(crate) recovery: Option<Recovery>,
@@ -122,8 +123,8 @@ pub(crate) struct LineMetadata {
     pub(crate) begins_part: bool,
     /// The digest of the line's text.
     pub(crate) digest: u64,
-    /// Whether an earlier line has the same text and the same time.
-    pub(crate) is_repeated: bool,
+    /// Whether the line is part of a repetition of its server's latest lines, all at one time.
+    pub(crate) may_be_copy: bool,
     /// Whether the line reports a recovery, which a later step of its server carries.
     pub(crate) announces_recovery: bool,
     /// The address in the line, if its server is known by another name.

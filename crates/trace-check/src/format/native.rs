@@ -133,7 +133,8 @@ impl NativeFormat {
         let has_state = STATE_FIELDS.iter().any(|it| fields.get(it).is_some());
         // An application's own log line may have a `node` or `event` key too. Mistaking it for a
         // step would add a nonexistent server to the cluster.
-        let is_trace_line = server.is_some() && !fields.is_synonym("server")
+        let is_debug_output = event.is_none() && fields.has_logger_field;
+        let is_trace_line = server.is_some() && !fields.is_synonym("server") && !is_debug_output
             || event
                 .and_then(Value::as_str)
                 .is_some_and(|it| has_state || !event_kind(it).is_empty());

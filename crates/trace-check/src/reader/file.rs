@@ -80,9 +80,9 @@ fn time_finder(system: Option<System>) -> time::Finder {
     if system.is_some() { time::find } else { time::find_in_step }
 }
 
-/// Returns whether a file that starts with these lines lists its newest line first. The servers in a trace
-/// may have unrelated clocks, and a time of day starts again every night, so those need more evidence.
-fn is_newest_first(format: &dyn TraceFormat, lines: &[String]) -> bool {
+/// Returns how often time goes back in a file's first lines, or 0 unless it lists its newest line first. The servers
+/// in a trace may have unrelated clocks, and a time of day starts again every night, so those need more evidence.
+fn reversal_evidence(format: &dyn TraceFormat, lines: &[String]) -> usize {
     let find = time_finder(format.system());
     let has_dates = lines.iter().find_map(|line| find(line)).is_some_and(|time| time.is_absolute());
     let min_steps = if format.system().is_some() && has_dates { 1 } else { 2 };
@@ -94,7 +94,9 @@ fn is_newest_first(format: &dyn TraceFormat, lines: &[String]) -> bool {
     };
     let (forward, backward) =
         time::count_steps(lines.iter().map(String::as_str).filter(is_from_logger).filter_map(find));
-    !format.has_vector_clocks() && backward >= min_steps && backward > 10 * forward
+    let is_reversed =
+        !format.has_vector_clocks() && backward >= min_steps && backward > 10 * forward;
+    if is_reversed { backward } else { 0 }
 }
 
 fn record_text(record: &[u8]) -> Cow<'_, str> {
@@ -181,8 +183,10 @@ pub(super) struct FileLines<'a> {
     /// file starts with timestamps, or if the events are merged or sorted.
     time: Option<f64>,
     is_reversed: bool,
+    /// Whether the time of a reversed file goes back only once, as it does between two short parts.
+    may_be_two_parts: bool,
     /// The number of gaps in the current test, where lines were left out or are damaged.
-    omissions: usize,
+    pub(super) omissions: usize,
     has_gap_between_tests: bool,
     /// Whether a gap follows the last step that has been read.
     pub(super) ends_in_gap: bool,
@@ -220,7 +224,8 @@ impl<'a> FileLines<'a> {
         let text: Box<dyn Read> = Box::new(Cursor::new(bytes).chain(text));
         let mut records = Records::new(BufReader::with_capacity(BUFFER_BYTES, text), &beginning);
         let lines = first_raw_lines(&beginning);
-        let is_reversed = format.as_ref().is_ok_and(|format| is_newest_first(&**format, &lines));
+        let evidence = format.as_ref().map_or(0, |format| reversal_evidence(&**format, &lines));
+        let is_reversed = evidence > 0;
         if is_reversed {
             records.reverse().map_err(read_error)?;
         }
@@ -250,6 +255,7 @@ impl<'a> FileLines<'a> {
             identity: (!beginning.trim().is_empty()).then(|| digest(&beginning)),
             time: None,
             is_reversed,
+            may_be_two_parts: evidence == 1,
             omissions: 0,
             has_gap_between_tests: false,
             ends_in_gap: false,
@@ -451,6 +457,7 @@ impl<'a> FileLines<'a> {
         let is_reversal_guessed = self.is_reversed
             && time_finder(metadata.system)(raw).is_none_or(|timestamp| timestamp.lacks_day());
         if is_reversal_guessed
+            || self.may_be_two_parts
             || has_cut_year
             || self.clock.is_order_guessed && (is_ordered_by_time || self.is_reversed)
         {

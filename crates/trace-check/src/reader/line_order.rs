@@ -156,6 +156,12 @@ impl LineOrder {
         if queued.place.overlaps {
             self.mark_overlap(&queued);
         }
+        if queued.place.may_be_copy {
+            let own = self.queue.iter_mut().rev().filter(|earlier| earlier.author == queued.author);
+            let places = own.map(|earlier| &mut earlier.place);
+            let repeated = places.take_while(|place| place.is_repeated && !place.may_be_copy);
+            repeated.for_each(|place| place.may_be_copy = true);
+        }
         self.queued_bytes += queued.bytes();
         self.queue.push_back(queued);
     }
@@ -189,7 +195,7 @@ impl LineOrder {
             metadata.guess = Some(LineMetadata::order_guess());
         }
         metadata.begins_part = is_trace && place.begins_part;
-        metadata.is_repeated = is_trace && place.is_repeated;
+        metadata.may_be_copy = place.may_be_copy;
 
         let is_early = metadata.timestamp.is_some_and(|time| {
             run.queued_times.pop_front_if(|earliest| *earliest == time).is_none()

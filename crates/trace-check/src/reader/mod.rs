@@ -235,6 +235,7 @@ impl<'a> Source<'a> {
                         segment: 0,
                         segment_start,
                         may_be_misplaced: false,
+                        precedes_gap: false,
                     };
                     match self.lines.system() {
                         Some(_) => self.unsorted.push(event),
@@ -244,6 +245,9 @@ impl<'a> Source<'a> {
                 end => self.end = Some(end.map(drop)),
             }
             if self.end.is_some() || self.unsorted.len() == MAX_SORTED_EVENTS {
+                for event in &mut self.unsorted {
+                    event.precedes_gap = event.line.1.metadata.omissions < self.lines.omissions;
+                }
                 let was_disordered = order::sort(&mut self.unsorted);
                 order::fill_in_terms(&mut self.unsorted);
                 order::mark_restarts(&mut self.unsorted);
@@ -327,7 +331,7 @@ impl TraceLines<'_> {
             if let Some(name) = self.clusters.names.get(server) {
                 server.clone_from(name);
             }
-            metadata.cluster = self.clusters.cluster_of(server).unwrap_or(usize::MAX);
+            metadata.cluster = self.clusters.cluster_of(server).map_or(usize::MAX, |id| id + 1);
             if self.clusters.contested.contains(server) {
                 metadata.guess = Some(TraceReason::new(key!("trace-address-shared")));
             }
@@ -343,7 +347,7 @@ impl TraceLines<'_> {
         if content.metadata.system.is_some() && is_named_after_file && self.copies.record(&event) {
             event.line.1.metadata.guess = Some(FileName::guess());
         }
-        if self.duplicates.record(&event) {
+        if self.duplicates.record(&event) && event.line.1.metadata.recovery.is_none() {
             let content = &mut event.line.1;
             content.observations.clear();
             content.metadata.consumed = None;

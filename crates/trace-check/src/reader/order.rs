@@ -24,6 +24,8 @@ pub(super) struct TimedEvent {
     pub(super) segment_start: f64,
     /// Whether its server's lines may have gone back in time in the file, although we kept their order.
     pub(super) may_be_misplaced: bool,
+    /// Whether a gap follows it in its file, if that is sorted.
+    pub(super) precedes_gap: bool,
 }
 
 impl TimedEvent {
@@ -134,7 +136,11 @@ pub(super) fn mark_restarts(events: &mut [TimedEvent]) {
             let loaded = &mut events[restart].line.1.observations[0].state.term;
             *loaded = loaded.or(term);
             let is_loaded = *loaded == term;
-            events[nth].line.1.metadata.precedes_restart = is_loaded;
+            let metadata = &mut events[nth].line.1.metadata;
+            metadata.precedes_restart = is_loaded;
+            if is_loaded && metadata.may_be_copy {
+                restarts.insert(server, restart);
+            }
         }
     }
 }
@@ -226,6 +232,7 @@ struct Latest {
     part: Option<(usize, usize)>,
     time: f64,
     lacks_date: bool,
+    precedes_gap: bool,
     /// The parts that the server's lines have left.
     earlier_parts: BTreeSet<(usize, usize)>,
     /// The term and the commit index.
@@ -258,6 +265,8 @@ impl Parts {
             let is_interleaved = latest.earlier_parts.contains(&part);
             latest.earlier_parts.insert(earlier);
             latest.is_order_guessed |= lacks_date || is_interleaved || event.time <= latest.time;
+            // The lines that are missing from the end of the earlier part may include a recovery.
+            latest.is_order_guessed |= latest.precedes_gap;
             let is_near = event.time - latest.time <= MAX_CLOCK_STEP;
             latest.is_new_part_doubtful = [earlier.0 == origin.file || is_near; 2];
         }
@@ -269,6 +278,7 @@ impl Parts {
             latest.is_order_guessed |= is_doubtful && previous > Some(value);
         }
         (latest.time, latest.lacks_date) = (event.time, content.metadata.lacks_date);
+        latest.precedes_gap = event.precedes_gap;
         latest.is_order_guessed |= event.may_be_misplaced;
         latest.is_order_guessed
     }

@@ -27,6 +27,8 @@ pub(super) struct Place {
     pub(super) overlaps: bool,
     /// Whether an earlier line has the same text and the same time.
     pub(super) is_repeated: bool,
+    /// Whether it is among repeated lines that lead up to the line before them, as an overlap does.
+    pub(super) may_be_copy: bool,
 }
 
 /// The times of one server's lines.
@@ -40,6 +42,8 @@ pub(super) struct ServerClock {
     term: Option<u64>,
     /// The digests of the lines at the previous time.
     simultaneous: BTreeSet<u64>,
+    /// The digest of the latest line that is no repetition.
+    last_original: u64,
     /// Whether the first line is a restart, and its time has no date.
     may_count_from_start: bool,
     /// The time of the first line that is not a restart.
@@ -58,6 +62,7 @@ impl ServerClock {
             place: Place::default(),
             term: None,
             simultaneous: BTreeSet::new(),
+            last_original: 0,
             may_count_from_start,
             first_step: None,
             net_advances: 0,
@@ -91,6 +96,9 @@ impl ServerClock {
             self.simultaneous.clear();
         }
         let is_repeated = !self.simultaneous.insert(line.digest);
+        if !is_repeated {
+            self.last_original = line.digest;
+        }
         if step.event != ObservedEvent::Restarted {
             self.first_step.get_or_insert(time);
         } else if self.starts_again_at(time) && !has_lower_term && !is_boot(step) {
@@ -109,6 +117,7 @@ impl ServerClock {
             begins_part: has_gone_back || self.place.is_behind && !is_behind,
             is_behind,
             is_repeated,
+            may_be_copy: is_repeated && line.digest == self.last_original,
             overlaps: is_behind && time >= self.earlier_parts_start,
         };
         self.net_advances += i64::from(time > self.previous) - i64::from(time < self.previous);

@@ -360,18 +360,23 @@ proptest! {
         (run, file) in (0..3_usize, any::<prop::sample::Index>()),
         cuts in any::<[prop::sample::Index; 2]>(),
         order in Just([0, 1, 2]).prop_shuffle(),
-        (is_shortened, is_joined) in any::<(bool, bool)>(),
+        [is_shortened, is_joined, is_doubled] in any::<[bool; 3]>(),
+        overlap in 0..4_usize,
     ) {
         let mut logs = real_runs()[run].clone();
         let log = &mut file.get_mut(&mut logs).1;
         let lines: Vec<&str> = log.split_inclusive('\n').collect();
         let mut cuts = cuts.map(|cut| cut.index(lines.len()));
         cuts.sort_unstable();
-        let parts = [0..cuts[0], cuts[0]..cuts[1], cuts[1]..lines.len()].map(|part| lines[part].concat());
-        *log = match is_shortened && cuts[0] > 1 {
-            true => format!("{}[...]\n{}", parts[0], parts[2]),
-            false => order.map(|nth| parts[nth].as_str()).concat(),
+        let text = |start: usize, end: usize| -> String {
+            let lines = lines[start..end.min(lines.len())].iter();
+            lines.map(|line| line.repeat(1 + usize::from(is_doubled))).collect()
         };
+        let parts = match is_shortened && cuts[0] > 1 {
+            true => [text(0, cuts[0]) + "[...]\n", String::new(), text(cuts[1], usize::MAX)],
+            false => [text(0, cuts[0] + overlap), text(cuts[0], cuts[1] + overlap), text(cuts[1], usize::MAX)],
+        };
+        *log = order.map(|nth| parts[nth].as_str()).concat();
         // The JSON lines of Vault name no server.
         if is_joined && run < 2 {
             logs = vec![("all.log".into(), logs.iter().map(|log| log.1.as_str()).collect())];

@@ -8,7 +8,7 @@ use super::majorities::Lacked;
 use super::unanswered::UnansweredRequests;
 use crate::checker::knowledge::CheckedStep;
 use crate::model::location::Position;
-use crate::model::observation::{ObservedEvent, ObservedLog, ObservedRpc};
+use crate::model::observation::{ObservedEvent, ObservedLog};
 
 /// The evidence about one server.
 #[derive(Clone, Debug, Default)]
@@ -44,7 +44,7 @@ impl Evidence {
     /// Gives up on the requests of a step's term, until the server has shown its term after a gap.
     /// The start of an excerpt is a gap too.
     pub(super) fn resume(&mut self, gaps: usize, step: &CheckedStep) {
-        if self.gaps.is_none() && is_first_step(step) {
+        if self.gaps.is_none() && step.may_be_first() {
             self.gaps = Some(0);
         }
         let term = step.term().max(step.event.message().and_then(|message| message.term));
@@ -58,17 +58,6 @@ impl Evidence {
             self.snapshots.give_up(term);
         }
     }
-}
-
-/// Returns whether a step is that of a new server in a new cluster, so that no line is missing before it.
-fn is_first_step(step: &CheckedStep) -> bool {
-    let has_empty_log = step.after.log.as_ref().is_none_or(|log| log.last_index() == 0);
-    step.term() == Some(1)
-        && match step.event.message().map(|message| &message.rpc) {
-            Some(ObservedRpc::AppendEntries { prev: Some(prev), .. }) => prev.index == 0,
-            Some(ObservedRpc::RequestVote { .. }) => has_empty_log,
-            _ => *step.event == ObservedEvent::TimedOut,
-        }
 }
 
 /// The first log after a restart. The lines that prove it too short may still follow.

@@ -23,7 +23,7 @@ pub(crate) struct KnownServer {
     /// The state exactly as the server's previous trace line reported it. Variables that the line
     /// omitted are unknown here, because they may have changed since they were last reported.
     pub(crate) previous_line: ObservedState,
-    /// The first term that the server has reported. The trace may be an excerpt that starts in it.
+    /// The term in which the server's lines start, which may be an excerpt. It is 0 for a new server.
     pub(crate) first_term: Option<u64>,
     /// Whether the last reported log was reported in the current term.
     pub(crate) has_log_in_term: bool,
@@ -286,7 +286,6 @@ impl KnownServer {
     pub(crate) fn learn(&mut self, state: &ObservedState, is_unchanged: bool) {
         self.has_new_members = state.commit.is_none() && self.gains_members(state);
         self.last_known.learn(state);
-        self.first_term = self.first_term.or(state.term);
         self.commit_in_term = state.commit.or(self.commit_in_term);
         let commit = state.commit.unwrap_or_default();
         (self.committed, self.reached) = (self.committed.max(commit), self.reached.max(commit));

@@ -87,6 +87,17 @@ impl CheckedStep<'_> {
         sender.log.as_deref().filter(|_| is_current && sender.term == message.term)
     }
 
+    /// Returns whether a new server in a new cluster can begin with this step.
+    pub(crate) fn may_be_first(&self) -> bool {
+        let has_empty_log = self.after.log.as_ref().is_none_or(|log| log.last_index() == 0);
+        let is_first_event = match self.event.message().map(|message| &message.rpc) {
+            Some(ObservedRpc::AppendEntries { prev: Some(prev), .. }) => prev.index == 0,
+            Some(ObservedRpc::RequestVote { .. }) => has_empty_log,
+            _ => *self.event == ObservedEvent::TimedOut,
+        };
+        self.term() == Some(1) && is_first_event
+    }
+
     pub(crate) fn is_restart(&self) -> bool {
         *self.event == ObservedEvent::Restarted
     }
