@@ -49,8 +49,8 @@ struct Group {
     listeners: BTreeMap<(String, String), String>,
     /// The containers, hosts or files whose first lines come from different addresses.
     shared_sources: BTreeSet<String>,
-    /// The servers whose latest line is that of a candidate or a leader with a known term.
-    candidates: BTreeSet<String>,
+    /// The term of each server whose latest line starts an election.
+    candidates: BTreeMap<String, u64>,
 }
 
 /// Returns whether this format can parse the line.
@@ -241,13 +241,13 @@ fn product(line: &str) -> Option<&str> {
 impl Group {
     /// Parses a line in which a server takes `role`.
     fn step(&mut self, line: &str, role: ObservedRole, source: &str) -> Option<Observation> {
-        let server = self.server(line, source)?;
         let term =
             ["term=", "\"term\"", "in term"].iter().find_map(|name| number_after(line, name));
-        let has_won = self.candidates.remove(&server) && role == Leader;
-        if has_won || term.is_some() && role != Follower {
-            self.candidates.insert(server.clone());
-        }
+        let server = self.server(line, source, term)?;
+        match term.filter(|_| role == Candidate) {
+            Some(term) => self.candidates.insert(server.clone(), term),
+            None => self.candidates.remove(&server),
+        };
         // With pre-vote, a candidate logs a term that it may never enter, so we do not assume that
         // it voted for itself.
         let event = if role == Candidate { ObservedEvent::TimedOut } else { ObservedEvent::Other };
@@ -284,14 +284,16 @@ impl Group {
     /// `election won` line is ambiguous in a log shared by several servers. Skipping that line is
     /// harmless, because it is followed by an `entering leader state` line that includes an
     /// address.
-    fn server(&mut self, line: &str, source: &str) -> Option<String> {
+    fn server(&mut self, line: &str, source: &str, term: Option<u64>) -> Option<String> {
         let Some(address) = address(line) else {
             // A text log has the address in every line but the one that ends an election.
             let is_source = |author: &String| {
                 author == source && (enters_state(line) || line.contains("\"@message\""))
             };
-            let may_have_won =
-                |author: &String| !enters_state(line) && self.candidates.contains(author);
+            let may_have_won = |author: &String| {
+                let election = self.candidates.get(author).filter(|_| !enters_state(line));
+                election.is_some_and(|own| term.is_none_or(|term| term == *own))
+            };
             return self
                 .only_author(source)
                 .filter(|author| is_source(author) || may_have_won(author));
