@@ -70,7 +70,10 @@ impl Generations {
                 (self.latest, 0, is_certain)
             }
         };
-        if is_certain || self.follows_leader_of(generation, &step.server, line) {
+        // A restored cluster reuses IDs and terms, so a leader's name settles nothing after a gap.
+        let is_confirmed =
+            line.omissions == 0 && self.follows_leader_of(generation, &step.server, line);
+        if is_certain || is_confirmed {
             self.uncertain.remove(&step.server);
         } else {
             self.uncertain.insert(step.server.clone());
