@@ -7,6 +7,7 @@ mod leftovers;
 mod line_order;
 mod naming;
 mod order;
+mod parts;
 mod server_clock;
 
 use std::cell::Cell;
@@ -21,7 +22,8 @@ use self::clusters::Clusters;
 use self::file::FileLines;
 pub use self::file::{SNIFF_BYTES, decode_prefix, is_known};
 use self::naming::Naming;
-use self::order::{Copies, Duplicates, Parts, TimedEvent};
+use self::order::TimedEvent;
+use self::parts::{Copies, Duplicates, Parts};
 use crate::format::{
     FileName, LineContent, LineMetadata, LineOrigin, Notice, ParsedLine, PatternSet, Recovery,
     is_doubtful_path,
