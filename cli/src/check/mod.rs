@@ -35,11 +35,11 @@ Then run `raft-workshop check FILE --patterns patterns.txt`. See docs/trace-form
 /// # Errors
 /// Fails if a trace cannot be read, no rule can be checked, or the result cannot be written.
 pub fn run(arguments: &CheckArguments) -> Result<ExitCode> {
+    if arguments.files.iter().chain(&arguments.compare).filter(|path| is_stdin(path)).count() > 1 {
+        bail!("standard input can be read only once");
+    }
     if let Some(other) = &arguments.compare {
         return compare::compare(arguments, other);
-    }
-    if arguments.files.iter().filter(|path| is_stdin(path)).count() > 1 {
-        bail!("standard input can be read only once");
     }
     let interrupt = Interrupt::default();
     let result = check(arguments, &interrupt);
