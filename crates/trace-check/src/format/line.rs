@@ -147,6 +147,11 @@ pub(crate) struct LineMetadata {
 }
 
 impl LineMetadata {
+    /// Returns the warning that replaces a violation if a line may consist of parts of two.
+    pub(crate) fn splice_guess() -> TraceReason {
+        TraceReason::new(text::key!("trace-line-spliced"))
+    }
+
     /// Returns the warning that replaces a violation if the order of a server's lines is uncertain.
     pub(crate) fn order_guess() -> TraceReason {
         TraceReason::new(text::key!("trace-dates-guessed"))

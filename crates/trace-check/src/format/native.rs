@@ -88,6 +88,9 @@ impl TraceFormat for NativeFormat {
                     let is_nested = start < parsed_until;
                     if let Some(mut content) = self.read_object(&fields, is_nested, &mut problem)? {
                         content.metadata.consumed = Some(start + len);
+                        if may_be_spliced(line, &fields, &line[start + len..]) {
+                            content.metadata.guess = Some(LineMetadata::splice_guess());
+                        }
                         // After an interrupted write, a line can hold half a step followed by a
                         // complete one.
                         let half = problem.filter(|_| !is_nested);
@@ -111,6 +114,14 @@ impl TraceFormat for NativeFormat {
         let problem = problem.or_else(|| has_stray_key.then(stray));
         Ok(problem.map_or_default(LineContent::unreadable))
     }
+}
+
+/// Returns whether a step may be the start of one line and the end of another. `rest` follows its object.
+fn may_be_spliced(line: &str, fields: &Fields, rest: &str) -> bool {
+    // A logger may add its own time to the step's.
+    let has_two_values = fields.duplicates.iter().any(|field| *field != "time");
+    let is_continued = rest.starts_with(",\"") || rest.starts_with('}');
+    has_two_values || is_continued && line.matches('}').count() > line.matches('{').count()
 }
 
 /// Returns whether a damaged line seems to be part of the trace.

@@ -103,6 +103,8 @@ struct Queued {
     is_late: bool,
     /// Whether the line is a later server's, and not its first. It may continue an appended file.
     is_continuation: bool,
+    /// Whether the step before or after it is another server's.
+    is_at_boundary: bool,
     place: Place,
 }
 
@@ -126,6 +128,7 @@ pub(super) struct LineOrder {
     queued_bytes: u64,
     end: Option<Result<(), TraceError>>,
     runs: BTreeMap<u64, RunLines>,
+    has_damaged_line: bool,
     has_remark: bool,
 }
 
@@ -142,6 +145,8 @@ impl LineOrder {
         };
         let mut queued = Queued { line, ..Queued::default() };
         let content @ LineContent { observations, metadata, .. } = &queued.line.0.1;
+        self.has_damaged_line |=
+            metadata.notices.iter().any(|notice| matches!(notice, Notice::Unreadable(_)));
         // A lost message is logged by the test network.
         let is_step = |step: &&Observation| !matches!(step.event, ObservedEvent::Lost(_));
         if let Some(step) = observations.iter().rfind(is_step) {
@@ -152,6 +157,10 @@ impl LineOrder {
             queued.is_continuation =
                 run.first_server.is_some_and(|first| first != name) && run.previous_server == name;
             queued.place = run.record(step, content);
+            let previous = self.queue.iter_mut().rfind(|previous| previous.author.is_some());
+            if let Some(previous) = previous.filter(|previous| previous.author != queued.author) {
+                (previous.is_at_boundary, queued.is_at_boundary) = (true, true);
+            }
         }
         if queued.place.overlaps {
             self.mark_overlap(&queued);
@@ -184,7 +193,7 @@ impl LineOrder {
             return self.end.clone().unwrap_or(Ok(())).map(|()| None);
         };
         self.queued_bytes -= queued.bytes();
-        let Queued { mut line, author, is_late, is_continuation, place } = queued;
+        let Queued { mut line, author, is_late, is_continuation, is_at_boundary, place } = queued;
         let Some((id, name)) = author else { return Ok(Some(line)) };
         let (metadata, run) = (&mut line.0.1.metadata, self.runs.entry(id).or_default());
 
@@ -201,6 +210,10 @@ impl LineOrder {
             run.queued_times.pop_front_if(|earliest| *earliest == time).is_none()
         });
         let is_doubtful = run.is_disordered || run.may_be_concatenated && !run.is_interleaved;
+        // A buffer that ends inside a line splices it with another server's, and the result may still parse.
+        if is_trace && run.is_disordered && self.has_damaged_line && is_at_boundary {
+            metadata.guess.get_or_insert_with(LineMetadata::splice_guess);
+        }
         let may_be_in_part = !run.is_interleaved && (is_continuation || self.end.is_none());
         metadata.is_out_of_order =
             self.is_merged || is_doubtful || may_be_in_part || is_late || is_early;

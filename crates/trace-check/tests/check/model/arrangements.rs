@@ -255,6 +255,25 @@ fn no_correct_run_is_accused_wherever_its_shared_file_is_rotated() {
 }
 
 #[test]
+fn no_correct_run_is_accused_if_buffers_end_inside_its_lines() {
+    for seed in seeds(0..u64::from(cases(40).cases)) {
+        let (mut dice, world) = (Dice::new(!seed), World::run(seed, Storage::Synchronous));
+        let size = dice.pick(&[1_024, 4_096, 8_192]);
+        let (mut file, mut buffers) = (String::new(), vec![String::new(); SERVERS]);
+        for line in lines_of(&world, Form::random(&mut dice, &world), &mut dice) {
+            let buffer = &mut buffers[line.server];
+            *buffer += &text_of(&[line], true);
+            if buffer.len() >= size {
+                file.extend(buffer.drain(..size));
+            }
+        }
+        let files = [file + &buffers.concat()];
+        let (violations, findings) = verdict(&files);
+        assert!(violations == 0, "{}\n{findings}", save(&format!("spliced-{seed}"), &files));
+    }
+}
+
+#[test]
 fn a_clock_that_goes_back_hides_no_later_violation() {
     for seed in seeds(0..u64::from(cases(20).cases)) {
         let (mut dice, world) = (Dice::new(!seed), World::run(seed, Storage::Synchronous));
