@@ -118,10 +118,10 @@ impl TraceFormat for NativeFormat {
 
 /// Returns whether a step may be the start of one line and the end of another. `rest` follows its object.
 fn may_be_spliced(line: &str, fields: &Fields, rest: &str) -> bool {
-    // A logger may add its own time to the step's.
-    let has_two_values = fields.duplicates.iter().any(|field| *field != "time");
+    // A logger may repeat any other field, such as `time` or `message`.
+    let has_two_events = fields.duplicates.contains(&"event");
     let is_continued = rest.starts_with(",\"") || rest.starts_with('}');
-    has_two_values || is_continued && line.matches('}').count() > line.matches('{').count()
+    has_two_events || is_continued && line.matches('}').count() > line.matches('{').count()
 }
 
 /// Returns whether a damaged line seems to be part of the trace.

@@ -58,6 +58,17 @@ struct RunLines {
 }
 
 impl RunLines {
+    /// Returns whether a server's lines may be listed newest first, so that even equal times prove no
+    /// order. If its own times do not show a direction, those of the other servers count.
+    fn may_run_backward(&self, name: u64) -> bool {
+        let advances =
+            |server: &ServerLines| server.clock.as_ref().map_or(0, ServerClock::net_advances);
+        match self.servers.get(&name).map_or(0, advances) {
+            0 => self.servers.values().map(advances).sum::<i64>() < 0,
+            own => own < 0,
+        }
+    }
+
     /// Records a line that ends with `step`. Returns its place among its server's lines.
     fn record(&mut self, step: &Observation, content: &LineContent) -> Place {
         let line = &content.metadata;
@@ -199,8 +210,7 @@ impl LineOrder {
 
         // An application log is sorted instead.
         let is_trace = metadata.system.is_none();
-        let clock = run.servers.get(&name).and_then(|server| server.clock.as_ref());
-        if is_trace && (place.overlaps || clock.is_some_and(ServerClock::runs_backward)) {
+        if is_trace && (place.overlaps || run.may_run_backward(name)) {
             metadata.guess = Some(LineMetadata::order_guess());
         }
         metadata.begins_part = is_trace && place.begins_part;

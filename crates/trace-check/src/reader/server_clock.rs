@@ -48,7 +48,6 @@ pub(super) struct ServerClock {
     may_count_from_start: bool,
     /// The time of the first line that is not a restart.
     first_step: Option<f64>,
-    /// How much more often the time has advanced than gone back.
     net_advances: i64,
 }
 
@@ -69,9 +68,9 @@ impl ServerClock {
         }
     }
 
-    /// Returns whether the lines may be listed newest first, so that even equal times prove no order.
-    pub(super) fn runs_backward(&self) -> bool {
-        self.net_advances < 0
+    /// Returns how much more often the time has advanced than gone back.
+    pub(super) fn net_advances(&self) -> i64 {
+        self.net_advances
     }
 
     /// Returns whether a restart at this time shows a clock that counts from the start of the process.
