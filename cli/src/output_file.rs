@@ -70,7 +70,7 @@ fn open(path: &Path) -> io::Result<Destination> {
     if let Some(stream) = standard_stream(&target) {
         return stream.map(Destination::Direct);
     }
-    if path.to_string_lossy().trim_suffix('.').ends_with(std::path::is_separator) {
+    if target.to_string_lossy().trim_suffix('.').ends_with(std::path::is_separator) {
         return Err(ErrorKind::IsADirectory.into());
     }
     // This also rejects a read-only file, which renaming would replace, and a loop of links.

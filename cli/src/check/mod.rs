@@ -35,7 +35,8 @@ Then run `raft-workshop check FILE --patterns patterns.txt`. See docs/trace-form
 /// # Errors
 /// Fails if a trace cannot be read, no rule can be checked, or the result cannot be written.
 pub fn run(arguments: &CheckArguments) -> Result<ExitCode> {
-    if arguments.files.iter().chain(&arguments.compare).filter(|path| is_stdin(path)).count() > 1 {
+    let inputs = arguments.files.iter().chain(&arguments.compare).chain(&arguments.patterns);
+    if inputs.filter(|path| is_stdin(path)).count() > 1 {
         bail!("standard input can be read only once");
     }
     if let Some(other) = &arguments.compare {
