@@ -148,6 +148,12 @@ pub(super) enum Parsed {
     Object(Fields),
 }
 
+impl Parsed {
+    fn is_object(&self) -> bool {
+        matches!(self, Self::Object(_))
+    }
+}
+
 /// The recognized fields of a JSON object.
 #[derive(Default, PartialEq)]
 pub(super) struct Fields {
@@ -160,7 +166,8 @@ pub(super) struct Fields {
     pub(super) has_logger_field: bool,
     /// The number of keys, including unknown and ignored ones.
     pub(super) count: usize,
-    /// The fields that appear twice with different values. The first value is used.
+    /// The fields that appear twice with different values. They are unknown, except that the first
+    /// `time`, `event` or synonym is used.
     pub(super) duplicates: Vec<&'static str>,
 }
 
@@ -242,7 +249,18 @@ impl Fields {
         self.present |= name_bit(name);
         match position.map(|nth| &mut self.known[nth]) {
             None => self.known.push((name, key_kind, value)),
-            Some(old) if old.1 == key_kind && old.2 != value => self.duplicates.push(name),
+            // A logger's own `message` is text.
+            Some((_, _, old)) if name == "message" && old.is_object() != value.is_object() => {
+                if value.is_object() {
+                    *old = value;
+                }
+            }
+            Some(old) if old.1 == key_kind && old.2 != value => {
+                self.duplicates.push(name);
+                if key_kind == KeyKind::Field(name) && !["time", "event"].contains(&name) {
+                    self.known.retain(|(known, ..)| *known != name);
+                }
+            }
             Some(old) if key_kind == KeyKind::Field(name) => *old = (name, key_kind, value),
             Some(_) => {}
         }

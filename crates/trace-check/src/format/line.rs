@@ -50,6 +50,8 @@ pub(crate) struct LineContent {
 pub(crate) struct LineMetadata {
     /// Whether the trace reports every step from here on.
     pub(crate) is_complete: bool,
+    /// Whether the format has checked that the trace starts in the initial state.
+    pub(crate) has_checked_start: bool,
     /// The options enabled from here on.
     pub(crate) options: Option<TraceOptions>,
     /// Whether the user or the format has asked for the `etcd` option, which is also on by default.

@@ -99,6 +99,7 @@ impl TlaFormat {
         let options = Some(TraceOptions::NONE);
         let metadata = LineMetadata {
             is_complete: true,
+            has_checked_start: true,
             is_buffered: !yields_event,
             options,
             reply,

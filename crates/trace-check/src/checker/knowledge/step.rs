@@ -95,7 +95,7 @@ impl CheckedStep<'_> {
             Some(ObservedRpc::RequestVote { .. }) => has_empty_log,
             _ => *self.event == ObservedEvent::TimedOut,
         };
-        self.term() == Some(1) && is_first_event
+        self.cluster.line.has_checked_start || self.term() == Some(1) && is_first_event
     }
 
     pub(crate) fn is_restart(&self) -> bool {
