@@ -21,7 +21,7 @@ use super::shown_commits::ShownCommits;
 use super::stalls::Stalls;
 use super::states::MAX_STATES;
 use super::{omitted, timer, voting};
-use crate::format::{Applied, LineContent, MAX_NAMES};
+use crate::format::{Applied, LineContent, MAX_NAMES, Notice};
 use crate::model::location::Position;
 use crate::model::observation::{
     FinalState, Observation, ObservedEvent, ObservedRole, ObservedState,
@@ -287,6 +287,17 @@ impl TraceChecker {
         if cluster.line.may_be_unwritten() && (is_restart || cluster.line.precedes_restart) {
             let warning = self.durability.roll_back_vote(server, known, after);
             self.warnings.extend(warning.map(|reason| (UNWRITTEN_VOTE, reason)));
+        }
+        // Members that cannot be read may have changed, and need not be all the servers.
+        if cluster
+            .line
+            .notices
+            .iter()
+            .any(|notice| matches!(notice, Notice::Unusable("members", _)))
+        {
+            known.last_known.members.clear();
+            cluster.has_lost_members = true;
+            self.durability.doubt_members();
         }
         known.enter_term(after.term, event);
         // An unreadable message may be the vote or the acknowledgment that makes a majority.

@@ -148,6 +148,9 @@ pub(super) enum Parsed {
     Object(Fields),
 }
 
+/// The fields whose first value is used if a line has two, because they only place the line.
+const LABELS: [&str; 4] = ["time", "event", "group", "instance"];
+
 impl Parsed {
     fn is_object(&self) -> bool {
         matches!(self, Self::Object(_))
@@ -166,8 +169,7 @@ pub(super) struct Fields {
     pub(super) has_logger_field: bool,
     /// The number of keys, including unknown and ignored ones.
     pub(super) count: usize,
-    /// The fields that appear twice with different values. They are unknown, except that the first
-    /// `time`, `event` or synonym is used.
+    /// The fields that appear twice with different values. They are unknown, except for the [`LABELS`].
     pub(super) duplicates: Vec<&'static str>,
 }
 
@@ -223,7 +225,10 @@ impl Fields {
     }
 
     pub(super) fn get(&self, name: &str) -> Option<&Parsed> {
-        Some(&self.known[self.position(name)?].2)
+        let (_, kind, value) = &self.known[self.position(name)?];
+        // `node` and `me` may both be present, but a second `server` makes the first one doubtful.
+        let keeps_first = || LABELS.contains(&name) || *kind == KeyKind::Synonym("server");
+        (!self.duplicates.contains(&name) || keeps_first()).then_some(value)
     }
 
     fn position(&self, name: &str) -> Option<usize> {
@@ -255,12 +260,7 @@ impl Fields {
                     *old = value;
                 }
             }
-            Some(old) if old.1 == key_kind && old.2 != value => {
-                self.duplicates.push(name);
-                if key_kind == KeyKind::Field(name) && !["time", "event"].contains(&name) {
-                    self.known.retain(|(known, ..)| *known != name);
-                }
-            }
+            Some(old) if old.1 == key_kind && old.2 != value => self.duplicates.push(name),
             Some(old) if key_kind == KeyKind::Field(name) => *old = (name, key_kind, value),
             Some(_) => {}
         }

@@ -611,6 +611,7 @@ impl Step<'_> {
     fn log(&self) -> Option<ObservedLog> {
         let valid = |value: &Value| integer(value).filter(|first| (1..=MAX_INDEX).contains(first));
         let first = match self.fields.json("logFrom") {
+            None if self.fields.duplicates.contains(&"logFrom") => return None,
             None => 1,
             Some(_) => self.convert(self.fields, "logFrom", key!("trace-value-index"), valid)?,
         };

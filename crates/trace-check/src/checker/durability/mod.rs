@@ -60,10 +60,15 @@ impl Durability {
         });
     }
 
+    /// Records that the membership may have changed without a line that shows it.
+    pub(super) fn doubt_members(&mut self) {
+        self.majorities.has_membership_changed = true;
+    }
+
     /// Records that requests in `term`, and changes of the membership, may be missing from the trace.
     pub(super) fn skip_gap(&mut self, term: u64) {
         self.gaps += 1;
-        self.majorities.has_membership_changed = true;
+        self.doubt_members();
         for evidence in self.servers.values_mut() {
             evidence.requests.skip_gap(term);
             evidence.snapshots.skip_gap(term);

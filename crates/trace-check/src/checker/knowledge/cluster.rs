@@ -17,7 +17,7 @@ pub(crate) struct ClusterKnowledge {
     pub(crate) names: BTreeSet<String>,
     /// Whether lines are missing before the current one. They may be the only ones to name a server.
     pub(crate) has_gap: bool,
-    /// Whether a gap has made the membership unknown until a line reports it again.
+    /// Whether a gap or an unusable value has made the membership unknown until a line reports it again.
     pub(crate) has_lost_members: bool,
     /// The leader of each term.
     pub(crate) leaders: BTreeMap<u64, String>,

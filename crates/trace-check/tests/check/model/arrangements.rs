@@ -301,6 +301,34 @@ fn a_clock_that_goes_back_hides_no_later_violation() {
 }
 
 #[test]
+fn no_correct_run_is_accused_if_a_logger_repeats_a_field_with_a_stale_value() {
+    let fields = [
+        ("term", "currentTerm", "0"),
+        ("role", "state", "\"leader\""),
+        ("commit", "commitIndex", "0"),
+        ("votedFor", "votedFor", "null"),
+        ("log", "log", "[]"),
+        ("logFrom", "logFrom", "1"),
+        ("members", "members", "[0]"),
+    ];
+    for seed in seeds(0..u64::from(cases(30).cases)) {
+        let (mut dice, world) = (Dice::new(!seed), World::run(seed, Storage::Synchronous));
+        let (field, synonym, stale) = dice.pick(&fields);
+        let key = format!("\"{}\":", dice.pick(&[field, synonym]));
+        let places = dice.pick(&[[1, 0], [0, 1], [0, 2], [1, 1]]);
+        let [before, after] = places.map(|count| format!("{key}{stale},").repeat(count));
+        let text = |Line { mut step, .. }: Line| {
+            let value = step.as_object_mut().and_then(|step| step.remove(field));
+            let own = value.map_or_default(|value| format!("{before}{key}{value},{after}"));
+            format!("{{{own}{}\n", &step.to_string()[1..])
+        };
+        let file = lines_of(&world, Form::FULL, &mut dice).into_iter().map(text).collect();
+        let (violations, findings) = verdict(&[file]);
+        assert!(violations == 0, "seed {seed}: {key}\n{findings}");
+    }
+}
+
+#[test]
 fn no_time_in_a_field_of_the_users_own_changes_a_report() {
     for seed in seeds(0..u64::from(cases(20).cases)) {
         let (mut dice, world) = (Dice::new(!seed), World::run(seed, Storage::RepliesEarly));
