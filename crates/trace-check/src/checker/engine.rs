@@ -21,7 +21,7 @@ use super::shown_commits::ShownCommits;
 use super::stalls::Stalls;
 use super::states::MAX_STATES;
 use super::{omitted, timer, voting};
-use crate::format::{Applied, LineContent, MAX_NAMES, Notice};
+use crate::format::{Applied, LineContent, MAX_NAMES};
 use crate::model::location::Position;
 use crate::model::observation::{
     FinalState, Observation, ObservedEvent, ObservedRole, ObservedState,
@@ -289,16 +289,12 @@ impl TraceChecker {
             self.warnings.extend(warning.map(|reason| (UNWRITTEN_VOTE, reason)));
         }
         // Members that cannot be read may have changed, and need not be all the servers.
-        if cluster
-            .line
-            .notices
-            .iter()
-            .any(|notice| matches!(notice, Notice::Unusable("members", _)))
-        {
+        if cluster.line.has_unusable(&["members", "newMembers"]) {
             known.last_known.members.clear();
             cluster.has_lost_members = true;
             self.durability.doubt_members();
         }
+        known.timer.take_if(|_| cluster.line.has_unusable(&["newTimeout"]));
         known.enter_term(after.term, event);
         // An unreadable message may be the vote or the acknowledgment that makes a majority.
         if cluster.line.has_unusable_message() {

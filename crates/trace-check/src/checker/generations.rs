@@ -47,7 +47,10 @@ impl Generations {
     ) -> (usize, Option<Recovery>) {
         let known = self.servers.get(&step.server).copied();
         let earlier_gaps = self.gaps.insert(step.server.clone(), line.omissions);
-        let follows_gap = earlier_gaps.unwrap_or_default() != line.omissions;
+        let follows_gap = match earlier_gaps {
+            Some(earlier) => earlier != line.omissions,
+            None => self.gaps.values().any(|others| *others < line.omissions),
+        };
         let goes_back = known
             .zip(step.state.term)
             .is_some_and(|((_, before), term)| term <= MAX_INITIAL_TERM && term < before);
@@ -64,7 +67,7 @@ impl Generations {
             (Some((generation, term)), None) => {
                 (generation, term, !self.is_uncertain(&step.server) && !follows_gap)
             }
-            (None, None) => (self.latest, 0, self.latest == 0),
+            (None, None) => (self.latest, 0, self.latest == 0 && !follows_gap),
             (_, Some(kind)) => {
                 let is_certain = self.enter(kind, known.map(|(generation, _)| generation));
                 (self.latest, 0, is_certain)

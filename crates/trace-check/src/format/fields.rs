@@ -56,9 +56,9 @@ pub(super) fn line_key(name: &str) -> KeyKind {
         b"complete" => Field("complete"),
         b"options" => Field("options"),
         b"group" => Field("group"),
-        b"groupid" | b"gid" | b"raftgroup" | b"shard" | b"shardid" | b"regionid" => {
-            Synonym("group")
-        }
+        // One group can serve several shards, so this name takes precedence.
+        b"gid" => Field("group"),
+        b"groupid" | b"raftgroup" | b"shard" | b"shardid" | b"regionid" => Synonym("group"),
         b"instance" => Field("instance"),
         b"time" => Field("time"),
         b"ts" | b"timestamp" => Synonym("time"),
@@ -225,10 +225,8 @@ impl Fields {
     }
 
     pub(super) fn get(&self, name: &str) -> Option<&Parsed> {
-        let (_, kind, value) = &self.known[self.position(name)?];
-        // `node` and `me` may both be present, but a second `server` makes the first one doubtful.
-        let keeps_first = || LABELS.contains(&name) || *kind == KeyKind::Synonym("server");
-        (!self.duplicates.contains(&name) || keeps_first()).then_some(value)
+        let is_known = !self.duplicates.contains(&name) || LABELS.contains(&name);
+        Some(&self.known[self.position(name).filter(|_| is_known)?].2)
     }
 
     fn position(&self, name: &str) -> Option<usize> {

@@ -166,12 +166,13 @@ impl LineMetadata {
 
     /// Returns whether the line lacks a field without which its message cannot be used.
     pub(crate) fn has_unusable_message(&self) -> bool {
-        self.notices.iter().any(|notice| {
-            matches!(
-                notice,
-                Notice::Unusable("message" | "from" | "to" | "type" | "voteGranted" | "success", _)
-            )
-        })
+        self.has_unusable(&["message", "from", "to", "type", "voteGranted", "success"])
+    }
+
+    /// Returns whether one of these fields is missing although the line needs it, or cannot be read.
+    pub(crate) fn has_unusable(&self, fields: &[&str]) -> bool {
+        let is_about = |notice: &Notice| matches!(notice, Notice::Unusable(field, _) if fields.contains(field));
+        self.notices.iter().any(is_about)
     }
 
     /// Returns the leader that the line shows: its own server, or the one that it names.

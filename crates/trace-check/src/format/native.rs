@@ -65,9 +65,9 @@ pub(super) struct NativeFormat {
     /// The server of the lines without a `server` field, which is named after the file. There is
     /// none if a line names another server.
     default_server: Option<String>,
-    /// The role that each unrecognized `role` value, such as `2`, stands for. We learn this from
-    /// events that imply a role.
-    role_codes: BTreeMap<String, ObservedRole>,
+    /// The role that each numeric `role` stands for, as the events that imply a role show. It is `None`
+    /// if they disagree.
+    role_codes: BTreeMap<u64, Option<ObservedRole>>,
 }
 
 impl TraceFormat for NativeFormat {
@@ -195,16 +195,18 @@ impl NativeFormat {
         if let Some(role) = value.as_str().and_then(parse_role) {
             return Some(role);
         }
-        let code = unquoted(value);
-        if TraceOption::implied_by(&code).is_some() {
+        if TraceOption::implied_by(&unquoted(value)).is_some() {
             return None;
         }
         step.warn("role", value, key!("trace-value-role"));
         let implied = implied.or((step.kind == "restart").then_some(ObservedRole::Follower));
+        let Some(code) = integer(value) else { return implied };
         if let Some(role) = implied.filter(|_| self.role_codes.len() < MAX_ROLE_CODES) {
-            self.role_codes.entry(code.clone()).or_insert(role);
+            self.role_codes.entry(code).or_insert(implied).take_if(|known| *known != role);
         }
-        implied.or_else(|| self.role_codes.get(&code).copied())
+        // A number that never varies may mean something else.
+        let learned = self.role_codes.get(&code).filter(|_| self.role_codes.len() > 1);
+        implied.or(learned.copied().flatten())
     }
 }
 
@@ -589,6 +591,11 @@ impl Step<'_> {
             |value: &Value| value.as_array()?.iter().map(name).collect::<Option<BTreeSet<_>>>();
         let members = ["members", "newMembers"]
             .map(|it| self.convert(fields, it, key!("trace-value-names"), names));
+        // Either set alone is not the configuration.
+        let has_both_sets = ["members", "newMembers"].iter().zip(&members).all(|(name, set)| {
+            set.is_some() || fields.json(name).is_none() && !fields.duplicates.contains(name)
+        });
+        let members = members.into_iter().flatten().filter(|set| has_both_sets && !set.is_empty());
         let voted_for = match fields.get("votedFor") {
             Some(Parsed::Json(Value::Null)) => Some(None),
             _ => self.convert(fields, "votedFor", key!("trace-value-name"), vote),
@@ -604,7 +611,7 @@ impl Step<'_> {
             applied: self.number(fields, "applied"),
             new_timeout: fields.json("newTimeout").filter(|_| timeout > Some(0.0)).map(unquoted),
             next_index: self.initial_next_index(),
-            members: members.into_iter().flatten().filter(|it| !it.is_empty()).collect(),
+            members: members.collect(),
         }
     }
 
