@@ -160,6 +160,7 @@ pub(super) const VOTE_REPLIES: Needs =
             becomes_leader(step)
                 && step.before.saw_term_start
                 && step.cluster.reports_votes
+                && !step.has_unknown_members()
                 && !(step.lacks_votes() && step.may_have_unlogged_votes()),
         )
     })
@@ -195,9 +196,10 @@ pub(super) const TIMER_RESET: Needs = needs("receive, term, role, newTimeout", |
     (VOTE, has_vote_request),
     (NEW_TIMEOUT, starts_timer),
 ]);
-pub(super) const TIMER: Needs =
-    needs("time, role, newTimeout", |step| step.cluster.time.and(step.before.timer).map(|_| true))
-        .reading(&[(TIME | ROLE, always), (NEW_TIMEOUT, starts_timer)]);
+pub(super) const TIMER: Needs = needs("time, role, newTimeout", |step| {
+    step.cluster.time.and(step.before.timer).map(|_| !step.has_unknown_members())
+})
+.reading(&[(TIME | ROLE, always), (NEW_TIMEOUT, starts_timer)]);
 pub(super) const APPEND_LOG: Needs = needs(
     "receive AppendEntries, term, log, message.prevLogIndex, message.prevLogTerm, message.entries",
     replication::is_decidable,
@@ -251,7 +253,7 @@ pub(super) const FOLLOWER_COMMIT: Needs = needs(
 .reading(&[(MESSAGE, always)]);
 pub(super) const REPLICAS: Needs =
     needs("leader, commit, receive AppendEntriesReply, message.matchIndex | log", |step| {
-        let commit = step.new_leader_commit()?;
+        let commit = step.new_leader_commit().filter(|_| !step.has_unknown_members())?;
         let has_indexes =
             step.has_all_acks() && step.before.match_indexes.values().all(|it| *it != u64::MAX);
         Some(

@@ -226,14 +226,14 @@ impl TraceChecker {
         self.durability.skip_gap(known_terms.max().unwrap_or_default());
         let may_be_unwritten = self.has_unwritten_lines || resumed.metadata.may_be_unwritten();
         for (name, server) in &mut self.servers {
-            self.cluster.has_lost_members |= !server.last_known.members.is_empty();
             server.forget_recent_steps();
             if may_be_unwritten {
                 self.durability.roll_back_vote(name, server, &ObservedState::default());
             }
         }
         self.claims = Claims::default();
-        (self.cluster.is_complete, self.cluster.has_gap) = (false, true);
+        let cluster = &mut self.cluster;
+        (cluster.is_complete, cluster.has_gap, cluster.has_lost_members) = (false, true, true);
     }
 
     /// Checks one event and returns its violations.

@@ -18,7 +18,8 @@ pub(super) fn silent_server(step: &CheckedStep) -> Option<TraceReason> {
 
 fn describe_overdue(step: &CheckedStep, after_silence: bool, key: Key) -> Option<TraceReason> {
     let (timer, time) = (step.before.timer?, step.cluster.time?);
-    let applies = is_from_server(step.event) && !step.is_non_member();
+    let applies =
+        is_from_server(step.event) && !step.is_non_member() && !step.has_unknown_members();
     let rounded = |span: f64| ((span * 1e3).round() / 1e3).to_string();
     (applies && timer.is_overdue(time) && timer.may_have_paused(time) == after_silence).then(|| {
         let reason = TraceReason::new(key).with("waited", rounded(time - timer.since));

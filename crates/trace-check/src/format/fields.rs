@@ -56,9 +56,8 @@ pub(super) fn line_key(name: &str) -> KeyKind {
         b"complete" => Field("complete"),
         b"options" => Field("options"),
         b"group" => Field("group"),
-        // One group can serve several shards, so this name takes precedence.
-        b"gid" => Field("group"),
-        b"groupid" | b"raftgroup" | b"shard" | b"shardid" | b"regionid" => Synonym("group"),
+        b"groupid" | b"gid" | b"raftgroup" | b"regionid" => Synonym("group"),
+        b"shard" | b"shardid" => Field("shard"),
         b"instance" => Field("instance"),
         b"time" => Field("time"),
         b"ts" | b"timestamp" => Synonym("time"),
@@ -149,7 +148,7 @@ pub(super) enum Parsed {
 }
 
 /// The fields whose first value is used if a line has two, because they only place the line.
-const LABELS: [&str; 4] = ["time", "event", "group", "instance"];
+const LABELS: [&str; 5] = ["time", "event", "group", "shard", "instance"];
 
 impl Parsed {
     fn is_object(&self) -> bool {
@@ -259,7 +258,10 @@ impl Fields {
                 }
             }
             Some(old) if old.1 == key_kind && old.2 != value => self.duplicates.push(name),
-            Some(old) if key_kind == KeyKind::Field(name) => *old = (name, key_kind, value),
+            Some(old) if key_kind == KeyKind::Field(name) && old.1 != key_kind => {
+                *old = (name, key_kind, value);
+                self.duplicates.retain(|duplicate| *duplicate != name);
+            }
             Some(_) => {}
         }
     }

@@ -234,10 +234,11 @@ fn event_kind(event: &str) -> &'static str {
     }
 }
 
+/// Parses a role, which may be the name of an enum's variant, such as `Role.LEADER` or `RAFT_STATE_LEADER`.
 fn parse_role(name: &str) -> Option<ObservedRole> {
-    let name = NormalizedName::new(name);
-    let name = name.bytes();
-    match name.strip_prefix(b"state").or(name.strip_prefix(b"role")).unwrap_or(name) {
+    let variant = NormalizedName::new(name.rsplit(['.', ':']).next()?);
+    let variant = variant.bytes().trim_prefix(b"raft");
+    match variant.trim_prefix(b"state").trim_prefix(b"role") {
         b"follower" | b"f" => Some(ObservedRole::Follower),
         b"candidate" | b"c" => Some(ObservedRole::Candidate),
         b"leader" | b"l" => Some(ObservedRole::Leader),
@@ -452,7 +453,8 @@ impl Step<'_> {
         metadata.used_options =
             used.chain(is_compacted.then_some(TraceOption::Snapshots)).collect();
         metadata.instance = self.fields.json("instance").map(unquoted);
-        metadata.group = self.fields.json("group").map(unquoted);
+        // One group can serve several shards, so `shard` names it only if nothing else does.
+        metadata.group = self.fields.json("group").or(self.fields.json("shard")).map(unquoted);
         let index = self.fields.json("index").and_then(integer);
         metadata.applied = match self.kind {
             "apply" if self.fields.json("request").is_none() => index.map(Applied::Entry),
