@@ -151,8 +151,13 @@ pub(super) enum Parsed {
 const LABELS: [&str; 5] = ["time", "event", "group", "shard", "instance"];
 
 impl Parsed {
-    fn is_object(&self) -> bool {
-        matches!(self, Self::Object(_))
+    /// Returns whether this is the kind of value that a tracer, rather than a logger, gives a field.
+    fn fits(&self, field: &str) -> bool {
+        match field {
+            "message" => matches!(self, Self::Object(_)),
+            "server" => matches!(self, Self::Json(Value::Number(_))),
+            _ => true,
+        }
     }
 }
 
@@ -251,9 +256,9 @@ impl Fields {
         self.present |= name_bit(name);
         match position.map(|nth| &mut self.known[nth]) {
             None => self.known.push((name, key_kind, value)),
-            // A logger's own `message` is text.
-            Some((_, _, old)) if name == "message" && old.is_object() != value.is_object() => {
-                if value.is_object() {
+            // A logger's own `message` is text, and so is the host that it names beside a server's number.
+            Some((_, kind, old)) if *kind == key_kind && old.fits(name) != value.fits(name) => {
+                if value.fits(name) {
                     *old = value;
                 }
             }

@@ -67,7 +67,7 @@ pub(super) struct NativeFormat {
     default_server: Option<String>,
     /// The role that each numeric `role` stands for, as the events that imply a role show. It is `None`
     /// if they disagree.
-    role_codes: BTreeMap<u64, Option<ObservedRole>>,
+    role_codes: BTreeMap<i64, Option<ObservedRole>>,
 }
 
 impl TraceFormat for NativeFormat {
@@ -160,6 +160,11 @@ impl NativeFormat {
         if !is_trace_line {
             return Ok(is_header.then(|| metadata.into()));
         }
+        if fields.duplicates.contains(&"server") {
+            problem
+                .get_or_insert(TraceReason::new(key!("trace-field-twice")).with("field", "server"));
+            return Ok(None);
+        }
         let default = self.default_server.clone().filter(|_| server.is_none());
         let (Some(name), Some(Value::String(event))) = (server.and_then(name).or(default), event)
         else {
@@ -200,12 +205,15 @@ impl NativeFormat {
         }
         step.warn("role", value, key!("trace-value-role"));
         let implied = implied.or((step.kind == "restart").then_some(ObservedRole::Follower));
-        let Some(code) = integer(value) else { return implied };
+        let Ok(code) = unquoted(value).parse() else { return implied };
         if let Some(role) = implied.filter(|_| self.role_codes.len() < MAX_ROLE_CODES) {
             self.role_codes.entry(code).or_insert(implied).take_if(|known| *known != role);
         }
-        // A number that never varies may mean something else.
-        let learned = self.role_codes.get(&code).filter(|_| self.role_codes.len() > 1);
+        // A number that never varies, or that has two values for one role, may mean something else.
+        let roles = || self.role_codes.values();
+        let is_one_to_one = roles().all(|role| roles().filter(|other| *other == role).count() == 1);
+        let is_role = self.role_codes.len() > 1 && is_one_to_one;
+        let learned = self.role_codes.get(&code).filter(|_| is_role);
         implied.or(learned.copied().flatten())
     }
 }
