@@ -144,7 +144,10 @@ impl NativeFormat {
         let has_state = STATE_FIELDS.iter().any(|it| fields.get(it).is_some());
         // An application's own log line may have a `node` or `event` key too. Mistaking it for a
         // step would add a nonexistent server to the cluster.
-        let is_debug_output = event.is_none() && fields.has_logger_field;
+        let is_from_logger = fields.has_logger_field
+            || fields.json("message").is_some_and(Value::is_string)
+            || !has_state && !fields.unknown.is_empty();
+        let is_debug_output = event.is_none() && is_from_logger;
         let is_trace_line = server.is_some() && !fields.is_synonym("server") && !is_debug_output
             || event
                 .and_then(Value::as_str)
@@ -169,7 +172,12 @@ impl NativeFormat {
         let (Some(name), Some(Value::String(event))) = (server.and_then(name).or(default), event)
         else {
             let field = if event.is_some_and(Value::is_string) { "server" } else { "event" };
-            problem.get_or_insert(missing(field));
+            // Some loggers write their text as the `event`.
+            let is_text =
+                event.and_then(Value::as_str).is_some_and(|name| event_kind(name).is_empty());
+            if !(is_text && fields.has_logger_field) {
+                problem.get_or_insert(missing(field));
+            }
             return Ok(None);
         };
         self.has_read_step = true;
@@ -209,10 +217,12 @@ impl NativeFormat {
         if let Some(role) = implied.filter(|_| self.role_codes.len() < MAX_ROLE_CODES) {
             self.role_codes.entry(code).or_insert(implied).take_if(|known| *known != role);
         }
-        // A number that never varies, or that has two values for one role, may mean something else.
+        // A number that never varies, or that has two values for one role, may mean something else. A
+        // `state` is more likely to, so it must have shown all three roles.
         let roles = || self.role_codes.values();
         let is_one_to_one = roles().all(|role| roles().filter(|other| *other == role).count() == 1);
-        let is_role = self.role_codes.len() > 1 && is_one_to_one;
+        let min_codes = if step.fields.is_synonym("role") { 3 } else { 2 };
+        let is_role = self.role_codes.len() >= min_codes && is_one_to_one;
         let learned = self.role_codes.get(&code).filter(|_| is_role);
         implied.or(learned.copied().flatten())
     }
@@ -244,12 +254,13 @@ fn event_kind(event: &str) -> &'static str {
 
 /// Parses a role, which may be the name of an enum's variant, such as `Role.LEADER` or `RAFT_STATE_LEADER`.
 fn parse_role(name: &str) -> Option<ObservedRole> {
-    let variant = NormalizedName::new(name.rsplit(['.', ':']).next()?);
-    let variant = variant.bytes().trim_prefix(b"raft");
-    match variant.trim_prefix(b"state").trim_prefix(b"role") {
-        b"follower" | b"f" => Some(ObservedRole::Follower),
-        b"candidate" | b"c" => Some(ObservedRole::Candidate),
-        b"leader" | b"l" => Some(ObservedRole::Leader),
+    let path = name.split(['{', '(']).next()?;
+    let variant = NormalizedName::new(path.rsplit(['.', ':']).next()?);
+    let variant = variant.bytes().trim_prefix(b"raft").trim_prefix(b"state").trim_prefix(b"role");
+    match variant.trim_suffix(b"state").trim_suffix(b"role") {
+        b"follower" | b"follow" | b"f" => Some(ObservedRole::Follower),
+        b"candidate" | b"cand" | b"c" => Some(ObservedRole::Candidate),
+        b"leader" | b"lead" | b"l" => Some(ObservedRole::Leader),
         _ => None,
     }
 }

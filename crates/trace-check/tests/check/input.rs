@@ -150,7 +150,7 @@ fn unusable_input_is_a_warning_and_checking_continues() {
     ];
     expect![[r#"
         f:10 election-safety: server 2 becomes leader of term 3, but 1 already leads that term
-        f:2 unusable-value: `members` is 3, but a list of servers is expected; the value is ignored
+        f:2 unusable-value: `members` is 3, but a list of servers is expected; no majority is counted until a line has one
         f:2 unusable-value: `votedFor` is [], but a server name or number is expected; the value is ignored
         f:2 unusable-value: `term` is -1, but a non-negative integer is expected; the value is ignored (lines affected: 2)
         f:2 unusable-value: `log` is ["…"], but a list of terms or of entries with a term is expected; the value is ignored
