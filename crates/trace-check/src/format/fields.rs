@@ -147,17 +147,12 @@ pub(super) enum Parsed {
     Object(Fields),
 }
 
-/// The fields whose first value is used if a line has two, because they only place the line.
-const LABELS: [&str; 5] = ["time", "event", "group", "shard", "instance"];
+/// The fields whose first value is used if a line has two.
+const LABELS: [&str; 4] = ["time", "event", "shard", "instance"];
 
 impl Parsed {
-    /// Returns whether this is the kind of value that a tracer, rather than a logger, gives a field.
-    fn fits(&self, field: &str) -> bool {
-        match field {
-            "message" => matches!(self, Self::Object(_)),
-            "server" => matches!(self, Self::Json(Value::Number(_))),
-            _ => true,
-        }
+    fn is_object(&self) -> bool {
+        matches!(self, Self::Object(_))
     }
 }
 
@@ -233,6 +228,11 @@ impl Fields {
         Some(&self.known[self.position(name).filter(|_| is_known)?].2)
     }
 
+    /// Returns the documented names of the fields that are present.
+    pub(super) fn names(&self) -> impl Iterator<Item = &'static str> {
+        self.known.iter().map(|(name, ..)| *name)
+    }
+
     fn position(&self, name: &str) -> Option<usize> {
         (self.present & name_bit(name) != 0).then_some(())?;
         self.known.iter().position(|(known, ..)| known.len() == name.len() && *known == name)
@@ -256,9 +256,9 @@ impl Fields {
         self.present |= name_bit(name);
         match position.map(|nth| &mut self.known[nth]) {
             None => self.known.push((name, key_kind, value)),
-            // A logger's own `message` is text, and so is the host that it names beside a server's number.
-            Some((_, kind, old)) if *kind == key_kind && old.fits(name) != value.fits(name) => {
-                if value.fits(name) {
+            // A logger's own `message` is text.
+            Some((_, _, old)) if name == "message" && old.is_object() != value.is_object() => {
+                if value.is_object() {
                     *old = value;
                 }
             }

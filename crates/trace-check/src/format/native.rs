@@ -116,6 +116,22 @@ impl TraceFormat for NativeFormat {
     }
 }
 
+/// Returns whether an object is a logger's, and says nothing that only a step would.
+fn is_debug_output(fields: &Fields) -> bool {
+    let has_text = fields.json("message").is_some_and(Value::is_string);
+    let has_only = |others: &[&str]| {
+        let labels = ["server", "event", "time", "group", "shard", "instance"];
+        let is_text = |name: &str| name == "message" && has_text;
+        fields.names().all(|name| labels.contains(&name) || others.contains(&name) || is_text(name))
+    };
+    let is_from_logger = fields.has_logger_field || has_text;
+    match fields.json("event").and_then(Value::as_str) {
+        // Some loggers write their text as the `event`.
+        Some(event) => is_from_logger && event_kind(event).is_empty() && has_only(&[]),
+        None => is_from_logger && has_only(&["term", "role"]),
+    }
+}
+
 /// Returns whether a step may be the start of one line and the end of another. `rest` follows its object.
 fn may_be_spliced(line: &str, fields: &Fields, rest: &str) -> bool {
     // A logger may repeat any other field, such as `time` or `message`.
@@ -144,11 +160,10 @@ impl NativeFormat {
         let has_state = STATE_FIELDS.iter().any(|it| fields.get(it).is_some());
         // An application's own log line may have a `node` or `event` key too. Mistaking it for a
         // step would add a nonexistent server to the cluster.
-        let is_from_logger = fields.has_logger_field
-            || fields.json("message").is_some_and(Value::is_string)
-            || !has_state && !fields.unknown.is_empty();
-        let is_debug_output = event.is_none() && is_from_logger;
-        let is_trace_line = server.is_some() && !fields.is_synonym("server") && !is_debug_output
+        if is_debug_output(fields) {
+            return Ok(None);
+        }
+        let is_trace_line = server.is_some() && !fields.is_synonym("server")
             || event
                 .and_then(Value::as_str)
                 .is_some_and(|it| has_state || !event_kind(it).is_empty());
@@ -163,21 +178,18 @@ impl NativeFormat {
         if !is_trace_line {
             return Ok(is_header.then(|| metadata.into()));
         }
-        if fields.duplicates.contains(&"server") {
+        if let Some(field) =
+            fields.duplicates.iter().find(|field| ["server", "group"].contains(field))
+        {
             problem
-                .get_or_insert(TraceReason::new(key!("trace-field-twice")).with("field", "server"));
+                .get_or_insert(TraceReason::new(key!("trace-field-twice")).with("field", *field));
             return Ok(None);
         }
         let default = self.default_server.clone().filter(|_| server.is_none());
         let (Some(name), Some(Value::String(event))) = (server.and_then(name).or(default), event)
         else {
             let field = if event.is_some_and(Value::is_string) { "server" } else { "event" };
-            // Some loggers write their text as the `event`.
-            let is_text =
-                event.and_then(Value::as_str).is_some_and(|name| event_kind(name).is_empty());
-            if !(is_text && fields.has_logger_field) {
-                problem.get_or_insert(missing(field));
-            }
+            problem.get_or_insert(missing(field));
             return Ok(None);
         };
         self.has_read_step = true;
@@ -254,8 +266,7 @@ fn event_kind(event: &str) -> &'static str {
 
 /// Parses a role, which may be the name of an enum's variant, such as `Role.LEADER` or `RAFT_STATE_LEADER`.
 fn parse_role(name: &str) -> Option<ObservedRole> {
-    let path = name.split(['{', '(']).next()?;
-    let variant = NormalizedName::new(path.rsplit(['.', ':']).next()?);
+    let variant = NormalizedName::new(name.rsplit(['.', ':']).next()?);
     let variant = variant.bytes().trim_prefix(b"raft").trim_prefix(b"state").trim_prefix(b"role");
     match variant.trim_suffix(b"state").trim_suffix(b"role") {
         b"follower" | b"follow" | b"f" => Some(ObservedRole::Follower),
