@@ -212,6 +212,10 @@ impl TraceChecker {
         }
         self.has_unwritten_lines |= metadata.may_be_unwritten();
         let cluster = &mut self.cluster;
+        // A message that cannot be read may be the cause of any change, and of a later message.
+        if metadata.has_unusable_message() && cluster.is_complete {
+            (cluster.is_complete, cluster.has_gap) = (false, true);
+        }
         (cluster.line, cluster.position) = (metadata.clone(), position);
         cluster.time = content.time.as_ref().and_then(|time| time.parse().ok());
         // `raft.tla` specifies only basic Raft, and needs every step.

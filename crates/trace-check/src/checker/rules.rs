@@ -871,7 +871,7 @@ fn message_was_sent(step: &CheckedStep) -> Option<TraceReason> {
     let was_sent = if (may_precede || may_follow) && !is_refuted {
         true
     } else if let Some(sent) = step.cluster.sent.get(&discriminant(&message.rpc)) {
-        sent.contains(&message.digest())
+        sent.may_include(message)
     } else {
         let (term, sender_term) = (message.term?, sender.term?);
         let has_voted = sender.voted_for.as_ref().is_none_or(|it| it.as_ref() == Some(&message.to));

@@ -9,7 +9,9 @@ use text::{Key, key};
 
 use super::fields::{Fields, KeyKind, NormalizedName, Parsed, integer, line_key};
 use super::json::{keys, object_starts, unquoted};
-use super::line::{Applied, LineContent, LineMetadata, LineOrigin, Notice, TraceFormat, UNNAMED};
+use super::line::{
+    Applied, LineContent, LineMetadata, LineOrigin, MAX_NAMES, Notice, TraceFormat, UNNAMED,
+};
 use crate::model::observation::{
     MAX_INDEX, Observation, ObservedEntryId, ObservedEvent, ObservedLog, ObservedMessage,
     ObservedRole, ObservedRpc, ObservedSnapshot, ObservedState,
@@ -62,6 +64,8 @@ fn has_field(line: &str, names: &[&str]) -> bool {
 pub(super) struct NativeFormat {
     /// Whether the parser has read a step yet. The header ends at the first step.
     has_read_step: bool,
+    /// The servers that have logged a step.
+    servers: BTreeSet<String>,
     /// The server of the lines without a `server` field, which is named after the file. There is
     /// none if a line names another server.
     default_server: Option<String>,
@@ -160,7 +164,9 @@ impl NativeFormat {
         let has_state = STATE_FIELDS.iter().any(|it| fields.get(it).is_some());
         // An application's own log line may have a `node` or `event` key too. Mistaking it for a
         // step would add a nonexistent server to the cluster.
-        if is_debug_output(fields) {
+        // Any line with an event shows that a known server is running.
+        let is_known = |server| name(server).is_some_and(|name| self.servers.contains(&name));
+        if is_debug_output(fields) && !(event.is_some() && server.is_some_and(is_known)) {
             return Ok(None);
         }
         let is_trace_line = server.is_some() && !fields.is_synonym("server")
@@ -178,9 +184,9 @@ impl NativeFormat {
         if !is_trace_line {
             return Ok(is_header.then(|| metadata.into()));
         }
-        if let Some(field) =
-            fields.duplicates.iter().find(|field| ["server", "group"].contains(field))
-        {
+        let group = if fields.get("group").is_some() { "group" } else { "shard" };
+        let is_label = |field: &&&str| ["server", "group", group].contains(field);
+        if let Some(field) = fields.duplicates.iter().find(is_label) {
             problem
                 .get_or_insert(TraceReason::new(key!("trace-field-twice")).with("field", *field));
             return Ok(None);
@@ -193,6 +199,9 @@ impl NativeFormat {
             return Ok(None);
         };
         self.has_read_step = true;
+        if !self.servers.contains(&name) && self.servers.len() < MAX_NAMES {
+            self.servers.insert(name.clone());
+        }
         self.default_server.take_if(|default| *default != name);
         let kind = event_kind(event);
         let mut step =

@@ -47,8 +47,8 @@ pub(crate) struct ClusterKnowledge {
     pub(crate) reports_acks: bool,
     /// Whether the trace reports every step.
     pub(crate) is_complete: bool,
-    /// In a complete trace, the digests of all sent messages, by RPC type.
-    pub(crate) sent: HashMap<Discriminant<ObservedRpc>, HashSet<u64>>,
+    /// In a complete trace, all sent messages, by RPC type.
+    pub(crate) sent: HashMap<Discriminant<ObservedRpc>, SentMessages>,
     /// The entries that some state machine has applied, which are therefore commands.
     pub(crate) applied_indexes: BTreeSet<u64>,
     pub(crate) requests: KnownRequests,
@@ -57,6 +57,28 @@ pub(crate) struct ClusterKnowledge {
     pub(crate) line: LineMetadata,
     pub(crate) position: Position,
     pub(crate) time: Option<f64>,
+}
+
+/// The sent messages of one RPC type.
+#[derive(Clone, Debug, Default)]
+pub(crate) struct SentMessages {
+    digests: HashSet<u64>,
+    shapes: BTreeSet<(bool, [bool; 5])>,
+}
+
+impl SentMessages {
+    fn record(&mut self, message: &ObservedMessage) {
+        self.digests.insert(message.digest());
+        self.shapes.insert(message.shape());
+    }
+
+    /// Returns whether a received message may be one of these. Two lines that report different fields
+    /// may be about the same message.
+    pub(crate) fn may_include(&self, message: &ObservedMessage) -> bool {
+        let own = message.shape();
+        let differs = |other: &(bool, [bool; 5])| other.0 == own.0 && *other != own;
+        self.digests.contains(&message.digest()) || self.shapes.iter().any(differs)
+    }
 }
 
 /// The clients' commands and reads, by request id.
@@ -177,7 +199,7 @@ impl ClusterKnowledge {
 
     /// Records that a message was sent, so that receiving it later is not a violation.
     pub(crate) fn record_sent(&mut self, message: &ObservedMessage) {
-        self.sent.entry(discriminant(&message.rpc)).or_default().insert(message.digest());
+        self.sent.entry(discriminant(&message.rpc)).or_default().record(message);
     }
 
     /// Records a server's state for comparison with the other servers. If two servers disagree
