@@ -127,8 +127,9 @@ impl Timestamp<'_> {
         self.date == Date::Missing
     }
 
-    pub(crate) fn has_ambiguous_date(&self) -> bool {
-        matches!(self.date, Date::Ambiguous(_))
+    /// Returns whether the date has three short numbers, as `2025-01-31` has without its century.
+    pub(crate) fn has_short_year(&self) -> bool {
+        matches!(self.date, Date::Ambiguous(AmbiguousDate([_, _, ..100])))
     }
 
     pub(crate) fn has_full_date(&self) -> bool {

@@ -175,6 +175,8 @@ pub(super) struct FileLines<'a> {
     pub(super) start: Option<(String, bool)>,
     /// The dates such as `01/03/2025` at the start of the file.
     pub(super) dates: Vec<AmbiguousDate>,
+    /// Whether the previous step's date starts with a whole year, unless that is unknown.
+    had_full_date: Option<bool>,
     pub(super) clock: Clock,
     pub(super) order: LineOrder,
     /// The digest of the file's beginning, unless that is blank.
@@ -250,6 +252,7 @@ impl<'a> FileLines<'a> {
             leftovers: Leftovers::default(),
             dates: time::ambiguous_dates(&beginning, find),
             start,
+            had_full_date: None,
             clock: Clock::default(),
             order: LineOrder::default(),
             identity: (!beginning.trim().is_empty()).then(|| digest(&beginning)),
@@ -411,15 +414,15 @@ impl<'a> FileLines<'a> {
         is_cut.then_some(key!("trace-line-incomplete"))
     }
 
-    /// Returns whether a timestamp has lost the start of the year that the file's first timestamp, or the
-    /// next line's, has.
+    /// Returns whether a step's timestamp has lost the start of its year. The previous step shows what a
+    /// whole date looks like, or else the next line.
     fn has_cut_year(&mut self, own: &time::Timestamp) -> bool {
-        if !own.has_ambiguous_date() {
-            return false;
-        }
-        let next = record_text(self.records.peek());
-        let first = self.start.as_ref().map_or("", |(text, _)| text);
-        [first, &next].into_iter().filter_map(time::find).any(|other| other.has_full_date())
+        let mut is_next_full = || {
+            time::find(&record_text(self.records.peek())).is_some_and(|next| next.has_full_date())
+        };
+        let is_cut = own.has_short_year() && self.had_full_date.unwrap_or_else(&mut is_next_full);
+        self.had_full_date = if is_cut { None } else { Some(own.has_full_date()) };
+        is_cut
     }
 
     /// Returns whether a line ends in a value that has lost its end.
