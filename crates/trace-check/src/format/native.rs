@@ -164,9 +164,13 @@ impl NativeFormat {
         let has_state = STATE_FIELDS.iter().any(|it| fields.get(it).is_some());
         // An application's own log line may have a `node` or `event` key too. Mistaking it for a
         // step would add a nonexistent server to the cluster.
-        // Any line with an event shows that a known server is running.
+        // Any line with an event and the tracer's `time` shows that a known server is running.
         let is_known = |server| name(server).is_some_and(|name| self.servers.contains(&name));
-        if is_debug_output(fields) && !(event.is_some() && server.is_some_and(is_known)) {
+        let has_time =
+            || fields.json("time").is_some_and(Value::is_number) && !fields.is_synonym("time");
+        if is_debug_output(fields)
+            && !(event.is_some() && has_time() && server.is_some_and(is_known))
+        {
             return Ok(None);
         }
         let is_trace_line = server.is_some() && !fields.is_synonym("server")
