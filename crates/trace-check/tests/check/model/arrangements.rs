@@ -293,7 +293,10 @@ fn a_clock_that_goes_back_hides_no_later_violation() {
             }
             line.time -= started[line.server];
         }
-        for file in [set_back, from_start] {
+        // A second start in term 0 may be a copy of the first, so what follows it is only a guess.
+        let is_boot = |line: &&Line| line.step["event"] == "restart" && line.step["term"] == 0;
+        let boots = from_start.iter().filter(is_boot).filter(|line| line.server == server).count();
+        for file in [Some(set_back), (boots == 1).then_some(from_start)].into_iter().flatten() {
             let (violations, findings) = verdict(&[text_of(&file, true)]);
             assert!(violations == 1 && findings.contains("forgets its vote"), "{seed}: {findings}");
         }
