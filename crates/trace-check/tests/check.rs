@@ -19,6 +19,7 @@ mod check {
     mod restarts;
     mod rules;
     mod run;
+    mod sent_messages;
     mod simulator;
     mod snapshots;
     mod stalls;

@@ -300,24 +300,6 @@ impl ObservedEvent {
 }
 
 impl ObservedMessage {
-    /// Returns whether the message is a rejection, and which of its optional fields it has.
-    pub(crate) fn shape(&self) -> (bool, [bool; 5]) {
-        let (is_rejection, [first, second, third]) = match &self.rpc {
-            ObservedRpc::RequestVote { last } => (false, [last.is_some(), false, false]),
-            ObservedRpc::AppendEntries { prev, entries, commit } => {
-                (false, [prev.is_some(), entries.is_some(), commit.is_some()])
-            }
-            ObservedRpc::AppendEntriesReply { success, match_index } => {
-                (!success, [match_index.is_some(), false, false])
-            }
-            _ => (false, [false; 3]),
-        };
-        let is_identified = self.id.is_some();
-        let fields = [is_identified, self.term.is_some(), first, second, third];
-        // An ID is compared without the other fields.
-        (is_rejection, fields.map(|is_present| is_present || is_identified))
-    }
-
     /// Returns a hash for pairing the event that sends a message with the event that receives it.
     /// If the message has an ID, the hash covers the sender, the receiver and the ID. Otherwise it
     /// covers the message's content.

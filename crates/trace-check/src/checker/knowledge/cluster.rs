@@ -1,8 +1,9 @@
 //! What a trace has shown about the cluster as a whole.
 
-use std::collections::{BTreeMap, BTreeSet, HashMap, HashSet};
+use std::collections::{BTreeMap, BTreeSet, HashMap};
 use std::mem::{Discriminant, discriminant};
 
+use super::sent::SentMessages;
 use super::{KnownServer, LogChange};
 use crate::checker::committed::{CommittedEntry, CommittedLog};
 use crate::format::{Applied, LineMetadata};
@@ -59,28 +60,6 @@ pub(crate) struct ClusterKnowledge {
     pub(crate) time: Option<f64>,
 }
 
-/// The sent messages of one RPC type.
-#[derive(Clone, Debug, Default)]
-pub(crate) struct SentMessages {
-    digests: HashSet<u64>,
-    shapes: BTreeSet<(bool, [bool; 5])>,
-}
-
-impl SentMessages {
-    fn record(&mut self, message: &ObservedMessage) {
-        self.digests.insert(message.digest());
-        self.shapes.insert(message.shape());
-    }
-
-    /// Returns whether a received message may be one of these. Two lines that report different fields
-    /// may be about the same message.
-    pub(crate) fn may_include(&self, message: &ObservedMessage) -> bool {
-        let own = message.shape();
-        let differs = |other: &(bool, [bool; 5])| other.0 == own.0 && *other != own;
-        self.digests.contains(&message.digest()) || self.shapes.iter().any(differs)
-    }
-}
-
 /// The clients' commands and reads, by request id.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct KnownRequests {
@@ -135,6 +114,9 @@ impl ClusterKnowledge {
             self.record_sent(message);
         }
         if let ObservedEvent::Received(message) = event {
+            if let Some(sent) = self.sent.get_mut(&discriminant(&message.rpc)) {
+                sent.expect(message);
+            }
             self.reports_appends |= matches!(message.rpc, ObservedRpc::AppendEntries { .. });
             self.reports_votes |= matches!(message.rpc, ObservedRpc::RequestVoteReply { .. });
             self.reports_acks |= matches!(message.rpc, ObservedRpc::AppendEntriesReply { .. });

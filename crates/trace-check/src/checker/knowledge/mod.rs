@@ -3,6 +3,7 @@
 
 mod change;
 mod cluster;
+mod sent;
 mod server;
 mod step;
 pub(super) mod timer;
