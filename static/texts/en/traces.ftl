@@ -296,6 +296,7 @@ trace-value-entries = `{ $field }` is { $actual }, but a list of terms or of ent
 trace-value-next-index = `{ $field }` is { $actual }, but an index for each peer is expected; the value is ignored
 trace-value-role = `{ $field }` is { $actual } instead of follower, candidate or leader; roles are inferred from the events where possible
 trace-value-missing = `{ $field }` is missing or unusable, so this event is only partly checked
+trace-complete-ended = this message cannot be read, so the checks that need `complete` end here
 trace-line-skipped = this line looks like a step but was skipped: { $reason }
 trace-line-cut = the last line is cut off and was skipped
 trace-pattern-unused = the pattern on line { $line } of the pattern file matches nothing

@@ -277,6 +277,7 @@ trace-value-entries = `{ $field }` равно { $actual }, а ожидается
 trace-value-next-index = `{ $field }` равно { $actual }, а ожидается индекс для каждого сервера; значение пропущено
 trace-value-role = `{ $field }` равно { $actual } вместо follower, candidate или leader; роли по возможности выводятся из событий
 trace-value-missing = поле `{ $field }` отсутствует или непригодно, поэтому событие проверено лишь частично
+trace-complete-ended = это сообщение не удаётся прочитать, поэтому проверки, которым нужно `complete`, на нём заканчиваются
 trace-line-skipped = строка похожа на шаг, но пропущена: { $reason }
 trace-line-cut = последняя строка оборвана и пропущена
 trace-pattern-unused = шаблон в строке { $line } файла шаблонов не подошёл ни к одной строке

@@ -12,7 +12,9 @@ use super::claims::Claims;
 use super::completeness::{Completeness, leads_without_commit};
 use super::durability::{self, Durability};
 use super::knowledge::{CheckedStep, ClusterKnowledge, KnownServer, LogChange, Losses};
-use super::report::{Coverage, MISSING_VOTES, SILENT_SERVER, UNPROVEN_LOSS, UNWRITTEN_VOTE};
+use super::report::{
+    Coverage, MISSING_VOTES, SILENT_SERVER, UNPROVEN_LOSS, UNUSABLE_VALUE, UNWRITTEN_VOTE,
+};
 use super::rules::{
     ANY_ACTION, ANY_OPTION, APPLY_IN_ORDER, CONSISTENCY_CHECK, LEADER_COMPLETENESS,
     ONLY_LEADER_SENDS, RULES, RaftRule, RuleKind, STATE_MACHINE_SAFETY, listed_rules,
@@ -131,6 +133,8 @@ pub struct TraceChecker {
     durability: Durability,
     /// Whether a line has shown a term and a vote that may never have reached the disk.
     has_unwritten_lines: bool,
+    /// Whether a complete trace has had a message that cannot be read.
+    has_lost_message: bool,
     claims: Claims,
     completeness: Completeness,
     /// The kind and the text of each warning about the latest line.
@@ -171,7 +175,7 @@ impl TraceChecker {
     /// Applies the settings that hold for the whole trace.
     pub(super) fn configure(&mut self, options: TraceOptions, is_complete: bool) {
         self.allow(options);
-        if is_complete && !self.cluster.has_gap {
+        if is_complete && !self.cluster.has_gap && !self.has_lost_message {
             self.expect_every_step();
         }
     }
@@ -214,7 +218,8 @@ impl TraceChecker {
         let cluster = &mut self.cluster;
         // A message that cannot be read may be the cause of any change, and of a later message.
         if metadata.has_unusable_message() && cluster.is_complete {
-            (cluster.is_complete, cluster.has_gap) = (false, true);
+            (cluster.is_complete, self.has_lost_message) = (false, true);
+            self.warnings.push((UNUSABLE_VALUE, TraceReason::new(key!("trace-complete-ended"))));
         }
         (cluster.line, cluster.position) = (metadata.clone(), position);
         cluster.time = content.time.as_ref().and_then(|time| time.parse().ok());

@@ -74,6 +74,9 @@ impl TraceWarning {
 /// The [`TraceWarning::kind`] for a line that looks like a step but cannot be parsed.
 pub(super) const UNREADABLE_LINE: &str = "unreadable-line";
 
+/// The kind of warning for a field that is missing or cannot be read.
+pub(super) const UNUSABLE_VALUE: &str = "unusable-value";
+
 /// The [`TraceWarning::kind`] for a line in which a test reports a failure.
 pub(super) const TEST_FAILURE: &str = "test-failure";
 

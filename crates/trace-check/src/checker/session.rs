@@ -11,7 +11,7 @@ use super::guesses::ClusterCheckers;
 use super::operators::OperatorView;
 use super::report::{
     MISSING_VOTES, TEST_FAILURE, TraceReport, TraceRun, TraceWarning, UNPROVEN_LOSS,
-    UNREADABLE_LINE,
+    UNREADABLE_LINE, UNUSABLE_VALUE,
 };
 use super::stalls::{NO_LEADER, RunWarning};
 use crate::format::{LineContent, LineMetadata, MAX_NAMES, Notice, ParsedLine, Recovery};
@@ -293,10 +293,10 @@ impl Session {
             Notice::UnknownField(name) => return list(&mut self.report.unknown_fields, name),
             Notice::UnknownEvent(name) => return list(&mut self.report.unknown_events, name),
             Notice::Unusable(field, reason) => {
-                ("unusable-value", (*field).to_owned(), reason.clone())
+                (UNUSABLE_VALUE, (*field).to_owned(), reason.clone())
             }
             Notice::FieldsNotFound(names, reason) => {
-                ("unusable-value", names.clone(), reason.clone())
+                (UNUSABLE_VALUE, names.clone(), reason.clone())
             }
             Notice::Unreadable(reason) => {
                 (UNREADABLE_LINE, location.file.to_string(), reason.clone())
