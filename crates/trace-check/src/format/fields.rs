@@ -228,11 +228,6 @@ impl Fields {
         Some(&self.known[self.position(name).filter(|_| is_known)?].2)
     }
 
-    /// Returns the documented names of the fields that are present.
-    pub(super) fn names(&self) -> impl Iterator<Item = &'static str> {
-        self.known.iter().map(|(name, ..)| *name)
-    }
-
     fn position(&self, name: &str) -> Option<usize> {
         (self.present & name_bit(name) != 0).then_some(())?;
         self.known.iter().position(|(known, ..)| known.len() == name.len() && *known == name)

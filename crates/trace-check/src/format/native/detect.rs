@@ -1,0 +1,85 @@
+//! Distinguishes steps from the other output in a file.
+//!
+//! Both mistakes can support a false violation. Debug output that is read as a step may add a server
+//! to the cluster, or be about another server. A step that is read as debug output leaves no gap.
+
+use serde_json::Value;
+
+use super::MAX_ATTEMPTS;
+use super::names::{event_kind, parse_role};
+use crate::format::fields::{Fields, KeyKind, Parsed, integer, line_key};
+use crate::format::json::{keys, object_starts};
+
+/// The state fields whose keys identify the format.
+const STATE_FIELDS: [&str; 5] = ["term", "role", "votedFor", "log", "commit"];
+
+/// The state fields that may hold a number.
+const NUMERIC_FIELDS: [&str; 7] =
+    ["term", "role", "commit", "applied", "lastIndex", "lastLogIndex", "newTimeout"];
+
+/// Returns whether an object is a step, or would be one if it had all required fields.
+///
+/// That takes an event that the format defines, or any event with a Raft state. A `server` field
+/// is enough too, except in a logger's line without an RPC.
+pub(super) fn is_step_object(fields: &Fields) -> bool {
+    let event = fields.json("event").and_then(Value::as_str);
+    if event.is_some_and(|event| !event_kind(event).is_empty() || has_state(fields)) {
+        return true;
+    }
+    let is_from_logger = match fields.get("message") {
+        Some(Parsed::Object(_)) => false,
+        Some(Parsed::Json(Value::String(_))) => true,
+        _ => fields.has_logger_field,
+    };
+    fields.json("server").is_some() && !fields.is_synonym("server") && !is_from_logger
+}
+
+/// Returns whether an object has a value that can be Raft's state, unlike `"state":"healthy"`.
+fn has_state(fields: &Fields) -> bool {
+    let is_number = |value: &Value| value.is_number() || integer(value).is_some();
+    NUMERIC_FIELDS.iter().any(|name| fields.json(name).is_some_and(is_number))
+        || fields.json("role").and_then(Value::as_str).and_then(parse_role).is_some()
+        || fields.get("votedFor").is_some()
+        || matches!(fields.get("log"), Some(Parsed::Terms(_)))
+        || fields.json("members").is_some_and(Value::is_array)
+}
+
+/// Returns whether a line has the keys of a step. The line need not be valid JSON.
+pub(crate) fn is_step(line: &str) -> bool {
+    has_field(line, &["event"]) && has_field(line, &["server", "term"])
+}
+
+/// Returns whether a line is a step that has Raft state fields or a known event name. This is
+/// stricter than [`is_step`], because an application's own log lines may have `server` and `event`
+/// keys too. Consul's log is one example.
+pub(crate) fn is_raft_step(line: &str) -> bool {
+    let has_known_event = |start: usize| {
+        let Ok((fields, _)) = Fields::parse(&line[start..]) else { return false };
+        fields.json("event").and_then(Value::as_str).is_some_and(|it| !event_kind(it).is_empty())
+    };
+    is_step(line)
+        && (has_field(line, &STATE_FIELDS)
+            || object_starts(line).take(MAX_ATTEMPTS).any(has_known_event))
+}
+
+/// Returns whether a line has one of these fields, in any spelling.
+fn has_field(line: &str, names: &[&str]) -> bool {
+    keys(line).map(line_key).any(
+        |key| matches!(key, KeyKind::Field(name) | KeyKind::Synonym(name) if names.contains(&name)),
+    )
+}
+
+/// Returns whether a step may be the start of one line and the end of another. `rest` follows its object.
+pub(super) fn may_be_spliced(line: &str, fields: &Fields, rest: &str) -> bool {
+    // A logger may repeat any other field, such as `time` or `message`.
+    let has_two_events = fields.duplicates.contains(&"event");
+    let is_continued = rest.starts_with(",\"") || rest.starts_with('}');
+    has_two_events || is_continued && line.matches('}').count() > line.matches('{').count()
+}
+
+/// Returns whether a damaged line seems to be part of the trace.
+pub(super) fn has_step_key(line: &str) -> bool {
+    keys(line).any(|key| {
+        matches!(line_key(key), KeyKind::Field("server" | "event" | "commit" | "term" | "log"))
+    })
+}
