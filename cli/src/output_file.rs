@@ -123,7 +123,7 @@ fn write_error(path: &Path, error: io::Error) -> anyhow::Error {
     let path = path.display();
     match kind {
         ErrorKind::NotFound => anyhow!("cannot write {path}: its directory does not exist"),
-        ErrorKind::IsADirectory => anyhow!("cannot write {path}: it is a directory"),
+        ErrorKind::IsADirectory => anyhow!("cannot write {path}: the path names a directory"),
         ErrorKind::PermissionDenied => anyhow!("cannot write {path}: permission denied"),
         _ => anyhow!(error).context(format!("cannot write {path}")),
     }
