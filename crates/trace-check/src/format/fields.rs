@@ -228,6 +228,11 @@ impl Fields {
         Some(&self.known[self.position(name).filter(|_| is_known)?].2)
     }
 
+    /// Returns whether one of these fields is present, whatever its value.
+    pub(super) fn has_any(&self, names: &[&str]) -> bool {
+        names.iter().any(|name| self.position(name).is_some())
+    }
+
     fn position(&self, name: &str) -> Option<usize> {
         (self.present & name_bit(name) != 0).then_some(())?;
         self.known.iter().position(|(known, ..)| known.len() == name.len() && *known == name)

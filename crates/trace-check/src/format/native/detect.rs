@@ -3,45 +3,54 @@
 //! Both mistakes can support a false violation. Debug output that is read as a step may add a server
 //! to the cluster, or be about another server. A step that is read as debug output leaves no gap.
 
+use std::collections::BTreeSet;
+
 use serde_json::Value;
 
 use super::MAX_ATTEMPTS;
-use super::names::{event_kind, parse_role};
+use super::names::{event_kind, name, parse_role};
 use crate::format::fields::{Fields, KeyKind, Parsed, integer, line_key};
 use crate::format::json::{keys, object_starts};
 
 /// The state fields whose keys identify the format.
 const STATE_FIELDS: [&str; 5] = ["term", "role", "votedFor", "log", "commit"];
 
-/// The state fields that may hold a number.
-const NUMERIC_FIELDS: [&str; 7] =
-    ["term", "role", "commit", "applied", "lastIndex", "lastLogIndex", "newTimeout"];
+/// The state fields whose names only Raft uses.
+const RAFT_FIELDS: [&str; 3] = ["term", "votedFor", "newTimeout"];
 
-/// Returns whether an object is a step, or would be one if it had all required fields.
-///
-/// That takes an event that the format defines, or any event with a Raft state. A `server` field
-/// is enough too, except in a logger's line without an RPC.
-pub(super) fn is_step_object(fields: &Fields) -> bool {
-    let event = fields.json("event").and_then(Value::as_str);
-    if event.is_some_and(|event| !event_kind(event).is_empty() || has_state(fields)) {
-        return true;
-    }
-    let is_from_logger = match fields.get("message") {
+/// The state fields whose names other output uses too.
+const COMMON_FIELDS: [&str; 7] =
+    ["log", "commit", "applied", "lastIndex", "lastLogIndex", "members", "newMembers"];
+
+/// Returns whether an object is a step, or would be one if it had all required fields. `servers`
+/// have logged the earlier steps.
+pub(super) fn is_step_object(fields: &Fields, servers: &BTreeSet<String>) -> bool {
+    let server = fields.json("server");
+    let is_known = || server.and_then(name).is_some_and(|name| servers.contains(&name));
+    let is_raft_event = |event: &str| {
+        !event_kind(event).is_empty()
+            || has_raft_state(fields)
+            || fields.has_any(&COMMON_FIELDS) && is_known()
+    };
+    fields.json("event").and_then(Value::as_str).is_some_and(is_raft_event)
+        || server.is_some() && !fields.is_synonym("server") && !is_from_logger(fields)
+}
+
+/// Returns whether an object has a field that must be Raft's state, unlike `"state":"healthy"`.
+fn has_raft_state(fields: &Fields) -> bool {
+    fields.has_any(&RAFT_FIELDS)
+        || fields.json("role").and_then(Value::as_str).and_then(parse_role).is_some()
+        || fields.json("commit").and_then(integer).is_some()
+        || matches!(fields.get("log"), Some(Parsed::Terms(_)))
+}
+
+/// Returns whether an object has a logger's fields and no RPC.
+fn is_from_logger(fields: &Fields) -> bool {
+    match fields.get("message") {
         Some(Parsed::Object(_)) => false,
         Some(Parsed::Json(Value::String(_))) => true,
         _ => fields.has_logger_field,
-    };
-    fields.json("server").is_some() && !fields.is_synonym("server") && !is_from_logger
-}
-
-/// Returns whether an object has a value that can be Raft's state, unlike `"state":"healthy"`.
-fn has_state(fields: &Fields) -> bool {
-    let is_number = |value: &Value| value.is_number() || integer(value).is_some();
-    NUMERIC_FIELDS.iter().any(|name| fields.json(name).is_some_and(is_number))
-        || fields.json("role").and_then(Value::as_str).and_then(parse_role).is_some()
-        || fields.get("votedFor").is_some()
-        || matches!(fields.get("log"), Some(Parsed::Terms(_)))
-        || fields.json("members").is_some_and(Value::is_array)
+    }
 }
 
 /// Returns whether a line has the keys of a step. The line need not be valid JSON.

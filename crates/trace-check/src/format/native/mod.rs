@@ -7,6 +7,8 @@ mod names;
 mod role_codes;
 mod step;
 
+use std::collections::BTreeSet;
+
 use serde_json::Value;
 use text::{Key, key};
 
@@ -16,7 +18,7 @@ use self::header::{header, is_header, later_options};
 use self::role_codes::RoleCodes;
 use super::fields::Fields;
 use super::json::object_starts;
-use super::line::{LineContent, LineMetadata, LineOrigin, Notice, TraceFormat, UNNAMED};
+use super::line::{LineContent, LineMetadata, LineOrigin, MAX_NAMES, Notice, TraceFormat, UNNAMED};
 use crate::model::reason::TraceReason;
 
 /// The maximum number of JSON objects per line that the parser tries to read as a step.
@@ -24,8 +26,8 @@ const MAX_ATTEMPTS: usize = 8;
 
 #[derive(Default)]
 pub(super) struct NativeFormat {
-    /// Whether the parser has read a step yet. The header ends at the first step.
-    has_read_step: bool,
+    /// The servers that have logged a step. The header ends at the first step.
+    servers: BTreeSet<String>,
     /// The server of the lines without a `server` field, which is named after the file. There is
     /// none if a line names another server.
     default_server: Option<String>,
@@ -87,18 +89,21 @@ impl NativeFormat {
         is_nested: bool,
         problem: &mut Option<TraceReason>,
     ) -> Result<Option<LineContent>, TraceReason> {
-        let is_step = is_step_object(fields);
+        let is_step = is_step_object(fields, &self.servers);
         if !is_step && (is_nested || !is_header(fields)) {
             return Ok(None);
         }
         // Check the version first, because a later version may change any field.
-        let metadata = if self.has_read_step { later_options(fields) } else { header(fields)? };
+        let metadata =
+            if self.servers.is_empty() { header(fields)? } else { later_options(fields) };
         if !is_step {
             return Ok(Some(metadata.into()));
         }
         match self.server_and_event(fields) {
             Ok((server, event)) => {
-                self.has_read_step = true;
+                if !self.servers.contains(&server) && self.servers.len() < MAX_NAMES {
+                    self.servers.insert(server.clone());
+                }
                 self.default_server.take_if(|default| *default != server);
                 Ok(Some(step::read_step(fields, &server, event, &mut self.role_codes, metadata)))
             }

@@ -18,6 +18,9 @@ use crate::model::observation::{
 use crate::model::options::TraceOption;
 use crate::model::reason::TraceReason;
 
+/// The fields that matter only in a line about a message.
+const RPC_FIELDS: [&str; 3] = ["message", "from", "to"];
+
 /// Reads a step of `server`, and adds what its fields show to `metadata`.
 pub(super) fn read_step(
     fields: &Fields,
@@ -183,11 +186,13 @@ impl Step<'_> {
     /// Fills in the metadata that does not depend on the event.
     fn fill_metadata(&self, metadata: &mut LineMetadata) {
         let message = self.message_fields();
+        let has_rpc = matches!(self.kind, "send" | "receive" | "drop");
         for (prefix, fields) in [("", Some(self.fields)), ("message.", message)] {
             for name in fields.iter().flat_map(|it| &it.unknown) {
                 self.notice(Notice::UnknownField(format!("{prefix}{name}")));
             }
-            for field in fields.iter().flat_map(|it| &it.duplicates) {
+            let duplicates = fields.iter().flat_map(|it| &it.duplicates);
+            for field in duplicates.filter(|field| has_rpc || !RPC_FIELDS.contains(field)) {
                 let reason = TraceReason::new(key!("trace-field-twice")).with("field", *field);
                 self.notice(Notice::Unusable(field, reason));
             }
