@@ -228,9 +228,9 @@ impl Fields {
         Some(&self.known[self.position(name).filter(|_| is_known)?].2)
     }
 
-    /// Returns whether one of these fields is present, whatever its value.
-    pub(super) fn has_any(&self, names: &[&str]) -> bool {
-        names.iter().any(|name| self.position(name).is_some())
+    /// Returns whether a field is present, whatever its value.
+    pub(super) fn has(&self, name: &str) -> bool {
+        self.position(name).is_some()
     }
 
     fn position(&self, name: &str) -> Option<usize> {

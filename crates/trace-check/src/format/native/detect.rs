@@ -9,8 +9,9 @@ use serde_json::Value;
 
 use super::MAX_ATTEMPTS;
 use super::names::{event_kind, name, parse_role};
-use crate::format::fields::{Fields, KeyKind, Parsed, integer, line_key};
+use crate::format::fields::{Fields, KeyKind, Parsed, line_key};
 use crate::format::json::{keys, object_starts};
+use crate::format::line::MAX_NAMES;
 
 /// The state fields whose keys identify the format.
 const STATE_FIELDS: [&str; 5] = ["term", "role", "votedFor", "log", "commit"];
@@ -19,28 +20,78 @@ const STATE_FIELDS: [&str; 5] = ["term", "role", "votedFor", "log", "commit"];
 const RAFT_FIELDS: [&str; 3] = ["term", "votedFor", "newTimeout"];
 
 /// The state fields whose names other output uses too.
-const COMMON_FIELDS: [&str; 7] =
-    ["log", "commit", "applied", "lastIndex", "lastLogIndex", "members", "newMembers"];
+const COMMON_FIELDS: [&str; 8] =
+    ["role", "log", "commit", "applied", "lastIndex", "lastLogIndex", "members", "newMembers"];
 
-/// Returns whether an object is a step, or would be one if it had all required fields. `servers`
-/// have logged the earlier steps.
-pub(super) fn is_step_object(fields: &Fields, servers: &BTreeSet<String>) -> bool {
-    let server = fields.json("server");
-    let is_known = || server.and_then(name).is_some_and(|name| servers.contains(&name));
-    let is_raft_event = |event: &str| {
-        !event_kind(event).is_empty()
-            || has_raft_state(fields)
-            || fields.has_any(&COMMON_FIELDS) && is_known()
+/// The bit for `state`, the synonym of `role`, in a set of [`COMMON_FIELDS`].
+const STATE_KEY: u16 = 1 << COMMON_FIELDS.len();
+
+/// What a JSON object is to the trace.
+#[derive(PartialEq)]
+pub(super) enum ObjectKind {
+    /// A step, although it may lack a required field.
+    Step,
+    /// A logger's line without a server that may be a step or debug output, and so is a gap.
+    Ambiguous,
+    Other,
+}
+
+/// What a file's steps so far show about the tracer that wrote them.
+#[derive(Default)]
+pub(super) struct EarlierSteps {
+    servers: BTreeSet<String>,
+    /// The [`COMMON_FIELDS`] that they had.
+    fields: u16,
+}
+
+impl EarlierSteps {
+    pub(super) fn is_empty(&self) -> bool {
+        self.servers.is_empty()
+    }
+
+    pub(super) fn record(&mut self, server: &str, fields: &Fields) {
+        if !self.servers.contains(server) && self.servers.len() < MAX_NAMES {
+            self.servers.insert(server.to_owned());
+        }
+        self.fields |= common_fields(fields);
+    }
+
+    /// Classifies the next object. One whose fields might be another component's is a step only if it
+    /// has the server of an earlier step, or has no server and a field of an earlier step.
+    pub(super) fn classify(&self, fields: &Fields) -> ObjectKind {
+        let (server, event) = (fields.json("server"), fields.json("event").and_then(Value::as_str));
+        if event.is_some_and(|event| !event_kind(event).is_empty() || has_raft_state(fields))
+            || server.is_some() && !fields.is_synonym("server") && !is_from_logger(fields)
+        {
+            return ObjectKind::Step;
+        }
+        let own_fields = if event.is_some() { common_fields(fields) } else { 0 };
+        let has_earlier_field = own_fields & self.fields != 0;
+        let is_known = |server| name(server).is_some_and(|name| self.servers.contains(&name));
+        match server.map(is_known) {
+            Some(true) if has_earlier_field || own_fields & !STATE_KEY != 0 => ObjectKind::Step,
+            None if has_earlier_field && is_from_logger(fields) => ObjectKind::Ambiguous,
+            None if has_earlier_field => ObjectKind::Step,
+            _ => ObjectKind::Other,
+        }
+    }
+}
+
+/// Returns a bit for each of the [`COMMON_FIELDS`] that an object has.
+fn common_fields(fields: &Fields) -> u16 {
+    let bit = |(position, name)| match name {
+        _ if !fields.has(name) => 0,
+        "role" if fields.is_synonym("role") => STATE_KEY,
+        _ => 1_u16 << position,
     };
-    fields.json("event").and_then(Value::as_str).is_some_and(is_raft_event)
-        || server.is_some() && !fields.is_synonym("server") && !is_from_logger(fields)
+    COMMON_FIELDS.into_iter().enumerate().map(bit).sum()
 }
 
 /// Returns whether an object has a field that must be Raft's state, unlike `"state":"healthy"`.
 fn has_raft_state(fields: &Fields) -> bool {
-    fields.has_any(&RAFT_FIELDS)
+    RAFT_FIELDS.iter().any(|name| fields.has(name))
         || fields.json("role").and_then(Value::as_str).and_then(parse_role).is_some()
-        || fields.json("commit").and_then(integer).is_some()
+        || fields.json("commit").is_some_and(Value::is_u64)
         || matches!(fields.get("log"), Some(Parsed::Terms(_)))
 }
 

@@ -7,18 +7,16 @@ mod names;
 mod role_codes;
 mod step;
 
-use std::collections::BTreeSet;
-
 use serde_json::Value;
 use text::{Key, key};
 
-use self::detect::{has_step_key, is_step_object, may_be_spliced};
+use self::detect::{EarlierSteps, ObjectKind, has_step_key, may_be_spliced};
 pub(super) use self::detect::{is_raft_step, is_step};
 use self::header::{header, is_header, later_options};
 use self::role_codes::RoleCodes;
 use super::fields::Fields;
 use super::json::object_starts;
-use super::line::{LineContent, LineMetadata, LineOrigin, MAX_NAMES, Notice, TraceFormat, UNNAMED};
+use super::line::{LineContent, LineMetadata, LineOrigin, Notice, TraceFormat, UNNAMED};
 use crate::model::reason::TraceReason;
 
 /// The maximum number of JSON objects per line that the parser tries to read as a step.
@@ -26,8 +24,7 @@ const MAX_ATTEMPTS: usize = 8;
 
 #[derive(Default)]
 pub(super) struct NativeFormat {
-    /// The servers that have logged a step. The header ends at the first step.
-    servers: BTreeSet<String>,
+    earlier: EarlierSteps,
     /// The server of the lines without a `server` field, which is named after the file. There is
     /// none if a line names another server.
     default_server: Option<String>,
@@ -89,21 +86,22 @@ impl NativeFormat {
         is_nested: bool,
         problem: &mut Option<TraceReason>,
     ) -> Result<Option<LineContent>, TraceReason> {
-        let is_step = is_step_object(fields, &self.servers);
-        if !is_step && (is_nested || !is_header(fields)) {
+        let kind = self.earlier.classify(fields);
+        if kind == ObjectKind::Other && (is_nested || !is_header(fields)) {
             return Ok(None);
         }
-        // Check the version first, because a later version may change any field.
+        // The header ends at the first step. Check its version first, because a later version may
+        // change any field.
         let metadata =
-            if self.servers.is_empty() { header(fields)? } else { later_options(fields) };
-        if !is_step {
-            return Ok(Some(metadata.into()));
-        }
-        match self.server_and_event(fields) {
+            if self.earlier.is_empty() { header(fields)? } else { later_options(fields) };
+        let labels = match kind {
+            ObjectKind::Step => self.server_and_event(fields),
+            ObjectKind::Ambiguous => Err((key!("trace-field-missing"), "server")),
+            ObjectKind::Other => return Ok(Some(metadata.into())),
+        };
+        match labels {
             Ok((server, event)) => {
-                if !self.servers.contains(&server) && self.servers.len() < MAX_NAMES {
-                    self.servers.insert(server.clone());
-                }
+                self.earlier.record(&server, fields);
                 self.default_server.take_if(|default| *default != server);
                 Ok(Some(step::read_step(fields, &server, event, &mut self.role_codes, metadata)))
             }
