@@ -27,7 +27,8 @@ impl MessageFields {
                 [prev.map(digest), entries.as_ref().map(digest), commit.map(digest)]
             }
             ObservedRpc::AppendEntriesReply { success, match_index } => {
-                [Some(digest(success)), match_index.map(digest), None]
+                // Each server may derive its own index for a rejection.
+                [Some(digest(success)), match_index.filter(|_| *success).map(digest), None]
             }
             _ => [None; 3],
         };
