@@ -341,8 +341,20 @@ impl Step<'_> {
                 ObservedRpc::AppendEntriesReply { success, match_index }
             }
             _ => {
-                if TraceOption::implied_by(kind).is_none() {
+                let option = TraceOption::implied_by(kind);
+                if option.is_none() {
                     self.notice(Notice::UnknownEvent(kind.to_owned()));
+                }
+                // Unlike a client's message, these may be votes or acknowledgments under another name.
+                let may_count = match option {
+                    None => {
+                        ["term", "voteGranted", "matchIndex"].iter().any(|name| fields.has(name))
+                    }
+                    Some(TraceOption::Etcd) => fields.has("matchIndex"),
+                    Some(_) => false,
+                };
+                if may_count {
+                    self.warn("type", &kind.into(), key!("trace-value-type"));
                 }
                 return None;
             }
