@@ -72,7 +72,14 @@ impl TraceOption {
         let has = |part: &str| {
             name.as_bytes().windows(part.len()).any(|it| it.eq_ignore_ascii_case(part.as_bytes()))
         };
-        if has("pre") && (has("vote") || has("candidate")) {
+        // The letters must begin a word, unlike in `HttpRequestVote`.
+        let has_prefix = || {
+            name.starts_with("pre")
+                || ["Pre", "PRE", "_pre", "-pre", ".pre", " pre"]
+                    .iter()
+                    .any(|prefix| name.contains(prefix))
+        };
+        if has("prevote") || has("pre") && has_prefix() && (has("vote") || has("candidate")) {
             Some(Self::PreVote)
         } else if has("snap") {
             Some(Self::Snapshots)

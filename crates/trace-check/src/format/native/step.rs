@@ -345,15 +345,14 @@ impl Step<'_> {
                 if option.is_none() {
                     self.notice(Notice::UnknownEvent(kind.to_owned()));
                 }
-                // Unlike a client's message, these may be votes or acknowledgments under another name.
+                // Unlike a client's request, these may be votes or acknowledgments under another name.
+                let results = ["voteGranted", "success", "matchIndex"];
+                let has_result = results.iter().any(|name| fields.has(name));
                 let may_count = match option {
-                    None => {
-                        ["term", "voteGranted", "matchIndex"].iter().any(|name| fields.has(name))
-                    }
-                    Some(TraceOption::Etcd) => fields.has("matchIndex"),
-                    Some(_) => false,
+                    None => has_result || fields.has("term"),
+                    Some(option) => has_result && option == TraceOption::Etcd,
                 };
-                if may_count {
+                if may_count && self.kind == "receive" {
                     self.warn("type", &kind.into(), key!("trace-value-type"));
                 }
                 return None;
