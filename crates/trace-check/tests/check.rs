@@ -5,6 +5,7 @@ mod check {
     mod clocks;
     mod compare;
     mod coverage;
+    mod debug_output;
     mod descriptions;
     mod formats;
     mod input;

@@ -7,21 +7,30 @@ use std::collections::BTreeSet;
 
 use serde_json::Value;
 
-use super::MAX_ATTEMPTS;
+use super::header::has_settings;
 use super::names::{event_kind, name, parse_role};
-use crate::format::fields::{Fields, KeyKind, Parsed, line_key};
+use crate::format::fields::{Fields, KeyKind, Parsed, integer, line_key};
 use crate::format::json::{keys, object_starts};
 use crate::format::line::MAX_NAMES;
+
+/// The maximum number of JSON objects per line that the parser tries to read as a step.
+pub(super) const MAX_ATTEMPTS: usize = 8;
 
 /// The state fields whose keys identify the format.
 const STATE_FIELDS: [&str; 5] = ["term", "role", "votedFor", "log", "commit"];
 
-/// The state fields whose names only Raft uses.
-const RAFT_FIELDS: [&str; 3] = ["term", "votedFor", "newTimeout"];
-
 /// The state fields whose names other output uses too.
-const COMMON_FIELDS: [&str; 8] =
-    ["role", "log", "commit", "applied", "lastIndex", "lastLogIndex", "members", "newMembers"];
+const COMMON_FIELDS: [&str; 9] = [
+    "term",
+    "role",
+    "log",
+    "commit",
+    "applied",
+    "lastIndex",
+    "lastLogIndex",
+    "members",
+    "newMembers",
+];
 
 /// The bit for `state`, the synonym of `role`, in a set of [`COMMON_FIELDS`].
 const STATE_KEY: u16 = 1 << COMMON_FIELDS.len();
@@ -31,7 +40,7 @@ const STATE_KEY: u16 = 1 << COMMON_FIELDS.len();
 pub(super) enum ObjectKind {
     /// A step, although it may lack a required field.
     Step,
-    /// A logger's line without a server that may be a step or debug output, and so is a gap.
+    /// A line of the tracer's logger that may be a step or another component's output.
     Ambiguous,
     Other,
 }
@@ -42,6 +51,9 @@ pub(super) struct EarlierSteps {
     servers: BTreeSet<String>,
     /// The [`COMMON_FIELDS`] that they had.
     fields: u16,
+    uses_logger: bool,
+    /// Whether they name their server with a synonym, such as `node`.
+    uses_synonym: bool,
 }
 
 impl EarlierSteps {
@@ -52,29 +64,57 @@ impl EarlierSteps {
     pub(super) fn record(&mut self, server: &str, fields: &Fields) {
         if !self.servers.contains(server) && self.servers.len() < MAX_NAMES {
             self.servers.insert(server.to_owned());
+            self.uses_synonym |= fields.is_synonym("server");
         }
         self.fields |= common_fields(fields);
+        self.uses_logger |= is_from_logger(fields);
     }
 
-    /// Classifies the next object. One whose fields might be another component's is a step only if it
-    /// has the server of an earlier step, or has no server and a field of an earlier step.
     pub(super) fn classify(&self, fields: &Fields) -> ObjectKind {
-        let (server, event) = (fields.json("server"), fields.json("event").and_then(Value::as_str));
-        if event.is_some_and(|event| !event_kind(event).is_empty() || has_raft_state(fields))
-            || server.is_some() && !fields.is_synonym("server") && !is_from_logger(fields)
-        {
-            return ObjectKind::Step;
-        }
-        let own_fields = if event.is_some() { common_fields(fields) } else { 0 };
-        let has_earlier_field = own_fields & self.fields != 0;
-        let is_known = |server| name(server).is_some_and(|name| self.servers.contains(&name));
-        match server.map(is_known) {
-            Some(true) if has_earlier_field || own_fields & !STATE_KEY != 0 => ObjectKind::Step,
-            None if has_earlier_field && is_from_logger(fields) => ObjectKind::Ambiguous,
-            None if has_earlier_field => ObjectKind::Step,
-            _ => ObjectKind::Other,
+        if is_clearly_step(fields) {
+            ObjectKind::Step
+        } else if !self.may_include(fields) {
+            ObjectKind::Other
+        } else if is_from_logger(fields) {
+            ObjectKind::Ambiguous
+        } else {
+            ObjectKind::Step
         }
     }
+
+    /// Returns whether an object is written like these steps, and may report the state of their servers.
+    /// Before the first step, it may be a header.
+    fn may_include(&self, fields: &Fields) -> bool {
+        if !fields.json("event").is_some_and(Value::is_string) {
+            return false;
+        }
+        if self.is_empty() {
+            return fields.has("server") && has_settings(fields);
+        }
+        let is_written_alike = (self.uses_logger || !is_from_logger(fields))
+            && (self.uses_synonym || !fields.is_synonym("server"));
+        let own_fields = common_fields(fields);
+        let has_earlier_field = own_fields & self.fields != 0;
+        let may_report_state = match fields.json("server") {
+            None => has_earlier_field,
+            Some(server) => {
+                let is_known = name(server).is_some_and(|name| self.servers.contains(&name));
+                is_known && (has_earlier_field || own_fields & !STATE_KEY != 0)
+            }
+        };
+        is_written_alike && may_report_state
+    }
+}
+
+/// Returns whether an object is a step, whatever the other lines are.
+fn is_clearly_step(fields: &Fields) -> bool {
+    let event = fields.json("event").and_then(Value::as_str);
+    if event.is_some_and(|event| !event_kind(event).is_empty() || has_raft_state(fields)) {
+        return true;
+    }
+    let has_rpc = matches!(fields.get("message"), Some(Parsed::Object(_)));
+    let has_server = fields.json("server").is_some() && !fields.is_synonym("server");
+    has_server && (has_rpc || !is_from_logger(fields))
 }
 
 /// Returns a bit for each of the [`COMMON_FIELDS`] that an object has.
@@ -89,19 +129,16 @@ fn common_fields(fields: &Fields) -> u16 {
 
 /// Returns whether an object has a field that must be Raft's state, unlike `"state":"healthy"`.
 fn has_raft_state(fields: &Fields) -> bool {
-    RAFT_FIELDS.iter().any(|name| fields.has(name))
+    fields.json("term").and_then(integer).is_some()
+        || fields.has("votedFor")
+        || fields.has("newTimeout")
         || fields.json("role").and_then(Value::as_str).and_then(parse_role).is_some()
         || fields.json("commit").is_some_and(Value::is_u64)
         || matches!(fields.get("log"), Some(Parsed::Terms(_)))
 }
 
-/// Returns whether an object has a logger's fields and no RPC.
 fn is_from_logger(fields: &Fields) -> bool {
-    match fields.get("message") {
-        Some(Parsed::Object(_)) => false,
-        Some(Parsed::Json(Value::String(_))) => true,
-        _ => fields.has_logger_field,
-    }
+    fields.has_logger_field || fields.json("message").is_some_and(Value::is_string)
 }
 
 /// Returns whether a line has the keys of a step. The line need not be valid JSON.

@@ -19,6 +19,11 @@ pub(super) fn is_header(fields: &Fields) -> bool {
     HEADER_FIELDS.iter().filter_map(|name| fields.get(name)).count() == fields.count
 }
 
+/// Returns whether an object declares a trace complete, or lists valid options.
+pub(super) fn has_settings(fields: &Fields) -> bool {
+    header(fields).is_ok_and(|header| header.is_complete || header.options.is_some())
+}
+
 /// Parses the header fields in or before the first step.
 pub(super) fn header(fields: &Fields) -> Result<LineMetadata, TraceReason> {
     // A non-numeric `version` is assumed to be the application's own.

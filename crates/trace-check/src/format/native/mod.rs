@@ -10,7 +10,7 @@ mod step;
 use serde_json::Value;
 use text::{Key, key};
 
-use self::detect::{EarlierSteps, ObjectKind, has_step_key, may_be_spliced};
+use self::detect::{EarlierSteps, MAX_ATTEMPTS, ObjectKind, has_step_key, may_be_spliced};
 pub(super) use self::detect::{is_raft_step, is_step};
 use self::header::{header, is_header, later_options};
 use self::role_codes::RoleCodes;
@@ -18,9 +18,6 @@ use super::fields::Fields;
 use super::json::object_starts;
 use super::line::{LineContent, LineMetadata, LineOrigin, Notice, TraceFormat, UNNAMED};
 use crate::model::reason::TraceReason;
-
-/// The maximum number of JSON objects per line that the parser tries to read as a step.
-const MAX_ATTEMPTS: usize = 8;
 
 #[derive(Default)]
 pub(super) struct NativeFormat {
@@ -96,7 +93,7 @@ impl NativeFormat {
             if self.earlier.is_empty() { header(fields)? } else { later_options(fields) };
         let labels = match kind {
             ObjectKind::Step => self.server_and_event(fields),
-            ObjectKind::Ambiguous => Err((key!("trace-field-missing"), "server")),
+            ObjectKind::Ambiguous => Err((key!("trace-event-ambiguous"), "event")),
             ObjectKind::Other => return Ok(Some(metadata.into())),
         };
         match labels {

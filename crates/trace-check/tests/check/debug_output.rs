@@ -1,0 +1,73 @@
+//! Mixes the lab's traces with the output of other components, whose fields have the names of Raft's.
+
+use std::fs;
+
+use proptest::prelude::*;
+use proptest::{collection, sample};
+use serde_json::{Value, json};
+use test_support::cases::cases;
+
+use super::rules::violations;
+
+fn lab_traces() -> Vec<String> {
+    let files = fs::read_dir("../../examples/lab/traces").expect("the traces exist").flatten();
+    let mut paths: Vec<_> = files.map(|file| file.path()).collect();
+    paths.retain(|path| path.extension().is_some_and(|extension| extension == "jsonl"));
+    paths.sort();
+    paths.iter().map(|path| fs::read_to_string(path).expect("the trace is readable")).collect()
+}
+
+/// Generates a logger's line that is no step.
+fn other_line() -> impl Strategy<Value = Value> {
+    let loggers =
+        vec![json!({ "level": "info" }), json!({ "msg": "x" }), json!({ "message": "x" })];
+    let servers =
+        vec![json!({}), json!({ "server": 1 }), json!({ "node": 2 }), json!({ "server": "web" })];
+    let events = vec![json!({}), json!({ "event": "health check" })];
+    let fields = vec![
+        json!({ "term": "xterm" }),
+        json!({ "state": "healthy" }),
+        json!({ "role": "admin" }),
+        json!({ "log": "app.log" }),
+        json!({ "commit": "1234567" }),
+        json!({ "applied": 3 }),
+        json!({ "last_index": 0 }),
+        json!({ "members": ["10.0.0.1:7946"] }),
+        json!({ "complete": true }),
+        json!({ "time": 1_000_000 }),
+    ];
+    let parts = [loggers, servers, events, fields.clone(), fields].map(sample::select);
+    parts.prop_map(|parts| {
+        let objects = parts.iter().filter_map(Value::as_object);
+        Value::Object(objects.flat_map(Clone::clone).collect())
+    })
+}
+
+proptest! {
+    #![proptest_config(cases(300))]
+
+    #[test]
+    fn other_output_adds_no_violation_and_hides_none_unless_it_shares_the_tracers_logger(
+        trace in sample::select(lab_traces()),
+        others in collection::vec((any::<sample::Index>(), other_line()), 1..6),
+        shares_logger in any::<bool>(),
+    ) {
+        let prefix = if shares_logger { r#"{"level":"info","# } else { "{" };
+        let mut lines: Vec<_> = trace.lines().map(|line| line.replacen('{', prefix, 1) + "\n").collect();
+        // Blank lines keep the line numbers the same in both traces.
+        let mut clean = lines.clone();
+        for (at, other) in &others {
+            let at = 1 + at.index(lines.len());
+            lines.insert(at, format!("{other}\n"));
+            clean.insert(at, "\n".to_owned());
+        }
+        let (found, expected) = (violations(&lines.concat()), violations(&clean.concat()));
+        if shares_logger {
+            // The lines before the first violation are those of a correct run.
+            let first = expected.iter().map(|(line, _)| *line).min().unwrap_or(usize::MAX);
+            prop_assert!(found.iter().all(|(line, _)| *line >= first), "{found:?}");
+        } else {
+            prop_assert_eq!(found, expected);
+        }
+    }
+}
