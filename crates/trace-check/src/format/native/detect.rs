@@ -21,6 +21,8 @@ const STATE_FIELDS: [&str; 5] = ["term", "role", "votedFor", "log", "commit"];
 
 /// The state fields whose names other output uses too.
 const COMMON_FIELDS: [&str; 9] = [
+    "members",
+    "newMembers",
     "term",
     "role",
     "log",
@@ -28,9 +30,10 @@ const COMMON_FIELDS: [&str; 9] = [
     "applied",
     "lastIndex",
     "lastLogIndex",
-    "members",
-    "newMembers",
 ];
+
+/// The bits for the membership in a set of [`COMMON_FIELDS`].
+const MEMBERS: u16 = 0b11;
 
 /// The bit for `state`, the synonym of `role`, in a set of [`COMMON_FIELDS`].
 const STATE_KEY: u16 = 1 << COMMON_FIELDS.len();
@@ -40,7 +43,7 @@ const STATE_KEY: u16 = 1 << COMMON_FIELDS.len();
 pub(super) enum ObjectKind {
     /// A step, although it may lack a required field.
     Step,
-    /// A line of the tracer's logger that may be a step or another component's output.
+    /// A logger's line that may be a step or another component's output.
     Ambiguous,
     Other,
 }
@@ -91,18 +94,17 @@ impl EarlierSteps {
         if self.is_empty() {
             return fields.has("server") && has_settings(fields);
         }
-        let is_written_alike = (self.uses_logger || !is_from_logger(fields))
-            && (self.uses_synonym || !fields.is_synonym("server"));
         let own_fields = common_fields(fields);
         let has_earlier_field = own_fields & self.fields != 0;
-        let may_report_state = match fields.json("server") {
-            None => has_earlier_field,
-            Some(server) => {
-                let is_known = name(server).is_some_and(|name| self.servers.contains(&name));
-                is_known && (has_earlier_field || own_fields & !STATE_KEY != 0)
-            }
+        let Some(server) = fields.json("server") else {
+            // Of these fields, only a skipped `members` changes how the later lines are counted.
+            let is_written_alike = self.uses_logger || !is_from_logger(fields);
+            return has_earlier_field && is_written_alike
+                || own_fields & self.fields & MEMBERS != 0;
         };
-        is_written_alike && may_report_state
+        (self.uses_synonym || !fields.is_synonym("server"))
+            && name(server).is_some_and(|name| self.servers.contains(&name))
+            && (has_earlier_field || own_fields & !STATE_KEY != 0)
     }
 }
 
