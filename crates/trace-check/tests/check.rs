@@ -5,7 +5,6 @@ mod check {
     mod clocks;
     mod compare;
     mod coverage;
-    mod debug_output;
     mod descriptions;
     mod formats;
     mod input;
@@ -27,6 +26,7 @@ mod check {
     mod states;
     mod tester;
     mod timers;
+    mod unknown_names;
     mod unknown_values;
     mod verdicts;
 }

@@ -296,7 +296,6 @@ trace-value-names = `{ $field }` is { $actual }, but a list of servers is expect
 trace-value-entries = `{ $field }` is { $actual }, but a list of terms or of entries with a term is expected; the value is ignored
 trace-value-next-index = `{ $field }` is { $actual }, but an index for each peer is expected; the value is ignored
 trace-value-role = `{ $field }` is { $actual } instead of follower, candidate or leader; roles are inferred from the events where possible
-trace-value-type = `{ $field }` is { $actual }, which may be a vote or an acknowledgment under another name, so majorities are only partly checked
 trace-value-missing = `{ $field }` is missing or unusable, so this event is only partly checked
 trace-complete-ended = this message cannot be read, so the checks that need `complete` end here
 trace-line-skipped = this line looks like a step but was skipped: { $reason }

@@ -273,7 +273,6 @@ trace-value-names = `{ $field }` 是 { $actual }，但应为服务器列表；�
 trace-value-entries = `{ $field }` 是 { $actual }，但应为任期列表或带任期的条目列表；该值已忽略
 trace-value-next-index = `{ $field }` 是 { $actual }，但应为每台服务器各给一个索引；该值已忽略
 trace-value-role = `{ $field }` 是 { $actual }，而不是 follower、candidate 或 leader；角色将尽量根据事件推断
-trace-value-type = `{ $field }` 是 { $actual }，可能是换了名称的投票或确认，因此多数派只做部分检查
 trace-value-missing = `{ $field }` 缺失或不可用，因此该事件只检查了一部分
 trace-complete-ended = 无法读取这条消息，因此依赖 `complete` 的检查到此为止
 trace-line-skipped = 这一行看起来是一个步骤，但已跳过：{ $reason }

@@ -26,7 +26,7 @@ use super::{omitted, timer, voting};
 use crate::format::{Applied, LineContent, MAX_NAMES};
 use crate::model::location::Position;
 use crate::model::observation::{
-    FinalState, Observation, ObservedEvent, ObservedRole, ObservedState,
+    FinalState, Observation, ObservedEvent, ObservedRole, ObservedRpc, ObservedState,
 };
 use crate::model::options::TraceOptions;
 use crate::model::reason::{TraceError, TraceReason};
@@ -217,7 +217,11 @@ impl TraceChecker {
         self.has_unwritten_lines |= metadata.may_be_unwritten();
         let cluster = &mut self.cluster;
         // A message that cannot be read may be the cause of any change, and of a later message.
-        if metadata.has_unusable_message() && cluster.is_complete {
+        let is_lost = |step: &Observation| matches!(step.event, ObservedEvent::Lost(_));
+        if metadata.has_unusable_message()
+            && cluster.is_complete
+            && !content.observations.iter().any(is_lost)
+        {
             (cluster.is_complete, self.has_lost_message) = (false, true);
             self.warnings.push((UNUSABLE_VALUE, TraceReason::new(key!("trace-complete-ended"))));
         }
@@ -312,6 +316,11 @@ impl TraceChecker {
         let own_answers = cluster.line.is_out_of_order.then_some(known.max_answered_index);
         cluster.requests.register(event, own_answers);
         match event {
+            ObservedEvent::Received(message)
+                if message.rpc == ObservedRpc::Other && cluster.line.may_rename_rpc =>
+            {
+                known.receive_unknown(&message.from);
+            }
             ObservedEvent::Received(message) => known.receive(message, after),
             ObservedEvent::Answered(_, index) => {
                 known.max_answered_index = known.max_answered_index.max(*index);

@@ -94,6 +94,8 @@ pub(crate) struct LineMetadata {
     pub(crate) compacts_log: bool,
     /// The `InstallSnapshot` or its reply, if the line omits the other server and so has no message.
     pub(crate) unaddressed_snapshot_rpc: Option<ObservedRpc>,
+    /// Whether a message of another type may be one of Figure 2 under the user's own name.
+    pub(crate) may_rename_rpc: bool,
     /// Whether the line lists the log's entries, rather than only its last index and term.
     pub(crate) lists_entries: bool,
     /// Whether `nextIndex` is an array, whose positions need not all be servers.

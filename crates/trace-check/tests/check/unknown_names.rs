@@ -1,4 +1,4 @@
-//! Mixes the lab's traces with the output of other components, whose fields have the names of Raft's.
+//! Mixes the lab's traces with the output of other components, and renames their messages.
 
 use std::fs;
 
@@ -47,7 +47,7 @@ proptest! {
     #![proptest_config(cases(300))]
 
     #[test]
-    fn other_output_adds_no_violation_and_hides_none_unless_it_shares_the_tracers_logger(
+    fn other_output_adds_no_violation_and_hides_none_unless_it_may_be_the_tracers(
         trace in sample::select(lab_traces()),
         others in collection::vec((any::<sample::Index>(), other_line()), 1..6),
         shares_logger in any::<bool>(),
@@ -62,12 +62,34 @@ proptest! {
             clean.insert(at, "\n".to_owned());
         }
         let (found, expected) = (violations(&lines.concat()), violations(&clean.concat()));
-        if shares_logger {
+        let names_server = |line: &Value| line["server"] == 1 && line["event"].is_string();
+        if shares_logger || others.iter().any(|(_, line)| names_server(line)) {
             // The lines before the first violation are those of a correct run.
             let first = expected.iter().map(|(line, _)| *line).min().unwrap_or(usize::MAX);
             prop_assert!(found.iter().all(|(line, _)| *line >= first), "{found:?}");
         } else {
             prop_assert_eq!(found, expected);
         }
+    }
+
+    #[test]
+    fn a_message_under_another_name_adds_no_violation(
+        trace in sample::select(lab_traces()),
+        name in sample::select(vec!["Ping", "Heartbeat"]),
+        renamed in collection::vec(prop::bool::weighted(0.3), 60),
+        (is_complete, has_match_index) in any::<(bool, bool)>(),
+    ) {
+        let mut steps: Vec<Value> = trace.lines().map(|line| line.parse().expect("the line is JSON")).collect();
+        steps[0]["complete"] = is_complete.into();
+        steps[0]["options"] = "all".into();
+        let text = |steps: &[Value]| steps.iter().map(|step| format!("{step}\n")).collect::<String>();
+        let first = violations(&text(&steps)).iter().map(|(line, _)| *line).min();
+        steps.truncate(first.map_or(usize::MAX, |line| line - 1));
+        for (step, is_renamed) in steps.iter_mut().zip(renamed) {
+            let Some(message) = step.get_mut("message").and_then(Value::as_object_mut) else { continue };
+            message.retain(|field, _| !is_renamed && (has_match_index || field != "matchIndex"));
+            message.entry("type").or_insert(name.into());
+        }
+        prop_assert_eq!(violations(&text(&steps)), [], "{}", text(&steps));
     }
 }

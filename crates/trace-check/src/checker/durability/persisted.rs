@@ -40,7 +40,7 @@ pub(super) fn record_state(disk: &mut KnownDisk, step: &CheckedStep) {
 
 /// Records a received `AppendEntries`, unless the line shows that it was rejected.
 pub(super) fn record_request(requests: &mut UnansweredRequests, step: &CheckedStep) {
-    if step.cluster.line.has_unusable_message() {
+    if step.hides_rpc() {
         requests.give_up(step.term().or(step.before.last_known.term).unwrap_or_default());
     }
     let Some(request) = step.received() else { return };
@@ -78,7 +78,7 @@ pub(super) fn record_snapshot(snapshots: &mut UnansweredRequests, step: &Checked
             let end = index.map(|index| Prefix { index, term: request.last_term });
             snapshots.push(term(), end.unwrap_or_default());
         }
-        _ if step.cluster.line.has_unusable_message() => snapshots.give_up(term()),
+        _ if step.hides_rpc() => snapshots.give_up(term()),
         _ => {}
     }
 }

@@ -7,6 +7,7 @@ use super::sent::SentMessages;
 use super::{KnownServer, LogChange};
 use crate::checker::committed::{CommittedEntry, CommittedLog};
 use crate::format::{Applied, LineMetadata};
+use crate::model::digest::digest;
 use crate::model::location::Position;
 use crate::model::observation::{ObservedEvent, ObservedMessage, ObservedRpc, ObservedState};
 use crate::model::options::{TraceOption, TraceOptions};
@@ -50,6 +51,8 @@ pub(crate) struct ClusterKnowledge {
     pub(crate) is_complete: bool,
     /// In a complete trace, all sent messages, by RPC type.
     pub(crate) sent: HashMap<Discriminant<ObservedRpc>, SentMessages>,
+    /// In a complete trace, the digest of each sender and receiver of a message that may be any RPC.
+    unknown_routes: BTreeSet<u64>,
     /// The entries that some state machine has applied, which are therefore commands.
     pub(crate) applied_indexes: BTreeSet<u64>,
     pub(crate) requests: KnownRequests,
@@ -112,6 +115,9 @@ impl ClusterKnowledge {
         }
         if let (ObservedEvent::Sent(message), true) = (event, self.is_complete) {
             self.record_sent(message);
+            if message.rpc == ObservedRpc::Other && self.line.may_rename_rpc {
+                self.unknown_routes.insert(digest((&message.from, &message.to)));
+            }
         }
         if let ObservedEvent::Received(message) = event {
             if let Some(sent) = self.sent.get_mut(&discriminant(&message.rpc)) {
@@ -177,6 +183,11 @@ impl ClusterKnowledge {
         {
             self.append_senders.entry(*term).or_insert_with(|| from.clone());
         }
+    }
+
+    /// Returns whether a message's sender may have logged it under another name.
+    pub(crate) fn may_be_renamed(&self, message: &ObservedMessage) -> bool {
+        self.unknown_routes.contains(&digest((&message.from, &message.to)))
     }
 
     /// Records that a message was sent, so that receiving it later is not a violation.

@@ -136,6 +136,13 @@ impl KnownServer {
         }
     }
 
+    /// Records a message of an unknown type, which may be a vote or acknowledge any entry.
+    pub(crate) fn receive_unknown(&mut self, sender: &str) {
+        self.votes.insert(sender.to_owned());
+        self.match_indexes.insert(sender.to_owned(), u64::MAX);
+        *self.replies_received.entry(sender.to_owned()).or_default() += 1;
+    }
+
     /// Forgets the volatile state, which is everything except the term, vote and log (Figure 2).
     pub(crate) fn restart(&mut self, applied: Option<u64>) {
         self.applied_entries = AppliedEntries::starting_at(applied);

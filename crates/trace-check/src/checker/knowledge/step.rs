@@ -296,6 +296,19 @@ impl CheckedStep<'_> {
         }
     }
 
+    /// Returns whether the line may be about any RPC, because its message cannot be read, or goes
+    /// between two servers under an unknown name.
+    pub(crate) fn hides_rpc(&self) -> bool {
+        let ClusterKnowledge { line, names, .. } = self.cluster;
+        let is_unknown = |message: &ObservedMessage| {
+            message.rpc == ObservedRpc::Other
+                && names.contains(&message.from)
+                && names.contains(&message.to)
+        };
+        line.has_unusable_message()
+            || line.may_rename_rpc && self.event.message().is_some_and(is_unknown)
+    }
+
     /// Returns whether it is unknown who votes, because `members` may have changed in a gap.
     pub(crate) fn has_unknown_members(&self) -> bool {
         self.cluster.has_lost_members && self.reported_members().is_none()

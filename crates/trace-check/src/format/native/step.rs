@@ -209,7 +209,10 @@ impl Step<'_> {
         metadata.has_next_index_array = self.fields.json("nextIndex").is_some_and(Value::is_array);
         metadata.appends_command = self.kind == "append";
         metadata.starts_pre_vote = self.kind == "pre-candidate";
-        let names = [self.fields.json("role"), message.and_then(|it| it.json("type"))];
+        let rpc_name = message.and_then(|message| message.json("type"));
+        let option = rpc_name.and_then(Value::as_str).and_then(TraceOption::implied_by);
+        metadata.may_rename_rpc = matches!(option, None | Some(TraceOption::Etcd));
+        let names = [self.fields.json("role"), rpc_name];
         let names = names.into_iter().flatten().filter_map(Value::as_str);
         let is_compacted = self.fields.json("logFrom").and_then(integer) > Some(1);
         let used = names.filter_map(TraceOption::implied_by);
@@ -341,19 +344,8 @@ impl Step<'_> {
                 ObservedRpc::AppendEntriesReply { success, match_index }
             }
             _ => {
-                let option = TraceOption::implied_by(kind);
-                if option.is_none() {
+                if TraceOption::implied_by(kind).is_none() {
                     self.notice(Notice::UnknownEvent(kind.to_owned()));
-                }
-                // Unlike a client's request, these may be votes or acknowledgments under another name.
-                let results = ["voteGranted", "success", "matchIndex"];
-                let has_result = results.iter().any(|name| fields.has(name));
-                let may_count = match option {
-                    None => has_result || fields.has("term"),
-                    Some(option) => has_result && option == TraceOption::Etcd,
-                };
-                if may_count && self.kind == "receive" {
-                    self.warn("type", &kind.into(), key!("trace-value-type"));
                 }
                 return None;
             }
