@@ -264,7 +264,8 @@ fn counted_commit<'a>(step: &'a CheckedStep) -> Option<CommitReport<'a>> {
     let first_commit = step.after.commit.filter(|index| is_first && is_watched(index));
     let index = step.new_leader_commit().or(first_commit)?;
     let has_all_acks = step.has_all_acks() || step.cluster.reports_acks && is_watched(&index);
-    if !has_all_acks && step.reported_members().is_none() || step.has_unknown_members() {
+    let are_members_open = step.has_unknown_members() || step.possible_members() > 0;
+    if !has_all_acks && step.reported_members().is_none() || are_members_open {
         return None;
     }
     // Without `members`, the cluster may be larger, but its other servers are silent too.

@@ -38,6 +38,8 @@ pub(crate) struct KnownServer {
     pub(crate) commit_in_term: Option<u64>,
     /// Whether the server has reported new members since it last reported its commit index.
     has_new_members: bool,
+    /// The senders of the messages of an unknown type that it has received in its current term.
+    pub(crate) unknown_senders: BTreeSet<String>,
     /// Whether the trace shows the server entering its current term. If so, the trace covers all
     /// the votes and acknowledgments that the server received in that term.
     pub(crate) saw_term_start: bool,
@@ -97,6 +99,7 @@ impl KnownServer {
                 self.previous_line.term.is_some() && self.previous_line.term < term;
             self.votes.clear();
             self.denials.clear();
+            self.unknown_senders.clear();
             self.stale_votes.clear();
             self.match_indexes.clear();
             self.replies_received.clear();
@@ -138,6 +141,7 @@ impl KnownServer {
 
     /// Records a message of an unknown type, which may be a vote or acknowledge any entry.
     pub(crate) fn receive_unknown(&mut self, sender: &str) {
+        self.unknown_senders.insert(sender.to_owned());
         self.votes.insert(sender.to_owned());
         self.match_indexes.insert(sender.to_owned(), u64::MAX);
         *self.replies_received.entry(sender.to_owned()).or_default() += 1;

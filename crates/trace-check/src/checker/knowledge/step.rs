@@ -314,12 +314,24 @@ impl CheckedStep<'_> {
         self.cluster.has_lost_members && self.reported_members().is_none()
     }
 
+    /// Returns the number of senders that may be clients, or else members that support this server,
+    /// because only their messages of an unknown type name them.
+    pub(crate) fn possible_members(&self) -> usize {
+        let is_unnamed = |sender: &&String| !self.cluster.names.contains(*sender);
+        match self.reported_members() {
+            Some(_) => 0,
+            None => self.before.unknown_senders.iter().filter(is_unnamed).count(),
+        }
+    }
+
     /// Returns whether `others` and this server may form a majority. Joint consensus needs a majority
     /// of both configurations.
     pub(crate) fn is_majority<'a>(&self, others: impl Iterator<Item = &'a String> + Clone) -> bool {
         let agrees = |name: &&String| *name == self.server || others.clone().any(|it| it == *name);
-        let has_majority =
-            |members: &BTreeSet<String>| members.iter().filter(agrees).count() * 2 > members.len();
+        let has_majority = |members: &BTreeSet<String>| {
+            let added = self.possible_members();
+            (members.iter().filter(agrees).count() + added) * 2 > members.len() + added
+        };
         self.has_unknown_members() || self.members().iter().all(has_majority)
     }
 }
