@@ -309,8 +309,12 @@ impl TraceChecker {
         }
         known.timer.take_if(|_| cluster.line.has_unusable(&["newTimeout"]));
         known.enter_term(after.term, event);
-        // An unreadable message may be the vote or the acknowledgment that makes a majority.
-        if cluster.line.has_unusable_message() {
+        if cluster.line.sends_message {
+            // A message of Figure 2 has already named its receiver.
+            let receiver = event.message().map(|message| &message.to);
+            known.may_have_other_peers |= receiver.is_none_or(|name| !cluster.names.contains(name));
+        } else if cluster.line.has_unusable_message() {
+            // It may be the vote or the acknowledgment that makes a majority.
             (known.saw_term_start, known.watched_after) = (false, None);
         }
         let own_answers = cluster.line.is_out_of_order.then_some(known.max_answered_index);

@@ -102,6 +102,8 @@ pub(crate) struct LineMetadata {
     pub(crate) has_next_index_array: bool,
     /// Whether the server starts a round of pre-vote.
     pub(crate) starts_pre_vote: bool,
+    /// Whether the line is a `send` event, even if its message cannot be used.
+    pub(crate) sends_message: bool,
     /// Whether the line is an `append` event.
     pub(crate) appends_command: bool,
     /// A term and its leader, if a follower logged who the leader is.

@@ -40,6 +40,8 @@ pub(crate) struct KnownServer {
     has_new_members: bool,
     /// The senders of the messages of an unknown type that it has received in its current term.
     pub(crate) unknown_senders: BTreeSet<String>,
+    /// Whether it may have sent an RPC in its current term to a server that no other line had named.
+    pub(crate) may_have_other_peers: bool,
     /// Whether the trace shows the server entering its current term. If so, the trace covers all
     /// the votes and acknowledgments that the server received in that term.
     pub(crate) saw_term_start: bool,
@@ -100,6 +102,7 @@ impl KnownServer {
             self.votes.clear();
             self.denials.clear();
             self.unknown_senders.clear();
+            self.may_have_other_peers = false;
             self.stale_votes.clear();
             self.match_indexes.clear();
             self.replies_received.clear();

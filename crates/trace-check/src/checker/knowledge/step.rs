@@ -223,7 +223,10 @@ impl CheckedStep<'_> {
         // A server that stored the entry before an excerpt or in a gap may have no line.
         let is_watched = self.before.watched_after.is_some_and(|end| end < index);
         let is_whole = self.before.saw_term_start && !cluster.has_gap;
-        let knows_servers = is_watched || is_whole || self.reported_members().is_some();
+        // If the replies are logged, they name every server that counts.
+        let names_peers = cluster.reports_acks || !self.before.may_have_other_peers;
+        let knows_servers =
+            (is_watched || is_whole) && names_peers || self.reported_members().is_some();
         let is_reliable = cluster.reports_appends && cluster.is_ordered() && knows_servers;
         let known =
             self.others.get(peer).filter(|_| is_reliable && self.has_seen_all_requests(peer))?;

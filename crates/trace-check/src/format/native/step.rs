@@ -207,6 +207,7 @@ impl Step<'_> {
         metadata.compacts_log = self.kind == "snapshot";
         metadata.lists_entries = self.fields.get("log").is_some();
         metadata.has_next_index_array = self.fields.json("nextIndex").is_some_and(Value::is_array);
+        metadata.sends_message = self.kind == "send";
         metadata.appends_command = self.kind == "append";
         metadata.starts_pre_vote = self.kind == "pre-candidate";
         let rpc_name = message.and_then(|message| message.json("type"));
