@@ -245,7 +245,10 @@ impl Durability {
         update(servers, &message.from, |sender| {
             persisted::record_message(sender, step, (message, term));
         });
-        let is_request = matches!(message.rpc, ObservedRpc::AppendEntries { .. });
+        let is_request = matches!(
+            message.rpc,
+            ObservedRpc::AppendEntries { .. } | ObservedRpc::InstallSnapshot(_)
+        );
         if is_request && message.from == step.server {
             let end = persisted::request_end(&message.rpc);
             // A gap may hide a shorter request.

@@ -44,6 +44,12 @@ pub(super) fn record_request(requests: &mut UnansweredRequests, step: &CheckedSt
         requests.give_up(step.term().or(step.before.last_known.term).unwrap_or_default());
     }
     let Some(request) = step.received() else { return };
+    // etcd answers a snapshot like an `AppendEntries`.
+    if let (ObservedRpc::InstallSnapshot(_), Some(term)) =
+        (&request.rpc, request.term.or(step.term()))
+    {
+        requests.push(term, Prefix::default());
+    }
     let ObservedRpc::AppendEntries { prev, .. } = request.rpc else { return };
     let is_rejected = prev.zip(step.after.log.as_ref()).is_some_and(|(prev, log)| !log.has(prev));
     // A request without a term can succeed only in the receiver's.

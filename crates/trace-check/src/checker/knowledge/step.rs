@@ -299,15 +299,10 @@ impl CheckedStep<'_> {
         }
     }
 
-    /// Returns whether the line may be about any RPC, because its message cannot be read, or goes
-    /// between two servers under an unknown name.
+    /// Returns whether the line may be about any RPC, because its message is unusable or of an unknown type.
     pub(crate) fn hides_rpc(&self) -> bool {
-        let ClusterKnowledge { line, names, .. } = self.cluster;
-        let is_unknown = |message: &ObservedMessage| {
-            message.rpc == ObservedRpc::Other
-                && names.contains(&message.from)
-                && names.contains(&message.to)
-        };
+        let line = &self.cluster.line;
+        let is_unknown = |message: &ObservedMessage| message.rpc == ObservedRpc::Other;
         line.has_unusable_message()
             || line.may_rename_rpc && self.event.message().is_some_and(is_unknown)
     }

@@ -212,7 +212,7 @@ impl Step<'_> {
         metadata.starts_pre_vote = self.kind == "pre-candidate";
         let rpc_name = message.and_then(|message| message.json("type"));
         let option = rpc_name.and_then(Value::as_str).and_then(TraceOption::implied_by);
-        metadata.may_rename_rpc = matches!(option, None | Some(TraceOption::Etcd));
+        metadata.may_rename_rpc = option != Some(TraceOption::PreVote);
         let names = [self.fields.json("role"), rpc_name];
         let names = names.into_iter().flatten().filter_map(Value::as_str);
         let is_compacted = self.fields.json("logFrom").and_then(integer) > Some(1);

@@ -12,6 +12,7 @@ mod world;
 use std::collections::BTreeMap;
 use std::fs;
 
+use serde_json::{Value, json};
 use test_support::cases::{cases, has_fresh_seeds, seeds};
 use trace_check::TraceReader;
 
@@ -72,6 +73,47 @@ fn no_correct_run_is_accused_however_it_is_logged() {
                     (findings.lines().next(), save(&format!("accused-{seed}-{nth}"), &files));
                 accused.push(format!("{path}: {storage:?} {form:?}\n  {first:?}"));
             }
+        }
+    }
+    assert!(accused.is_empty(), "{}", accused.join("\n"));
+}
+
+/// Gives some of a file's messages another type, or makes them unusable.
+fn disguise_messages(file: &str, form: &Form, odds: usize, dice: &mut Dice) -> String {
+    // That name needs the option `etcd`.
+    let heartbeat = if form.is_strict { "Ping" } else { "Heartbeat" };
+    let disguise = |line: &str| {
+        let mut step: Value = line.parse().expect("the line is JSON");
+        if step.get("message").is_some() && dice.one_in(odds) {
+            match dice.pick(&["Ping", heartbeat, "MsgSnap", "message", "peer"]) {
+                "message" => step["message"] = Value::Null,
+                "peer" => (step["from"], step["to"]) = (Value::Null, Value::Null),
+                name => step["message"] = json!({ "type": name }),
+            }
+        }
+        format!("{step}\n")
+    };
+    file.lines().map(disguise).collect()
+}
+
+#[test]
+fn no_correct_run_is_accused_whichever_messages_are_unknown() {
+    let mut accused = Vec::new();
+    for seed in seeds(0..u64::from(cases(60).cases)).chain([3_188]) {
+        let mut dice = Dice::new(!seed);
+        let storage =
+            dice.pick(&[Storage::Synchronous, Storage::DiesBeforeLine, Storage::Background]);
+        let world = World::run(seed, storage);
+        let (form, odds) = (Form::random(&mut dice, &world), dice.pick(&[2, 10, 50]));
+        let files = form.write(&world, &mut dice);
+        let files: Vec<_> =
+            files.iter().map(|file| disguise_messages(file, &form, odds, &mut dice)).collect();
+        if let (1.., findings) = verdict(&files) {
+            accused.push(format!(
+                "{}: {:?}",
+                save(&format!("disguised-{seed}"), &files),
+                findings.lines().next()
+            ));
         }
     }
     assert!(accused.is_empty(), "{}", accused.join("\n"));
