@@ -6,7 +6,9 @@ use proptest::prelude::*;
 use proptest::{collection, sample};
 use serde_json::{Value, json};
 use test_support::cases::cases;
+use trace_check::TraceReader;
 
+use super::cases::check;
 use super::rules::violations;
 
 fn lab_traces() -> Vec<String> {
@@ -92,4 +94,14 @@ proptest! {
         }
         prop_assert_eq!(violations(&text(&steps)), [], "{}", text(&steps));
     }
+}
+
+#[test]
+fn a_client_is_not_listed_as_a_voter() {
+    let trace = r#"{"complete":true,"server":1,"event":"restart","term":0,"members":[1,2,3]}
+        {"server":1,"event":"candidate","term":1}
+        {"server":1,"event":"receive","from":"client7","message":{"type":"Put"},"term":1}
+        {"server":1,"event":"leader","term":1}"#;
+    let (_, findings) = check(TraceReader::default(), &[("f", trace.as_bytes())]);
+    assert!(findings.contains("only votes are from 1\n"), "{findings}");
 }

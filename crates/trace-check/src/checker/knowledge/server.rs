@@ -145,7 +145,6 @@ impl KnownServer {
     /// Records a message of an unknown type, which may be a vote or acknowledge any entry.
     pub(crate) fn receive_unknown(&mut self, sender: &str) {
         self.unknown_senders.insert(sender.to_owned());
-        self.votes.insert(sender.to_owned());
         self.match_indexes.insert(sender.to_owned(), u64::MAX);
         *self.replies_received.entry(sender.to_owned()).or_default() += 1;
     }
@@ -158,6 +157,7 @@ impl KnownServer {
         self.previous_line.clear_volatile();
         self.timer = None;
         self.votes.clear();
+        self.unknown_senders.clear();
         self.match_indexes.clear();
     }
 

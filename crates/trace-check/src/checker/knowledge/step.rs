@@ -183,7 +183,8 @@ impl CheckedStep<'_> {
     /// Returns whether the server becomes leader although the trace shows no majority of votes.
     pub(crate) fn lacks_votes(&self) -> bool {
         let is_elected = self.is_leader() && !self.was_leader() && self.before.saw_term_start;
-        is_elected && self.cluster.reports_votes && !self.is_majority(self.before.votes.iter())
+        let possible_votes = self.before.votes.iter().chain(&self.before.unknown_senders);
+        is_elected && self.cluster.reports_votes && !self.is_majority(possible_votes)
     }
 
     /// Returns whether the votes that are missing from an application log could make a majority.
