@@ -22,6 +22,8 @@ pub(super) struct Generations {
     servers: BTreeMap<String, (usize, u64)>,
     /// The number of gaps before each server's latest line. A gap may hide a recovery.
     gaps: BTreeMap<String, usize>,
+    /// The file of the group's first line, and the number of gaps before that line.
+    first_part: Option<(usize, usize)>,
     /// The servers that appeared or recovered after a recovery or logged after a gap, and may be in
     /// another cluster.
     uncertain: BTreeSet<String>,
@@ -44,12 +46,15 @@ impl Generations {
         &mut self,
         step: &Observation,
         line: &LineMetadata,
+        file: usize,
     ) -> (usize, Option<Recovery>) {
         let known = self.servers.get(&step.server).copied();
         let earlier_gaps = self.gaps.insert(step.server.clone(), line.omissions);
+        let first = *self.first_part.get_or_insert((file, line.omissions));
         let follows_gap = match earlier_gaps {
             Some(earlier) => earlier != line.omissions,
-            None => self.gaps.values().any(|others| *others < line.omissions),
+            // A gap before either this line or the group's first one may separate them.
+            None => first != (file, line.omissions) && first.1.max(line.omissions) > 0,
         };
         let goes_back = known
             .zip(step.state.term)

@@ -140,7 +140,8 @@ impl Session {
             self.finish_runs();
         }
         let generations = line.system.map(|_| self.generations.entry(group.clone()).or_default());
-        let placed = generations.map(|all| all.place(&content.observations[0], line));
+        let placed =
+            generations.map(|all| all.place(&content.observations[0], line, at.location.file));
         let (generation, recovery) = placed.unwrap_or_default();
         let (key, runs) = ((group, generation), &mut self.report.runs);
         let run = self.open_runs.entry(key.clone()).or_insert_with_key(|((_, group), _)| {
