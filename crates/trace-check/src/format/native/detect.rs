@@ -114,9 +114,11 @@ fn is_clearly_step(fields: &Fields) -> bool {
     if event.is_some_and(|event| !event_kind(event).is_empty() || has_raft_state(fields)) {
         return true;
     }
-    let has_rpc = matches!(fields.get("message"), Some(Parsed::Object(_)));
-    let has_server = fields.json("server").is_some() && !fields.is_synonym("server");
-    has_server && (has_rpc || !is_from_logger(fields))
+    let has_server = fields.json("server").is_some();
+    let has_rpc = matches!(fields.get("message"), Some(Parsed::Object(rpc)) if rpc.has("type"));
+    let is_from_tracer = has_rpc || has_server && !is_from_logger(fields);
+    // A synonym such as `node` is common in other output.
+    is_from_tracer && (has_server && !fields.is_synonym("server") || has_raft_state(fields))
 }
 
 /// Returns a bit for each of the [`COMMON_FIELDS`] that an object has.
