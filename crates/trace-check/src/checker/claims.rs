@@ -83,7 +83,7 @@ impl Claims {
         let is_request = step.received().and(step.leader_request()).is_some();
         let known = self.term_of(step.server, step.term().or(step.before.last_known.term)?);
         let log = step.after.log.as_ref().filter(|_| step.term().is_some());
-        known.is_uncertain |= (is_request || step.hides_rpc()) && log.is_none();
+        known.is_uncertain |= log.is_none() && step.may_receive_request();
         // The follower may have had the entry in a gap.
         known.is_uncertain |= step.cluster.has_gap && !step.before.saw_term_start;
         if is_request || known.log.is_some() && log.is_some() && !step.is_restart() {

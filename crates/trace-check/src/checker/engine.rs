@@ -26,7 +26,7 @@ use super::{omitted, timer, voting};
 use crate::format::{Applied, LineContent, MAX_NAMES};
 use crate::model::location::Position;
 use crate::model::observation::{
-    FinalState, Observation, ObservedEvent, ObservedRole, ObservedRpc, ObservedState,
+    FinalState, Observation, ObservedEvent, ObservedRole, ObservedState,
 };
 use crate::model::options::TraceOptions;
 use crate::model::reason::{TraceError, TraceReason};
@@ -320,9 +320,7 @@ impl TraceChecker {
         let own_answers = cluster.line.is_out_of_order.then_some(known.max_answered_index);
         cluster.requests.register(event, own_answers);
         match event {
-            ObservedEvent::Received(message)
-                if message.rpc == ObservedRpc::Other && cluster.line.may_rename_rpc =>
-            {
+            ObservedEvent::Received(message) if cluster.unknown_message(event).is_some() => {
                 known.receive_unknown(&message.from);
             }
             ObservedEvent::Received(message) => known.receive(message, after),

@@ -868,7 +868,8 @@ fn message_was_sent(step: &CheckedStep) -> Option<TraceReason> {
     let may_precede = known.first_term.is_none_or(|first| first > 0 && message.term <= Some(first));
     let may_follow =
         !step.cluster.is_ordered() && (message.term.is_none() || sender.term <= message.term);
-    let may_be_unseen = may_precede || may_follow || step.cluster.may_be_renamed(message);
+    let may_be_unseen =
+        may_precede || may_follow || step.cluster.has_unknown_message(&message.from, &message.to);
     let was_sent = if may_be_unseen && !is_refuted {
         true
     } else if let Some(sent) = step.cluster.sent.get(&discriminant(&message.rpc)) {

@@ -28,9 +28,9 @@ impl CatchUp {
     pub(super) fn advance(&mut self, step: &CheckedStep, has_left: bool) {
         let Self::SoFar(reached) = *self else { return };
         let log = step.after.log.as_ref();
-        let is_hidden = step.hides_rpc()
+        let is_hidden = step.cluster.line.has_unusable_message()
             || matches!(step.event, ObservedEvent::Restarted | ObservedEvent::Crashed)
-            || log.is_none() && step.received().and(step.leader_request()).is_some();
+            || log.is_none() && step.may_receive_request();
         let reached = log.map_or(reached, |log| log.last_index().max(reached));
         *self = match (is_hidden, has_left) {
             (true, _) => Self::Unknown,

@@ -40,7 +40,7 @@ pub(super) fn record_state(disk: &mut KnownDisk, step: &CheckedStep) {
 
 /// Records a received `AppendEntries`, unless the line shows that it was rejected.
 pub(super) fn record_request(requests: &mut UnansweredRequests, step: &CheckedStep) {
-    if step.hides_rpc() {
+    if step.cluster.line.has_unusable_message() {
         requests.give_up(step.term().or(step.before.last_known.term).unwrap_or_default());
     }
     let Some(request) = step.received() else { return };
@@ -84,7 +84,7 @@ pub(super) fn record_snapshot(snapshots: &mut UnansweredRequests, step: &Checked
             let end = index.map(|index| Prefix { index, term: request.last_term });
             snapshots.push(term(), end.unwrap_or_default());
         }
-        _ if step.hides_rpc() => snapshots.give_up(term()),
+        _ if step.cluster.line.has_unusable_message() => snapshots.give_up(term()),
         _ => {}
     }
 }
@@ -114,18 +114,21 @@ pub(super) fn record_message(
     if is_earlier {
         disk.record_vote(term, implied_vote(message));
     }
+    // A reply may answer a request that was logged under another name.
+    let knows_requests =
+        is_earlier && !step.cluster.has_unknown_message(&message.to, &message.from);
     match message.rpc {
         ObservedRpc::AppendEntriesReply { success: true, match_index: Some(index) } => {
             requests.give_up(term);
             let entry_term = requests.term_at(term, index).or_else(|| leader_term_at(step, index));
             disk.acknowledge(term, Prefix { index, term: entry_term }, witness);
         }
-        ObservedRpc::AppendEntriesReply { success: true, .. } if is_earlier => {
+        ObservedRpc::AppendEntriesReply { success: true, .. } if knows_requests => {
             if let Some(prefix) = requests.answer(term, message, witness, is_ordered) {
                 disk.acknowledge(term, prefix, witness);
             }
         }
-        ObservedRpc::InstallSnapshotReply if is_earlier => {
+        ObservedRpc::InstallSnapshotReply if knows_requests => {
             if let Some(prefix) = snapshots.answer(term, message, witness, is_ordered) {
                 disk.acknowledge(term, prefix, witness);
             }

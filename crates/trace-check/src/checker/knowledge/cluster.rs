@@ -51,7 +51,7 @@ pub(crate) struct ClusterKnowledge {
     pub(crate) is_complete: bool,
     /// In a complete trace, all sent messages, by RPC type.
     pub(crate) sent: HashMap<Discriminant<ObservedRpc>, SentMessages>,
-    /// In a complete trace, the digest of each sender and receiver of a message that may be any RPC.
+    /// The digest of each sender and receiver of a message that may be any RPC.
     unknown_routes: BTreeSet<u64>,
     /// The entries that some state machine has applied, which are therefore commands.
     pub(crate) applied_indexes: BTreeSet<u64>,
@@ -115,9 +115,9 @@ impl ClusterKnowledge {
         }
         if let (ObservedEvent::Sent(message), true) = (event, self.is_complete) {
             self.record_sent(message);
-            if message.rpc == ObservedRpc::Other && self.line.may_rename_rpc {
-                self.unknown_routes.insert(digest((&message.from, &message.to)));
-            }
+        }
+        if let Some(message) = self.unknown_message(event) {
+            self.unknown_routes.insert(digest((&message.from, &message.to)));
         }
         if let ObservedEvent::Received(message) = event {
             if let Some(sent) = self.sent.get_mut(&discriminant(&message.rpc)) {
@@ -185,9 +185,19 @@ impl ClusterKnowledge {
         }
     }
 
-    /// Returns whether a message's sender may have logged it under another name.
-    pub(crate) fn may_be_renamed(&self, message: &ObservedMessage) -> bool {
-        self.unknown_routes.contains(&digest((&message.from, &message.to)))
+    /// Returns the current line's message, if it may be any RPC under another name.
+    pub(crate) fn unknown_message<'a>(
+        &self,
+        event: &'a ObservedEvent,
+    ) -> Option<&'a ObservedMessage> {
+        event
+            .message()
+            .filter(|message| message.rpc == ObservedRpc::Other && self.line.may_rename_rpc)
+    }
+
+    /// Returns whether such a message has gone from one server to another.
+    pub(crate) fn has_unknown_message(&self, from: &str, to: &str) -> bool {
+        self.unknown_routes.contains(&digest((from, to)))
     }
 
     /// Records that a message was sent, so that receiving it later is not a violation.

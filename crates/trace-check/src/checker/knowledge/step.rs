@@ -300,12 +300,12 @@ impl CheckedStep<'_> {
         }
     }
 
-    /// Returns whether the line may be about any RPC, because its message is unusable or of an unknown type.
-    pub(crate) fn hides_rpc(&self) -> bool {
-        let line = &self.cluster.line;
-        let is_unknown = |message: &ObservedMessage| message.rpc == ObservedRpc::Other;
-        line.has_unusable_message()
-            || line.may_rename_rpc && self.event.message().is_some_and(is_unknown)
+    /// Returns whether the server may have received a request that changes its log.
+    pub(crate) fn may_receive_request(&self) -> bool {
+        let cluster = self.cluster;
+        let is_request =
+            self.leader_request().is_some() || cluster.unknown_message(self.event).is_some();
+        is_request && self.received().is_some() || cluster.line.has_unusable_message()
     }
 
     /// Returns whether it is unknown who votes, because `members` may have changed in a gap.
