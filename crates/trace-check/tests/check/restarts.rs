@@ -204,3 +204,13 @@ fn a_recognized_system_gets_no_warning() {
         assert_eq!(warnings(&run), Vec::<&TraceWarning>::new(), "{trace}");
     }
 }
+
+#[test]
+fn a_restart_with_the_log_of_the_previous_line_gets_no_warning() {
+    let trace = r#"{"server":1,"event":"restart","term":3,"log":[1,1,3,3]}
+        {"server":1,"event":"state","term":4,"log":[1,4]}
+        {"server":1,"event":"restart","term":4,"log":[1,4]}"#;
+    let warnings = |trace: &str| trace_check::ObservedRun::of(trace).report().warnings.len();
+    assert_eq!(warnings(trace), 0);
+    assert_eq!(warnings(&trace.replacen("[1,4]", "[1,4,4]", 1)), 1);
+}

@@ -84,8 +84,12 @@ impl Evidence {
             let catch_up = CatchUp::start(step, log);
             LoadedLog { log: log.clone(), term, position, acknowledged, catch_up }
         });
+        // If the server has shown its log in a later term, only that log can have been cut off.
+        let is_outdated =
+            |acknowledged_in| step.before.has_log_in_term && term > Some(acknowledged_in);
         let cut_off =
-            acknowledged.map(|(_, index)| index).filter(|index| *index > log.last_index());
+            acknowledged.filter(|(since, index)| *index > log.last_index() && !is_outdated(*since));
+        let cut_off = cut_off.map(|(_, index)| index);
         let unproven = unproven::missing_entry(step, log).or(presumed).or(cut_off);
         Losses { unproven, ..Losses::default() }
     }
