@@ -117,8 +117,10 @@ fn is_clearly_step(fields: &Fields) -> bool {
     let has_server = fields.json("server").is_some();
     let has_rpc = matches!(fields.get("message"), Some(Parsed::Object(rpc)) if rpc.has("type"));
     let is_from_tracer = has_rpc || has_server && !is_from_logger(fields);
+    let has_step_shape = fields.has("event") || has_rpc || fields.unknown.is_empty();
     // A synonym such as `node` is common in other output.
-    is_from_tracer && (has_server && !fields.is_synonym("server") || has_raft_state(fields))
+    let is_labeled = has_server && !fields.is_synonym("server") && has_step_shape;
+    is_from_tracer && (is_labeled || has_raft_state(fields))
 }
 
 /// Returns a bit for each of the [`COMMON_FIELDS`] that an object has.
