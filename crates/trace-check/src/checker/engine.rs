@@ -267,7 +267,7 @@ impl TraceChecker {
                 .into_iter()
                 .collect();
         }
-        self.cluster.register(server, event);
+        self.cluster.register(observation);
         if matches!(event, ObservedEvent::FreeText { .. }) {
             self.summary.has_clocks = true;
             return Vec::new();

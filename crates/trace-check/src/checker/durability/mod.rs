@@ -267,7 +267,10 @@ fn counted_commit<'a>(step: &'a CheckedStep) -> Option<CommitReport<'a>> {
     let first_commit = step.after.commit.filter(|index| is_first && is_watched(index));
     let index = step.new_leader_commit().or(first_commit)?;
     let has_all_acks = step.has_all_acks() || step.cluster.reports_acks && is_watched(&index);
-    let are_members_open = step.has_unknown_members() || step.possible_members() > 0;
+    let has_doubtful_names =
+        step.reported_members().is_none() && !step.cluster.doubtful_names.is_empty();
+    let are_members_open =
+        step.has_unknown_members() || step.possible_members() > 0 || has_doubtful_names;
     if !has_all_acks && step.reported_members().is_none() || are_members_open {
         return None;
     }

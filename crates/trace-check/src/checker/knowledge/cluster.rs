@@ -9,7 +9,9 @@ use crate::checker::committed::{CommittedEntry, CommittedLog};
 use crate::format::{Applied, LineMetadata};
 use crate::model::digest::digest;
 use crate::model::location::Position;
-use crate::model::observation::{ObservedEvent, ObservedMessage, ObservedRpc, ObservedState};
+use crate::model::observation::{
+    Observation, ObservedEvent, ObservedMessage, ObservedRpc, ObservedState,
+};
 use crate::model::options::{TraceOption, TraceOptions};
 
 /// Cluster-wide knowledge, gathered from all servers.
@@ -17,6 +19,8 @@ use crate::model::options::{TraceOption, TraceOptions};
 pub(crate) struct ClusterKnowledge {
     /// The names of all servers seen so far.
     pub(crate) names: BTreeSet<String>,
+    /// Those of them whose lines have shown nothing of Raft, so that they may be other components.
+    pub(crate) doubtful_names: BTreeSet<String>,
     /// Whether lines are missing before the current one. They may be the only ones to name a server.
     pub(crate) has_gap: bool,
     /// Whether a gap or an unusable value has made the membership unknown until a line reports it again.
@@ -98,20 +102,24 @@ impl KnownRequests {
 }
 
 impl ClusterKnowledge {
-    pub(crate) fn register(&mut self, server: &str, event: &ObservedEvent) {
-        let mut add_name = |name: &str| {
+    pub(crate) fn register(&mut self, Observation { server, event, state }: &Observation) {
+        let mut add_name = |name: &str, is_certain: bool| {
             if !self.names.contains(name) {
                 self.names.insert(name.to_owned());
+                self.doubtful_names.insert(name.to_owned());
+            }
+            if is_certain {
+                self.doubtful_names.remove(name);
             }
         };
-        add_name(server);
+        add_name(server, *state != ObservedState::default() || *event == ObservedEvent::Restarted);
         // A message that Figure 2 does not define may come from a client, and a client must not
         // count as a server.
         if let Some(message) = event.message()
             && message.rpc.is_in_figure_2()
         {
-            add_name(&message.from);
-            add_name(&message.to);
+            add_name(&message.from, true);
+            add_name(&message.to, true);
         }
         if let (ObservedEvent::Sent(message), true) = (event, self.is_complete) {
             self.record_sent(message);

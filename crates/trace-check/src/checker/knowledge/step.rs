@@ -327,9 +327,12 @@ impl CheckedStep<'_> {
     /// of both configurations.
     pub(crate) fn is_majority<'a>(&self, others: impl Iterator<Item = &'a String> + Clone) -> bool {
         let agrees = |name: &&String| *name == self.server || others.clone().any(|it| it == *name);
+        let may_be_outsider = |name: &&String| {
+            self.reported_members().is_none() && self.cluster.doubtful_names.contains(*name)
+        };
         let has_majority = |members: &BTreeSet<String>| {
-            let added = self.possible_members();
-            (members.iter().filter(agrees).count() + added) * 2 > members.len() + added
+            let opposed = members.iter().filter(|name| !agrees(name) && !may_be_outsider(name));
+            members.iter().filter(agrees).count() + self.possible_members() > opposed.count()
         };
         self.has_unknown_members() || self.members().iter().all(has_majority)
     }
