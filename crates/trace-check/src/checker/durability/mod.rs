@@ -199,9 +199,7 @@ impl Durability {
         if step.cluster.line.system.is_some() {
             return;
         }
-        if let Some(report) = counted_commit(step) {
-            self.majorities.record(report);
-        }
+        record_counted_commit(&mut self.majorities, step);
         // A server that learns of a commit from a request may be far behind with its membership.
         if let Some((index, request)) = commits.requested {
             self.majorities.record_shown(
@@ -259,31 +257,38 @@ impl Durability {
     }
 }
 
-/// Returns the commit that a leader makes in this step, if its members or all its replies are known.
-fn counted_commit<'a>(step: &'a CheckedStep) -> Option<CommitReport<'a>> {
+/// Records the commit that a leader makes in this step, if its members or all its replies are known.
+fn record_counted_commit(majorities: &mut Majorities, step: &CheckedStep) -> Option<()> {
     // A leader has counted the replicas of any entry that it has appended and now shows as committed.
     let is_watched = |index: &u64| step.before.watched_after.is_some_and(|end| end < *index);
     let is_first = step.before.commit_in_term.is_none() && step.is_same_term() && step.is_leader();
     let first_commit = step.after.commit.filter(|index| is_first && is_watched(index));
     let index = step.new_leader_commit().or(first_commit)?;
     let has_all_acks = step.has_all_acks() || step.cluster.reports_acks && is_watched(&index);
-    let has_doubtful_names =
-        step.reported_members().is_none() && !step.cluster.doubtful_names.is_empty();
-    let are_members_open =
-        step.has_unknown_members() || step.possible_members() > 0 || has_doubtful_names;
-    if !has_all_acks && step.reported_members().is_none() || are_members_open {
+    if !has_all_acks && step.reported_members().is_none() || step.has_unknown_members() {
         return None;
     }
+    // A name that may not be a member's counts only if it may have acknowledged the entry.
+    let assumed;
+    let members = match step.reported_members() {
+        Some(reported) => reported,
+        None => {
+            let certain = step.cluster.names.difference(&step.cluster.doubtful_names);
+            assumed = [certain.chain(&step.before.unknown_senders).cloned().collect()];
+            &assumed[..]
+        }
+    };
     // Without `members`, the cluster may be larger, but its other servers are silent too.
     let is_silent = |name: &&String| {
         let acknowledged = step.before.match_indexes.get(*name).copied();
         has_all_acks && *name != step.server && acknowledged < Some(index)
     };
-    let mut silent: Vec<_> = step.members().iter().flatten().filter(is_silent).cloned().collect();
+    let mut silent: Vec<_> = members.iter().flatten().filter(is_silent).cloned().collect();
     silent.sort();
     silent.dedup();
     let is_unchanged =
         !step.before.last_known.members.is_empty() && !step.before.gains_members(step.after);
     let closeness = if is_unchanged { Closeness::Same } else { Closeness::Adjacent };
-    Some(CommitReport { index, by: step.server, members: step.members(), closeness, silent })
+    majorities.record(CommitReport { index, by: step.server, members, closeness, silent });
+    Some(())
 }

@@ -315,7 +315,7 @@ impl CheckedStep<'_> {
 
     /// Returns the number of senders that may be clients, or else members that support this server,
     /// because only their messages of an unknown type name them.
-    pub(crate) fn possible_members(&self) -> usize {
+    fn possible_members(&self) -> usize {
         let is_unnamed = |sender: &&String| !self.cluster.names.contains(*sender);
         match self.reported_members() {
             Some(_) => 0,
