@@ -62,6 +62,11 @@ impl ClusterCheckers {
             Some(_) => certain.skip_gap(content),
             None => proven = certain.check_line(content, at)?,
         }
+        // The two checkers know different things, so only this one may reject the repetition.
+        if content.metadata.may_be_copy && !proven.is_empty() {
+            self.start_afresh(content, TraceReason::new(key!("trace-line-repeated")));
+            return Ok(Default::default());
+        }
         certain.warnings.clear();
         let is_proven = |rule| proven.iter().any(|(_, violation)| violation.rule.name == rule);
         let unproven = found.iter().filter(|(_, violation)| !is_proven(violation.rule.name));

@@ -27,7 +27,7 @@ pub(super) struct Place {
     pub(super) overlaps: bool,
     /// Whether an earlier line has the same text and the same time.
     pub(super) is_repeated: bool,
-    /// Whether it is among repeated lines that lead up to the line before them, as an overlap does.
+    /// Whether it is among repeated lines that include the latest original one, as an overlap does.
     pub(super) may_be_copy: bool,
 }
 
@@ -116,7 +116,8 @@ impl ServerClock {
             begins_part: has_gone_back || self.place.is_behind && !is_behind,
             is_behind,
             is_repeated,
-            may_be_copy: is_repeated && line.digest == self.last_original,
+            may_be_copy: is_repeated
+                && (line.digest == self.last_original || self.place.may_be_copy),
             overlaps: is_behind && time >= self.earlier_parts_start,
         };
         self.net_advances += i64::from(time > self.previous) - i64::from(time < self.previous);

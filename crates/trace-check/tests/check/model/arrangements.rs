@@ -207,7 +207,7 @@ fn shuffle_parts(file: &[Line], dice: &mut Dice) -> Vec<Line> {
 
 #[test]
 fn no_correct_run_is_accused_however_its_parts_are_joined() {
-    for seed in seeds(0..u64::from(cases(40).cases)) {
+    for seed in seeds(0..u64::from(cases(40).cases)).chain([1_676]) {
         let (mut dice, world) = (Dice::new(!seed), World::run(seed, Storage::Background));
         let whole = lines_of(&world, Form::random(&mut dice, &world), &mut dice);
         for nth in 0..5 {
@@ -225,7 +225,7 @@ fn no_correct_run_is_accused_however_its_parts_are_joined() {
 
 #[test]
 fn no_correct_run_is_accused_wherever_its_shared_file_is_rotated() {
-    for seed in seeds(0..u64::from(cases(30).cases)) {
+    for seed in seeds(0..u64::from(cases(30).cases)).chain([2_340]) {
         let (mut dice, world) = (Dice::new(!seed), World::run(seed, Storage::Background));
         let mut lines = lines_of(&world, Form::random(&mut dice, &world), &mut dice);
         lines.truncate(300);
