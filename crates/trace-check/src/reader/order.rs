@@ -119,7 +119,8 @@ pub(super) fn fill_in_terms(events: &mut [TimedEvent]) {
 /// Marks the lines with which a restart begins. etcd and raft-rs log "became follower" with the term
 /// that they have loaded, and only then the restart itself.
 pub(super) fn mark_restarts(events: &mut [TimedEvent]) {
-    // For each server whose next line is a restart, that line's index.
+    // For each server whose next line is a restart, that line's index. Once the line before it is marked,
+    // also that line's digest, because an overlap may repeat it.
     let mut restarts = BTreeMap::new();
     for nth in (0..events.len()).rev() {
         let content = &events[nth].line.1;
@@ -128,17 +129,19 @@ pub(super) fn mark_restarts(events: &mut [TimedEvent]) {
         let LineMetadata { test, omissions, group, .. } = content.metadata.clone();
         let (server, term) = ((test, omissions, group, step.server.clone()), step.state.term);
         if step.event == ObservedEvent::Restarted {
-            restarts.insert(server, nth);
-        } else if let Some(restart) = restarts.remove(&server)
+            restarts.insert(server, (nth, None));
+        } else if let Some((restart, marked)) = restarts.remove(&server)
+            && marked.is_none_or(|marked| marked == events[nth].digest())
             && step.state.role == Some(ObservedRole::Follower)
         {
             let loaded = &mut events[restart].line.1.observations[0].state.term;
             *loaded = loaded.or(term);
             let is_loaded = *loaded == term;
+            let digest = events[nth].digest();
             let metadata = &mut events[nth].line.1.metadata;
             metadata.precedes_restart = is_loaded;
-            if is_loaded && metadata.may_be_copy {
-                restarts.insert(server, restart);
+            if is_loaded {
+                restarts.insert(server, (restart, (!metadata.may_be_copy).then_some(digest)));
             }
         }
     }

@@ -90,3 +90,15 @@ fn a_reversed_file_keeps_its_line_numbers() {
     let (findings, _) = read(LAYOUTS[4], [4, 3, 6, 7, 8, 9], &[&[5, 4, 3, 2, 1, 0]]);
     assert!(findings.starts_with("f:5 term-never-falls"), "{findings}");
 }
+
+#[test]
+fn no_overlap_of_two_parts_splits_a_restart() {
+    let log = include_str!("../verdicts/etcd-log-crash-before-vote-written/etcd.log");
+    let lines: Vec<&str> = log.split_inclusive('\n').collect();
+    for end in 1..=lines.len() {
+        for start in 0..=end {
+            let joined = lines[..end].concat() + &lines[start..].concat();
+            assert_eq!(super::rules::violations(&joined), [], "{joined}");
+        }
+    }
+}
