@@ -74,10 +74,10 @@ impl TraceOption {
         };
         // The letters must begin a word, unlike in `HttpRequestVote`.
         let has_prefix = || {
-            name.starts_with("pre")
-                || ["Pre", "PRE", "_pre", "-pre", ".pre", " pre"]
-                    .iter()
-                    .any(|prefix| name.contains(prefix))
+            let starts_word = |(at, _)| !name[..at].ends_with(char::is_alphabetic);
+            name.contains("Pre")
+                || name.contains("PRE")
+                || name.match_indices("pre").any(starts_word)
         };
         if has("prevote") || has("pre") && has_prefix() && (has("vote") || has("candidate")) {
             Some(Self::PreVote)
