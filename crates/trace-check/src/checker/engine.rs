@@ -310,9 +310,13 @@ impl TraceChecker {
         known.timer.take_if(|_| cluster.line.has_unusable(&["newTimeout"]));
         known.enter_term(after.term, event);
         if cluster.line.sends_message {
-            // A message of Figure 2 has already named its receiver.
-            let receiver = event.message().map(|message| &message.to);
-            known.may_have_other_peers |= receiver.is_none_or(|name| !cluster.names.contains(name));
+            known.may_have_other_peers |= event.message().is_none();
+            let may_lead = after
+                .role
+                .or(known.last_known.role)
+                .is_none_or(|role| role == ObservedRole::Leader);
+            let unknown = cluster.unknown_message(event).filter(|_| may_lead);
+            known.unknown_receivers.extend(unknown.map(|message| message.to.clone()));
         } else if cluster.line.has_unusable_message() {
             // It may be the vote or the acknowledgment that makes a majority.
             (known.saw_term_start, known.watched_after) = (false, None);
@@ -321,7 +325,7 @@ impl TraceChecker {
         cluster.requests.register(event, own_answers);
         match event {
             ObservedEvent::Received(message) if cluster.unknown_message(event).is_some() => {
-                known.receive_unknown(&message.from);
+                known.receive_unknown(&message.from, after);
             }
             ObservedEvent::Received(message) => known.receive(message, after),
             ObservedEvent::Answered(_, index) => {

@@ -632,7 +632,8 @@ fn majority_commits(step: &CheckedStep) -> Option<TraceReason> {
     let commit = step.new_leader_commit().filter(|_| !step.before.gains_members(step.after))?;
     let acked = |name: &str| step.before.match_indexes.get(name).copied().unwrap_or_default();
     let peers = || step.members().iter().flatten().filter(|name| *name != step.server);
-    let has_acked = |name: &&String| !step.has_all_acks() || acked(name) >= commit;
+    let has_acked =
+        |name: &&String| !step.has_all_acks() || step.before.possibly_acknowledged(name) >= commit;
     let has_index = |name: &str| (commit..u64::MAX).contains(&acked(name));
     let may_store =
         |name: &&String| has_index(name) || step.peer_has_entry(name, commit) != Some(false);

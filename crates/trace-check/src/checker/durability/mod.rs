@@ -274,14 +274,13 @@ fn record_counted_commit(majorities: &mut Majorities, step: &CheckedStep) -> Opt
         Some(reported) => reported,
         None => {
             let certain = step.cluster.names.difference(&step.cluster.doubtful_names);
-            assumed = [certain.chain(&step.before.unknown_senders).cloned().collect()];
+            assumed = [certain.chain(step.before.unknown_senders.keys()).cloned().collect()];
             &assumed[..]
         }
     };
     // Without `members`, the cluster may be larger, but its other servers are silent too.
     let is_silent = |name: &&String| {
-        let acknowledged = step.before.match_indexes.get(*name).copied();
-        has_all_acks && *name != step.server && acknowledged < Some(index)
+        has_all_acks && *name != step.server && step.before.possibly_acknowledged(name) < index
     };
     let mut silent: Vec<_> = members.iter().flatten().filter(is_silent).cloned().collect();
     silent.sort();

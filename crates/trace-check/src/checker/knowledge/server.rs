@@ -38,9 +38,12 @@ pub(crate) struct KnownServer {
     pub(crate) commit_in_term: Option<u64>,
     /// Whether the server has reported new members since it last reported its commit index.
     has_new_members: bool,
-    /// The senders of the messages of an unknown type that it has received in its current term.
-    pub(crate) unknown_senders: BTreeSet<String>,
-    /// Whether it may have sent an RPC in its current term to a server that no other line had named.
+    /// The senders of the messages of an unknown type that it has received in its current term, each
+    /// with the highest index that those can acknowledge.
+    pub(crate) unknown_senders: BTreeMap<String, u64>,
+    /// The receivers of those that it has sent as the leader of that term.
+    pub(crate) unknown_receivers: BTreeSet<String>,
+    /// Whether it has sent a message in its current term whose receiver is unknown.
     pub(crate) may_have_other_peers: bool,
     /// Whether the trace shows the server entering its current term. If so, the trace covers all
     /// the votes and acknowledgments that the server received in that term.
@@ -102,6 +105,7 @@ impl KnownServer {
             self.votes.clear();
             self.denials.clear();
             self.unknown_senders.clear();
+            self.unknown_receivers.clear();
             self.may_have_other_peers = false;
             self.stale_votes.clear();
             self.match_indexes.clear();
@@ -142,11 +146,18 @@ impl KnownServer {
         }
     }
 
-    /// Records a message of an unknown type, which may be a vote or acknowledge any entry.
-    pub(crate) fn receive_unknown(&mut self, sender: &str) {
-        self.unknown_senders.insert(sender.to_owned());
-        self.match_indexes.insert(sender.to_owned(), u64::MAX);
+    /// Records a message of an unknown type, which may be a vote or acknowledge any entry so far.
+    pub(crate) fn receive_unknown(&mut self, sender: &str, after: &ObservedState) {
+        let last_index = after.log.as_ref().map_or(u64::MAX, |log| log.last_index());
+        let known = self.unknown_senders.entry(sender.to_owned()).or_default();
+        *known = last_index.max(*known);
         *self.replies_received.entry(sender.to_owned()).or_default() += 1;
+    }
+
+    /// Returns the highest index that a peer may have acknowledged in the current term.
+    pub(crate) fn possibly_acknowledged(&self, peer: &str) -> u64 {
+        let known = self.match_indexes.get(peer).max(self.unknown_senders.get(peer));
+        known.copied().unwrap_or_default()
     }
 
     /// Forgets the volatile state, which is everything except the term, vote and log (Figure 2).

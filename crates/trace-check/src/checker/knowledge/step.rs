@@ -183,7 +183,7 @@ impl CheckedStep<'_> {
     /// Returns whether the server becomes leader although the trace shows no majority of votes.
     pub(crate) fn lacks_votes(&self) -> bool {
         let is_elected = self.is_leader() && !self.was_leader() && self.before.saw_term_start;
-        let possible_votes = self.before.votes.iter().chain(&self.before.unknown_senders);
+        let possible_votes = self.before.votes.iter().chain(self.before.unknown_senders.keys());
         is_elected && self.cluster.reports_votes && !self.is_majority(possible_votes)
     }
 
@@ -313,13 +313,20 @@ impl CheckedStep<'_> {
         self.cluster.has_lost_members && self.reported_members().is_none()
     }
 
-    /// Returns the number of senders that may be clients, or else members that support this server,
-    /// because only their messages of an unknown type name them.
+    /// Returns the number of peers that may be clients, or else members that support this server,
+    /// because only messages of an unknown type name them.
     fn possible_members(&self) -> usize {
-        let is_unnamed = |sender: &&String| !self.cluster.names.contains(*sender);
+        let KnownServer { unknown_senders, unknown_receivers, .. } = self.before;
+        // If the replies are logged, a receiver that has sent none supports nothing.
+        let may_support = |receiver: &&String| {
+            !self.cluster.reports_acks
+                && self.was_leader()
+                && !unknown_senders.contains_key(*receiver)
+        };
+        let peers = unknown_senders.keys().chain(unknown_receivers.iter().filter(may_support));
         match self.reported_members() {
             Some(_) => 0,
-            None => self.before.unknown_senders.iter().filter(is_unnamed).count(),
+            None => peers.filter(|peer| !self.cluster.names.contains(*peer)).count(),
         }
     }
 
