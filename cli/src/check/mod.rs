@@ -8,7 +8,7 @@ mod summary;
 use std::io::Write;
 use std::process::ExitCode;
 
-use anyhow::{Result, anyhow, bail};
+use anyhow::{Context, Result, anyhow, bail};
 use serde_json::{Value, json};
 use text::Texts;
 use trace_check::{
@@ -21,6 +21,8 @@ use self::interrupt::Interrupt;
 use self::summary::{Summary, Verdict, run_suffix};
 use crate::input::{is_stdin, open, reject_saved_run};
 use crate::output::{Format, IgnoreBrokenPipe, print_diagnostic, print_error, stdout};
+
+const WRITE_FAILED: &str = "cannot write the result";
 
 const PATTERNS_HINT: &str = "\
 To read it, write a pattern file with an event and a regular expression on each line:
@@ -81,7 +83,7 @@ fn check(arguments: &CheckArguments, interrupt: &Interrupt) -> Result<ExitCode> 
             }
         }
     });
-    written?;
+    written.context(WRITE_FAILED)?;
     let summary = Summary {
         arguments,
         outcome: &outcome,
@@ -94,10 +96,9 @@ fn check(arguments: &CheckArguments, interrupt: &Interrupt) -> Result<ExitCode> 
             summary.lines().iter().for_each(|line| print_diagnostic(format_args!("{line}")))
         }
         Format::Json if arguments.no_summary => {}
-        Format::Json => writeln!(out, "{}", summary.to_json())?,
+        Format::Json => writeln!(out, "{}", summary.to_json()).context(WRITE_FAILED)?,
     }
-    write!(out, "{held_back}")?;
-    out.flush()?;
+    write!(out, "{held_back}").and_then(|()| out.flush()).context(WRITE_FAILED)?;
     fail_if_unreadable(arguments, &outcome)?;
     if summary.verdict() == Verdict::Unchecked {
         return Err(explain_unchecked(arguments, &outcome));
