@@ -307,6 +307,10 @@ impl TraceChecker {
             cluster.has_lost_members = true;
             self.durability.doubt_members();
         }
+        // A `send` line may be late, so its message's term does not date an earlier line's vote.
+        if known.is_vote_undated && cluster.line.sends_message && observation.state.term.is_none() {
+            known.last_known.voted_for = None;
+        }
         known.timer.take_if(|_| cluster.line.has_unusable(&["newTimeout"]));
         known.enter_term(after.term, event);
         if cluster.line.sends_message {

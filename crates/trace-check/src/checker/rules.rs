@@ -863,7 +863,8 @@ fn message_was_sent(step: &CheckedStep) -> Option<TraceReason> {
     let sender = &known.previous_line;
     let grants = message.rpc == ObservedRpc::RequestVoteReply { granted: true };
     let has_other_vote = matches!(&sender.voted_for, Some(Some(vote)) if *vote != message.to);
-    let is_refuted = grants && has_other_vote && sender.term == message.term;
+    let is_refuted =
+        grants && has_other_vote && message.term.is_some() && sender.term == message.term;
     // The line that sends the message may precede an excerpt. Out of order, it may still follow until
     // its term has ended.
     let may_precede = known.first_term.is_none_or(|first| first > 0 && message.term <= Some(first));

@@ -36,26 +36,26 @@ pub(super) struct Evidence {
     pub(super) has_had_entries: bool,
     /// The number of gaps after which the server has shown its own term, once it has shown one.
     gaps: Option<usize>,
-    /// Whether it has had an unusable message since it last showed its term.
-    has_unusable_message: bool,
-    /// The highest term that may have begun in a gap or had an unusable message.
+    /// Whether it has had a hidden request since it last showed its term.
+    has_hidden_request: bool,
+    /// The highest term that may have begun in a gap or had a hidden request.
     pub(super) resumed_term: u64,
 }
 
 impl Evidence {
     /// Gives up on the requests of a step's term, until the server has shown its term after a gap.
-    /// The start of an excerpt is a gap too, and so is an unusable message.
+    /// The start of an excerpt is a gap too, and so is a hidden request.
     pub(super) fn resume(&mut self, gaps: usize, step: &CheckedStep) {
         if self.gaps.is_none() && step.may_be_first() {
             self.gaps = Some(0);
         }
         let term = step.term().max(step.event.message().and_then(|message| message.term));
-        self.has_unusable_message |= step.cluster.line.has_unusable_message();
-        if let Some(term) = term.filter(|_| self.gaps < Some(gaps) || self.has_unusable_message) {
+        self.has_hidden_request |= step.hides_request();
+        if let Some(term) = term.filter(|_| self.gaps < Some(gaps) || self.has_hidden_request) {
             self.resumed_term = self.resumed_term.max(term);
             // A message may be stale and a `send` line late, so only the term in another line ends the doubt.
             if step.term().is_some() && !matches!(step.event, ObservedEvent::Sent(_)) {
-                (self.gaps, self.has_unusable_message) = (Some(gaps), false);
+                (self.gaps, self.has_hidden_request) = (Some(gaps), false);
             }
             self.requests.give_up(term);
             self.snapshots.give_up(term);

@@ -231,7 +231,9 @@ impl Durability {
     /// Records what a line's message proves about its sender, and what its receiver can answer.
     fn record_message(&mut self, step: &CheckedStep) {
         let servers = &mut self.servers;
-        if let Some(term) = step.term().filter(|_| step.cluster.line.has_unusable_message()) {
+        if let Some(term) =
+            step.term().or(step.before.last_known.term).filter(|_| step.hides_request())
+        {
             // The message may be a shorter request than all the others.
             for evidence in servers.values_mut() {
                 evidence.requests.record_sent(term, Prefix::default());

@@ -45,6 +45,8 @@ pub(crate) struct KnownServer {
     pub(crate) unknown_receivers: BTreeSet<String>,
     /// Whether it has sent a message in its current term whose receiver is unknown.
     pub(crate) may_have_other_peers: bool,
+    /// Whether its known vote comes from a line without a term, and so may be of a later term.
+    pub(crate) is_vote_undated: bool,
     /// Whether the trace shows the server entering its current term. If so, the trace covers all
     /// the votes and acknowledgments that the server received in that term.
     pub(crate) saw_term_start: bool,
@@ -310,6 +312,8 @@ impl KnownServer {
 
     pub(crate) fn learn(&mut self, state: &ObservedState, is_unchanged: bool) {
         self.has_new_members = state.commit.is_none() && self.gains_members(state);
+        let is_new_vote = state.voted_for.is_some() && state.voted_for != self.last_known.voted_for;
+        self.is_vote_undated = state.term.is_none() && (is_new_vote || self.is_vote_undated);
         self.last_known.learn(state);
         self.commit_in_term = state.commit.or(self.commit_in_term);
         let commit = state.commit.unwrap_or_default();

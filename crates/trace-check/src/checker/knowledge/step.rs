@@ -300,6 +300,13 @@ impl CheckedStep<'_> {
         }
     }
 
+    /// Returns whether the line may be about a request that cannot be assigned to a term.
+    pub(crate) fn hides_request(&self) -> bool {
+        let is_undated = matches!(self.event, ObservedEvent::Sent(message) if message.term.is_none()
+            && matches!(message.rpc, ObservedRpc::AppendEntries { .. } | ObservedRpc::InstallSnapshot(_)));
+        is_undated || self.cluster.line.has_unusable_message()
+    }
+
     /// Returns whether the server may have received a request that changes its log.
     pub(crate) fn may_receive_request(&self) -> bool {
         let cluster = self.cluster;

@@ -119,6 +119,57 @@ fn no_correct_run_is_accused_whichever_messages_are_unknown() {
     assert!(accused.is_empty(), "{}", accused.join("\n"));
 }
 
+/// Removes one in `odds` of a file's optional fields.
+fn omit_fields(file: &str, odds: usize, dice: &mut Dice) -> String {
+    let required = ["server", "event", "time", "index", "message", "from", "to", "type"];
+    let settings = ["complete", "options", "members", "logFrom"];
+    let mut thin_out = |object: &mut Value| {
+        let Some(fields) = object.as_object_mut() else { return };
+        fields.retain(|name, _| {
+            required.contains(&&**name) || settings.contains(&&**name) || !dice.one_in(odds)
+        });
+    };
+    let omit = |line: &str| {
+        let mut step: Value = line.parse().expect("the line is JSON");
+        thin_out(&mut step);
+        step.get_mut("message").map(&mut thin_out);
+        format!("{step}\n")
+    };
+    file.lines().map(omit).collect()
+}
+
+#[test]
+fn no_correct_run_is_accused_whichever_fields_are_omitted() {
+    let (mut accused, mut complete_runs) = (Vec::new(), 0);
+    for seed in seeds(0..u64::from(cases(60).cases)).chain([1_499, 1_962]) {
+        let mut dice = Dice::new(!seed);
+        let storage = dice.pick(&[Storage::Synchronous, Storage::Background]);
+        let world = World::run(seed, storage);
+        let form = Form::random(&mut dice, &world);
+        let full =
+            Form { files: form.files, is_strict: form.is_strict, has_sends: true, ..Form::FULL };
+        let mut files = full.write(&world, &mut dice);
+        files[0] = files[0].replacen('{', r#"{"complete":true,"#, 1);
+        // The model has steps that a complete trace does not allow.
+        if dice.one_in(2) && verdict(&files).0 == 0 {
+            complete_runs += 1;
+        } else {
+            files = form.write(&world, &mut dice);
+        }
+        let odds = dice.pick(&[2, 5, 30]);
+        let files: Vec<_> = files.iter().map(|file| omit_fields(file, odds, &mut dice)).collect();
+        if let (1.., findings) = verdict(&files) {
+            accused.push(format!(
+                "{}: {:?}",
+                save(&format!("omitted-{seed}"), &files),
+                findings.lines().next()
+            ));
+        }
+    }
+    assert!(accused.is_empty(), "{}", accused.join("\n"));
+    assert!(complete_runs > 0 || has_fresh_seeds());
+}
+
 /// The losses that the lengths of the logs at the restarts prove.
 #[derive(Default)]
 struct Oracle {
