@@ -40,6 +40,9 @@ pub fn report_error(error: &anyhow::Error) -> ExitCode {
     ExitCode::from(ERROR_EXIT_CODE)
 }
 
+/// The context of an error in writing to standard output.
+pub const WRITE_FAILED: &str = "cannot write the result";
+
 /// A writer that ignores a broken pipe. Once the reader closes the pipe, further output is
 /// discarded.
 pub struct IgnoreBrokenPipe<W>(pub W);

@@ -16,7 +16,7 @@ use search::{
 };
 use serde_json::{Value, json};
 
-use crate::output::{Format, IgnoreBrokenPipe, print_diagnostic, stdout};
+use crate::output::{Format, IgnoreBrokenPipe, WRITE_FAILED, print_diagnostic, stdout};
 use crate::output_file::OutputFile;
 
 /// The number of states that the search generates between progress reports.
@@ -300,7 +300,7 @@ fn write(path: &Path, script: &str) -> Result<()> {
 /// Prints the result. A closed pipe is not an error.
 fn print(text: &str) -> Result<()> {
     let mut out = IgnoreBrokenPipe(stdout());
-    out.write_all(text.as_bytes()).and_then(|()| out.flush()).context("cannot write the result")
+    out.write_all(text.as_bytes()).and_then(|()| out.flush()).context(WRITE_FAILED)
 }
 
 /// Returns the result in the JSON format described in `docs/transcript-json.md`.

@@ -4,14 +4,14 @@ use std::io::{Read, Write};
 use std::path::Path;
 use std::process::ExitCode;
 
-use anyhow::{Result, bail};
+use anyhow::{Context, Result, bail};
 use serde_json::json;
 use text::Texts;
 use trace_check::{ObservedRun, ObservedStep};
 
 use super::arguments::{CheckArguments, error_in_file};
 use crate::input::{open, read_error, reject_saved_run};
-use crate::output::{Format, IgnoreBrokenPipe, print_diagnostic, stdout};
+use crate::output::{Format, IgnoreBrokenPipe, WRITE_FAILED, print_diagnostic, stdout};
 
 /// Prints the points at which a server behaves differently in the two traces.
 pub(super) fn compare(arguments: &CheckArguments, other: &Path) -> Result<ExitCode> {
@@ -42,17 +42,19 @@ pub(super) fn compare(arguments: &CheckArguments, other: &Path) -> Result<ExitCo
             Format::Text => {
                 for (path, (line, description)) in paths.iter().zip(descriptions) {
                     let line = line.map_or_default(|line| format!(":{line}"));
-                    writeln!(out, "{}{line}: {description}", path.display())?;
+                    writeln!(out, "{}{line}: {description}", path.display())
+                        .context(WRITE_FAILED)?;
                 }
             }
             Format::Json => {
                 let sides = descriptions
                     .map(|(line, description)| json!({ "line": line, "says": description }));
-                writeln!(out, "{}", json!({ "server": difference.server, "sides": sides }))?;
+                writeln!(out, "{}", json!({ "server": difference.server, "sides": sides }))
+                    .context(WRITE_FAILED)?;
             }
         }
     }
-    out.flush()?;
+    out.flush().context(WRITE_FAILED)?;
     match differences.len() {
         0 => print_diagnostic(format_args!("every server behaves the same in both traces")),
         found if found > arguments.limit => {

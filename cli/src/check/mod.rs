@@ -20,9 +20,9 @@ use self::arguments::error_in_file;
 use self::interrupt::Interrupt;
 use self::summary::{Summary, Verdict, run_suffix};
 use crate::input::{is_stdin, open, reject_saved_run};
-use crate::output::{Format, IgnoreBrokenPipe, print_diagnostic, print_error, stdout};
-
-const WRITE_FAILED: &str = "cannot write the result";
+use crate::output::{
+    Format, IgnoreBrokenPipe, WRITE_FAILED, print_diagnostic, print_error, stdout,
+};
 
 const PATTERNS_HINT: &str = "\
 To read it, write a pattern file with an event and a regular expression on each line:

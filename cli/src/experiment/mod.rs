@@ -10,7 +10,7 @@ use anyhow::{Context, Result, ensure};
 use clap::ValueEnum;
 use experiment::{CSV_HEADER, PUBLISHED, Parameter, Results, Setup};
 
-use crate::output::{IgnoreBrokenPipe, stdout};
+use crate::output::{IgnoreBrokenPipe, WRITE_FAILED, stdout};
 
 /// Crash the leader many times and measure how long the cluster is down
 ///
@@ -119,7 +119,7 @@ pub fn run(arguments: &ExperimentArguments) -> Result<ExitCode> {
         None => measure(setup, arguments)?,
     };
     let mut out = IgnoreBrokenPipe(stdout());
-    out.write_all(text.as_bytes()).and_then(|()| out.flush()).context("cannot write the result")?;
+    out.write_all(text.as_bytes()).and_then(|()| out.flush()).context(WRITE_FAILED)?;
     Ok(ExitCode::SUCCESS)
 }
 
