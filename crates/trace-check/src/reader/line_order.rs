@@ -45,6 +45,8 @@ struct RunLines {
     first_server: Option<u64>,
     previous_server: u64,
     latest_time: Option<f64>,
+    /// The sum of [`ServerClock::net_advances`] over the servers.
+    net_advances: i64,
     highest_term: Option<u64>,
     /// The times of the queued lines that no later line precedes, in ascending order.
     queued_times: VecDeque<f64>,
@@ -61,10 +63,9 @@ impl RunLines {
     /// Returns whether a server's lines may be listed newest first, so that even equal times prove no
     /// order. If its own times do not show a direction, those of the other servers count.
     fn may_run_backward(&self, name: u64) -> bool {
-        let advances =
-            |server: &ServerLines| server.clock.as_ref().map_or(0, ServerClock::net_advances);
-        match self.servers.get(&name).map_or(0, advances) {
-            0 => self.servers.values().map(advances).sum::<i64>() < 0,
+        let clock = self.servers.get(&name).and_then(|server| server.clock.as_ref());
+        match clock.map_or(0, ServerClock::net_advances) {
+            0 => self.net_advances < 0,
             own => own < 0,
         }
     }
@@ -100,7 +101,11 @@ impl RunLines {
 
         let is_restart = step.event == ObservedEvent::Restarted;
         let start = || ServerClock::starting_at(time, line.lacks_date && is_restart);
-        own.clock.get_or_insert_with(start).record(time, step, term, line)
+        let clock = own.clock.get_or_insert_with(start);
+        self.net_advances -= clock.net_advances();
+        let place = clock.record(time, step, term, line);
+        self.net_advances += clock.net_advances();
+        place
     }
 }
 

@@ -321,19 +321,18 @@ impl CheckedStep<'_> {
     }
 
     /// Returns the number of peers that may be clients, or else members that support this server,
-    /// because only messages of an unknown type name them.
-    fn possible_members(&self) -> usize {
+    /// because only messages of an unknown type name them. The count stops where they outnumber the rest.
+    pub(crate) fn possible_members(&self) -> usize {
         let KnownServer { unknown_senders, unknown_receivers, .. } = self.before;
+        let names = &self.cluster.names;
         // If the replies are logged, a receiver that has sent none supports nothing.
-        let may_support = |receiver: &&String| {
-            !self.cluster.reports_acks
-                && self.was_leader()
-                && !unknown_senders.contains_key(*receiver)
-        };
-        let peers = unknown_senders.keys().chain(unknown_receivers.iter().filter(may_support));
+        let may_support = !self.cluster.reports_acks && self.was_leader();
+        let receivers = may_support.then_some(unknown_receivers).into_iter().flatten();
+        let receivers = receivers.filter(|receiver| !unknown_senders.contains_key(*receiver));
+        let peers = unknown_senders.keys().chain(receivers);
         match self.reported_members() {
             Some(_) => 0,
-            None => peers.filter(|peer| !self.cluster.names.contains(*peer)).count(),
+            None => peers.filter(|peer| !names.contains(*peer)).take(names.len() + 1).count(),
         }
     }
 
