@@ -274,11 +274,13 @@ fn record_counted_commit(majorities: &mut Majorities, step: &CheckedStep) -> Opt
     let assumed;
     let members = match step.reported_members() {
         Some(reported) => reported,
-        // No line can rule out a majority of possible clients, and there may be thousands.
+        // These peers could be a majority by themselves, and there may be thousands.
         None if step.possible_members() > step.cluster.names.len() => return None,
         None => {
             let certain = step.cluster.names.difference(&step.cluster.doubtful_names);
-            assumed = [certain.chain(step.before.unknown_senders.keys()).cloned().collect()];
+            let senders = step.before.unknown_senders.iter();
+            let holders = senders.filter(|(_, last)| **last >= index).map(|(name, _)| name);
+            assumed = [certain.chain(holders).cloned().collect()];
             &assumed[..]
         }
     };

@@ -119,6 +119,34 @@ fn no_correct_run_is_accused_whichever_messages_are_unknown() {
     assert!(accused.is_empty(), "{}", accused.join("\n"));
 }
 
+/// Follows some of a file's steps with a request from one of `clients` to the same server.
+fn add_clients(file: &str, clients: usize, dice: &mut Dice) -> String {
+    let add = |line: &str| {
+        let mut step: Value = line.parse().expect("the line is JSON");
+        if step["role"] != "leader" || !dice.one_in(3) {
+            return format!("{line}\n");
+        }
+        (step["event"], step["message"]) = ("receive".into(), json!({ "type": "Put" }));
+        step["from"] = format!("client-{}", dice.below(clients)).into();
+        format!("{line}\n{step}\n")
+    };
+    file.lines().map(add).collect()
+}
+
+#[test]
+fn no_correct_run_is_accused_however_many_clients_it_logs() {
+    for seed in seeds(0..u64::from(cases(60).cases)) {
+        let mut dice = Dice::new(!seed);
+        let world = World::run(seed, dice.pick(&[Storage::Synchronous, Storage::Background]));
+        let (form, clients) = (Form::random(&mut dice, &world), 1 + dice.below(8));
+        let files = form.write(&world, &mut dice);
+        let files: Vec<_> =
+            files.iter().map(|file| add_clients(file, clients, &mut dice)).collect();
+        let (violations, findings) = verdict(&files);
+        assert!(violations == 0, "{}\n{findings}", save(&format!("clients-{seed}"), &files));
+    }
+}
+
 /// Removes one in `odds` of a file's optional fields.
 fn omit_fields(file: &str, odds: usize, dice: &mut Dice) -> String {
     let required = ["server", "event", "time", "index", "message", "from", "to", "type"];
