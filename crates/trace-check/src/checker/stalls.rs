@@ -276,7 +276,13 @@ impl Stalls {
             u64::MAX => step.peer_has_entry(name, index) == Some(true),
             acked => acked >= index,
         });
-        if step.is_majority(holders.map(|(name, _)| name)) {
+        // The warning states a fact, so a possible majority is not enough.
+        let has_majority = |members: &BTreeSet<String>| {
+            let peers =
+                holders.clone().filter(|(name, _)| *name != step.server && members.contains(*name));
+            2 * (peers.count() + usize::from(members.contains(step.server))) > members.len()
+        };
+        if !step.has_unknown_members() && step.members().iter().all(has_majority) {
             let since = step.cluster.position;
             self.uncommitted
                 .insert(step.server.to_owned(), Uncommitted { since, term, index, replies: 0 });

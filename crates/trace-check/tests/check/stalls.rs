@@ -104,3 +104,16 @@ fn an_election_is_a_pre_vote_only_if_the_trace_shows_it() {
     let majority = [2, 3].map(|server| line(server, "restart", without_term)).concat();
     assert_eq!(stalls(&(majority + &rounds("pre-candidate", without_term))), [""; 0]);
 }
+
+#[test]
+fn only_a_certain_majority_should_have_committed() {
+    let starts =
+        |count| (1..=count).map(|server| line(server, "state", r#""term":2"#)).collect::<String>();
+    let put = |client| {
+        line(1, "receive", &format!(r#""from":"{client}","term":2,"message":{{"type":"Put"}}"#))
+    };
+    let (clients, replies) = (put("a") + &put("b"), reply(true, 1).repeat(70));
+    assert_eq!(stalls(&(starts(3) + &clients + &replies)), ["never-committed"]);
+    assert!(stalls(&(starts(5) + &clients + &replies)).is_empty());
+    assert_eq!(stalls(&(starts(5) + "[...]\n" + &replies)), ["omitted-lines"]);
+}

@@ -274,7 +274,7 @@ fn record_counted_commit(majorities: &mut Majorities, step: &CheckedStep) -> Opt
     let assumed;
     let members = match step.reported_members() {
         Some(reported) => reported,
-        // These peers could be a majority by themselves, and there may be thousands.
+        // Looking through thousands of clients at each commit would take quadratic time.
         None if step.possible_members() > step.cluster.names.len() => return None,
         None => {
             let certain = step.cluster.names.difference(&step.cluster.doubtful_names);
