@@ -78,6 +78,8 @@ struct Uncommitted {
     since: Position,
     term: u64,
     index: u64,
+    /// The leader and the peers that had stored the entry by then.
+    holders: BTreeSet<String>,
     /// The number of acknowledgments that the leader has received since the entry became ready to
     /// commit.
     replies: usize,
@@ -265,6 +267,9 @@ impl Stalls {
                     pending.stall(step.server, MIN_ROUNDS_MID_TRACE).filter(|_| !is_committed);
                 self.uncommitted.remove(step.server);
                 self.add(stall);
+            } else if is_ack && !is_certain_majority(step, &pending.holders) {
+                // The trace has shown more members since.
+                self.uncommitted.remove(step.server);
             }
             return None;
         }
@@ -276,19 +281,29 @@ impl Stalls {
             u64::MAX => step.peer_has_entry(name, index) == Some(true),
             acked => acked >= index,
         });
-        // The warning states a fact, so a possible majority is not enough.
-        let has_majority = |members: &BTreeSet<String>| {
-            let peers =
-                holders.clone().filter(|(name, _)| *name != step.server && members.contains(*name));
-            2 * (peers.count() + usize::from(members.contains(step.server))) > members.len()
-        };
-        if !step.has_unknown_members() && step.members().iter().all(has_majority) {
-            let since = step.cluster.position;
-            self.uncommitted
-                .insert(step.server.to_owned(), Uncommitted { since, term, index, replies: 0 });
+        let holders =
+            holders.map(|(name, _)| name.clone()).chain([step.server.to_owned()]).collect();
+        if is_certain_majority(step, &holders) {
+            let pending =
+                Uncommitted { since: step.cluster.position, term, index, holders, replies: 0 };
+            self.uncommitted.insert(step.server.to_owned(), pending);
         }
         Some(())
     }
+}
+
+/// Returns whether `holders` are a majority of the leader's members. If it reports none, they are the
+/// servers that any line has shown to be members.
+fn is_certain_majority(step: &CheckedStep, holders: &BTreeSet<String>) -> bool {
+    let is_majority_of = |members: BTreeSet<&String>| {
+        2 * holders.iter().filter(|name| members.contains(name)).count() > members.len()
+    };
+    if let Some(reported) = step.reported_members() {
+        return reported.iter().all(|members| is_majority_of(members.iter().collect()));
+    }
+    let named = step.cluster.names.difference(&step.cluster.doubtful_names);
+    let listed = step.others.values().flat_map(|other| other.last_known.members.iter().flatten());
+    !step.has_unknown_members() && is_majority_of(named.chain(listed).collect())
 }
 
 impl PreVotes {

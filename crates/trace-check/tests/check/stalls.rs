@@ -116,4 +116,10 @@ fn only_a_certain_majority_should_have_committed() {
     assert_eq!(stalls(&(starts(3) + &clients + &replies)), ["never-committed"]);
     assert!(stalls(&(starts(5) + &clients + &replies)).is_empty());
     assert_eq!(stalls(&(starts(5) + "[...]\n" + &replies)), ["omitted-lines"]);
+
+    let tester = "{\"server\":\"tester\",\"event\":\"state\"}\n";
+    assert_eq!(stalls(&(starts(3) + tester + &replies)), ["never-committed"]);
+    let five = line(2, "state", r#""term":2,"members":[1,2,3,4,5]"#);
+    assert!(stalls(&(five + &replies)).is_empty());
+    assert!(stalls(&(starts(3) + &reply(true, 1).repeat(2) + &starts(5) + &replies)).is_empty());
 }
