@@ -445,7 +445,7 @@ fn traces_from_the_go_lab_expose_its_bugs() {
         next-index-never-lowered: Some(0) -:113: warning: in term 2, server 2 rejects the same prevLogIndex (1) 30 times; leader 1 does not seem to lower nextIndex [TestCatchUp]
         applied-out-of-order: Some(1) -:41: server 0 applies entry 2 before entry 1 (§5.3; lesson state-machine-safety) [TestDelayedHeartbeats]
         candidate-stays: Some(1) -:14: server 2 stays a candidate after an AppendEntries from 0, the leader of term 1 (§5.2; lesson candidate) [TestElection]
-        never-commits: Some(0) -:103: warning: a majority of the known members has stored entry 2 of term 2, but leader 1 has not committed it after 28 more acknowledgments [TestCatchUp]
+        never-commits: Some(0) -:103: warning: a majority of the members known at this line has stored entry 2 of term 2, but leader 1 has not committed it after 28 more acknowledgments [TestCatchUp]
         current-term-as-last-term: Some(1) -:7: server 0 sends lastLogTerm 1, but its log is empty (§5.4.1; lesson leader-completeness) [TestElection]
         denied-vote-resets-timer: Some(1) -:9: server 2 resets its election timer on a message from 0, which is neither its leader nor granted its vote (§5.2; lesson candidate) [TestElection]
         snapshot-term-missing: Some(1) -:201: server 0 sends lastIncludedTerm 0 for entry 2, but that entry has term 1 in its log (§7; lesson snapshots) [TestSnapshots]

@@ -267,7 +267,10 @@ impl Stalls {
                     pending.stall(step.server, MIN_ROUNDS_MID_TRACE).filter(|_| !is_committed);
                 self.uncommitted.remove(step.server);
                 self.add(stall);
-            } else if is_ack && !is_certain_majority(step, &pending.holders) {
+            } else if is_ack
+                && !step.has_unknown_members()
+                && !is_certain_majority(step, &pending.holders)
+            {
                 // The trace has shown more members since.
                 self.uncommitted.remove(step.server);
             }

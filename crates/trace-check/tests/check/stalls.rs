@@ -122,4 +122,6 @@ fn only_a_certain_majority_should_have_committed() {
     let five = line(2, "state", r#""term":2,"members":[1,2,3,4,5]"#);
     assert!(stalls(&(five + &replies)).is_empty());
     assert!(stalls(&(starts(3) + &reply(true, 1).repeat(2) + &starts(5) + &replies)).is_empty());
+    let interrupted = starts(3) + &replies + "[...]\n" + &reply(true, 1);
+    assert_eq!(stalls(&interrupted), ["never-committed", "omitted-lines"]);
 }
