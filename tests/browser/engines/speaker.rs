@@ -131,12 +131,11 @@ fn send_lesson(engine: Engine, host: &RoomHost) -> (Window, String) {
     let author = open(engine, host);
     drop_file(&author, "talk.md", LESSON);
     author.until(&format!("{APP}.page === '1'"));
-    // Looking and clicking in one script cannot overshoot the page.
-    author.until(&format!(
-        "{APP}.page === '2' || (find('button', {:?}) ?? find('button', {:?}))?.click()",
-        t!("lesson-turn"),
-        t!("lesson-step")
-    ));
+    // Yew may render a click's result late, so each click waits for the result of the one before.
+    author.click("button", t!("lesson-step"));
+    author.until("find('.lesson-steps').ariaLabel.startsWith('1')");
+    author.click("button", t!("lesson-step"));
+    author.click("button", t!("lesson-turn"));
     assert_question_shown(&author);
     author.press('u');
     author.click("[role=switch]", t!("share-moment"));
