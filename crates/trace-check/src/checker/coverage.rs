@@ -296,7 +296,7 @@ pub(super) const RESTART_LOG: Needs = needs("restart, log (2×)", |step| {
 .reading(&[(MESSAGE | TERM | LOG, always), (RPC_TERM | RPC_LOG, has_ack)]);
 pub(super) const NEXT_INDEX: Needs = needs("candidate, leader, log, nextIndex", |step| {
     let peers = step.initial_next_index().count();
-    let has_all_peers = peers == step.after.next_index.len() || !step.memberships().is_empty();
+    let has_all_peers = peers == step.after.next_index.len() || step.reported_members().is_some();
     Some(step.wins_election() && step.after.log.is_some() && peers > 0 && has_all_peers)
 })
 .at(|step| step.wins_election())

@@ -320,7 +320,7 @@ impl TraceChecker {
                 .or(known.last_known.role)
                 .is_none_or(|role| role == ObservedRole::Leader);
             let unknown = cluster.unknown_message(event).filter(|_| may_lead);
-            known.unknown_receivers.extend(unknown.map(|message| message.to.clone()));
+            known.unknown_peers.receivers.extend(unknown.map(|message| message.to.clone()));
         } else if cluster.line.has_unusable_message() {
             // It may be the vote or the acknowledgment that makes a majority.
             (known.saw_term_start, known.watched_after) = (false, None);
@@ -329,7 +329,7 @@ impl TraceChecker {
         cluster.requests.register(event, own_answers);
         match event {
             ObservedEvent::Received(message) if cluster.unknown_message(event).is_some() => {
-                known.receive_unknown(&message.from, after);
+                known.receive_unknown(&message.from);
             }
             ObservedEvent::Received(message) => known.receive(message, after),
             ObservedEvent::Answered(_, index) => {
@@ -342,6 +342,9 @@ impl TraceChecker {
                 known.possible.forget_log();
             }
             _ => {}
+        }
+        if let Some(log) = &after.log {
+            known.unknown_peers.limit_to(log.last_index());
         }
         cluster.register_snapshots(event, after);
     }

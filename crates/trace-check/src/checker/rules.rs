@@ -443,7 +443,9 @@ fn majority_elects(step: &CheckedStep) -> Option<TraceReason> {
     }
     let (votes, stale_votes) = (&step.before.votes, &step.before.stale_votes);
     let reason = match stale_votes.iter().find(|(voter, _)| !votes.contains(*voter)) {
-        Some((voter, old_term)) if step.is_majority(votes.iter().chain(stale_votes.keys())) => {
+        Some((voter, old_term))
+            if step.may_be_majority(votes.iter().chain(stale_votes.keys()), 0) =>
+        {
             let reason = TraceReason::new(key!("trace-counts-stale-vote"));
             reason.with("other", voter.as_str()).with("before", *old_term)
         }
@@ -637,7 +639,7 @@ fn majority_commits(step: &CheckedStep) -> Option<TraceReason> {
     let has_index = |name: &str| (commit..u64::MAX).contains(&acked(name));
     let may_store =
         |name: &&String| has_index(name) || step.peer_has_entry(name, commit) != Some(false);
-    if step.is_majority(peers().filter(has_acked).filter(may_store)) {
+    if step.may_be_majority(peers().filter(has_acked).filter(may_store), commit) {
         return None;
     }
     let is_known = peers().all(|name| step.peer_has_entry(name, commit).is_some());
@@ -650,7 +652,7 @@ fn majority_commits(step: &CheckedStep) -> Option<TraceReason> {
         return Some(reason.with("other", ack.from.as_str()).with("before", old_term));
     }
     let reason = match step.members() {
-        [members] if is_known && !step.is_majority(peers().filter(may_store)) => {
+        [members] if is_known && !step.may_be_majority(peers().filter(may_store), commit) => {
             let count =
                 peers().filter(may_store).count() + usize::from(members.contains(step.server));
             TraceReason::new(key!("trace-commits-minority"))

@@ -269,7 +269,7 @@ impl Stalls {
                 self.add(stall);
             } else if is_ack
                 && !step.has_unknown_members()
-                && !is_certain_majority(step, &pending.holders)
+                && !step.is_certain_majority(&pending.holders)
             {
                 // The trace has shown more members since.
                 self.uncommitted.remove(step.server);
@@ -286,27 +286,13 @@ impl Stalls {
         });
         let holders =
             holders.map(|(name, _)| name.clone()).chain([step.server.to_owned()]).collect();
-        if is_certain_majority(step, &holders) {
+        if step.is_certain_majority(&holders) {
             let pending =
                 Uncommitted { since: step.cluster.position, term, index, holders, replies: 0 };
             self.uncommitted.insert(step.server.to_owned(), pending);
         }
         Some(())
     }
-}
-
-/// Returns whether `holders` are a majority of the leader's members. If it reports none, they are the
-/// servers that any line has shown to be members.
-fn is_certain_majority(step: &CheckedStep, holders: &BTreeSet<String>) -> bool {
-    let is_majority_of = |members: BTreeSet<&String>| {
-        2 * holders.iter().filter(|name| members.contains(name)).count() > members.len()
-    };
-    if let Some(reported) = step.reported_members() {
-        return reported.iter().all(|members| is_majority_of(members.iter().collect()));
-    }
-    let named = step.cluster.names.difference(&step.cluster.doubtful_names);
-    let listed = step.others.values().flat_map(|other| other.last_known.members.iter().flatten());
-    !step.has_unknown_members() && is_majority_of(named.chain(listed).collect())
 }
 
 impl PreVotes {

@@ -94,6 +94,43 @@ proptest! {
         }
         prop_assert_eq!(violations(&text(&steps)), [], "{}", text(&steps));
     }
+
+    #[test]
+    fn clients_hide_no_violation_if_their_messages_precede_the_uncommitted_entries(
+        trace in sample::select(lab_traces()),
+        (clients, shows_log) in (1..12_usize, any::<bool>()),
+    ) {
+        let (mut mixed, mut clean) = (String::new(), String::new());
+        let mut has_replies = false;
+        for line in trace.lines() {
+            let step: Value = line.parse().expect("the line is JSON");
+            has_replies |= step["message"]["type"] == "AppendEntriesReply";
+            let is_idle = step["role"] == "leader" && step["log"].as_array().is_some_and(|log| step["commit"] == log.len());
+            mixed += &format!("{line}\n");
+            clean += &format!("{line}\n");
+            if !is_idle || !has_replies {
+                continue;
+            }
+            let mut state = step.clone();
+            state.as_object_mut().expect("a step is an object").retain(|field, _| {
+                ["time", "server", "term", "role", "votedFor", "log", "commit"].contains(&&**field)
+            });
+            state["event"] = "state".into();
+            for client in 0..clients {
+                let mut request = state.clone();
+                if !shows_log {
+                    request.as_object_mut().expect("a step is an object").remove("log");
+                }
+                clean += &format!("{request}\n");
+                (request["event"], request["message"]) = ("receive".into(), json!({ "type": "Get" }));
+                request["from"] = format!("client-{client}").into();
+                mixed += &format!("{request}\n");
+            }
+            mixed += &format!("{state}\n");
+            clean += &format!("{state}\n");
+        }
+        prop_assert_eq!(violations(&mixed), violations(&clean), "{}", mixed);
+    }
 }
 
 #[test]

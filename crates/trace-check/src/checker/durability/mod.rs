@@ -262,28 +262,14 @@ impl Durability {
 /// Records the commit that a leader makes in this step, if its members or all its replies are known.
 fn record_counted_commit(majorities: &mut Majorities, step: &CheckedStep) -> Option<()> {
     // A leader has counted the replicas of any entry that it has appended and now shows as committed.
-    let is_watched = |index: &u64| step.before.watched_after.is_some_and(|end| end < *index);
     let is_first = step.before.commit_in_term.is_none() && step.is_same_term() && step.is_leader();
-    let first_commit = step.after.commit.filter(|index| is_first && is_watched(index));
+    let first_commit = step.after.commit.filter(|index| is_first && step.before.is_watched(*index));
     let index = step.new_leader_commit().or(first_commit)?;
-    let has_all_acks = step.has_all_acks() || step.cluster.reports_acks && is_watched(&index);
-    if !has_all_acks && step.reported_members().is_none() || step.has_unknown_members() {
+    let has_all_acks = step.has_all_acks_of(index);
+    if !has_all_acks && step.reported_members().is_none() {
         return None;
     }
-    // A name that may not be a member's counts only if it may have acknowledged the entry.
-    let assumed;
-    let members = match step.reported_members() {
-        Some(reported) => reported,
-        // Looking through thousands of clients at each commit would take quadratic time.
-        None if step.possible_members() > step.cluster.names.len() => return None,
-        None => {
-            let certain = step.cluster.names.difference(&step.cluster.doubtful_names);
-            let senders = step.before.unknown_senders.iter();
-            let holders = senders.filter(|(_, last)| **last >= index).map(|(name, _)| name);
-            assumed = [certain.chain(holders).cloned().collect()];
-            &assumed[..]
-        }
-    };
+    let members = &step.favorable_members(step.unknown_holders(index))?;
     // Without `members`, the cluster may be larger, but its other servers are silent too.
     let is_silent = |name: &&String| {
         has_all_acks && *name != step.server && step.before.possibly_acknowledged(name) < index

@@ -20,7 +20,7 @@ pub(crate) struct ClusterKnowledge {
     /// The names of all servers seen so far.
     pub(crate) names: BTreeSet<String>,
     /// Those of them whose lines have shown nothing of Raft, so that they may be other components.
-    pub(crate) doubtful_names: BTreeSet<String>,
+    doubtful_names: BTreeSet<String>,
     /// Whether lines are missing before the current one. They may be the only ones to name a server.
     pub(crate) has_gap: bool,
     /// Whether a gap or an unusable value has made the membership unknown until a line reports it again.
@@ -135,6 +135,16 @@ impl ClusterKnowledge {
             self.reports_votes |= matches!(message.rpc, ObservedRpc::RequestVoteReply { .. });
             self.reports_acks |= matches!(message.rpc, ObservedRpc::AppendEntriesReply { .. });
         }
+    }
+
+    /// Returns whether a line has shown that `name` is a Raft server.
+    pub(crate) fn is_certain(&self, name: &str) -> bool {
+        self.names.contains(name) && !self.doubtful_names.contains(name)
+    }
+
+    /// Returns all such names.
+    pub(crate) fn certain_names(&self) -> impl Iterator<Item = &String> {
+        self.names.difference(&self.doubtful_names)
     }
 
     /// Records how the implementation handles snapshots, as far as this step shows it.

@@ -3,10 +3,12 @@
 
 mod change;
 mod cluster;
+mod members;
 mod sent;
 mod server;
 mod step;
 pub(super) mod timer;
+mod unknown_peers;
 
 pub(crate) use self::change::LogChange;
 pub(crate) use self::cluster::{ClusterKnowledge, newly_committed};

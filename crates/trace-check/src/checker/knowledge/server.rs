@@ -4,6 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
 
 use super::timer::Timer;
+use super::unknown_peers::UnknownPeers;
 use crate::checker::applied::AppliedEntries;
 use crate::checker::states::PossibleStates;
 use crate::format::{Applied, LineMetadata};
@@ -38,11 +39,7 @@ pub(crate) struct KnownServer {
     pub(crate) commit_in_term: Option<u64>,
     /// Whether the server has reported new members since it last reported its commit index.
     has_new_members: bool,
-    /// The senders of the messages of an unknown type that it has received in its current term, each
-    /// with the highest index that those can acknowledge.
-    pub(crate) unknown_senders: BTreeMap<String, u64>,
-    /// The receivers of those that it has sent as the leader of that term.
-    pub(crate) unknown_receivers: BTreeSet<String>,
+    pub(crate) unknown_peers: UnknownPeers,
     /// Whether it has sent a message in its current term whose receiver is unknown.
     pub(crate) may_have_other_peers: bool,
     /// Whether its known vote comes from a line without a term, and so may be of a later term.
@@ -106,8 +103,7 @@ impl KnownServer {
                 self.previous_line.term.is_some() && self.previous_line.term < term;
             self.votes.clear();
             self.denials.clear();
-            self.unknown_senders.clear();
-            self.unknown_receivers.clear();
+            self.unknown_peers = UnknownPeers::default();
             self.may_have_other_peers = false;
             self.stale_votes.clear();
             self.match_indexes.clear();
@@ -149,17 +145,20 @@ impl KnownServer {
     }
 
     /// Records a message of an unknown type, which may be a vote or acknowledge any entry so far.
-    pub(crate) fn receive_unknown(&mut self, sender: &str, after: &ObservedState) {
-        let last_index = after.log.as_ref().map_or(u64::MAX, |log| log.last_index());
-        let known = self.unknown_senders.entry(sender.to_owned()).or_default();
-        *known = last_index.max(*known);
+    pub(crate) fn receive_unknown(&mut self, sender: &str) {
+        self.unknown_peers.receive(sender);
         *self.replies_received.entry(sender.to_owned()).or_default() += 1;
     }
 
     /// Returns the highest index that a peer may have acknowledged in the current term.
     pub(crate) fn possibly_acknowledged(&self, peer: &str) -> u64 {
-        let known = self.match_indexes.get(peer).max(self.unknown_senders.get(peer));
+        let known = self.match_indexes.get(peer).max(self.unknown_peers.last_index(peer));
         known.copied().unwrap_or_default()
+    }
+
+    /// Returns whether no message is missing since the server appended entry `index` in this term.
+    pub(crate) fn is_watched(&self, index: u64) -> bool {
+        self.watched_after.is_some_and(|end| end < index)
     }
 
     /// Forgets the volatile state, which is everything except the term, vote and log (Figure 2).
@@ -170,7 +169,7 @@ impl KnownServer {
         self.previous_line.clear_volatile();
         self.timer = None;
         self.votes.clear();
-        self.unknown_senders.clear();
+        self.unknown_peers = UnknownPeers::default();
         self.match_indexes.clear();
     }
 

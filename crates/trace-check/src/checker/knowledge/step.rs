@@ -1,6 +1,6 @@
 //! One event at one server, as the rules see it.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
 
 use super::{ClusterKnowledge, KnownServer, LogChange};
 use crate::format::Applied;
@@ -183,8 +183,8 @@ impl CheckedStep<'_> {
     /// Returns whether the server becomes leader although the trace shows no majority of votes.
     pub(crate) fn lacks_votes(&self) -> bool {
         let is_elected = self.is_leader() && !self.was_leader() && self.before.saw_term_start;
-        let possible_votes = self.before.votes.iter().chain(self.before.unknown_senders.keys());
-        is_elected && self.cluster.reports_votes && !self.is_majority(possible_votes)
+        let possible_votes = self.before.votes.iter().chain(self.before.unknown_peers.senders(0));
+        is_elected && self.cluster.reports_votes && !self.may_be_majority(possible_votes, 0)
     }
 
     /// Returns whether the votes that are missing from an application log could make a majority.
@@ -192,7 +192,7 @@ impl CheckedStep<'_> {
     pub(crate) fn may_have_unlogged_votes(&self) -> bool {
         let possible =
             self.members().iter().flatten().filter(|it| !self.before.denials.contains(*it));
-        self.cluster.line.system.is_some() && self.is_majority(possible)
+        self.cluster.line.system.is_some() && self.may_be_majority(possible, 0)
     }
 
     /// Returns the leader of the step's term, if the line shows it.
@@ -203,6 +203,11 @@ impl CheckedStep<'_> {
     /// Returns whether the trace has every acknowledgment that this leader received in its term.
     pub(crate) fn has_all_acks(&self) -> bool {
         self.cluster.reports_acks && self.before.saw_term_start
+    }
+
+    /// Returns whether the trace has every acknowledgment of one entry that this leader received.
+    pub(crate) fn has_all_acks_of(&self, index: u64) -> bool {
+        self.has_all_acks() || self.cluster.reports_acks && self.before.is_watched(index)
     }
 
     /// Returns whether the follower has logged a matching request for every reply that it sent and
@@ -222,7 +227,7 @@ impl CheckedStep<'_> {
     pub(crate) fn peer_has_entry(&self, peer: &str, index: u64) -> Option<bool> {
         let cluster = self.cluster;
         // A server that stored the entry before an excerpt or in a gap may have no line.
-        let is_watched = self.before.watched_after.is_some_and(|end| end < index);
+        let is_watched = self.before.is_watched(index);
         let is_whole = self.before.saw_term_start && !cluster.has_gap;
         // If the replies are logged, they name every server that counts.
         let names_peers = cluster.reports_acks || !self.before.may_have_other_peers;
@@ -245,17 +250,6 @@ impl CheckedStep<'_> {
         }
     }
 
-    /// Returns the voting servers: one set, or two during joint consensus. If the trace reports no
-    /// membership, every server named so far counts as a voter.
-    pub(crate) fn members(&self) -> &[BTreeSet<String>] {
-        self.reported_members().unwrap_or(std::slice::from_ref(&self.cluster.names))
-    }
-
-    pub(crate) fn reported_members(&self) -> Option<&[BTreeSet<String>]> {
-        let reports = [&self.after.members[..], &self.before.last_known.members[..]];
-        reports.into_iter().find(|members| !members.is_empty())
-    }
-
     /// Returns whether the server went from candidate to leader within one term.
     pub(crate) fn wins_election(&self) -> bool {
         self.is_leader()
@@ -266,7 +260,8 @@ impl CheckedStep<'_> {
     /// Returns a new leader's `nextIndex` for each peer. A key or a position that is not among the
     /// `members` is unused. Without them, a position needs a server of that number, and a server 0.
     pub(crate) fn initial_next_index(&self) -> impl Iterator<Item = &(String, u64)> {
-        let (names, memberships) = (&self.cluster.names, self.memberships());
+        let (names, memberships) =
+            (&self.cluster.names, self.reported_members().unwrap_or_default());
         let is_member = |name: &str| memberships.iter().any(|members| members.contains(name));
         let is_array = self.cluster.line.has_next_index_array;
         let is_readable = !is_array || is_member("0") || names.contains("0");
@@ -275,22 +270,6 @@ impl CheckedStep<'_> {
             _ => is_member(name),
         };
         self.after.next_index.iter().filter(move |(peer, _)| is_readable && is_peer(peer))
-    }
-
-    /// Returns the `members` that the server has reported last, if any.
-    pub(crate) fn memberships(&self) -> &[BTreeSet<String>] {
-        if self.after.members.is_empty() {
-            &self.before.last_known.members
-        } else {
-            &self.after.members
-        }
-    }
-
-    /// Returns whether the server is missing from the membership reported before or after the step.
-    pub(crate) fn is_non_member(&self) -> bool {
-        [&self.before.last_known.members, &self.after.members]
-            .iter()
-            .any(|sets| !sets.is_empty() && !sets.iter().any(|set| set.contains(self.server)))
     }
 
     pub(crate) fn received(&self) -> Option<&ObservedMessage> {
@@ -313,40 +292,5 @@ impl CheckedStep<'_> {
         let is_request =
             self.leader_request().is_some() || cluster.unknown_message(self.event).is_some();
         is_request && self.received().is_some() || cluster.line.has_unusable_message()
-    }
-
-    /// Returns whether it is unknown who votes, because `members` may have changed in a gap.
-    pub(crate) fn has_unknown_members(&self) -> bool {
-        self.cluster.has_lost_members && self.reported_members().is_none()
-    }
-
-    /// Returns the number of peers that may be clients, or else members that support this server,
-    /// because only messages of an unknown type name them. The count stops where they outnumber the rest.
-    pub(crate) fn possible_members(&self) -> usize {
-        let KnownServer { unknown_senders, unknown_receivers, .. } = self.before;
-        let names = &self.cluster.names;
-        // If the replies are logged, a receiver that has sent none supports nothing.
-        let may_support = !self.cluster.reports_acks && self.was_leader();
-        let receivers = may_support.then_some(unknown_receivers).into_iter().flatten();
-        let receivers = receivers.filter(|receiver| !unknown_senders.contains_key(*receiver));
-        let peers = unknown_senders.keys().chain(receivers);
-        match self.reported_members() {
-            Some(_) => 0,
-            None => peers.filter(|peer| !names.contains(*peer)).take(names.len() + 1).count(),
-        }
-    }
-
-    /// Returns whether `others` and this server may form a majority. Joint consensus needs a majority
-    /// of both configurations.
-    pub(crate) fn is_majority<'a>(&self, others: impl Iterator<Item = &'a String> + Clone) -> bool {
-        let agrees = |name: &&String| *name == self.server || others.clone().any(|it| it == *name);
-        let may_be_outsider = |name: &&String| {
-            self.reported_members().is_none() && self.cluster.doubtful_names.contains(*name)
-        };
-        let has_majority = |members: &BTreeSet<String>| {
-            let opposed = members.iter().filter(|name| !agrees(name) && !may_be_outsider(name));
-            members.iter().filter(agrees).count() + self.possible_members() > opposed.count()
-        };
-        self.has_unknown_members() || self.members().iter().all(has_majority)
     }
 }
