@@ -35,7 +35,7 @@ impl CheckedStep<'_> {
 
     /// Returns the members that are most favorable to this server: the reported ones, or else the
     /// certain ones and its `supporters`. Returns `None` if the members are unknown, or as soon as
-    /// the supporters are a majority by themselves.
+    /// the supporters without a line of their own are a majority by themselves.
     pub(crate) fn favorable_members<'a>(
         &self,
         supporters: impl Iterator<Item = &'a String>,
@@ -44,10 +44,9 @@ impl CheckedStep<'_> {
             return Some(Cow::Borrowed(reported));
         }
         let mut members: BTreeSet<String> = self.cluster.certain_names().cloned().collect();
-        let certain = members.len();
         for supporter in supporters {
             members.insert(supporter.clone());
-            if members.len() > 2 * certain {
+            if members.len() > 2 * self.cluster.names.len() {
                 return None;
             }
         }
