@@ -34,8 +34,8 @@ impl CheckedStep<'_> {
     }
 
     /// Returns the members that are most favorable to this server: the reported ones, or else the
-    /// certain ones and its `supporters`. Returns `None` if the members are unknown, or as soon as
-    /// the supporters without a line of their own are a majority by themselves.
+    /// certain ones and its `supporters`. Returns `None` if the members are unknown, or if the
+    /// supporters are too many for any known server to matter.
     pub(crate) fn favorable_members<'a>(
         &self,
         supporters: impl Iterator<Item = &'a String>,
