@@ -71,7 +71,9 @@ Examples:
   raft-workshop serve --lan --address 192.168.0.7
   raft-workshop serve --port 8099 --dir dist --rooms /var/lib/raft-workshop/rooms
   raft-workshop serve --lan --port 443 --cert fullchain.pem --key privkey.pem
-  raft-workshop serve --lan --nats nats://raft:PASSWORD@10.0.0.5:4222
+  raft-workshop serve --lan --nats nats://10.0.0.5:4222
+
+The credentials for --nats come from the environment: NATS_USER and NATS_PASSWORD, or NATS_TOKEN.
 
 Exit codes: 2 if it cannot bind the port, or cannot read the web app, the certificate or the room
 store. Otherwise it runs until it is stopped. Rooms survive a restart.";

@@ -105,7 +105,16 @@ impl Host {
 
     /// Starts a host that stores its rooms in NATS.
     pub fn on_nats(urls: &str) -> Self {
-        Self::launch(TempDir::new("host"), &["--nats", urls]).expect(STARTS)
+        Self::try_on_nats(urls, &[]).expect(STARTS)
+    }
+
+    /// Works like [`Self::on_nats`] with these environment variables, but returns the process if it exits.
+    pub fn try_on_nats(urls: &str, variables: &[(&str, &str)]) -> Result<Self, Process> {
+        let mut command = Command::new(BINARY);
+        command.envs(variables.iter().copied());
+        let arguments = vec!["--nats".to_owned(), urls.to_owned()];
+        let (process, address) = try_serve(command, &arguments)?;
+        Ok(Self { process, address, arguments, dir: TempDir::new("host") })
     }
 
     fn launch(dir: TempDir, arguments: &[&str]) -> Result<Self, Process> {

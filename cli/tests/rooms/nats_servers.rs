@@ -146,7 +146,7 @@ impl Admin {
         });
     }
 
-    /// Sends the requests that `nats stream backup` does.
+    /// Sends the requests that `nats backup stream` does.
     pub fn backup(&self) -> Backup {
         let client = self.jetstream.client();
         self.runtime.block_on(async {
@@ -167,7 +167,7 @@ impl Admin {
         })
     }
 
-    /// Sends the requests that `nats stream restore --replicas` does.
+    /// Sends the requests that `nats backup restore stream --replicas` does.
     pub fn restore(&self, Backup(description, chunks): &Backup, replicas: usize) {
         let mut request = description.clone();
         request["config"]["num_replicas"] = replicas.into();
@@ -184,6 +184,12 @@ impl Admin {
             let reply = reply.expect("the server takes the chunk").payload;
             assert!(!String::from_utf8_lossy(&reply).contains("error"), "{reply:?}");
         }
+    }
+
+    /// Sends a request about the stream, such as `INFO`, and returns the reply.
+    pub fn request(&self, operation: &str, body: &Value) -> Value {
+        let reply = self.jetstream.request(format!("STREAM.{operation}.{STREAM}"), body);
+        self.runtime.block_on(reply).expect("NATS replies")
     }
 
     pub fn update(&self, change: impl FnOnce(&mut Config)) {

@@ -3,7 +3,7 @@
 
 use expect_test::expect;
 use room::{FromHost, HostError, RoomAction, ToHost};
-use serde_json::Value;
+use serde_json::{Value, json};
 
 use super::client::{Member, large_edit};
 use super::nats_servers::{Admin, Server};
@@ -17,19 +17,43 @@ const FORMAT_1: &str = include_str!("fixtures/format-1-stream.json");
 
 #[test]
 #[ignore = "needs the NATS server"]
-fn credentials_in_the_url_are_used_and_never_printed() {
-    let server = Server::start(r#"authorization { user: anna, password: "p@ss,word" }"#);
-    let host = Host::on_nats(&format!("nats://anna:p%40ss%2Cword@{}", server.address));
-    assert_eq!(host.open_room().0.submit(1, ask(1)), 1);
-    let error = startup_error(&["--nats", &format!("nats://anna:wrong@{}", server.address)]);
-    expect![[r#"
-        error: cannot connect to NATS: authorization failed; check the credentials in the --nats URL
-    "#]]
-    .assert_eq(&error);
+fn credentials_in_the_environment_or_the_url_are_used_and_never_printed() {
+    let login = [("NATS_USER", "anna"), ("NATS_PASSWORD", "p@ss,word")];
+    let cases = [
+        (r#"user: anna, password: "p@ss,word""#, &login[..], "anna:p%40ss%2Cword"),
+        ("token: secret", &[("NATS_TOKEN", "secret")], "secret"),
+    ];
+    for (authorization, variables, in_url) in cases {
+        let server = Server::start(&format!("authorization {{ {authorization} }}"));
+        let host = Host::try_on_nats(&server.url(), variables).expect("the host starts");
+        assert_eq!(host.open_room().0.submit(1, ask(1)), 1);
+        Host::on_nats(&format!("nats://{in_url}@{}", server.address)).open_room();
+        expect![[r#"
+            error: cannot connect to NATS: authorization failed; check NATS_USER and NATS_PASSWORD, or NATS_TOKEN
+        "#]]
+        .assert_eq(&startup_error(&["--nats", &format!("nats://anna:wrong@{}", server.address)]));
+    }
+}
 
-    let server = Server::start("authorization { token: secret }");
-    let host = Host::on_nats(&format!("nats://secret@{}", server.address));
-    assert_eq!(host.open_room().0.submit(1, ask(1)), 1);
+#[test]
+#[ignore = "needs the NATS server"]
+fn a_migration_keeps_the_rest_of_the_configuration() {
+    let server = Server::start("");
+    let admin = Admin::connect(&server);
+    admin.create_format_1_stream();
+    let mut config = admin.request("INFO", &json!({}))["config"].take();
+    // NATS 2.9 ignores the first two.
+    config["compression"] = "s2".into();
+    config["metadata"] = json!({"owner": "operations"});
+    config["max_msg_size"] = (1 << 20).into();
+    let mut expected = admin.request("UPDATE", &config)["config"].take();
+    Host::on_nats(&server.url());
+    let migrated = admin.request("INFO", &json!({}))["config"].take();
+    for field in ["description", "discard", "max_age", "max_bytes"] {
+        assert_ne!(expected[field], migrated[field]);
+        expected[field] = migrated[field].clone();
+    }
+    assert_eq!(migrated, expected);
 }
 
 #[test]

@@ -1,13 +1,16 @@
 //! Connects to NATS, and creates or migrates the stream.
 
+use std::env;
 use std::time::{Duration, Instant};
 
 use anyhow::{Context as _, Result, anyhow, ensure};
 use async_nats::jetstream::context::{CreateStreamError, CreateStreamErrorKind};
+use async_nats::jetstream::response::Response;
 use async_nats::jetstream::stream::{Config, DiscardPolicy, Info, Stream};
 use async_nats::jetstream::{Context, ErrorCode};
 use async_nats::{Client, ConnectErrorKind, ConnectOptions, ServerAddr};
 use percent_encoding::percent_decode_str;
+use serde_json::{Value, json};
 use tokio::time;
 
 use super::ledger::FORMAT;
@@ -50,7 +53,8 @@ const STARTUP_RETRY_DELAY: Duration = Duration::from_millis(250);
 const TOO_FEW_SERVERS: &str = "the NATS cluster has too few servers for three replicas; run either \
     one server without a cluster, or a cluster of at least three";
 
-/// Connects to one of the comma-separated URLs.
+/// Connects to one of the comma-separated URLs. Unless they have credentials, it takes them from the environment
+/// variables that the `nats` tool reads.
 pub async fn connect(urls: &str) -> Result<Client> {
     // Errors must not quote the URLs, which may contain a password.
     let servers = urls.split(',').map(|url| url.trim().parse());
@@ -59,15 +63,20 @@ pub async fn connect(urls: &str) -> Result<Client> {
     let mut options = ConnectOptions::new().name(STREAM).ping_interval(PING_INTERVAL);
     // async-nats parses credentials in a URL but does not use them.
     let decode = |text| percent_decode_str(text).decode_utf8_lossy().into_owned();
-    options = match servers.iter().find_map(|server| Some((server.username()?, server.password())))
-    {
-        Some((user, Some(password))) => options.user_and_password(decode(user), decode(password)),
-        Some((token, None)) => options.token(decode(token)),
-        None => options,
+    let variable = |name| env::var(name).ok().filter(|value| !value.is_empty());
+    let in_url = servers.iter().find_map(|server| Some((server.username()?, server.password())));
+    let credentials = match in_url {
+        Some((user, password)) => (Some(decode(user)), password.map(decode)),
+        None => (variable("NATS_USER").or(variable("NATS_TOKEN")), variable("NATS_PASSWORD")),
+    };
+    options = match credentials {
+        (Some(user), Some(password)) => options.user_and_password(user, password),
+        (Some(token), None) => options.token(token),
+        (None, _) => options,
     };
     options.connect(servers).await.map_err(|error| match error.kind() {
         ConnectErrorKind::AuthorizationViolation => anyhow!(
-            "cannot connect to NATS: authorization failed; check the credentials in the --nats URL"
+            "cannot connect to NATS: authorization failed; check NATS_USER and NATS_PASSWORD, or NATS_TOKEN"
         ),
         _ => anyhow!("cannot connect to NATS: {error}"),
     })
@@ -210,28 +219,41 @@ fn describe_open_error(error: CreateStreamError) -> anyhow::Error {
 
 /// Adds the format number and retention limits to an earlier release's stream, keeping any limits that an
 /// operator has set. The host works without these changes, so a failure is only logged.
-async fn migrate(jetstream: &Context, info: &Info) {
-    let mut config = info.config.clone();
-    if format_of(&config) == Some(FORMAT) {
+async fn migrate(jetstream: &Context, Info { config, state, .. }: &Info) {
+    if format_of(config) == Some(FORMAT) {
         return;
     }
-    config.description = Some(format!("{DESCRIPTION}{FORMAT}"));
-    config.discard = DiscardPolicy::New;
-    if config.max_age.is_zero() {
-        config.max_age = MAX_AGE;
-    }
-    let mut steps = vec![("record the format of", config.clone())];
+    let max_age = if config.max_age.is_zero() { MAX_AGE } else { config.max_age };
+    let description = format!("{DESCRIPTION}{FORMAT}");
+    let format =
+        json!({"description": description, "discard": "new", "max_age": max_age.as_nanos()});
+    let mut steps = vec![("record the format of", format)];
     if config.max_bytes <= 0 {
         // A limit below the current size would delete messages.
-        let doubled = i64::try_from(info.state.bytes.saturating_mul(2)).unwrap_or(i64::MAX);
-        config.max_bytes = MAX_BYTES.max(doubled);
-        steps.push(("limit the size of", config));
+        let doubled = i64::try_from(state.bytes.saturating_mul(2)).unwrap_or(i64::MAX);
+        steps.push(("limit the size of", json!({"max_bytes": MAX_BYTES.max(doubled)})));
     }
-    for (action, config) in steps {
-        if let Err(error) = jetstream.update_stream(config).await {
+    for (action, changes) in steps {
+        if let Err(error) = update(jetstream, &changes).await {
             print_diagnostic(format_args!(
                 "warning: cannot {action} the NATS stream {STREAM}: {error}"
             ));
         }
+    }
+}
+
+/// Changes some fields of the stream's configuration. An update replaces all of them, so it edits the server's
+/// JSON: [`Config`] would drop the fields that it does not know.
+async fn update(jetstream: &Context, changes: &Value) -> Result<()> {
+    let mut info = request(jetstream, "INFO", &json!({})).await?;
+    let config = info["config"].as_object_mut().context("the reply has no configuration")?;
+    config.extend(changes.as_object().cloned().unwrap_or_default());
+    request(jetstream, "UPDATE", &info["config"]).await.map(drop)
+}
+
+async fn request(jetstream: &Context, operation: &str, body: &Value) -> Result<Value> {
+    match jetstream.request(format!("STREAM.{operation}.{STREAM}"), body).await? {
+        Response::Ok(reply) => Ok(reply),
+        Response::Err { error } => Err(error.into()),
     }
 }
