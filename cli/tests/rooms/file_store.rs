@@ -717,7 +717,8 @@ fn the_open_vote_of_a_stored_custom_lesson_is_scored_and_its_phones_get_only_the
     let (code, token) = ("VJW8D8", "7470ca1cccf1127397b19f1c7cea12f9");
     let (phone, _) = room_and_journal(&host, code, "bfc5d8d26f3611d84b6367fad4eabba7");
     assert_eq!((phone.pages.len(), phone.lesson.get(), phone.votes().len()), (2, None, 1));
-    assert!(!format!("{phone:?}").contains("Speaker note"));
+    let texts = ["Speaker note", "S1 commits as soon as", "Only S2 has every"];
+    assert_eq!(texts.map(|text| format!("{phone:?}").contains(text)), [false, true, false]);
     let (room, _) = room_and_journal(&host, code, token);
     let source = room.lesson.get().expect("the presenter gets the source");
     let lesson = lesson::read(lesson::FROM_A_FILE, source).expect("the lesson is valid");

@@ -71,12 +71,13 @@ impl Lesson {
     }
 
     /// Returns a page for the migration of a room: the lesson's ID, the page's ID and [its content](Self::pack_page).
+    /// Earlier releases gave participants the explanation with the answer.
     #[must_use]
     pub fn page_with_ids(&self, index: usize, is_answered: bool) -> Option<(String, u64, String)> {
         Some((
             self.progress_id(),
             *self.page_ids().get(index)?,
-            self.pack_page(index, is_answered, false),
+            self.pack_page(index, is_answered, is_answered),
         ))
     }
 
