@@ -6,7 +6,7 @@ use text::key;
 
 const FORMAT: &str = "raft-workshop-progress";
 
-const VERSION: u64 = 2;
+const VERSION: u64 = 3;
 
 /// The maximum number of items in a file. Each exam that a learner has taken is one.
 const MAX_ITEMS: usize = 2_000;

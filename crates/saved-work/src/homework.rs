@@ -11,6 +11,7 @@ use crate::exam_record::ExamRecord;
 use crate::kind::{
     EXERCISES_KEY, Kind, LESSONS_KEY, PRACTICE_KEY, current_key, earlier_key, exam_key, is_homework,
 };
+use crate::practice::PracticeScores;
 use crate::{file, runs};
 
 /// The key under which earlier releases listed the completed lessons. It is only read.
@@ -145,11 +146,13 @@ impl<A: StorageArea> Homework<A> {
         self.set_attempts(LESSONS_KEY, &self.lessons().merged(records).to_text());
     }
 
-    fn set_attempts(&mut self, key: &str, text: &str) {
-        self.set(key, text);
+    /// Works like [`Self::set`] for a text that names this device.
+    fn set_attempts(&mut self, key: &str, text: &str) -> bool {
+        let is_saved = self.set(key, text);
         if self.shared.get(DEVICE_KEY).is_none() {
             self.shared.set(DEVICE_KEY, &self.random_id.to_string());
         }
+        is_saved
     }
 
     /// Returns the attempts at an exam.
@@ -184,17 +187,19 @@ impl<A: StorageArea> Homework<A> {
         self.set(EXERCISES_KEY, &self.exercises().with(name).to_text());
     }
 
-    /// Returns the practice score, at the question that any tab has turned to last.
+    /// Returns the practice score of all devices, at the question that any tab has turned to last.
     pub fn practice(&self) -> ExamScore {
-        self.text(PRACTICE_KEY).parse().unwrap_or_default()
+        PracticeScores::from_texts(&[&self.text(PRACTICE_KEY)]).total(self.device_id())
     }
 
     /// Turns to a practice question, and counts its `verdict` unless it already has one.
     pub fn save_practice(&mut self, number: u64, verdict: Option<bool>) {
-        let stored = self.practice();
-        let score = if stored.number == number { stored } else { stored.at(number) };
-        let score = verdict.map_or(score, |is_correct| score.after(is_correct));
-        self.set(PRACTICE_KEY, &score.to_string());
+        let mut scores = PracticeScores::from_texts(&[&self.text(PRACTICE_KEY)]);
+        scores.record(self.device_id(), number, verdict);
+        // A tab of an earlier release would go on from its old score, which would then count twice.
+        if self.set_attempts(PRACTICE_KEY, &scores.to_text()) {
+            earlier_key(PRACTICE_KEY).iter().for_each(|key| self.shared.remove(key));
+        }
     }
 
     /// Returns a progress file with all homework, whether it is saved or not.

@@ -1,24 +1,28 @@
 //! The keys that hold homework, and the rule by which two copies of each are merged.
 
 use app_state::Records;
-use exam::{ExamPlan, ExamScore};
+use exam::ExamPlan;
 use lesson::CompletedLessons;
 
 use crate::exam_record::ExamRecord;
+use crate::practice::PracticeScores;
 
 /// The key of the progress in all lessons.
 pub(crate) const LESSONS_KEY: &str = "raft-workshop-lesson-attempts";
 
 /// The key of the score in the exam's practice questions.
-pub(crate) const PRACTICE_KEY: &str = "raft-workshop-exam";
+pub(crate) const PRACTICE_KEY: &str = "raft-workshop-practice";
 
 /// The start of each exam's key, which continues with the exam's plan.
 const EXAM_PREFIX: &str = "raft-workshop-exam-attempts:";
 
-/// The starts of the keys under which release 0.2 kept attempts, each with today's. They are only read, because
-/// a tab that still runs that release would delete what it cannot parse.
-const RENAMED: [(&str, &str); 2] =
-    [("raft-workshop-progress", LESSONS_KEY), ("raft-workshop-exam:", EXAM_PREFIX)];
+/// The keys of earlier releases, each with today's. One that ends with a colon is the start of several. They are
+/// not written, because a tab that still runs such a release would delete what it cannot parse.
+const RENAMED: [(&str, &str); 3] = [
+    ("raft-workshop-progress", LESSONS_KEY),
+    ("raft-workshop-exam", PRACTICE_KEY),
+    ("raft-workshop-exam:", EXAM_PREFIX),
+];
 
 /// The key of the solved debugging exercises.
 pub(crate) const EXERCISES_KEY: &str = "raft-workshop-traces";
@@ -66,11 +70,7 @@ impl Kind {
         match self {
             Self::Lessons => Records::from_text(ours).merged(&Records::from_text(theirs)).to_text(),
             Self::Exam => ExamRecord::from_texts(&[ours, theirs], 0).to_text(),
-            Self::Practice => {
-                let answered =
-                    |text: &str| text.parse().ok().map(|score: ExamScore| score.answered);
-                (if answered(theirs) > answered(ours) { theirs } else { ours }).to_owned()
-            }
+            Self::Practice => PracticeScores::from_texts(&[ours, theirs]).to_text(),
             Self::Exercises => {
                 let [ours, theirs] = [ours, theirs].map(CompletedLessons::from_text);
                 ours.merged(&theirs).to_text()
@@ -90,14 +90,17 @@ pub fn is_homework(key: &str) -> bool {
 
 /// Returns the key under which this release writes what is stored under `key`.
 pub(crate) fn current_key(key: &str) -> String {
-    let renamed =
-        RENAMED.iter().find_map(|(old, new)| Some([new, key.strip_prefix(old)?].concat()));
-    renamed.unwrap_or_else(|| key.to_owned())
+    RENAMED.iter().find_map(|(old, new)| renamed(key, old, new)).unwrap_or_else(|| key.to_owned())
 }
 
-/// Returns the key that release 0.2 used instead of `key`, if it differs.
+/// Returns the key that an earlier release used instead of `key`, if it differs.
 pub(crate) fn earlier_key(key: &str) -> Option<String> {
-    RENAMED.iter().find_map(|(old, new)| Some([old, key.strip_prefix(new)?].concat()))
+    RENAMED.iter().find_map(|(old, new)| renamed(key, new, old))
+}
+
+fn renamed(key: &str, from: &str, to: &str) -> Option<String> {
+    let rest = key.strip_prefix(from).filter(|rest| rest.is_empty() || from.ends_with(':'))?;
+    Some([to, rest].concat())
 }
 
 pub(crate) fn exam_key(plan: &ExamPlan) -> String {

@@ -17,6 +17,7 @@ mod exam_record;
 mod file;
 mod homework;
 mod kind;
+mod practice;
 pub mod runs;
 pub mod talks;
 
