@@ -17,6 +17,7 @@ use gloo_events::EventListener;
 use gloo_timers::callback::Timeout;
 use layout::props::{MAX_PAGES, MAX_PLAYERS, MIN_PLAYERS, Paper, PrintJob, PropKind};
 use text::{Key, Texts, key};
+use wasm_bindgen_futures::spawn_local;
 use web_sys::{HtmlElement, HtmlSelectElement};
 use yew::prelude::*;
 
@@ -124,7 +125,7 @@ fn use_rendered_pages(pages: usize, all_at_once: bool) -> UseStateHandle<usize> 
     {
         let next = rendered.clone();
         use_effect_with((*rendered, pages), move |&(count, pages)| {
-            let more = move || next.set(count + PAGES_PER_BATCH);
+            let more = move || next.set(next.saturating_add(PAGES_PER_BATCH));
             let timeout = (count < pages).then(|| Timeout::new(0, more));
             move || drop(timeout)
         });
@@ -132,7 +133,11 @@ fn use_rendered_pages(pages: usize, all_at_once: bool) -> UseStateHandle<usize> 
     {
         let rendered = rendered.setter();
         use_effect_with((), move |()| {
-            let all = move |_: &web_sys::Event| rendered.set(usize::MAX);
+            let all = move |_: &web_sys::Event| {
+                rendered.set(usize::MAX);
+                // This runs after Yew has begun to render, and before the browser prints.
+                spawn_local(async { browser::finish_rendering() });
+            };
             let window = web_sys::window();
             let listener = window.map(|window| EventListener::new(&window, "beforeprint", all));
             move || drop(listener)

@@ -50,8 +50,19 @@ pub(crate) fn prefers_letter() -> bool {
     language.is_some_and(|language| LETTER_REGIONS.iter().any(|end| language.ends_with(end)))
 }
 
+/// Has `static/render.js` complete a render that Yew has interrupted. It must not be called during a render.
+pub(crate) fn finish_rendering() {
+    if let Some((window, event)) =
+        web_sys::window().zip(web_sys::Event::new("finishrendering").ok())
+    {
+        // This fails only for an event that is already being dispatched.
+        let _ = window.dispatch_event(&event);
+    }
+}
+
 /// Opens the browser's print dialog.
 pub fn print() {
+    finish_rendering();
     if let Some(window) = web_sys::window() {
         // If printing is unavailable, there is nothing else to do.
         let _ = window.print();

@@ -1,6 +1,6 @@
-//! Adds `static/guard.js` to the scripts of the binaries that save or send anything.
+//! Adds `static/guard.js` and `static/render.js` to the scripts of the binaries that have a user interface.
 //!
-//! The guard could not be a file of its own, because it wraps private functions of these scripts.
+//! They could not be files of their own, because they replace functions within these scripts.
 
 use std::{fs, path::Path};
 
@@ -8,7 +8,7 @@ use anyhow::{Context, Result, ensure};
 
 use crate::project;
 
-const GUARD: &str = "static/guard.js";
+const GUARDS: [&str; 2] = ["static/guard.js", "static/render.js"];
 
 /// The declarations of the functions that the guard wraps.
 const WRAPPED: [&str; 3] = [
@@ -22,10 +22,11 @@ const WRAPPED: [&str; 3] = [
 /// # Errors
 /// Fails if a file cannot be read or written, or if the script lacks a function that the guard wraps.
 pub fn append_to(path: &Path) -> Result<()> {
-    let guard = fs::read_to_string(project::root().join(GUARD)).context(GUARD)?;
+    let read = |name| fs::read_to_string(project::root().join(name)).context(name);
+    let guard = GUARDS.into_iter().map(read).collect::<Result<String>>()?;
     let add =
         || -> Result<()> { Ok(fs::write(path, with_guard(&fs::read_to_string(path)?, &guard)?)?) };
-    add().with_context(|| format!("cannot add {GUARD} to {}", path.display()))
+    add().with_context(|| format!("cannot add the guards to {}", path.display()))
 }
 
 fn with_guard(script: &str, guard: &str) -> Result<String> {
