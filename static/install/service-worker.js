@@ -5,6 +5,9 @@ const VERSION = "";
 
 const home = self.registration.scope;
 const prefix = `raft-workshop ${home} `;
+// The workers of 0.3.0 and earlier answer a room's address from their cache, whose name lacks this mark.
+const marked = `${prefix}2 `;
+const current = marked + VERSION;
 const address = (path) => new URL(path === "index.html" ? "./" : path, home).href;
 // Other programs use the same port on this computer later, and the cache must not hide them.
 const isLoopback = /^((.+\.)?localhost|127(\.\d+){3}|\[::1\])$/.test(location.hostname);
@@ -26,12 +29,28 @@ const store = async (path, hash, cache) => {
 };
 
 const install = async () => {
-  const cache = await caches.open(prefix + VERSION);
+  const cache = await caches.open(current);
   await Promise.all(Object.entries(FILES).map(([path, hash]) => store(path, hash, cache)));
+  // A waiting worker would never learn that a tab has opened a room. Open tabs keep their version.
+  if (await hasUnmarkedVersion()) await self.skipWaiting();
 };
 
 const otherVersions = async () =>
-  (await caches.keys()).filter((name) => name.startsWith(prefix) && name !== prefix + VERSION);
+  (await caches.keys()).filter((name) => name.startsWith(prefix) && name !== current);
+
+const hasUnmarkedVersion = async () => (await otherVersions()).some((name) => !name.startsWith(marked));
+
+// The link for a presenter's second device has a fragment.
+const isParticipantAddress = (url) => url.href.startsWith(home) && url.searchParams.has("room") && !url.hash;
+
+const activate = async () => {
+  // The tab of the first visit uses the cache only once it has been claimed.
+  await clients.claim();
+  const outdated = (await hasUnmarkedVersion()) ? await clients.matchAll() : [];
+  // A navigation waits for the activation, so it is not awaited.
+  for (const tab of outdated) if (isParticipantAddress(new URL(tab.url))) tab.navigate(tab.url).catch(() => {});
+  await deleteOtherVersions();
+};
 
 // A tab loads some files on demand, so the other versions stay for as long as any earlier tab is open.
 const deleteOtherVersions = async (newTab) => {
@@ -42,11 +61,13 @@ const deleteOtherVersions = async (newTab) => {
 };
 
 const respond = async (request, path) => {
-  if (isLoopback && !/-[0-9a-f]{12,16}[._]/.test(path)) {
+  // Only the host's current page is sure to speak the host's protocol.
+  const isRoom = new URL(request.url).searchParams.has("room");
+  if (isRoom || (isLoopback && !/-[0-9a-f]{12,16}[._]/.test(path))) {
     const response = await fetch(request).catch(() => null);
-    if (response) return response;
+    if (response && response.status < 500) return response;
   }
-  for (const cacheName of [prefix + VERSION, ...(await otherVersions())]) {
+  for (const cacheName of [current, ...(await otherVersions())]) {
     const cached = await caches.match(address(path), { cacheName });
     if (cached) return cached;
   }
@@ -54,8 +75,7 @@ const respond = async (request, path) => {
 };
 
 addEventListener("install", (event) => event.waitUntil(install()));
-// The tab of the first visit uses the cache only once it has been claimed.
-addEventListener("activate", (event) => event.waitUntil(Promise.all([clients.claim(), deleteOtherVersions()])));
+addEventListener("activate", (event) => event.waitUntil(activate()));
 addEventListener("fetch", (event) => {
   const url = new URL(event.request.url);
   if (event.request.method !== "GET" || !url.href.startsWith(home)) return;
