@@ -4,10 +4,10 @@
 use app_state::sync::Activity;
 use app_state::{AppState, Forward, Panel, UiAction};
 use room::Client;
+use saved_work::rooms;
 use text::key;
 use yew::prelude::*;
 
-use super::confirm::ConfirmedButton;
 use super::controller::{RoomRole, RoomState};
 use super::game_labels::{group_status, groups_done, title};
 use super::labels::{group_name, group_waiting_text};
@@ -16,6 +16,7 @@ use crate::lesson::ForwardButton;
 use crate::ui::button::Button;
 use crate::ui::icon::Icon;
 use crate::ui::shared::{Shared, use_shared};
+use crate::ui::storage::Area;
 
 /// The maximum number of groups that the badge reports on.
 const MAX_LINES: usize = 2;
@@ -27,8 +28,8 @@ pub struct RoomBadgeProps {
     pub state: AppState,
 }
 
-/// Renders the badge if this browser tab is presenting a room. Otherwise, if another tab has
-/// presented a room, renders an offer to resume it or to open its results.
+/// Renders the badge if this browser tab is presenting a room. Otherwise, if the browser's latest
+/// room has not ended, renders an offer to resume it.
 #[component]
 pub fn RoomBadge(props: &RoomBadgeProps) -> Html {
     let shared = use_shared();
@@ -37,12 +38,7 @@ pub fn RoomBadge(props: &RoomBadgeProps) -> Html {
         return html! {};
     }
     let Some(client) = room.client().filter(|_| room.role() == Some(RoomRole::Presenter)) else {
-        let offer = match &room.stored_results()[..] {
-            _ if room.resumable().is_some() => html! { <Resume /> },
-            [code] if !props.state.lessons().is_open() => results_button(&shared, &room, code),
-            _ => return html! {},
-        };
-        return html! { <div class="room-badge">{ offer }</div> };
+        return offer(&shared, &room).unwrap_or_default();
     };
     let name = match room.is_over() {
         true => shared.texts.get(key!("room-results")),
@@ -55,6 +51,7 @@ pub fn RoomBadge(props: &RoomBadgeProps) -> Html {
         <div class="room-badge">
             <Button {name} onclick={shared.callback(UiAction::Open(Panel::Room))} />
             if let Some(forward) = after_replay { <ForwardButton {forward} /> }
+            if room.has_unsaved_results() { <p role="alert">{ shared.text(key!("room-badge-unsaved")) }</p> }
             if !room.is_over() {
                 { for lines(&shared, &room, &client).into_iter().map(|line| html! { <p>{ line }</p> }) }
             }
@@ -79,9 +76,8 @@ fn lines(shared: &Shared, room: &RoomState, client: &Client) -> Vec<String> {
     if let Some(activity) = activity_name(shared, room).filter(|_| room.watched().is_none()) {
         lines = vec![shared.texts.with(key!("room-on-phones"), &[("activity", activity.into())])];
     }
-    let offline =
-        client.room().participants.keys().filter(|id| !client.connected().contains(id)).count();
-    if offline > 0 {
+    let offline = client.offline().count();
+    if offline > 0 && client.is_connected() {
         lines.push(shared.texts.with(key!("room-offline-count"), &[("count", offline.into())]));
     }
     lines
@@ -119,45 +115,38 @@ pub fn room_status(shared: &Shared, room: &RoomState) -> Option<String> {
         }
     };
     let code = texts.with(key!("room-badge"), &[("code", client.code().into())]);
-    let warning = room.warning().map(|key| texts.get(key));
+    let unsaved = room.has_unsaved_results().then(|| key!("room-badge-unsaved"));
+    let warning = room.warning().or(unsaved).map(|key| texts.get(key));
     let parts = [Some(code), activity_name(shared, room), Some(progress), warning];
     Some(parts.into_iter().flatten().collect::<Vec<_>>().join(" · "))
 }
 
-/// Renders the button that opens the stored results of a room that has ended.
-pub(super) fn results_button(shared: &Shared, room: &RoomState, code: &str) -> Html {
-    let name = shared.texts.with(key!("room-results-of"), &[("code", code.into())]);
-    let (shared, room, code) = (shared.clone(), room.clone(), code.to_owned());
-    let onclick = Callback::from(move |_: MouseEvent| {
-        room.open_results(&code);
-        shared.dispatch(UiAction::Open(Panel::Room));
-    });
-    html! { <Button {name} {onclick} /> }
-}
-
-/// Renders an offer to resume a room that another tab of this browser has presented.
-#[component]
-pub(super) fn Resume() -> Html {
-    let shared = use_shared();
-    let room = use_context::<RoomState>().unwrap_or_default();
-    let Some(code) = room.resumable() else {
-        return html! {};
-    };
-    let onresume = {
-        let (shared, room) = (shared.clone(), room.clone());
+fn offer(shared: &Shared, room: &RoomState) -> Option<Html> {
+    let presented = room.presented();
+    let latest =
+        presented.first().filter(|saved| !saved.is_dismissed && saved.presenter().is_some())?;
+    let dismiss = {
+        let (room, code) = (room.clone(), latest.code.clone());
         Callback::from(move |_: MouseEvent| {
-            shared.dispatch(UiAction::Close);
-            room.resume();
+            rooms::dismiss(&Area::Shared, &code);
+            room.list_presented();
         })
     };
-    let onconfirm = Callback::from(move |()| room.forget_resumable());
-    let code = [("code", code.into())];
-    html! {
-        <div class="panel-row">
-            <Button class="main" name={shared.texts.with(key!("room-resume"), &code)} onclick={onresume} />
-            <ConfirmedButton name={shared.text(key!("room-resume-dismiss"))} icon={Icon::Cross}
-                question={shared.texts.with(key!("room-forget-question"), &code)}
-                action={shared.text(key!("room-forget-confirm"))} {onconfirm} />
+    Some(html! {
+        <div class="room-badge">
+            { resume_button(shared, room, &latest.code) }
+            <Button name={shared.text(key!("room-resume-dismiss"))} icon={Icon::Cross} compact=true onclick={dismiss} />
         </div>
-    }
+    })
+}
+
+/// Renders the button that resumes a saved room.
+pub(super) fn resume_button(shared: &Shared, room: &RoomState, code: &str) -> Html {
+    let name = shared.texts.with(key!("room-resume"), &[("code", code.into())]);
+    let (shared, room, code) = (shared.clone(), room.clone(), code.to_owned());
+    let onclick = Callback::from(move |_: MouseEvent| {
+        shared.dispatch(UiAction::Close);
+        room.resume(&code);
+    });
+    html! { <Button class="main" {name} {onclick} /> }
 }

@@ -6,7 +6,7 @@ use std::rc::Rc;
 
 use gloo_events::EventListener;
 use gloo_timers::callback::{Interval, Timeout};
-use room::{Outage, ToHost, Watchdog};
+use room::{Outage, SteadyClock, ToHost, Watchdog};
 use text::{Key, key};
 use wasm_bindgen::JsCast;
 use web_sys::{Event, MessageEvent, Url, WebSocket};
@@ -168,9 +168,12 @@ fn close_code(event: &Event) -> Option<u16> {
     Some(js_sys::Reflect::get(event, &"code".into()).ok()?.as_f64()? as u16)
 }
 
-/// Returns the wall-clock time in milliseconds.
+/// Returns the time in milliseconds by the page's [`SteadyClock`].
 pub(super) fn now_ms() -> u64 {
-    js_sys::Date::now() as u64
+    thread_local!(static CLOCK: RefCell<SteadyClock> = RefCell::default());
+    let performance = web_sys::window().and_then(|window| window.performance());
+    let monotonic_ms = performance.map_or(0.0, |performance| performance.now());
+    CLOCK.with_borrow_mut(|clock| clock.read(monotonic_ms as u64, js_sys::Date::now() as u64))
 }
 
 /// Returns the URL of the host's WebSocket, or `None` if the page was opened from a file.

@@ -9,25 +9,22 @@ use app_state::{AppState, RoomStep};
 use cluster::Cluster;
 use gloo_events::EventListener;
 use gloo_timers::callback::Interval;
-use lesson::Lesson;
 use role_play::{RolePlay, Round};
-use room::{Client, HostError, LessonPage, RoomAction, RoomRejection, RoomSeat};
+use room::{Client, HostError, RoomAction, RoomRejection, RoomSeat};
+use saved_work::rooms::{self, SavedRoom};
 use text::{Key, key};
 use wasm_bindgen_futures::spawn_local;
 use yew::prelude::*;
 
 use super::connection::{ConnectionEvent, now_ms};
-use super::ended;
 use super::labels::name_by_id;
-use super::membership::{
-    ROOM_PARAM, discard_form, forget_presenter, stored_presenter, take_offered_membership,
-    withdraw_offer,
-};
-use super::tab::{Tab, random_token};
+use super::membership::{ROOM_PARAM, discard_form, take_offered_membership, withdraw_offer};
+use super::tab::{Tab, final_results, forget_member, random_token};
 use super::watch::Watch;
-use crate::lesson::{Library, custom};
 use crate::ui::browser::set_query_param;
+use crate::ui::close_warning::use_close_warning;
 use crate::ui::shared::Shared;
+use crate::ui::storage::Area;
 
 /// How often to synchronize the app state with the room, in milliseconds. We have to poll because
 /// simulation clocks advance and time limits for answers expire without triggering any event.
@@ -218,24 +215,14 @@ impl RoomState {
         self.role() == Some(RoomRole::Presenter) && !self.is_over()
     }
 
-    /// Returns whether the room has ended, so that only its results remain.
+    /// Returns whether only the room's results remain.
     pub(super) fn is_over(&self) -> bool {
-        self.client().is_some_and(|client| client.room().has_ended)
+        self.session().is_some_and(|session| session.is_over())
     }
 
-    /// Returns a lesson that has a page of the room, and the page's index in it. The lesson is part of the
-    /// course, or else a copy of that one page of a custom lesson.
-    pub(super) fn lesson_with(
-        &self,
-        library: &Library,
-        id: &LessonPage,
-    ) -> Option<(Rc<Lesson>, usize)> {
-        if let Some(copy) = self.session()?.custom_page(id) {
-            return Some((Rc::new(custom::with_link_hosts(Lesson::clone(&copy))), 0));
-        }
-        let (lesson, index) =
-            (library.catalog.as_ref()?.get(&id.lesson)?, usize::try_from(id.page).ok()?);
-        (index < lesson.pages.len()).then(|| (lesson.clone(), index))
+    /// Returns whether the host does not know the room.
+    pub(super) fn is_missing(&self) -> bool {
+        self.session().is_some_and(|session| session.is_missing())
     }
 
     /// Returns the room's role-play games.
@@ -273,44 +260,52 @@ impl RoomState {
         Callback::from(move |_| room.ask(action.clone()))
     }
 
-    /// Returns the code of a room that the user can resume, because another tab of this browser has
-    /// presented it. Returns `None` if this tab is already in a room.
-    pub(super) fn resumable(&self) -> Option<String> {
-        self.tab.get().resumable.clone()
+    /// Returns the rooms that this browser has presented, the latest first.
+    pub(super) fn presented(&self) -> Ref<'_, [SavedRoom]> {
+        Ref::map(self.tab.get(), |tab| &tab.presented[..])
     }
 
-    /// Rejoins the [resumable](Self::resumable) room as its presenter.
-    pub(super) fn resume(&self) {
-        match stored_presenter() {
-            Some(client) => self.tab.enter(client, None),
-            None => self.forget_resumable(),
-        }
-    }
-
-    /// Stops offering the [resumable](Self::resumable) room.
-    pub(super) fn forget_resumable(&self) {
-        forget_presenter(None);
-        self.tab.get_mut().resumable = None;
+    /// Lists the [presented](Self::presented) rooms again, because any tab may have changed them.
+    pub(super) fn list_presented(&self) {
+        self.tab.get_mut().list_presented();
         self.tab.render();
     }
 
-    /// Returns the codes of the ended rooms whose results this tab can open.
-    pub(super) fn stored_results(&self) -> Vec<String> {
-        if self.session().is_some() { Vec::new() } else { self.tab.get().ended.clone() }
-    }
-
-    /// Opens the [stored results](Self::stored_results) of a room.
-    pub(super) fn open_results(&self, code: &str) {
-        match ended::stored(code, true) {
-            Some(client) => self.tab.show_results(client),
-            // Another tab has discarded them.
-            None => self.tab.leave(None),
+    /// Rejoins a saved room as its presenter.
+    pub(super) fn resume(&self, code: &str) {
+        match rooms::find(&Area::Shared, code, true).and_then(|saved| saved.presenter()) {
+            Some(client) => self.tab.enter(client, None),
+            None => self.list_presented(),
         }
     }
 
-    /// Returns whether the results of the ended room will be lost when this tab closes.
+    /// Opens the presenter's results of a saved room.
+    pub(super) fn open_results(&self, code: &str) {
+        match rooms::find(&Area::Shared, code, true) {
+            Some(saved) => self.tab.show_results(&saved),
+            None => self.list_presented(),
+        }
+    }
+
+    /// Deletes the presenter's results of a saved room, and the key to it.
+    pub(super) fn discard(&self, code: &str) {
+        if self.code().is_some_and(|own| own == code) {
+            self.close();
+        }
+        let saved = rooms::find(&Area::Shared, code, true);
+        saved.and_then(|saved| saved.presenter()).iter().for_each(forget_member);
+        rooms::discard(&Area::Shared, code, true);
+        self.list_presented();
+    }
+
+    /// Leaves the room or its results, which stay saved.
+    pub(super) fn close(&self) {
+        self.tab.leave(None);
+    }
+
+    /// Returns whether some answers will be lost when this tab closes.
     pub(super) fn has_unsaved_results(&self) -> bool {
-        self.tab.get().is_unsaved
+        self.tab.get().writer.is_unsaved()
     }
 
     /// Returns whether the room needs the lessons in this tab.
@@ -343,6 +338,7 @@ impl RoomState {
         let has_sync_error = || self.session().is_some_and(|it| it.has_sync_error());
         let was_superseded = || self.rejection() == Some(RoomRejection::NotConducting);
         match is_disconnected {
+            true if self.is_missing() => Some(key!("room-missing")),
             true => self.tab.get().connection.outage().or(Some(key!("room-lost"))),
             false if was_superseded() => Some(key!("room-not-conducting")),
             false if self.session().is_some_and(|session| session.has_failed_replay()) => {
@@ -416,8 +412,8 @@ impl RoomState {
         let code: String =
             text::to_half_width(code).chars().filter(|c| c.is_alphanumeric()).collect();
         let code = code.to_uppercase();
-        if let Some(client) = ended::stored(&code, false) {
-            return self.tab.show_results(client);
+        if let Some(saved) = final_results(&code) {
+            return self.tab.show_results(&saved);
         }
         if code.is_empty() {
             return self.tab.leave(Some(RoomError::Host(HostError::NoSuchRoom)));
@@ -469,13 +465,17 @@ impl RoomState {
         self.change(Session::go_live);
     }
 
-    /// Leaves the room and discards its results and any invitation.
+    /// Leaves the room as a participant, and discards their results and any invitation.
     pub fn leave(&self) {
         discard_form();
         self.tab.get_mut().invited = None;
         set_query_param(ROOM_PARAM, None);
-        self.client().into_iter().for_each(|client| ended::discard(&client));
-        self.tab.leave(None);
+        let member = self.client().filter(|client| client.is_member()).as_deref().cloned();
+        self.close();
+        if let Some(member) = member {
+            forget_member(&member);
+            rooms::discard(&Area::Shared, member.code(), false);
+        }
     }
 }
 
@@ -528,6 +528,7 @@ pub fn use_room(shared: &Shared, current: &Callback<(), AppState>, embedded: boo
         move || drop(interval)
     });
     let room = RoomState { tab: Tab::clone(&tab), version: *version };
+    use_close_warning(room.has_unsaved_results() && !room.is_guest(), || true);
     let code = room.code().filter(|_| room.is_guest());
     use_effect_with(code, |code| {
         if code.is_some() {

@@ -5,18 +5,33 @@ use app_state::sync::RoomError;
 use text::{Key, key};
 use yew::prelude::*;
 
-use super::badge::{Resume, results_button};
-use super::confirm::ConfirmedButton;
 use super::controller::RoomState;
+use super::saved::saved_rooms;
 use crate::ui::button::Button;
-use crate::ui::shared::Shared;
+use crate::ui::shared::{Shared, use_shared};
 
-/// Renders what the audience can do, and the options to open a room, to join one or to return to one.
-pub(super) fn entry_screen(shared: &Shared, room: &RoomState) -> Html {
-    let open = {
+/// Properties of [`EntryScreen`].
+#[derive(Clone, PartialEq, Properties)]
+pub(super) struct EntryScreenProps {
+    /// The reason why the last attempt has failed.
+    pub(super) children: Html,
+}
+
+/// Renders the options to open or join a room. With them come the saved rooms or, if there are none, what the
+/// audience can do.
+#[component]
+pub(super) fn EntryScreen(props: &EntryScreenProps) -> Html {
+    let shared = use_shared();
+    let room = use_context::<RoomState>().unwrap_or_default();
+    {
         let room = room.clone();
-        Callback::from(move |()| room.open())
+        use_effect_with((), move |()| room.list_presented());
+    }
+    let on_room = |change: fn(&RoomState)| {
+        let room = room.clone();
+        Callback::from(move |_: MouseEvent| change(&room))
     };
+    let is_first = room.presented().is_empty();
     let join = {
         let (shared, room) = (shared.clone(), room.clone());
         Callback::from(move |_: MouseEvent| {
@@ -27,24 +42,24 @@ pub(super) fn entry_screen(shared: &Shared, room: &RoomState) -> Html {
     html! {
         <div class="lobby-start">
             <p>{ shared.text(key!("room-intro")) }</p>
-            <ul class="lobby-uses">
-                { card(shared, key!("room-use-follow"), key!("room-use-follow-help"), FOLLOW) }
-                { card(shared, key!("room-use-vote"), key!("room-use-vote-help"), VOTE) }
-                { card(shared, key!("room-use-play"), key!("room-use-play-help"), PLAY) }
-            </ul>
-            <Resume />
+            if is_first {
+                <ul class="lobby-uses">
+                    { card(&shared, key!("room-use-follow"), key!("room-use-follow-help"), FOLLOW) }
+                    { card(&shared, key!("room-use-vote"), key!("room-use-vote-help"), VOTE) }
+                    { card(&shared, key!("room-use-play"), key!("room-use-play-help"), PLAY) }
+                </ul>
+            }
             <div class="panel-row">
-                if let Some(code) = room.resumable() {
-                    <ConfirmedButton name={shared.text(key!("room-open"))}
-                        question={shared.texts.with(key!("room-forget-question"), &[("code", code.into())])}
-                        action={shared.text(key!("room-replace-confirm"))} onconfirm={open} />
+                <Button class="main" name={shared.text(key!("room-open"))} onclick={on_room(RoomState::open)} />
+                if room.code().is_some() {
+                    <Button name={shared.text(key!("room-leave"))} onclick={on_room(RoomState::close)} />
                 } else {
-                    <Button class="main" name={shared.text(key!("room-open"))} onclick={open.reform(drop)} />
+                    <Button name={shared.text(key!("room-join-title"))} onclick={join} />
                 }
-                <Button name={shared.text(key!("room-join-title"))} onclick={join} />
-                { for room.stored_results().iter().map(|code| results_button(shared, room, code)) }
             </div>
             if room.error() == Some(RoomError::NoHost) { <pre>{ "raft-workshop serve --lan" }</pre> }
+            { props.children.clone() }
+            if !is_first { { saved_rooms(&shared, &room) } }
         </div>
     }
 }

@@ -47,11 +47,7 @@ fn PresentedExam(props: &PresentedExamProps) -> Html {
     let shared = use_shared();
     let state = use_context::<RoomState>().unwrap_or_default();
     let (knows_room, asked, revealed) = state.client().map_or_else(Default::default, |client| {
-        let room = client.room();
-        // The answer appears at once, even without a connection.
-        let is_shown =
-            room.poll.as_ref().is_some_and(|poll| client.shown_answers().contains(&&poll.question));
-        (client.is_caught_up(), room.exam_number(), is_shown)
+        (client.is_caught_up(), client.room().exam_number(), client.shows_answer())
     });
     let task = use_memo(asked, |asked| exam::task((*asked)?).map(Rc::new));
     let has_asked = use_mut_ref(|| false);
@@ -84,6 +80,8 @@ fn PresentedExam(props: &PresentedExamProps) -> Html {
         let state = state.clone();
         Callback::from(move |_: MouseEvent| ask_room(&state, exam::next_number(number)))
     };
+    let can_reveal = state.session().is_some_and(|session| session.can_reveal());
+    let reason = (!can_reveal).then(|| shared.text(key!("room-lost")));
     let onreveal = {
         let correct = task.correct_choices();
         Callback::from(move |_: MouseEvent| state.reveal_exam(correct.clone()))
@@ -97,7 +95,7 @@ fn PresentedExam(props: &PresentedExamProps) -> Html {
                 <NextButtons task={task.clone()} {onnext} />
             } else {
                 <div class="exam-answers">
-                    <Button class="main" name={shared.text(key!("presenter-reveal"))} onclick={onreveal} />
+                    <Button class="main" name={shared.text(key!("presenter-reveal"))} {reason} onclick={onreveal} />
                 </div>
             }
         </ExamPage>

@@ -1,27 +1,72 @@
 //! The room's results as a CSV file, with one row per answer.
 
+use app_state::sync::Session;
 use app_state::sync::review::answered_questions;
-use role_play::RolePlay;
 use room::{Client, ParticipantId};
-use text::key;
+use text::{Locale, key};
+use wasm_bindgen_futures::spawn_local;
+use yew::prelude::*;
 
 use super::game_labels::{choice_text, question_and_rule, title};
 use super::labels::name_by_id;
 use super::poll_labels::{LessonTexts, PollLabels};
+use crate::lesson::{Library, library};
+use crate::ui::button::Button;
 use crate::ui::csv;
-use crate::ui::shared::Shared;
+use crate::ui::download::save_text;
+use crate::ui::shared::{Shared, use_shared};
+
+/// Properties of [`ExportButton`].
+#[derive(Clone, PartialEq, Properties)]
+pub(super) struct ExportButtonProps {
+    /// The callback that returns the client with the room to export.
+    pub(super) client: Callback<(), Option<Client>>,
+    #[prop_or_default]
+    pub(super) class: Classes,
+}
+
+/// Renders the button that saves the CSV file. It first fetches the lessons if the file quotes them. Without
+/// them, the file still has every score.
+#[component]
+pub(super) fn ExportButton(props: &ExportButtonProps) -> Html {
+    let shared = use_shared();
+    let Library { catalog, .. } = use_context().unwrap_or_default();
+    let has_failed = use_state_eq(|| false);
+    let onclick = {
+        let (shared, client, has_failed) =
+            (shared.clone(), props.client.clone(), has_failed.setter());
+        Callback::from(move |_: MouseEvent| {
+            let Some(client) = client.emit(()) else { return has_failed.set(true) };
+            let (shared, mut catalog, has_failed) =
+                (shared.clone(), catalog.clone(), has_failed.clone());
+            spawn_local(async move {
+                let name = format!("raft-room-{}.csv", client.code());
+                let session = Session::new(client, None);
+                if catalog.is_none() && session.needs_lessons() {
+                    catalog = library::load(Locale::of(&shared.texts)).await.ok();
+                }
+                let csv = results_csv(
+                    &shared,
+                    LessonTexts { catalog: catalog.as_deref(), session: &session },
+                );
+                has_failed.set(save_text(&csv, "text/csv;charset=utf-8", &name).is_err());
+            });
+        })
+    };
+    html! {
+        <>
+            <Button class={props.class.clone()} name={shared.text(key!("room-export"))} {onclick} />
+            if *has_failed { <p role="alert">{ shared.text(key!("room-export-failed")) }</p> }
+        </>
+    }
+}
 
 /// A participant, the cells that describe their answer, whether it is correct, and whether it arrived late.
 type Answer = (ParticipantId, [String; 6], Option<bool>, bool);
 
 /// Returns the results as CSV. Participants who have left the room are omitted.
-pub(super) fn results_csv(
-    shared: &Shared,
-    lessons: LessonTexts<'_>,
-    client: &Client,
-    play: &RolePlay,
-) -> String {
-    let texts = &shared.texts;
+fn results_csv(shared: &Shared, lessons: LessonTexts<'_>) -> String {
+    let (texts, client, play) = (&shared.texts, lessons.session.client(), lessons.session.play());
     let mut answers: Vec<Answer> = Vec::new();
     for round in play.rounds() {
         for (group, decision) in (1..).zip(&round.groups).flat_map(|(number, group): (usize, _)| {

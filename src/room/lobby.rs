@@ -14,12 +14,12 @@ use super::confirm::Confirm;
 use super::controller::{RoomRole, RoomState};
 use super::devices::Devices;
 use super::discussion::discussion;
-use super::entry::entry_screen;
+use super::entry::EntryScreen;
 use super::game_labels::title;
 use super::games::{GameBoard, game_controls, leave_confirmation};
 use super::invitation::Invitation;
 use super::labels::{error_text, rejection_text, retention_notice};
-use super::results::Results;
+use super::results::{Results, export_button};
 use super::settings;
 use crate::lesson::ForwardButton;
 use crate::ui::button::Button;
@@ -43,8 +43,8 @@ enum Screen {
     Room,
     /// The settings during a game.
     Settings,
-    /// The prompt to confirm ending the room. If the room has already ended, the prompt is to
-    /// confirm discarding its results.
+    /// The prompt to confirm ending the room. If the room is gone, the prompt is to confirm
+    /// leaving results that are not saved.
     Confirming,
     Results,
 }
@@ -63,11 +63,27 @@ pub fn Lobby(props: &LobbyProps) -> Html {
             screen.set(Screen::Room)
         });
     }
-    let (heading, content) = match (room.client().filter(|_| is_open), room.activity()) {
-        (None, _) => (shared.text(key!("room-title")), entry_screen(&shared, &room)),
-        (_, activity) if activity == Some(Activity::Summary) || *screen == Screen::Results => {
-            (shared.text(key!("room-results")), results(&shared, &room, &screen))
-        }
+    let is_ending =
+        room.is_disconnected() && room.session().is_some_and(|session| session.is_ending());
+    let error = room.rejection().map(rejection_text).or_else(|| room.error().map(error_text));
+    let error = (is_ending && !room.is_missing()).then_some(key!("room-end-pending")).or(error);
+    let status = html! {
+        <p class="mistake" role="status">{ error.map(|key| with_program_link(&shared.text(key))) }</p>
+    };
+    // A tab that cannot get the room from the host shows the saved rooms, which have its results.
+    let is_joining = room.session().is_some_and(|session| session.is_joining());
+    let is_out_of_reach = room.is_missing() || (is_joining && room.is_disconnected());
+    let client =
+        room.client().filter(|_| is_open && (!is_out_of_reach || room.has_unsaved_results()));
+    let shows_results =
+        room.activity() == Some(Activity::Summary) || *screen == Screen::Results || is_out_of_reach;
+    let is_in_room = client.is_some();
+    let (heading, content) = match (client, room.activity()) {
+        (None, _) => (
+            shared.text(key!("room-title")),
+            html! { <EntryScreen>{ status.clone() }</EntryScreen> },
+        ),
+        _ if shows_results => (shared.text(key!("room-results")), results(&shared, &room, &screen)),
         (_, Some(Activity::Discussion(nth))) => {
             let round = room.play().rounds()[nth].clone();
             let game = [("game", title(&shared, round.game).into())];
@@ -95,15 +111,11 @@ pub fn Lobby(props: &LobbyProps) -> Html {
         }
         _ => shared.callback(UiAction::Close),
     };
-    let is_ending =
-        room.is_disconnected() && room.session().is_some_and(|session| session.is_ending());
-    let error = room.rejection().map(rejection_text).or_else(|| room.error().map(error_text));
-    let error = is_ending.then_some(key!("room-end-pending")).or(error);
     html! {
         <section class={classes!("lobby", "scrolls", error.is_some().then_some("has-error"))} aria-labelledby="lobby-title">
             <div class="panel-top">
                 <h2 id="lobby-title">{ heading }</h2>
-                if let Some(round) = room.play().current().filter(|_| room.is_presented()) {
+                if let Some(round) = room.play().current().filter(|_| room.is_presented() && !is_out_of_reach) {
                     { game_controls(&shared, &room, round) }
                     <Button name={shared.text(key!("room-settings"))} pressed={*screen != Screen::Room}
                         onclick={show(&screen, if *screen == Screen::Room { Screen::Settings } else { Screen::Room })} />
@@ -113,54 +125,65 @@ pub fn Lobby(props: &LobbyProps) -> Html {
                     icon={Icon::Cross} onclick={onclose} />
             </div>
             { leave_confirmation(&shared, &room) }
+            if room.has_unsaved_results() {
+                <div class="panel-row">
+                    <p class="mistake" role="alert">{ shared.text(key!("room-results-unsaved")) }</p>
+                    if !shows_results { { export_button(&room) } }
+                </div>
+            }
             { content }
-            <p class="mistake" role="status">{ error.map(|key| with_program_link(&shared.text(key))) }</p>
+            if is_in_room { { status } }
         </section>
     }
 }
 
 /// Renders the results and a button. The button goes back to the room's controls if the presenter
-/// came from there. In the summary it ends the room, and after that it leaves the room.
+/// came from there. In the summary it ends the room, and after that it leads to the saved rooms.
 fn results(shared: &Shared, room: &RoomState, screen: &UseStateHandle<Screen>) -> Html {
-    let (name, next) = match room.activity() {
-        _ if room.is_over() => (key!("room-results-close"), Screen::Confirming),
-        Some(Activity::Summary) => (key!("room-end"), Screen::Confirming),
-        _ => (key!("room-results-back"), Screen::Room),
-    };
-    // Opening a room replaces the results on the screen, so they must be in the browser's storage.
-    let can_open = room.is_over() && !room.has_unsaved_results();
-    let open = {
-        let room = room.clone();
-        Callback::from(move |_: MouseEvent| room.open())
+    let (name, onclick) = match room.activity() {
+        _ if is_gone(room) && room.has_unsaved_results() => {
+            (key!("room-results-close"), show(screen, Screen::Confirming))
+        }
+        _ if is_gone(room) => {
+            let room = room.clone();
+            (key!("room-saved"), Callback::from(move |_| room.close()))
+        }
+        Some(Activity::Summary) => (key!("room-end"), show(screen, Screen::Confirming)),
+        _ => (key!("room-results-back"), show(screen, Screen::Room)),
     };
     html! {
         <Results>
-            if can_open { <Button name={shared.text(key!("room-open"))} onclick={open} /> }
             if **screen == Screen::Confirming {
                 { end_confirmation(shared, room, screen) }
             } else {
-                <Button name={shared.text(name)} onclick={show(screen, next)} />
+                <Button name={shared.text(name)} {onclick} />
             }
         </Results>
     }
 }
 
-/// Renders the question whether to end the room or, once it has ended, to discard its results.
+fn is_gone(room: &RoomState) -> bool {
+    room.is_over() || room.is_missing()
+}
+
+/// Renders the question whether to end the room or, once it is gone, to discard its results.
 fn end_confirmation(shared: &Shared, room: &RoomState, screen: &UseStateHandle<Screen>) -> Html {
-    let (question, action) = match room.is_over() {
-        true => (key!("room-discard-question"), key!("room-leave")),
-        false => (key!("room-end-question"), key!("room-end-confirm")),
+    let connected = room.client().filter(|client| client.is_connected());
+    let offline = [("count", connected.map_or(0, |client| client.offline().count()).into())];
+    let (question, action) = match is_gone(room) {
+        true => (shared.texts.get(key!("room-discard-question")), key!("room-leave")),
+        false => (shared.texts.with(key!("room-end-question"), &offline), key!("room-end-confirm")),
     };
     let (room, screen) = (room.clone(), screen.setter());
     let onanswer = Callback::from(move |is_confirmed| {
         screen.set(Screen::Room);
         match is_confirmed {
-            true if room.is_over() => room.leave(),
+            true if is_gone(&room) => room.close(),
             true => room.change(Session::end_room),
             false => {}
         }
     });
-    html! { <Confirm question={shared.text(question)} action={shared.text(action)} {onanswer} /> }
+    html! { <Confirm {question} action={shared.text(action)} {onanswer} /> }
 }
 
 fn show(screen: &UseStateHandle<Screen>, next: Screen) -> Callback<MouseEvent> {

@@ -2,8 +2,8 @@
 //!
 //! A *membership* is the identity that a tab uses to rejoin its room after a reload. When a tab
 //! closes, it *offers* its membership by copying it to local storage. The next tab that opens the
-//! room can then take over that membership. A presenter's membership is also in local storage for as
-//! long as the room is open, so that it survives a crash of the browser.
+//! room can then take over that membership. A presenter's membership is also part of the
+//! [saved room](saved_work::rooms), so that it survives a crash of the browser.
 
 use room::{Client, ParticipantId, RoomToken};
 use saved_work::StorageArea;
@@ -21,9 +21,6 @@ const FORM_KEY: &str = "raft-workshop-join-form";
 
 /// The local storage key for the membership that a closed tab has offered.
 const CLOSED_TAB_KEY: &str = "raft-workshop-room-left";
-
-/// The local storage key for the membership of the latest presenter's tab.
-const PRESENTER_KEY: &str = "raft-workshop-room-presenter";
 
 /// The query parameter that holds a room's code: `?room=KFRM4T`. If it is empty, the page asks for
 /// the code.
@@ -44,12 +41,6 @@ pub(super) fn save_membership(membership: Option<(&Client, Option<usize>)>) {
             (code, client.token(), client.participant_id(), client.is_presenter(), group);
         serde_json::to_string(&membership).ok()
     });
-    if let (Some(text), Some((client, _))) = (&text, membership)
-        && client.is_presenter()
-    {
-        // If storage is unavailable, the room cannot be resumed after a crash.
-        set_displacing(&Area::Shared, PRESENTER_KEY, text);
-    }
     // If storage is unavailable, the user drops out of the room when they reload the page.
     match text {
         Some(text) => _ = Area::Tab.set(TAB_KEY, &text),
@@ -95,25 +86,12 @@ fn clear_offer() {
     Area::Shared.remove(CLOSED_TAB_KEY);
 }
 
-/// Returns a client for the presenter's membership that is stored under `key` in local storage.
-fn presenter_in(key: &str) -> Option<Client> {
-    let text = Area::Shared.get(key)?;
-    let (code, token, you, is_presenter, _): Membership = serde_json::from_str(&text).ok()?;
-    is_presenter.then(|| Client::returning(token, &code, you, true))
-}
-
-/// Returns a client for the room that this browser last presented, unless that room has ended.
-pub(super) fn stored_presenter() -> Option<Client> {
-    [CLOSED_TAB_KEY, PRESENTER_KEY].into_iter().find_map(presenter_in)
-}
-
-/// Discards the stored presenter's membership with this token, or any if `token` is `None`.
-pub(super) fn forget_presenter(token: Option<RoomToken>) {
-    for key in [CLOSED_TAB_KEY, PRESENTER_KEY] {
-        let is_match = |client: Client| token.is_none_or(|token| token == client.token());
-        if presenter_in(key).is_some_and(is_match) {
-            Area::Shared.remove(key);
-        }
+/// Discards the membership that a closed tab has offered, if it is this member's.
+pub(super) fn forget_offer(member: &Client) {
+    let offered = Area::Shared.get(CLOSED_TAB_KEY);
+    let offered = offered.and_then(|text| serde_json::from_str::<Membership>(&text).ok());
+    if offered.is_some_and(|(_, token, ..)| token == member.token()) {
+        clear_offer();
     }
 }
 

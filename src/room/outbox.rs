@@ -4,6 +4,7 @@ use room::{Client, Outbox};
 use saved_work::StorageArea;
 use saved_work::runs::set_displacing;
 
+use super::connection::now_ms;
 use crate::ui::storage::Area;
 
 /// Returns the local storage key for a member's outbox. The page that opened the room has the number 0.
@@ -26,7 +27,7 @@ pub(super) fn restore(client: &mut Client) {
     stored
         .and_then(|text| serde_json::from_str(&text).ok())
         .into_iter()
-        .for_each(|outbox| client.restore(outbox));
+        .for_each(|outbox| client.restore(outbox, now_ms()));
 }
 
 pub(super) fn discard(client: &Client) {

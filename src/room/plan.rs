@@ -21,7 +21,7 @@ pub fn room_offer(state: &AppState) -> Html {
 fn RoomOffer() -> Html {
     let shared = use_shared();
     let room = use_context::<RoomState>().unwrap_or_default();
-    if room.client().is_some() || room.resumable().is_some() {
+    if room.client().is_some() {
         return html! {};
     }
     let name = shared.text(key!("plan-open-room"));

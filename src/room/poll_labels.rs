@@ -2,14 +2,14 @@
 //! choices, so the text comes from the lesson or the exam.
 
 use std::collections::BTreeSet;
+use std::rc::Rc;
 
-use app_state::sync::ReplyVote;
+use app_state::sync::{ReplyVote, Session};
 use lesson::seat::{Answer, SeatResponse};
-use lesson::{Block, Inline, Page};
+use lesson::{Catalog, Lesson, Page, plain_line};
 use room::{LessonPage, RoomQuestion};
 use text::{Texts, key};
 
-use super::controller::RoomState;
 use crate::exam::{name, question_text};
 use crate::lesson::Library;
 use crate::ui::shared::Shared;
@@ -17,8 +17,20 @@ use crate::ui::shared::Shared;
 /// The lessons that a poll's text can come from.
 #[derive(Clone, Copy)]
 pub(super) struct LessonTexts<'a> {
-    pub(super) library: &'a Library,
-    pub(super) room: &'a RoomState,
+    pub(super) catalog: Option<&'a Catalog>,
+    pub(super) session: &'a Session,
+}
+
+impl<'a> LessonTexts<'a> {
+    pub(super) fn new(library: &'a Library, session: &'a Session) -> Self {
+        Self { catalog: library.catalog.as_deref(), session }
+    }
+
+    /// Returns the course's lesson that has a page, and the page's index in it.
+    pub(super) fn in_course(self, id: &LessonPage) -> Option<(Rc<Lesson>, usize)> {
+        let (lesson, index) = (self.catalog?.get(&id.lesson)?, usize::try_from(id.page).ok()?);
+        (index < lesson.pages.len()).then(|| (lesson.clone(), index))
+    }
 }
 
 /// The description of a poll.
@@ -40,13 +52,12 @@ impl PollLabels {
     pub(super) fn new(shared: &Shared, lessons: LessonTexts<'_>, question: &RoomQuestion) -> Self {
         let texts = &shared.texts;
         let found = question.page().and_then(|id| {
-            let custom = lessons.room.session()?.custom_page_for_review(id);
-            custom.map(|page| (page, 0)).or_else(|| lessons.room.lesson_with(lessons.library, id))
+            let custom = lessons.session.custom_page_for_review(id);
+            custom.map(|page| (page, 0)).or_else(|| lessons.in_course(id))
         });
         let locate = |id: &LessonPage| {
             let title = found.as_ref().map_or(&id.lesson, |(lesson, _)| &lesson.title).clone();
-            let custom =
-                lessons.room.client().and_then(|client| Some(client.room().page(id)?.index as u64));
+            let custom = lessons.session.client().room().page(id).map(|page| page.index as u64);
             let number = custom.unwrap_or(id.page).saturating_add(1);
             (title, texts.with(key!("room-page-number"), &[("number", number.into())]))
         };
@@ -71,14 +82,16 @@ impl PollLabels {
                     page.and_then(|page| page.choices().iter().find(|choice| choice.is_correct));
                 (
                     locate(id),
-                    page.and_then(page_wording),
-                    correct.map(|choice| plain_text(&choice.feedback)),
+                    page.map(page_wording),
+                    correct.map(|choice| plain_line(&choice.feedback)),
                 )
             }
         };
-        let (question, wording, choices) = match wording {
-            Some((text, choices)) => (format!("{location}: {text}"), text, choices),
-            None => (location.clone(), location, Vec::new()),
+        let (text, choices) = wording.unwrap_or_default();
+        let (question, wording) = if text.is_empty() {
+            (location.clone(), location)
+        } else {
+            (format!("{location}: {text}"), text)
         };
         Self { activity, question, wording, reason, choices }
     }
@@ -112,25 +125,7 @@ pub(super) fn reply_wording(texts: &Texts, vote: &ReplyVote) -> (String, Vec<Str
     (texts.with(question, &args), vote.choices().map(choice).into())
 }
 
-/// Returns the question on a lesson page, which is the last paragraph or heading before the choices, and the
-/// text of each choice.
-fn page_wording(page: &Page) -> Option<(String, Vec<String>)> {
-    let intro = page.body.iter().take_while(|block| !matches!(block, Block::Choices(_)));
-    let lines = intro.filter_map(|block| match block {
-        Block::Paragraph(line) | Block::Heading(line) => Some(line),
-        _ => None,
-    });
-    let choices = page.choices().iter().map(|choice| plain_text(&choice.answer)).collect();
-    Some((plain_text(lines.last()?), choices))
-}
-
-fn plain_text(line: &[Inline]) -> String {
-    let text = |part: &Inline| match part {
-        Inline::Text(text) | Inline::Code(text) => text.clone(),
-        Inline::Strong(inner) | Inline::Emphasis(inner) | Inline::Link(_, inner) => {
-            plain_text(inner)
-        }
-        Inline::Break => " ".to_owned(),
-    };
-    line.iter().map(text).collect()
+/// Returns the question on a lesson page, and the text of each choice.
+fn page_wording(page: &Page) -> (String, Vec<String>) {
+    (page.question(), page.choices().iter().map(|choice| plain_line(&choice.answer)).collect())
 }

@@ -10,7 +10,7 @@ use std::rc::Rc;
 use app_state::LessonAction;
 use app_state::sync::ReplyVote;
 use lesson::{Block, Lesson, PageChoice, choice_order};
-use room::{Client, Poll, Room, RoomAction, RoomQuestion};
+use room::{Client, LessonPage, Poll, Room, RoomAction, RoomQuestion};
 use text::key;
 use yew::prelude::*;
 
@@ -48,13 +48,14 @@ pub(super) fn VoteReceipt() -> Html {
     let shared = use_shared();
     let state = use_context::<RoomState>().unwrap_or_default();
     let library = use_context::<Library>().unwrap_or_default();
-    let Some(client) = state.client() else { return html! {} };
-    let (room, vote) = (client.room(), own_vote(&client));
+    let Some(session) = state.session() else { return html! {} };
+    let client = session.client();
+    let (room, vote) = (client.room(), own_vote(client));
     let (Some(asked), Some(you)) = (room.asked(), client.participant_id()) else { return html! {} };
     let receipt = match room.scored_votes().remove(&you) {
         _ if client.pending_vote().is_some() => shared.texts.get(key!("room-vote-pending")),
         Some(scored) if !room.is_revealed() || vote != Some(scored) => {
-            let lessons = LessonTexts { library: &library, room: &state };
+            let lessons = LessonTexts::new(&library, &session);
             let answer = PollLabels::new(&shared, lessons, &asked.poll.question).answer(scored);
             shared.texts.with(key!("room-vote-scored"), &[("answer", answer.into())])
         }
@@ -65,6 +66,20 @@ pub(super) fn VoteReceipt() -> Html {
         _ => return html! {},
     };
     html! { <p>{ receipt }</p> }
+}
+
+/// Returns a lesson that has a page of the room, and the page's index in it. The lesson is part of the
+/// course, or else a copy of that one page of a custom lesson.
+fn lesson_with(
+    room: &RoomState,
+    library: &Library,
+    id: &LessonPage,
+) -> Option<(Rc<Lesson>, usize)> {
+    let session = room.session()?;
+    match session.custom_page(id) {
+        Some(copy) => Some((Rc::new(custom::with_link_hosts(Lesson::clone(&copy))), 0)),
+        None => LessonTexts::new(library, &session).in_course(id),
+    }
 }
 
 /// Renders the lesson page that the presenter is showing.
@@ -88,7 +103,7 @@ pub(super) fn SharedPage() -> Html {
         .and_then(|poll| poll.question.page())
         .or(shown.and_then(|shown| shown.id.as_ref()));
     let shown = shown.filter(|shown| shown.id.as_ref() == id);
-    let Some((lesson, index)) = id.and_then(|id| state.lesson_with(&library, id)) else {
+    let Some((lesson, index)) = id.and_then(|id| lesson_with(&state, &library, id)) else {
         // This browser does not have the lesson yet, so show the choices as numbers without text.
         return html! {
             if room.poll.is_some() {

@@ -8,14 +8,12 @@ use text::key;
 use yew::prelude::*;
 
 use super::controller::RoomState;
-use super::export::results_csv;
+use super::export::ExportButton;
 use super::game_labels::{groups_done, tally_text, title};
 use super::labels::name_by_id;
 use super::mistakes::Mistake;
 use super::poll_labels::LessonTexts;
 use crate::lesson::Library;
-use crate::ui::button::Button;
-use crate::ui::download::save_text;
 use crate::ui::shared::{Shared, use_shared};
 
 /// The maximum length of the list of most-missed questions. More would not fit a projector.
@@ -34,42 +32,24 @@ pub(super) fn Results(props: &ResultsProps) -> Html {
     let shared = use_shared();
     let room = use_context::<RoomState>().unwrap_or_default();
     let library = use_context::<Library>().unwrap_or_default();
-    let has_failed = use_state_eq(|| false);
-    let (Some(client), play) = (room.client(), room.play()) else {
+    let Some(session) = room.session() else {
         return html! {};
     };
-    let onexport = {
-        let (shared, room, library) = (shared.clone(), room.clone(), library.clone());
-        let has_failed = has_failed.setter();
-        Callback::from(move |_: MouseEvent| {
-            let saved = room.client().map(|client| {
-                let lessons = LessonTexts { library: &library, room: &room };
-                let csv = results_csv(&shared, lessons, &client, &room.play());
-                save_text(
-                    &csv,
-                    "text/csv;charset=utf-8",
-                    &format!("raft-room-{}.csv", client.code()),
-                )
-            });
-            has_failed.set(!matches!(saved, Some(Ok(()))));
-        })
-    };
+    let (client, play) = (session.client(), session.play());
     let (standings, missed) =
-        (ranking(client.room(), &play), review::mistakes(client.room(), &play, None));
+        (ranking(client.room(), play), review::mistakes(client.room(), play, None));
     let mistake = |(subject, tally): &(Subject, Tally)| {
-        Mistake::new(&shared, LessonTexts { library: &library, room: &room }, subject)
+        Mistake::new(&shared, LessonTexts::new(&library, &session), subject)
             .with_tally(&shared, *tally)
     };
     let minimum = standings.iter().find_map(|it| it.missed_minimum);
     html! {
         <>
             <div class="panel-row">
-                <Button class="main" name={shared.text(key!("room-export"))} onclick={onexport} />
+                { export_button(&room) }
                 { props.children.clone() }
-                if *has_failed { <p role="alert">{ shared.text(key!("room-export-failed")) }</p> }
             </div>
-            if room.has_unsaved_results() { <p class="mistake" role="alert">{ shared.text(key!("room-results-unsaved")) }</p> }
-            { remark(&shared, &client, standings.is_empty()) }
+            { remark(&shared, client, standings.is_empty()) }
             <div class="room-results">
                 if !play.rounds().is_empty() {
                     <section>
@@ -95,6 +75,12 @@ pub(super) fn Results(props: &ResultsProps) -> Html {
             </div>
         </>
     }
+}
+
+/// Renders the button that exports the results in this tab.
+pub(super) fn export_button(room: &RoomState) -> Html {
+    let room = room.clone();
+    html! { <ExportButton class="main" client={Callback::from(move |()| room.client().as_deref().cloned())} /> }
 }
 
 /// Renders the number of votes that only the CSV has, or else says that there are no answers.

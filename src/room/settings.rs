@@ -31,15 +31,15 @@ use crate::ui::toggle::Toggle;
 /// The selectable time limits for an answer, in seconds. 0 means no limit.
 const LIMITS_S: [u16; 4] = [0, 30, 60, 120];
 
-/// Returns a click handler that changes the rules for answering.
-fn change(
-    state: &RoomState,
-    room: &Room,
-    edit: impl FnOnce(&mut Answering),
-) -> Callback<MouseEvent> {
-    let mut answering = room.answering.clone();
-    edit(&mut answering);
-    state.submit(RoomAction::Answering(answering))
+/// Returns a click handler that changes the rules for answering. It keeps the earlier changes that the host
+/// has yet to accept.
+fn change(state: &RoomState, edit: impl Fn(&mut Answering) + 'static) -> Callback<MouseEvent> {
+    let state = state.clone();
+    Callback::from(move |_| {
+        let mut answering = state.client().map_or_default(|client| client.answering().clone());
+        edit(&mut answering);
+        state.ask(RoomAction::Answering(answering));
+    })
 }
 
 /// Renders the list of participants.
@@ -52,7 +52,7 @@ pub(super) fn participants(shared: &Shared, state: &RoomState, client: &Client) 
         .participants
         .iter()
         .map(|(id, it)| person(shared, state, client, (*id, it), tallies.get(id)));
-    let has_offline = room.participants.keys().any(|id| !client.connected().contains(id));
+    let has_offline = client.offline().next().is_some();
     let remove_offline = {
         let state = state.clone();
         Callback::from(move |()| state.change(Session::remove_offline))
@@ -62,7 +62,7 @@ pub(super) fn participants(shared: &Shared, state: &RoomState, client: &Client) 
             <div class="lobby-heading">
                 <h3>{ shared.texts.with(key!("room-people"), &[("count", room.participants.len().into())]) }</h3>
                 <Toggle name={shared.text(key!("room-scores"))} on={shows_scores}
-                    onclick={change(state, room, |it| it.hides_scores = shows_scores)} />
+                    onclick={change(state, move |rules| rules.hides_scores = shows_scores)} />
                 <Toggle name={shared.text(key!("room-lock"))} on={room.locked}
                     onclick={state.submit(RoomAction::Lock(!room.locked))} />
                 if room.locked && has_offline {
@@ -82,6 +82,7 @@ pub(super) fn games(shared: &Shared, state: &RoomState, room: &Room) -> Html {
         true => Some(shared.text(key!("room-nobody"))),
         false => (!state.play().can_start()).then(|| shared.text(key!("game-too-many"))),
     };
+    let applies_wrong_answers = room.answering.applies_wrong_answers;
     let start = |game: Game| {
         html! { <Button name={title(shared, game)} reason={reason.clone()} onclick={state.step(RoomStep::Play(game))} /> }
     };
@@ -89,8 +90,8 @@ pub(super) fn games(shared: &Shared, state: &RoomState, room: &Room) -> Html {
         <section>
             <div class="lobby-heading">
                 <h3>{ shared.text(key!("game-games")) }</h3>
-                <Toggle name={shared.text(key!("room-happens"))} on={room.answering.applies_wrong_answers}
-                    onclick={change(state, room, |it| it.applies_wrong_answers = !it.applies_wrong_answers)} />
+                <Toggle name={shared.text(key!("room-happens"))} on={applies_wrong_answers}
+                    onclick={change(state, move |rules| rules.applies_wrong_answers = !applies_wrong_answers)} />
             </div>
             <div class="panel-row">{ for Game::ALL.map(start) }{ resume_button(shared, state) }</div>
         </section>
@@ -129,7 +130,7 @@ fn answer_settings(shared: &Shared, state: &RoomState, room: &Room) -> Html {
             0 => shared.texts.get(key!("room-no-limit")),
             _ => shared.texts.with(key!("room-limit"), &[("seconds", u64::from(seconds).into())]),
         };
-        let onclick = change(state, room, |it| it.limit_s = seconds);
+        let onclick = change(state, move |rules| rules.limit_s = seconds);
         html! { <Button {name} pressed={room.answering.limit_s == seconds} {onclick} /> }
     };
     html! {
@@ -137,7 +138,7 @@ fn answer_settings(shared: &Shared, state: &RoomState, room: &Room) -> Html {
             <span id="room-time-limit">{ shared.text(key!("room-time-limit")) }</span>
             <div class="segmented" role="group" aria-labelledby="room-time-limit">{ for LIMITS_S.map(limit) }</div>
             <Toggle name={shared.text(key!("room-most"))} on={uses_majority}
-                onclick={change(state, room, |it| it.shared_seat_rule = other_rule)} />
+                onclick={change(state, move |rules| rules.shared_seat_rule = other_rule)} />
         </div>
     }
 }

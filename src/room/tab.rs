@@ -8,22 +8,24 @@ use app_state::AppState;
 use app_state::sync::{Effect, Now, RoomError, Session, SessionEvent};
 use gloo_timers::callback::Timeout;
 use lesson::LessonErrorKind;
-use room::{Client, HostError, RoomToken};
+use room::{Client, HostError, RoomRejection, RoomToken};
+use saved_work::rooms::{self, RoomWriter, SavedRoom};
 use wasm_bindgen_futures::spawn_local;
 use yew::prelude::*;
 
 use super::connection::{Connection, ConnectionEvent, now_ms};
 use super::membership::{
-    ROOM_PARAM, client_from_presenter_link, forget_presenter, offer_membership, requested_code,
-    save_membership, saved_membership, stored_presenter,
+    ROOM_PARAM, client_from_presenter_link, forget_offer, offer_membership, requested_code,
+    save_membership, saved_membership,
 };
 use super::watch::Watch;
-use super::{ended, outbox};
+use super::{migration, outbox};
 use crate::lesson::custom;
 use crate::lesson::library::RETRY_MS;
 use crate::storage::{autosave, links};
 use crate::ui::browser::{fresh_seed, query_param};
 use crate::ui::shared::Shared;
+use crate::ui::storage::{Area, homework};
 
 /// A shared handle to this tab's [`TabState`].
 #[derive(Clone, Default)]
@@ -42,12 +44,9 @@ pub(super) struct TabState {
     pub(super) session: Option<Session>,
     pub(super) connection: Connection,
     pub(super) watch: Option<Watch>,
-    /// The codes of the ended rooms whose results the user can open as their presenter.
-    pub(super) ended: Vec<String>,
-    /// Whether the results that this tab shows could not be stored.
-    pub(super) is_unsaved: bool,
-    /// The code of a room that the user can resume, because another tab has presented it.
-    pub(super) resumable: Option<String>,
+    /// The rooms that this browser has presented, as of the last time that this tab looked.
+    pub(super) presented: Vec<SavedRoom>,
+    pub(super) writer: RoomWriter,
     pub(super) error: Option<RoomError>,
     /// The code of the room to join. It comes from the URL, or the user typed it in. It is empty
     /// until they have done so.
@@ -91,31 +90,23 @@ impl Tab {
                 let TabState { session, connection, .. } = &mut *self.get_mut();
                 connection.mark_recovered();
                 save_membership(session.as_ref().map(|it| (it.client(), it.conducted())));
+                if session.as_ref().is_some_and(|session| session.client().is_presenter()) {
+                    homework::ask_to_persist();
+                }
             }
             Effect::StoreOutbox(waiting) => self
                 .get()
                 .session
                 .iter()
                 .for_each(|session| outbox::store(session.client(), &waiting)),
-            Effect::Ended => {
-                let TabState { session, connection, is_unsaved, .. } = &mut *self.get_mut();
-                let client = session.as_ref().map(Session::client);
-                save_membership(None);
-                *is_unsaved = client.and_then(ended::save).is_none();
-                client.into_iter().for_each(forget_member);
-                // The presenter stays connected so that the host keeps the room. That way, phones
-                // that wake up later can still fetch the results.
-                if !client.is_some_and(Client::is_presenter) {
-                    connection.close();
-                }
-            }
+            Effect::Ended => self.get_mut().end(),
+            Effect::Missing => self.get_mut().fall_back_on_results(),
             Effect::ParseLesson(source) => self.clone().parse_lesson(source),
+            // A participant who joins again, after the host has deleted the room, gets their results.
             Effect::Leave(RoomError::Host(HostError::NoSuchRoom))
-                if let Some(results) = self.last_results() =>
+                if let Some(saved) = self.saved_as_participant() =>
             {
-                save_membership(None);
-                outbox::discard(&results);
-                self.show_results(results);
+                self.show_results(&saved)
             }
             Effect::Leave(error) => self.leave(Some(error)),
             Effect::Render => self.render(),
@@ -138,40 +129,38 @@ impl Tab {
         });
     }
 
-    /// Returns a participant's results as this browser last saw them.
-    fn last_results(&self) -> Option<Client> {
-        let tab = self.get();
-        let session = tab.session.as_ref()?;
-        session.last_results().or_else(|| ended::interim(session.client()))
+    fn saved_as_participant(&self) -> Option<SavedRoom> {
+        rooms::find(&Area::Shared, self.get().session.as_ref()?.client().code(), false)
     }
 
     /// Saves what must outlast a page that is being hidden or, if `is_closed`, closed.
     pub(super) fn suspend(&self, is_closed: bool) {
         offer_membership(is_closed);
-        let tab = self.get();
-        let open = tab.session.as_ref().filter(|session| !session.client().room().has_ended);
-        if let Some(results) = open.and_then(Session::last_results) {
-            ended::save_interim(&results);
-        }
+        self.get_mut().save();
     }
 
-    /// Shows the results of a room that has ended.
-    pub(super) fn show_results(&self, client: Client) {
-        self.get_mut().leave(None);
-        self.get_mut().is_unsaved = ended::save(&client).is_none();
-        self.get_mut().session = Some(Session::new(client, None));
-        self.render();
+    /// Leaves any room, and shows the results of a saved one.
+    pub(super) fn show_results(&self, saved: &SavedRoom) {
+        self.leave(None);
+        // If this fails, the user has to open the results again after a reload.
+        saved.store(&Area::Tab);
+        let TabState { session, writer, .. } = &mut *self.get_mut();
+        *session = saved.viewer().map(|client| Session::new(client, None));
+        // The final results may be only in this tab, because there was no space for them.
+        if saved.has_ended {
+            writer.store(&Area::Shared, saved);
+        }
     }
 
     /// Connects to the host to join or open a room. `conducted` is as for [`Session::new`].
     pub(super) fn enter(&self, mut client: Client, conducted: Option<usize>) {
         outbox::restore(&mut client);
         let session = Session::new(client, conducted);
-        ended::close();
-        self.get_mut().connection.close();
-        let TabState { changed, version, .. } = self.0.take();
+        self.get_mut().leave(None);
+        let TabState { presented, changed, version, .. } = self.0.take();
         self.0.replace(TabState {
             session: Some(session),
+            presented,
             changed,
             version,
             ..TabState::default()
@@ -180,18 +169,18 @@ impl Tab {
         self.render();
     }
 
-    /// Disconnects from the room and records the reason.
+    /// Disconnects from the room or closes its results, and records the reason. The presenter can resume the
+    /// room, unless the host has said that they cannot.
     pub(super) fn leave(&self, error: Option<RoomError>) {
-        // The room can still be resumed if another tab has taken it over, or after a retry.
-        let is_gone = matches!(
-            error,
-            None | Some(RoomError::Host(HostError::NoSuchRoom | HostError::Rejected(_)))
-        );
-        if let Some(session) = self.get().session.as_ref().filter(|_| is_gone) {
-            forget_member(session.client());
-        }
+        let member = self.get().session.as_ref().map(|session| session.client().clone());
         self.get_mut().leave(error);
-        self.get_mut().ended = ended::presented();
+        if let Some(RoomError::Host(HostError::Rejected(
+            RoomRejection::Removed | RoomRejection::Ended,
+        ))) = error
+        {
+            member.iter().for_each(forget_member);
+        }
+        self.get_mut().list_presented();
         // After a version mismatch, keep the membership so that a reload rejoins the room.
         if error != Some(RoomError::Host(HostError::Version)) {
             save_membership(None);
@@ -238,19 +227,15 @@ impl Tab {
 
     /// Rejoins the room that is named in the URL or saved in the tab's storage, if any.
     pub(super) async fn restore(self) {
-        ended::upgrade().await;
+        migration::migrate().await;
         if let Some(client) = client_from_presenter_link(random_token()) {
             self.enter(client, None);
-        } else if let Some(client) =
-            ended::shown().or_else(|| ended::stored(&requested_code()?, false))
-        {
-            self.show_results(client);
+        } else if let Some(saved) = results_to_show() {
+            self.show_results(&saved);
         } else if let Some((client, group)) = saved_membership() {
             self.enter(client, group.filter(|_| has_own_run()));
-        } else {
-            self.get_mut().ended = ended::presented();
-            self.get_mut().resumable = stored_presenter().map(|it| it.code().to_owned());
         }
+        self.get_mut().list_presented();
         self.get_mut().invited = query_param(ROOM_PARAM);
         self.render();
     }
@@ -263,9 +248,49 @@ impl Tab {
 }
 
 impl TabState {
+    pub(super) fn list_presented(&mut self) {
+        self.presented = rooms::list(&Area::Shared);
+        self.presented.retain(|saved| saved.is_presenter);
+    }
+
+    fn save(&mut self) {
+        if let Some(session) = &self.session {
+            self.writer.save(&Area::Shared, session, now_ms());
+        }
+    }
+
+    /// Saves the results of the room, which has ended.
+    fn end(&mut self) {
+        self.save();
+        save_membership(None);
+        let Some(session) = &self.session else { return };
+        SavedRoom::new(session.client(), &session.results(), now_ms()).store(&Area::Tab);
+        forget_member(session.client());
+        // The presenter stays connected so that the host keeps the room. That way, phones that wake
+        // up later can still fetch the results.
+        if !session.client().is_presenter() {
+            self.connection.close();
+        }
+    }
+
+    /// Saves the results of a room that the host does not know, and shows a participant theirs.
+    fn fall_back_on_results(&mut self) {
+        self.save();
+        if let Some(session) = self.session.as_mut().filter(|session| session.is_over())
+            && let Some(saved) = rooms::find(&Area::Shared, session.client().code(), false)
+            && let Some(results) = saved.results()
+        {
+            session.recall(results);
+        }
+    }
+
     fn leave(&mut self, error: Option<RoomError>) {
+        self.save();
+        for shown in rooms::list(&Area::Tab) {
+            rooms::discard(&Area::Tab, &shown.code, shown.is_presenter);
+        }
         self.connection.close();
-        (self.watch, self.error) = (None, error);
+        (self.watch, self.error, self.writer) = (None, error, RoomWriter::default());
         // If the user followed a link for joining as a presenter and the link is invalid, they can
         // still join as a participant.
         if let Some(client) = self.session.take().as_ref().map(Session::client)
@@ -285,14 +310,38 @@ impl TabState {
         // Copy the watched group's new moves to the stage, until the stage shows something else.
         self.watch.take_if(|watch| !watch.follow(session.play(), shared, state));
         let now = Now { ms: now_ms(), virtual_time: shared.now(), random: fresh_seed() as u32 };
-        session.sync(state, now, self.connection.is_reconnecting())
+        let was_unsaved = self.writer.is_unsaved();
+        self.writer.update(&Area::Shared, session, now.ms);
+        let mut effects = session.sync(state, now, self.connection.is_reconnecting());
+        effects.extend((self.writer.is_unsaved() != was_unsaved).then_some(Effect::Render));
+        effects
     }
 }
 
 /// Deletes what the browser has stored for a member to return with.
-fn forget_member(client: &Client) {
-    forget_presenter(Some(client.token()));
-    outbox::discard(client);
+pub(super) fn forget_member(member: &Client) {
+    let saved = rooms::find(&Area::Shared, member.code(), true);
+    if saved.and_then(|saved| saved.presenter()).is_some_and(|key| key.token() == member.token()) {
+        rooms::forget_key(&Area::Shared, member.code());
+    }
+    forget_offer(member);
+    outbox::discard(member);
+}
+
+/// Returns the results that this tab showed before a reload, unless the URL names another room. If that room has
+/// ended, returns its participant's results.
+fn results_to_show() -> Option<SavedRoom> {
+    let requested = requested_code();
+    let is_requested = |shown: &SavedRoom| {
+        requested.as_ref().is_none_or(|code| code.eq_ignore_ascii_case(&shown.code))
+    };
+    let shown = rooms::list(&Area::Tab).into_iter().find(is_requested);
+    shown.or_else(|| final_results(requested.as_ref()?))
+}
+
+/// Returns a participant's results in a room that they have seen end.
+pub(super) fn final_results(code: &str) -> Option<SavedRoom> {
+    rooms::find(&Area::Shared, code, false).filter(|saved| saved.has_ended)
 }
 
 /// Returns whether the tab was reloaded, or its URL names a run or a lesson. Otherwise it starts

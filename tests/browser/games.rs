@@ -40,7 +40,7 @@ fn play_through_a_failure(host: &mut RoomHost, fail_host: fn(&mut RoomHost)) {
         page.reload();
     }
     wait_for_screen(&phones[1], "result");
-    presenter.click(t!("room-results-of", code = code));
+    presenter.click_in_menu(t!("button-room"));
     let csv = export(&presenter, &code);
     assert!(csv.starts_with('\u{FEFF}') && csv.contains(",\"'=1+1\","), "{csv}");
     for name in names {

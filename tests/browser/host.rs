@@ -4,6 +4,7 @@
 
 use std::io::{Read, Write};
 use std::net::{Shutdown, TcpListener, TcpStream};
+use std::path::Path;
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 use std::{io, thread};
 
@@ -97,12 +98,17 @@ impl RoomHost {
         self.restart();
     }
 
-    /// Restarts the host with an empty store file, as if its rooms had ended or expired.
-    pub fn lose_rooms(&mut self) {
-        self.kill();
-        let store = self.arguments.last().expect("the host has a store");
-        std::fs::remove_file(store).expect("the store is a file");
-        self.restart();
+    /// Restarts the host with its store file's other copy, which is empty at first.
+    pub fn switch_store(&mut self) {
+        let store = self.arguments.last_mut().expect("the host has a store");
+        *store = store.strip_suffix(".other").map_or(format!("{store}.other"), str::to_owned);
+        self.kill_and_restart();
+    }
+
+    /// Restarts the host with the page in another directory.
+    pub fn deploy(&mut self, dir: &Path) {
+        self.arguments[1] = dir.to_string_lossy().into_owned();
+        self.kill_and_restart();
     }
 
     fn restart(&mut self) {

@@ -124,9 +124,12 @@ fn the_presenter_controls_a_game_and_is_warned_before_leaving_it_unfinished() {
 
     // Both phones miss the end of the room. Ann's wakes up, and Bob's has to load the page again.
     bob.script::<()>("WebSocket = class { constructor() { throw new Error(); } };", &[]);
-    host.lose_rooms();
+    host.switch_store();
     bob.reload();
-    [&ann, &bob].iter().for_each(|phone| wait_for_screen(phone, "result"));
+    for phone in [&ann, &bob] {
+        phone.until("the phone shows its score", |page| page.count(".phone-big") == 1);
+        assert!(phone.body().contains(t!("room-not-on-host")));
+    }
     expect_only_connection_errors(&[&presenter, &ann, &bob]);
 }
 
@@ -140,8 +143,6 @@ fn a_presenter_can_resume_the_room_after_a_crash_or_closing_the_tab() {
     for failure in [crash, close] {
         presenter.script::<()>(failure, &[]);
         presenter.reload();
-        presenter.click(t!("room-resume-dismiss"));
-        presenter.click(t!("room-cancel"));
         presenter.click(t!("room-resume", code = code));
         presenter.until("the page presents again", |page| room_status(page).0 == "presenter");
     }

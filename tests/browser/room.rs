@@ -448,7 +448,8 @@ fn an_update_from_the_room_does_not_undo_an_action_that_is_still_being_rendered(
 
 /// A script that disconnects the presenter's page and submits an action in its name.
 const ACT_AS_PRESENTER: &str = "
-    const [, token] = JSON.parse(localStorage.getItem('raft-workshop-room-presenter'));
+    const key = Object.keys(localStorage).find((key) => key.includes('results-presenter'));
+    const { token } = JSON.parse(localStorage.getItem(key));
     const socket = new WebSocket(`ws://${location.host}/room`);
     const send = (message) => socket.send(JSON.stringify(message));
     socket.onopen = () => send({ open: { version: 2, token } });
@@ -633,7 +634,7 @@ fn a_custom_lesson_reaches_the_phones_as_text() {
         const event = new DragEvent('drop', { dataTransfer, bubbles: true, cancelable: true });
         document.querySelector('.app').dispatchEvent(event);";
     let source = "---\ntitle: Mine\nsummary: S\nminutes: 1\norder: 1\n---\n\n\
-        Is `<img src=x>` in [the paper](https://example.org/a)?\n\n\
+        > Is `<img src=x>` in [the paper](https://example.org/a)?\n\nThink first.\n\n\
         - [x] Certainly not\n  It is markup.\n- [ ] Of course\n  Look again.\n";
     let host = RoomHost::start();
     let (presenter, code) = open_room(&host, "seed=7");
@@ -662,6 +663,7 @@ fn a_custom_lesson_reaches_the_phones_as_text() {
     presenter.click(t!("room-end-confirm"));
     let rank = t!("room-own-rank", rank = 1, people = 1);
     phone.until("the phone shows its rank", |page| page.body().contains(rank));
+    presenter.click(t!("room-saved"));
     presenter.button(t!("room-open"));
     let csv = export(&presenter, &code);
     let unscored = format!("\"Of course\",\"Certainly not\",\"{}\",\"\"", t!("room-csv-unscored"));

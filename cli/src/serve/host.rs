@@ -18,7 +18,7 @@ use tokio::runtime::Handle;
 use tokio::sync::{mpsc, watch};
 use tokio::time;
 
-use super::clock::now_ms;
+use super::clock::{now_ms, steady_ms};
 use super::store::{self, Store};
 use crate::output::print_diagnostic;
 
@@ -165,14 +165,24 @@ impl HostThread {
         if batch.iter().any(is_greeting) {
             self.store.catch_up(&mut self.host).await?;
         }
-        self.commit(|host, queues| batch.iter().for_each(|input| apply(input, host, queues))).await
+        let clock = self.clock();
+        self.commit(|host, queues| {
+            batch.iter().for_each(|input| apply(input, clock(), host, queues))
+        })
+        .await
+    }
+
+    /// Returns the clock of the rooms. Hosts that share rooms must agree on the time, so they follow every
+    /// correction of the system's clock.
+    fn clock(&self) -> fn() -> u64 {
+        if self.store.is_shared() { now_ms } else { steady_ms }
     }
 
     async fn tick(&mut self) -> Result<()> {
         self.store.catch_up(&mut self.host).await?;
-        let snapshots_due = self.store.take_snapshots_due();
+        let (snapshots_due, clock) = (self.store.take_snapshots_due(), self.clock());
         self.commit(|host, _| {
-            host.tick(now_ms());
+            host.tick(clock());
             snapshots_due.iter().for_each(|code| host.snapshot(code));
         })
         .await?;
@@ -258,17 +268,17 @@ fn is_greeting(input: &Input) -> bool {
     matches!(input, Input::Received { message: Ok(ToHost::Open { .. } | ToHost::Enter { .. }), .. })
 }
 
-fn apply(input: &Input, host: &mut RoomHost, queues: &mut Queues) {
+fn apply(input: &Input, now_ms: u64, host: &mut RoomHost, queues: &mut Queues) {
     match input {
         Input::Connected(page, queue) => drop(queues.0.insert(*page, queue.clone())),
         Input::Received { page, from, message } => {
             let (page, from, message) = (*page, *from, message.clone());
             let random = getrandom::u64().unwrap_or_default();
-            host.handle(PageMessage { now_ms: now_ms(), page, from, message, entropy: random });
+            host.handle(PageMessage { now_ms, page, from, message, entropy: random });
         }
         Input::Disconnected(page) => {
             queues.0.remove(page);
-            host.remove_client(now_ms(), *page);
+            host.remove_client(now_ms, *page);
         }
     }
 }

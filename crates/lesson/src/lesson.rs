@@ -227,6 +227,13 @@ impl Page {
         plain_text(&self.body[..self.body.len().min(1)]).trim().to_owned()
     }
 
+    /// Returns everything before the page's choices as one line of plain text.
+    pub fn question(&self) -> String {
+        let before_choices = self.body.split(|block| matches!(block, Block::Choices(_))).next();
+        let text = plain_text(before_choices.unwrap_or_default());
+        text.split_whitespace().collect::<Vec<_>>().join(" ")
+    }
+
     /// Returns how many script lines run before the page is shown.
     ///
     /// Every line before the reader's first action runs in advance, so that the cluster is in the

@@ -70,7 +70,7 @@ pub use self::format::warnings::{LessonWarning, warnings};
 pub use self::identity::hash_words;
 pub use self::lesson::{LearnerQuestion, Lesson, Page, is_step};
 pub use self::limits::{MAX_CHOICES, MAX_LESSON_BYTES, MAX_MINUTES, MAX_PAGES};
-pub use self::markdown::{Block, Inline, Link, MarkdownError, PageChoice};
+pub use self::markdown::{Block, Inline, Link, MarkdownError, PageChoice, plain_line};
 pub use self::shuffle::{FROM_A_FILE, choice_order};
 pub use self::target::{CardPart, Control, Landmark, Target};
 pub use self::visibility::VisibleText;

@@ -23,6 +23,7 @@
 //! - *Room time* is the number of milliseconds since the room was opened, by the host's clock.
 
 mod client;
+mod clock;
 mod host;
 pub mod limits;
 mod model;
@@ -30,6 +31,7 @@ mod protocol;
 
 pub use client::watchdog::Watchdog;
 pub use client::{Client, Outbox, Reception};
+pub use clock::SteadyClock;
 pub use host::migration::{PageReader, is_outdated, upgrade_room};
 pub use host::{HostConfig, PageId, PageMessage, PageQueues, RoomHost, StoreOp};
 pub use model::action::{

@@ -6,7 +6,7 @@
 //! - [`Homework`] cannot be recreated. It is read before it is written, so that no tab overwrites
 //!   newer work. If there is no room, it displaces the saved runs. If that does not help, the tab
 //!   keeps it and reports it as unsaved.
-//! - [Talks](talks) cannot be recreated either, and displace the saved runs too.
+//! - [Talks](talks) and the results of [rooms] cannot be recreated either, and displace the saved runs too.
 //! - [Saved runs](runs) let a later visit restore a session, and [custom lessons](custom_lessons) let it open
 //!   their addresses. They displace nothing.
 //! - Preferences and typed text are written if there is room. They need no rules.
@@ -18,6 +18,7 @@ mod file;
 mod homework;
 mod kind;
 mod practice;
+pub mod rooms;
 pub mod runs;
 pub mod talks;
 

@@ -8,6 +8,7 @@ mod work {
     mod lessons;
     mod model;
     mod releases;
+    mod rooms;
     mod runs;
     mod tabs;
     mod talks;

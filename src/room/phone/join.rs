@@ -1,11 +1,12 @@
 //! The form through which every participant enters a room.
 
+use saved_work::rooms::SavedRoom;
 use text::key;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
 use super::frame::Frame;
-use crate::room::badge::Resume;
+use crate::room::badge::resume_button;
 use crate::room::controller::RoomState;
 use crate::room::membership::save_form;
 use crate::ui::button::Button;
@@ -47,7 +48,10 @@ pub(super) fn JoinScreen() -> Html {
     // A second tap must not create a second participant.
     let is_joining = room.client().is_some() && !room.is_disconnected();
     let status = if is_joining { key!("room-joining") } else { key!("room-join-title") };
-    let is_own = room.resumable().is_some_and(|it| it.eq_ignore_ascii_case(&code));
+    let is_own =
+        |saved: &&SavedRoom| saved.code.eq_ignore_ascii_case(&code) && saved.presenter().is_some();
+    let resume =
+        room.presented().iter().find(is_own).map(|own| resume_button(&shared, &room, &own.code));
     let onsubmit = {
         let (room, name, code) = (room.clone(), name.clone(), code.clone());
         Callback::from(move |event: SubmitEvent| {
@@ -58,7 +62,7 @@ pub(super) fn JoinScreen() -> Html {
     let onclick = Callback::from(move |_: MouseEvent| room.leave());
     html! {
         <Frame screen="join" status={shared.text(status)}>
-            if is_own { <Resume /> }
+            { resume }
             <form class="room-join" {onsubmit}>
                 <label>{ shared.text(key!("room-name")) }
                     <input name="name" value={(*name).clone()} oninput={edit_name} autocomplete="nickname"

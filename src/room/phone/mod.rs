@@ -10,9 +10,7 @@ mod task;
 
 use app_state::AppState;
 use app_state::sync::{Activity, review};
-use role_play::RolePlay;
 use role_play::results::{Tally, decisions, ranking};
-use room::Client;
 use text::{Locale, key};
 use yew::prelude::*;
 
@@ -145,12 +143,8 @@ fn DiscussionScreen() -> Html {
 }
 
 /// Renders a list item for each rule and each question that the participant got wrong.
-fn own_mistakes(
-    shared: &Shared,
-    lessons: LessonTexts<'_>,
-    client: &Client,
-    play: &RolePlay,
-) -> Vec<Html> {
+fn own_mistakes(shared: &Shared, lessons: LessonTexts<'_>) -> Vec<Html> {
+    let (client, play) = (lessons.session.client(), lessons.session.play());
     let item = |(subject, tally): (_, Tally)| {
         Mistake::new(shared, lessons, &subject).for_review(shared, tally.wrong())
     };
@@ -163,10 +157,11 @@ fn ResultScreen() -> Html {
     let shared = use_shared();
     let room = use_context::<RoomState>().unwrap_or_default();
     let library = use_context::<Library>().unwrap_or_default();
-    let (Some(client), play) = (room.client(), room.play()) else {
+    let Some(session) = room.session() else {
         return html! {};
     };
-    let standings = ranking(client.room(), &play);
+    let (client, play) = (session.client(), session.play());
+    let standings = ranking(client.room(), play);
     let standing = standings.iter().find(|it| Some(it.player) == client.participant_id());
     let games = play.rounds().iter().map(|round| {
         let own =
@@ -185,16 +180,19 @@ fn ResultScreen() -> Html {
         let room = room.clone();
         Callback::from(move |()| room.leave())
     };
-    let missed =
-        own_mistakes(&shared, LessonTexts { library: &library, room: &room }, &client, &play);
-    let status = if room.is_over() { key!("room-over") } else { key!("room-results") };
+    let missed = own_mistakes(&shared, LessonTexts::new(&library, &session));
+    let status = match (session.is_missing(), session.is_over()) {
+        (true, _) => key!("room-not-on-host"),
+        (false, true) => key!("room-over"),
+        (false, false) => key!("room-results"),
+    };
     html! {
         <Frame screen="result" status={shared.text(status)}>
             <div class="phone-center">
                 if let Some(standing) = standing {
                     <p class="phone-big">{ format!("{}%", standing.tally.percent()) }</p>
                     <p>{ tally_text(&shared, standing.tally) }</p>
-                    if let Some((rank, people)) = room.session().and_then(|session| session.own_rank()) {
+                    if let Some((rank, people)) = session.own_rank() {
                         <h2>{ shared.texts.with(key!("room-own-rank"), &[("rank", rank.into()), ("people", people.into())]) }</h2>
                     }
                 } else {

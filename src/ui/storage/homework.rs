@@ -89,15 +89,19 @@ pub(crate) fn announce_change() {
         // This fails only for an event that is already being dispatched.
         let _ = window.dispatch_event(&event);
     }
-    if !HAS_ASKED_TO_PERSIST.replace(true) {
-        // A refusal changes nothing.
-        spawn_local(async { drop(ask_to_persist().await) });
-    }
+    ask_to_persist();
 }
 
 /// Asks the browser not to delete the site's storage by itself. Chromium and Safari decide silently.
 /// Firefox, the only browser that names no vendor, would show a prompt, so it is not asked.
-async fn ask_to_persist() -> Result<JsValue, JsValue> {
+pub(crate) fn ask_to_persist() {
+    if !HAS_ASKED_TO_PERSIST.replace(true) {
+        // A refusal changes nothing.
+        spawn_local(async { drop(request_persistence().await) });
+    }
+}
+
+async fn request_persistence() -> Result<JsValue, JsValue> {
     let navigator = web_sys::window().ok_or(JsValue::NULL)?.navigator();
     let property = |object: &JsValue, name: &str| Reflect::get(object, &name.into());
     if property(&navigator, "vendor")?.is_falsy() {

@@ -109,6 +109,8 @@ room-storage-full = The room server’s disk is full. Free up some space and the
 room-storage-unavailable = The room server cannot access its storage. The room will resume automatically once it can.
 room-no-host = This site does not host rooms. Install raft-workshop on your computer, run the command above and open the URL that it prints.
 room-no-room = This room does not exist or has ended. Check the code.
+room-missing = The host does not know this room. If you have restarted it, use the same rooms file. The results are in the Room panel.
+room-not-on-host = The room is no longer on the host.
 room-version = This page is out of date. Reload it.
 room-too-many = The room server has reached its room limit. Try again later.
 room-too-many-tries = Too many attempts. Try again in a minute.
@@ -143,10 +145,7 @@ room-lesson-not-sent = The phones cannot show this lesson, because the room has 
 plan-open-room = Open a room for the phones
 room-badge = Room { $code }
 room-resume = Resume room { $code }
-room-resume-dismiss = Forget this room
-room-forget-question = Give up room { $code }? You will not be able to return to it or see its results.
-room-forget-confirm = Give up the room
-room-replace-confirm = Give it up and open another
+room-resume-dismiss = Hide this offer
 room-offline = offline
 room-offline-count = { $count } offline
 room-waiting-for = Waiting for { $names }
@@ -171,12 +170,22 @@ room-watch-help = Questions and games will appear here.
 
 ## Results
 
-room-end-question = End the room for everyone? This browser keeps the results until you discard them.
+room-end-question =
+    { $count ->
+        [0] End the room for everyone?
+        [one] End the room for everyone? { $count } participant is offline, and any votes waiting on their phone will not count.
+       *[other] End the room for everyone? { $count } participants are offline, and any votes waiting on their phones will not count.
+    }
 room-end-confirm = End and show results
 room-cancel = Cancel
 room-results = Results
-room-results-of = Results of room { $code }
-room-results-unsaved = The browser could not store these results. Export them before you close this tab.
+room-saved = Saved rooms
+room-saved-help = These results are stored only in this browser, which may delete them. Export the CSV to keep them or take them along.
+room-discard = Discard
+room-discard-confirm = Discard for good
+room-discard-open-question = Discard the results? They cannot be restored, and you will not be able to resume or end this room.
+room-badge-unsaved = Results not saved
+room-results-unsaved = The browser’s storage is full or blocked, so the latest results are not saved. Export them before you close this tab.
 room-review = What to review
 room-other-answers = Questions outside the games
 room-results-back = Back to the room

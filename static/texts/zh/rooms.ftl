@@ -99,6 +99,8 @@ room-storage-full = 房间服务器的磁盘已满。释放空间后，房间会
 room-storage-unavailable = 房间服务器无法访问存储。存储恢复后，房间会自动恢复。
 room-no-host = 本站点不提供房间服务。请在你的电脑上安装 raft-workshop，运行上面的命令，并打开它输出的网址。
 room-no-room = 房间不存在或已结束，请检查房间码。
+room-missing = 主机上没有这个房间。如果重启过主机，请使用原来的房间文件。成绩可在“房间”面板中查看。
+room-not-on-host = 主机上已没有这个房间。
 room-version = 页面版本过旧，请刷新。
 room-too-many = 房间数量已达服务器上限，请稍后再试。
 room-too-many-tries = 尝试次数过多，请一分钟后再试。
@@ -134,9 +136,6 @@ plan-open-room = 为手机创建房间
 room-badge = 房间 { $code }
 room-resume = 恢复房间 { $code }
 room-resume-dismiss = 不再提示此房间
-room-forget-question = 要放弃房间 { $code } 吗？之后将无法返回该房间或查看其成绩。
-room-forget-confirm = 放弃房间
-room-replace-confirm = 放弃并创建新房间
 room-offline = 离线
 room-offline-count = { $count } 人离线
 room-waiting-for = 等待：{ $names }
@@ -161,12 +160,21 @@ room-watch-help = 问题和游戏会出现在这里。
 
 ## Results
 
-room-end-question = 要为所有人结束房间吗？成绩会保留在此浏览器中，直到你将其丢弃。
+room-end-question =
+    { $count ->
+        [0] 要为所有人结束房间吗？
+       *[other] 要为所有人结束房间吗？有 { $count } 人离线，他们尚未发出的答案将不计分。
+    }
 room-end-confirm = 结束并查看成绩
 room-cancel = 取消
 room-results = 成绩
-room-results-of = 房间 { $code } 的成绩
-room-results-unsaved = 浏览器无法保存这些成绩。请在关闭此标签页之前导出。
+room-saved = 已保存的房间
+room-saved-help = 这些成绩只存放在此浏览器中，可能被浏览器清除。如需保留或带走，请导出 CSV。
+room-discard = 丢弃
+room-discard-confirm = 永久丢弃
+room-discard-open-question = 要丢弃成绩吗？丢弃后无法恢复，也无法再返回或结束这个房间。
+room-badge-unsaved = 成绩未保存
+room-results-unsaved = 浏览器的存储空间已满或不可用，最新成绩未能保存。请在关闭此标签页之前导出。
 room-review = 需要复习的内容
 room-other-answers = 游戏之外的题目
 room-results-back = 返回房间

@@ -30,6 +30,14 @@ impl Reading {
         !choices.is_empty() && !self.answer().is_settled(choices)
     }
 
+    /// Returns whether the page shows the answer to its question, or has begun to solve its challenge.
+    pub(crate) fn shows_answer(&self) -> bool {
+        match self.lesson().pages[self.page()].goal() {
+            Some(_) => self.steps().0 > 0,
+            None => !self.choices().is_empty() && !self.has_open_question(),
+        }
+    }
+
     /// Returns whether the page is shown a second time because its question was missed.
     #[must_use]
     pub fn is_repeated(&self) -> bool {

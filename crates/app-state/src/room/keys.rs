@@ -84,6 +84,8 @@ pub struct RoomKeys {
     pub(crate) pressed: Option<RoomStep>,
     /// Whether this tab presents a room.
     pub(crate) is_presenter: bool,
+    /// Whether this tab presents a room that another has opened.
+    pub(crate) is_second_device: bool,
     /// Whether the forward key leaves it to the session to reveal an answer, because phones vote.
     pub(crate) has_voters: bool,
 }

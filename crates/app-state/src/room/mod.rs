@@ -32,6 +32,8 @@ pub struct RoomRole<S> {
     /// The part of that run for which the presenter's lesson shows no caption.
     pub(crate) uncaptioned: Uncaptioned,
     standby: Option<Rc<Standby<S>>>,
+    /// The state in which a second device shows an answer. It waits until the host has accepted the reveal.
+    pub(crate) pending_reveal: Option<Rc<S>>,
     pub(crate) keys: RoomKeys,
 }
 
@@ -70,6 +72,7 @@ impl<S> Default for RoomRole<S> {
             is_presenter_in_lesson: false,
             uncaptioned: Uncaptioned::Nothing,
             standby: None,
+            pending_reveal: None,
             keys: RoomKeys::default(),
         }
     }

@@ -22,8 +22,7 @@ struct OpenQuestion {
     is_shown: bool,
 }
 
-/// Returns the actions that record which answer has appeared on the screen, and which have left it. They need
-/// no connection.
+/// Returns the actions that record which answer has appeared on the screen, and which have left it.
 pub(super) fn answer_actions(
     state: &AppState,
     client: &Client,
@@ -187,12 +186,9 @@ fn reply_question(
 /// Returns the page's multiple-choice question or its challenge.
 fn page_question(reading: &Reading, page: LessonPage) -> Option<OpenQuestion> {
     let poll = |choices| Poll { question: RoomQuestion::Page(page), choices, several: false };
+    let is_shown = reading.shows_answer();
     if reading.lesson().pages[reading.page()].goal().is_some() {
-        return Some(OpenQuestion {
-            poll: poll(1),
-            correct: [0].into(),
-            is_shown: reading.steps().0 > 0,
-        });
+        return Some(OpenQuestion { poll: poll(1), correct: [0].into(), is_shown });
     }
     let choices = reading.choices();
     (!choices.is_empty()).then(|| OpenQuestion {
@@ -202,6 +198,6 @@ fn page_question(reading: &Reading, page: LessonPage) -> Option<OpenQuestion> {
             .filter(|(_, choice)| choice.is_correct)
             .map(|(nth, _)| nth)
             .collect(),
-        is_shown: !reading.has_open_question(),
+        is_shown,
     })
 }

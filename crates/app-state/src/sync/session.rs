@@ -10,10 +10,10 @@ use std::sync::Arc;
 use cluster::Cluster;
 use lesson::{Catalog, Lesson};
 use role_play::RolePlay;
-use role_play::results::{ranking, ranks};
+use role_play::results::ranks;
 use room::{
-    Client, FromHost, HostError, LessonPage, Outbox, ParticipantId, Ranks, Reception, RoomAction,
-    RoomQuestion, RoomRejection, ToHost,
+    Client, FromHost, HostError, LessonPage, Outbox, ParticipantId, Ranks, Reception, Room,
+    RoomAction, RoomQuestion, RoomRejection, ToHost,
 };
 
 use super::absence::Absences;
@@ -75,6 +75,9 @@ pub enum Effect {
     StoreOutbox(Outbox),
     /// Saves the results of the room, which has ended.
     Ended,
+    /// Saves the results of the room, which the host does not know. A participant's tab passes those that it
+    /// has saved to [`Session::recall`].
+    Missing,
     /// Parses the source of the room's custom lesson as untrusted input. The tab must pass the
     /// result to [`Session::set_parsed_lesson`].
     ParseLesson(Rc<str>),
@@ -112,8 +115,11 @@ pub struct Session {
     last_outage_ms: Option<u64>,
     /// Whether the presenter has asked to end the room.
     is_ending: bool,
-    /// Whether this is a presenter's tab that has yet to show the results of the room that has just ended.
+    /// Whether this is a presenter's tab that has yet to show what is left of a room that is gone.
     opens_results: bool,
+    /// Whether the host did not know the room at the last attempt to connect. It may have been started with
+    /// another store, so the tab keeps trying.
+    is_missing: bool,
     /// Whether this tab has yet to catch up with the room for the first time.
     is_joining: bool,
     /// Whether the host has rejected this participant's latest vote.
@@ -145,6 +151,7 @@ impl Session {
             last_outage_ms: None,
             is_ending: false,
             opens_results: false,
+            is_missing: false,
             is_joining: true,
             is_vote_rejected: false,
             is_lesson_unsent: false,
@@ -179,28 +186,39 @@ impl Session {
         if before != (self.activity(), self.client.room().poll.clone()) {
             self.rejection.take_if(|(_, until_ms)| *until_ms == UNTIL_NEXT_ACTIVITY);
         }
-        let effect = match reception {
-            Reception::Updated if self.client.room().has_ended => Some(Effect::Ended),
-            Reception::Updated => self.client.is_connected().then_some(Effect::Admitted),
+        self.is_missing &= !self.client.is_connected();
+        let effects = match reception {
+            Reception::Updated if self.client.room().has_ended => {
+                // Another of the presenter's devices may have ended the room.
+                self.opens_results = self.client.is_presenter();
+                vec![Effect::Ended]
+            }
+            Reception::Updated if self.client.is_connected() => vec![Effect::Admitted],
+            Reception::Updated => Vec::new(),
             Reception::Rejected(action, reason) => {
                 self.reject(action, reason, now_ms);
-                None
+                Vec::new()
             }
-            Reception::Gap => {
-                self.client.mark_disconnected();
-                self.last_outage_ms = Some(now_ms);
-                Some(Effect::RetryLater)
+            Reception::Gap => vec![self.retry_later(now_ms)],
+            Reception::Error(HostError::NoSuchRoom) if self.client.is_member() => {
+                self.opens_results = self.client.is_presenter() && self.is_joining();
+                self.is_missing = true;
+                vec![self.retry_later(now_ms), Effect::Missing]
             }
             Reception::Error(error) => return vec![Effect::Leave(RoomError::Host(error))],
         };
-        // Another of the presenter's devices may have ended the room.
-        self.opens_results = self.client.room().has_ended && self.client.is_presenter();
-        effect
+        effects
             .into_iter()
             .chain(self.parse_new_lesson())
             .chain(self.send())
             .chain([Effect::Render])
             .collect()
+    }
+
+    fn retry_later(&mut self, now_ms: u64) -> Effect {
+        self.client.mark_disconnected();
+        self.last_outage_ms = Some(now_ms);
+        Effect::RetryLater
     }
 
     /// Returns the effect that parses the room's custom lesson, if it has changed.
@@ -246,22 +264,42 @@ impl Session {
     }
 
     /// Records what this tab's screen shows of an answer, or that its participant has solved a challenge.
-    /// This also happens without a connection.
+    /// Except on a second device, this also happens without a connection.
     fn record_taps(&mut self, state: &AppState, now_ms: u64) {
-        // After a reload during an outage, the tab does not know yet who the conductor is.
-        let is_new = self.client.room().number == 0;
-        let actions = if self.presenting.conducts() && (self.client.is_conductor() || is_new) {
-            answer_actions(state, &self.client, self.activity())
-        } else if is_new {
-            // The answers in the outbox left the screen when their tab was closed.
-            self.client.shown_answers().into_iter().map(conceal).collect()
-        } else {
+        let client = &self.client;
+        let actions = if !client.is_presenter() {
             let is_attempting = self.is_attempting_challenge(state) && !self.is_vote_rejected;
-            solved_vote(&self.client, state).filter(|_| is_attempting).into_iter().collect()
+            solved_vote(client, state).filter(|_| is_attempting).into_iter().collect()
+        } else if self.conducts() && (client.may_reveal_offline() || client.is_caught_up()) {
+            answer_actions(state, client, self.activity())
+        } else if client.room().number == 0 {
+            // The answers in the outbox left the screen when their tab was closed.
+            client.shown_answers().into_iter().map(conceal).collect()
+        } else {
+            Vec::new()
         };
         for action in actions {
             self.client.submit_at(action, now_ms);
         }
+    }
+
+    /// Asks the host to accept the answer that a second device would show in the state `next`. Returns the action
+    /// that shows it once the host has, or that gives it up once the connection or the room's control is lost.
+    fn confirm_reveal(&mut self, state: &AppState, next: &AppState) -> Option<Action> {
+        if self.client.is_caught_up() && !self.client.is_idle() {
+            return None;
+        }
+        let actions = answer_actions(next, &self.client, self.activity());
+        let is_recorded = !actions.iter().any(|action| matches!(action, RoomAction::Reveal { .. }));
+        if !is_recorded && self.conducts() && self.client.is_caught_up() {
+            for action in actions {
+                self.client.submit(action);
+            }
+            return None;
+        }
+        let mut shown = if is_recorded { next.clone() } else { state.clone() };
+        (shown.room.keys, shown.room.pending_reveal) = (state.room.keys, None);
+        Some(RunAction::Mirror(shown.into()).into())
     }
 
     /// Returns whether the room takes its runs and polls from this tab.
@@ -305,16 +343,21 @@ impl Session {
     /// `state` must reflect every action that has been dispatched. The session may replace it with a
     /// changed copy, which would undo the others.
     pub fn sync(&mut self, state: &AppState, now: Now, is_reconnecting: bool) -> Vec<Effect> {
+        if std::mem::take(&mut self.opens_results) {
+            return vec![Effect::Dispatch(UiAction::Open(Panel::Room).into())];
+        }
         if self.client.room().has_ended {
-            if std::mem::take(&mut self.opens_results) {
-                return vec![Effect::Dispatch(UiAction::Open(Panel::Room).into())];
-            }
             return Self::sync_without_room(state);
         }
         self.presenting.finish_takeover();
+        if let Some(next) = &state.room.pending_reveal {
+            let action = self.confirm_reveal(state, next);
+            return action.map(Effect::Dispatch).into_iter().chain(self.send()).collect();
+        }
         self.record_taps(state, now.ms);
         if !self.client.is_connected() && self.last_outage_ms.is_some() {
             self.last_outage_ms = Some(now.ms);
+            self.client.advance_to(now.ms);
         }
         self.guard.observe(self.decision(state), now.ms);
         let before = (self.is_confirming(), self.is_lesson_unsent);
@@ -337,7 +380,8 @@ impl Session {
         let is_presenter = self.client.is_presenter();
         let has_voters = is_presenter && !self.client.room().participants.is_empty();
         let left_page = self.left_page(&state.lessons.curriculum().catalog);
-        let keys = RoomKeys { is_presenter, has_voters, left_page, ..keys };
+        let is_second_device = is_presenter && self.client.participant_id().is_some();
+        let keys = RoomKeys { is_presenter, is_second_device, has_voters, left_page, ..keys };
         if (actions.is_empty() || state.room.keys.pressed.is_some()) && keys != state.room.keys {
             actions.push(UiAction::SetRoomKeys(keys).into());
         }
@@ -392,7 +436,7 @@ impl Session {
     pub fn sync_without_room(state: &AppState) -> Vec<Effect> {
         let action: Action = if state.room.keys != RoomKeys::default() {
             UiAction::SetRoomKeys(RoomKeys::default()).into()
-        } else if state.room.is_standby() {
+        } else if state.room.is_standby() || state.room.pending_reveal.is_some() {
             RunAction::Mirror(state.clone().into_conductor().into()).into()
         } else {
             return Vec::new();
@@ -500,12 +544,15 @@ impl Session {
         self.send().into_iter().chain([Effect::Render]).collect()
     }
 
+    /// Returns whether this tab can reveal an answer now.
+    pub fn can_reveal(&self) -> bool {
+        self.client.is_caught_up() || self.client.may_reveal_offline()
+    }
+
     /// Reveals the answer to the exam question, unless that question has only just appeared.
     pub fn reveal_exam(&mut self, correct: BTreeSet<u8>, now_ms: u64) -> Vec<Effect> {
-        let Some(number) = self.client.room().exam_number().filter(|_| self.guard.admits(now_ms))
-        else {
-            return Vec::new();
-        };
+        let number = self.client.room().exam_number().filter(|_| self.can_reveal());
+        let Some(number) = number.filter(|_| self.guard.admits(now_ms)) else { return Vec::new() };
         let question = RoomQuestion::Exam(number);
         self.ask(
             RoomAction::Reveal {
@@ -538,7 +585,17 @@ impl Session {
     /// Returns whether this tab has never caught up with the room, so that its screen would be wrong.
     #[must_use]
     pub fn is_joining(&self) -> bool {
-        self.is_joining && !self.client.room().has_ended
+        self.is_joining && !self.client.room().has_ended && !self.is_missing
+    }
+
+    /// Returns whether the host does not know the room.
+    pub fn is_missing(&self) -> bool {
+        self.is_missing
+    }
+
+    /// Returns whether only the room's results remain: it has ended, or a participant's host does not know it.
+    pub fn is_over(&self) -> bool {
+        self.client.room().has_ended || (self.is_missing && !self.client.is_presenter())
     }
 
     /// Records that the player has left the opening screen of the current game.
@@ -558,7 +615,7 @@ impl Session {
     #[must_use]
     pub fn is_vote_lost(&self) -> bool {
         let room = self.client.room();
-        let unanswered = self.client.queued_votes().next_back().filter(|_| room.has_ended);
+        let unanswered = self.client.queued_votes().next_back().filter(|_| self.is_over());
         let is_missing = unanswered.zip(self.client.participant_id()).is_some_and(
             |((question, chosen), you)| {
                 room.journal.asked(question).and_then(|asked| asked.latest_vote(you))
@@ -571,16 +628,17 @@ impl Session {
     /// Returns the participant's rank and the number of ranked participants, if they may see them.
     #[must_use]
     pub fn own_rank(&self) -> Option<(usize, usize)> {
+        let room = self.client.room();
+        let is_current = Activity::of(room, &self.play) == Activity::Summary;
         let you =
-            self.client.participant_id().filter(|_| !self.client.room().answering.hides_scores)?;
-        let Ranks { count, ranks } = &self.client.room().ranks;
+            self.client.participant_id().filter(|_| is_current && !room.answering.hides_scores)?;
+        let Ranks { count, ranks } = &room.ranks;
         ranks.iter().find(|(id, _)| *id == you).map(|(_, rank)| (*rank, *count))
     }
 
     /// Starts to remove all participants who are disconnected.
     pub fn remove_offline(&mut self) {
-        let everyone = self.client.room().participants.keys().copied();
-        self.removals.0 = everyone.filter(|id| !self.client.connected().contains(id)).collect();
+        self.removals.0 = self.client.offline().collect();
     }
 
     /// Requests that the stage show the group with this index.
@@ -604,19 +662,22 @@ impl Session {
         &self.client
     }
 
-    /// Returns the results to show to a participant if the room turns out to be gone: the room as
-    /// this tab last saw it, marked as ended. Returns `None` if they have answered nothing.
-    #[must_use]
-    pub fn last_results(&self) -> Option<Client> {
-        let you = self.client.participant_id().filter(|_| !self.client.is_presenter())?;
-        ranking(self.client.room(), &self.play).iter().find(|standing| standing.player == you)?;
-        let mut room = self.client.room().clone();
-        room.has_ended = true;
-        // Before the summary, the others' later answers may still have changed the ranks.
-        room.answering.hides_scores |= self.activity() != Activity::Summary;
-        let mut client = self.client.clone();
-        client.handle(FromHost::Snapshot(Box::new(room)));
-        Some(client)
+    /// Returns the [results](Room::results) that this tab has received.
+    pub fn results(&self) -> Room {
+        let mut results = self.client.room().results();
+        // Outside the summary, later answers may have changed the ranks.
+        if Activity::of(self.client.room(), &self.play) != Activity::Summary {
+            results.ranks = Ranks::default();
+        }
+        results
+    }
+
+    /// Shows the [results](Self::results) that an earlier tab has saved, unless this tab has received the room.
+    pub fn recall(&mut self, results: Room) {
+        if self.client.room().number == 0 {
+            self.client.handle(FromHost::Snapshot(results.into()));
+            self.play.catch_up(&self.client.room().journal);
+        }
     }
 
     /// Returns the room's role-play games.
@@ -628,7 +689,11 @@ impl Session {
     /// Returns the room's current activity.
     #[must_use]
     pub fn activity(&self) -> Activity {
-        Activity::of(self.client.room(), &self.play)
+        if self.is_over() {
+            Activity::Summary
+        } else {
+            Activity::of(self.client.room(), &self.play)
+        }
     }
 
     /// Returns whether this tab needs the lessons: to show one, to start or continue the plan, or to

@@ -42,7 +42,7 @@ impl AppState {
     /// actions, and its forward key always advances the lesson.
     pub(super) fn off_screen(&self) -> Self {
         let mut copy = self.clone().without_queued_actions();
-        copy.room.keys = RoomKeys::default();
+        (copy.room.keys, copy.room.pending_reveal) = (RoomKeys::default(), None);
         copy
     }
 
@@ -52,6 +52,7 @@ impl AppState {
     pub(crate) fn into_conductor(mut self) -> Self {
         let queued = self.room.leave_standby();
         self.room.stop_following();
+        self.room.pending_reveal = None;
         self.undo = UndoStack::default();
         // The room has only the part of a take that has been shown.
         rejoin_take(&mut self);

@@ -3,6 +3,7 @@
 use std::borrow::Cow;
 use std::rc::Rc;
 
+use ::lesson::Lesson;
 use cluster::Rejection;
 use raft::Micros;
 
@@ -35,6 +36,9 @@ impl AppState {
             }
             action if self.room.is_standby() && action.needs_conductor() => {
                 queue(&mut self, action)
+            }
+            action if self.room.keys.is_second_device && action.needs_conductor() => {
+                apply_on_second_device(&mut self, action)
             }
             action => apply(&mut self, action),
         }
@@ -98,6 +102,27 @@ fn queue(state: &mut AppState, action: Action) {
     }
     let apply = Rc::new(move |state: AppState| state.after(action.clone()));
     state.room.enqueue(QueuedAction { is_forward, apply });
+}
+
+/// Applies an action, unless it shows another answer. The session then asks the host, and further actions have
+/// no effect meanwhile.
+fn apply_on_second_device(state: &mut AppState, action: Action) {
+    if state.room.pending_reveal.is_some() {
+        return;
+    }
+    let before = state.clone();
+    apply(state, action);
+    if shown_answer(state).is_some_and(|shown| Some(shown) != shown_answer(&before)) {
+        state.room.pending_reveal = Some(std::mem::replace(state, before).into());
+    }
+}
+
+/// Identifies the answer that a lesson shows by its lesson, its page and, for a server's reply, its position.
+fn shown_answer(state: &AppState) -> Option<(*const Lesson, usize, Option<u64>)> {
+    let reading = state.lessons.open_reading()?;
+    let reply = state.seats.verdict().map(|_| state.position());
+    (reply.is_some() || reading.shows_answer())
+        .then(|| (Rc::as_ptr(reading.lesson()), reading.page(), reply))
 }
 
 /// Runs an action's handler, updates the notice, pushes the undo entry and discards any state that

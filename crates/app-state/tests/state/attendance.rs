@@ -13,6 +13,7 @@ use raft::{MessageKind, ServerId};
 use role_play::results::Subject;
 use role_play::{Game, Group, Move, Round, Rules, Task, Topic};
 use room::{ParticipantId, RoomQuestion};
+use saved_work::rooms::SavedRoom;
 use test_support::cases::cases;
 
 use super::class::Class;
@@ -253,17 +254,17 @@ fn nobody_is_skipped_before_another_player_has_begun() {
 #[test]
 fn a_phone_that_sleeps_through_the_end_has_its_score_and_only_a_final_rank() {
     let (mut class, follower) = replication_game();
-    let last_results = |class: &Class, nth: usize| class.tabs[nth].session.last_results();
-    assert_eq!(last_results(&class, follower), None, "nothing has been answered");
+    let results = |class: &Class| {
+        let session = &class.tabs[follower].session;
+        SavedRoom::new(session.client(), &session.results(), 0)
+    };
     class.finish_game();
-    let during_the_game = last_results(&class, follower);
+    let during_the_game = results(&class);
     class.tabs[0].session.request(RoomStep::Summarize);
     class.settle();
-    assert_eq!(last_results(&class, 0), None, "the presenter has no results of their own");
-    for (client, hides_rank) in [(during_the_game, true), (last_results(&class, follower), false)] {
-        let ended = Session::new(client.expect("the player has answered"), None);
-        let room = ended.client().room();
-        assert_eq!((room.has_ended, room.answering.hides_scores), (true, hides_rank));
+    for (saved, has_rank) in [(during_the_game, false), (results(&class), true)] {
+        let ended = Session::new(saved.viewer().expect("the results are intact"), None);
+        assert_eq!((ended.is_over(), ended.own_rank().is_some()), (true, has_rank));
         assert_eq!(ended.play().rounds()[0].groups[0].decisions(), first_group(&class).decisions());
     }
 }

@@ -11,10 +11,11 @@ use lesson::{Lesson, Track};
 use proptest::prelude::*;
 use raft::RoleKind;
 use room::{ParticipantId, RoomAction, RoomQuestion};
+use saved_work::rooms;
 use test_support::cases::cases;
 use test_support::lessons::lesson_file;
 
-use super::class::{Class, custom_lesson, lesson};
+use super::class::{Class, Device, Tab, custom_lesson, lesson};
 
 /// The tab of the presenter's second device. The phones are the tabs after it.
 const TABLET: usize = 1;
@@ -32,6 +33,15 @@ enum Event {
     Cut(usize),
     Reconnect(usize),
     KillHost,
+    /// Kills the host, and runs it with an empty store for a while.
+    LoseStore,
+    SetClockBack(usize),
+    /// Sets a connected device's clock forward. Its tab then finds the host silent, and reconnects.
+    SetClockForward(usize),
+    /// Lets a device sleep, which stops its monotonic clock.
+    Sleep(usize),
+    /// Presses Reveal in the exam on the second device, which has lost its connection.
+    RevealOnCutTablet,
     Reload(usize),
     /// Closes a tab, and opens the room in a new one.
     Reopen(usize),
@@ -52,9 +62,14 @@ fn event() -> impl Strategy<Value = Event> {
         4 => tab().prop_map(Event::Cut),
         6 => tab().prop_map(Event::Reconnect),
         1 => Just(Event::KillHost),
+        1 => Just(Event::LoseStore),
+        4 => tab().prop_map(Event::SetClockBack),
+        1 => tab().prop_map(Event::SetClockForward),
+        1 => tab().prop_map(Event::Sleep),
+        1 => Just(Event::RevealOnCutTablet),
         2 => tab().prop_map(Event::Reload),
         1 => tab().prop_map(Event::Reopen),
-        1 => Just(Event::SwitchDevice),
+        2 => Just(Event::SwitchDevice),
         1 => Just(Event::AddPhone),
     ]
 }
@@ -96,6 +111,21 @@ fn name_in(session: &Session, question: &RoomQuestion) -> String {
 /// A vote's choice, and whether it is correct if it is scored.
 type Row = (u8, Option<bool>);
 
+/// The rows of the CSV, by tab and question.
+type Rows = BTreeMap<(usize, String), Vec<Row>>;
+
+fn rows_in(session: &Session) -> Rows {
+    let mut rows = Rows::new();
+    for asked in answered_questions(session.client().room()) {
+        let name = name_in(session, asked.question.expect("nobody has a seat"));
+        for (ParticipantId(phone), vote) in asked.answers {
+            let choice = *vote.chosen.first().expect("a vote has a choice");
+            rows.entry((phone as usize, name.clone())).or_default().push((choice, vote.is_correct));
+        }
+    }
+    rows
+}
+
 /// A class, and what its people have done and seen.
 #[derive(Default)]
 struct Workshop {
@@ -104,8 +134,10 @@ struct Workshop {
     device: usize,
     has_switched: bool,
     versions: usize,
-    /// The rows that the CSV must have, by tab and question.
-    rows: BTreeMap<(usize, String), Vec<Row>>,
+    /// The rows that the CSV must have.
+    rows: Rows,
+    /// The latest rows that each of the presenter's devices has received.
+    received: [Rows; 2],
     /// The answers that each tab's owner has seen.
     seen: BTreeSet<(usize, String)>,
     /// The words that the projector has shown.
@@ -142,15 +174,19 @@ impl Workshop {
     }
 
     fn happen(&mut self, event: &Event) {
-        self.class.pause();
         let (device, tabs) = (self.device, self.class.tabs.len());
         match event {
             Event::Vote(phone, choice) => {
                 self.vote(self.phones().start + phone % self.phones().len(), *choice)
             }
             Event::Forward if self.is_in_exam() => {
+                let tab = &self.class.tabs[device];
+                let has_effect =
+                    !tab.is_cut || (device != TABLET && tab.session.conducted().is_some());
                 self.class.reveal_exam(device);
-                self.show_answer("exam", |choice| choice == 0);
+                if has_effect {
+                    self.show_answer("exam", |choice| choice == 0);
+                }
             }
             Event::Backward if self.is_in_exam() => self.class.press(device, UiAction::Close),
             Event::Forward => self.class.press(device, LessonAction::Forward),
@@ -175,9 +211,30 @@ impl Workshop {
             }
             Event::Cut(tab) => self.class.set_cut(tab % tabs, true),
             Event::Reconnect(tab) => self.class.set_cut(tab % tabs, false),
-            Event::KillHost => {
+            Event::KillHost | Event::LoseStore => {
                 (0..tabs).for_each(|tab| self.class.set_cut(tab, true));
                 self.class.stop_host();
+                if matches!(event, Event::LoseStore) {
+                    self.class.try_empty_host();
+                }
+            }
+            Event::SetClockBack(tab) => {
+                self.class.tabs[tab % tabs].device.clock_change_ms -= 60_000
+            }
+            Event::SetClockForward(tab) if !self.class.tabs[tab % tabs].is_cut => {
+                self.class.tabs[tab % tabs].device.clock_change_ms += 60_000;
+                self.class.set_cut(tab % tabs, true);
+                self.class.set_cut(tab % tabs, false);
+            }
+            Event::Sleep(tab) => {
+                for _ in 0..5 {
+                    self.class.pause();
+                }
+                self.class.tabs[tab % tabs].device.slept_ms += 5_000;
+            }
+            Event::RevealOnCutTablet => {
+                self.class.set_cut(TABLET, true);
+                self.class.reveal_exam(TABLET);
             }
             Event::Reload(tab) => self.class.reload(tab % tabs),
             Event::Reopen(tab) => self.class.resume(tab % tabs),
@@ -204,6 +261,28 @@ impl Workshop {
         }
         self.read_projector();
         self.check_secrets();
+        self.class.pause();
+        self.class.settle();
+        self.check_saved_results();
+    }
+
+    /// Returns the rows that a presenter's browser can export without the host or any open tab.
+    fn saved_rows(&self, device: usize) -> Rows {
+        let saved = rooms::list(&self.class.tabs[device].device.storage).remove(0);
+        rows_in(&Session::new(saved.viewer().expect("the results are intact"), None))
+    }
+
+    fn check_saved_results(&mut self) {
+        for device in 0..=TABLET {
+            let Tab { session, device: Device { storage, .. }, .. } = &self.class.tabs[device];
+            let (client, saved) = (session.client(), rooms::list(storage).remove(0));
+            let key = (!client.room().has_ended).then_some(client.token());
+            assert_eq!(saved.presenter().map(|presenter| presenter.token()), key);
+            if client.room().number > 0 {
+                self.received[device] = rows_in(session);
+            }
+            assert_eq!(self.saved_rows(device), self.received[device], "device {device}");
+        }
     }
 
     /// Notes that everyone in the room sees an answer, and scores the last vote of those who had not.
@@ -297,21 +376,14 @@ impl Workshop {
         self.class.tabs[self.device].session.end_room();
         self.class.wait(10_000);
         assert_eq!(self.class.activity(), Activity::Summary);
+        self.class.wait(2_000);
+        self.check_saved_results();
+        assert_eq!(self.saved_rows(0), self.rows);
         for tab in 0..tabs {
             let session = &self.class.tabs[tab].session;
-            let mut rows: BTreeMap<_, Vec<Row>> = BTreeMap::new();
-            for asked in answered_questions(session.client().room()) {
-                let name = name_in(session, asked.question.expect("nobody has a seat"));
-                for (ParticipantId(phone), vote) in asked.answers {
-                    let choice = *vote.chosen.first().expect("a vote has a choice");
-                    rows.entry((phone as usize, name.clone()))
-                        .or_default()
-                        .push((choice, vote.is_correct));
-                }
-            }
             let mut expected = self.rows.clone();
             expected.retain(|(phone, _), _| tab <= TABLET || *phone == tab);
-            assert_eq!(rows, expected, "tab {tab}");
+            assert_eq!(rows_in(session), expected, "tab {tab}");
             for (id, participant) in &session.client().room().participants {
                 let own = expected.iter().filter(|((phone, _), _)| *phone == id.0 as usize);
                 let points: Vec<bool> =
@@ -339,6 +411,79 @@ proptest! {
         let mut workshop = Workshop::new(seed);
         events.iter().for_each(|event| workshop.happen(event));
         workshop.end(first);
+    }
+}
+
+/// Returns whether the first phone's vote is scored, once every tab has reconnected.
+fn is_scored(class: &mut Class) -> bool {
+    (0..class.tabs.len()).for_each(|tab| class.set_cut(tab, false));
+    class.settle();
+    let questions = answered_questions(class.tabs[0].session.client().room());
+    questions[0].answers[0].1.is_correct.is_some()
+}
+
+#[test]
+fn setting_a_clock_back_changes_no_score() {
+    let open_vote = || {
+        let mut class = Class::new(Track::Workshop, 1);
+        class.apply(0, LessonAction::Open(lesson("terms"), 1));
+        class
+    };
+    let mut late_vote = open_vote();
+    late_vote.set_cut(1, true);
+    late_vote.apply(0, LessonAction::Forward);
+    late_vote.tabs[1].device.clock_change_ms = -60_000;
+    late_vote.wait(2_000);
+    late_vote.vote(1);
+    assert!(!is_scored(&mut late_vote));
+
+    for is_reloaded in [false, true] {
+        let mut class = open_vote();
+        class.vote(1);
+        class.tabs[0].device.clock_change_ms = -30_000;
+        if is_reloaded {
+            class.set_cut(0, true);
+            class.reload(0);
+        }
+        class.apply(0, LessonAction::Forward);
+        assert!(is_scored(&mut class));
+    }
+}
+
+#[test]
+fn a_reveal_that_a_second_device_cannot_deliver_is_neither_shown_nor_sent_again() {
+    // The connection is lost before the press, or while the reveal is on its way.
+    for (is_exam, is_cut_first) in [(false, false), (false, true), (true, false), (true, true)] {
+        let mut class = Class::new(Track::Workshop, 1);
+        let tablet = class.add_device();
+        class.apply(tablet, LessonAction::Open(lesson("terms"), 1));
+        if is_exam {
+            class.apply(tablet, UiAction::Open(Panel::Exam));
+        }
+        let reveal = |class: &mut Class| match is_exam {
+            true => class.reveal_exam(tablet),
+            false => class.apply(tablet, LessonAction::Forward),
+        };
+        let is_shown = |class: &Class, tab: usize| {
+            let Tab { session, state, .. } = &class.tabs[tab];
+            let reading = state.lessons().open_reading();
+            session.client().shows_answer() || reading.is_some_and(|page| !page.has_open_question())
+        };
+        class.set_cut(tablet, is_cut_first);
+        class.tabs[tablet].is_muted = true;
+        class.pause();
+        reveal(&mut class);
+        assert!(!is_shown(&class, tablet));
+        class.set_cut(tablet, true);
+        class.wait(2_000);
+        class.tabs[tablet].is_muted = false;
+        class.set_cut(tablet, false);
+        class.wait(2_000);
+        assert!((0..3).all(|tab| !is_shown(&class, tab)));
+
+        class.vote(1);
+        reveal(&mut class);
+        assert!((0..3).all(|tab| is_shown(&class, tab)) && is_scored(&mut class));
     }
 }
 

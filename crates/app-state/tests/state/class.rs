@@ -1,6 +1,7 @@
 //! A class in a room, without browsers or sockets: a real host, and a session and an app state for
 //! each tab.
 
+use std::cell::RefCell;
 use std::collections::{BTreeMap, VecDeque};
 use std::net::Ipv4Addr;
 use std::rc::Rc;
@@ -15,8 +16,10 @@ use proptest::test_runner::{RngAlgorithm, TestRng};
 use role_play::Move;
 use room::{
     Client, Outbox, PageId, PageMessage, PageQueues, Poll, RoomAction, RoomEntry, RoomHost,
-    RoomQuestion, RoomToken, StoreOp, ToHost,
+    RoomQuestion, RoomToken, SteadyClock, StoreOp, ToHost,
 };
+use saved_work::StorageArea;
+use saved_work::rooms::RoomWriter;
 
 thread_local! {
     static CATALOG: Rc<Catalog> = super::plan::catalog("en");
@@ -48,14 +51,52 @@ impl PageQueues for Queues {
     fn close(&mut self, _: PageId) {}
 }
 
+/// A browser's local storage.
+#[derive(Clone, Default)]
+pub struct Storage(RefCell<BTreeMap<String, String>>);
+
+impl StorageArea for Storage {
+    fn get(&self, key: &str) -> Option<String> {
+        self.0.borrow().get(key).cloned()
+    }
+
+    fn set(&self, key: &str, text: &str) -> bool {
+        self.0.borrow_mut().insert(key.to_owned(), text.to_owned());
+        true
+    }
+
+    fn remove(&self, key: &str) {
+        self.0.borrow_mut().remove(key);
+    }
+
+    fn keys(&self) -> Vec<String> {
+        self.0.borrow().keys().cloned().collect()
+    }
+}
+
+/// What outlasts a tab.
+#[derive(Clone, Default)]
+pub struct Device {
+    pub storage: Storage,
+    /// The amount by which its owner has changed the wall clock.
+    pub clock_change_ms: i64,
+    /// The time for which the monotonic clock has stopped.
+    pub slept_ms: u64,
+}
+
 /// One browser tab.
 pub struct Tab {
+    pub device: Device,
+    clock: SteadyClock,
+    writer: RoomWriter,
     pub session: Session,
     pub state: AppState,
     /// Whether the tab is frozen and disconnected, like that of a locked phone.
     pub is_asleep: bool,
     /// Whether the tab runs, but has no connection.
     pub is_cut: bool,
+    /// Whether the tab's messages are lost, although it has a connection.
+    pub is_muted: bool,
     /// Every message that the host has sent to this member.
     pub received: String,
     /// The outbox in the browser's storage.
@@ -114,9 +155,8 @@ fn token(nth: usize) -> RoomToken {
     RoomToken::new([nth as u8; 16])
 }
 
-/// Returns the time on a tab's own clock. No two clocks agree.
-fn clock(nth: usize, now_ms: u64) -> u64 {
-    now_ms + (nth as u64 + 1) * 3_600_000
+fn wall_clock(nth: usize, device: &Device, now_ms: u64) -> u64 {
+    (now_ms + (nth as u64 + 100) * 3_600_000).strict_add_signed(device.clock_change_ms)
 }
 
 fn new_state() -> AppState {
@@ -130,6 +170,12 @@ impl Class {
         class.open_tab(0, Client::presenter(token(0)), Some(0), new_state());
         (0..phones).for_each(|_| class.add_phone());
         class
+    }
+
+    /// Returns the time on a tab's own clock. No two devices agree.
+    fn clock(&mut self, nth: usize) -> u64 {
+        let Tab { device, clock, .. } = &mut self.tabs[nth];
+        clock.read(self.now_ms - device.slept_ms, wall_clock(nth, device, self.now_ms))
     }
 
     /// Adds a participant in a new tab.
@@ -193,20 +239,23 @@ impl Class {
         conducted: Option<usize>,
         state: AppState,
     ) {
-        let closed = self
-            .tabs
-            .get(nth)
-            .map(|tab| (tab.is_cut, tab.received.clone(), tab.stored_outbox.clone()));
-        let (is_cut, received, stored_outbox) = closed.unwrap_or_default();
-        client.restore(stored_outbox.clone());
+        let closed = self.tabs.get(nth).map(|tab| {
+            (tab.is_cut, tab.received.clone(), tab.stored_outbox.clone(), tab.device.clone())
+        });
+        let (is_cut, received, stored_outbox, device) = closed.unwrap_or_default();
+        client.restore(stored_outbox.clone(), wall_clock(nth, &device, self.now_ms));
         let is_presenter = client.is_presenter();
         let state = state.after(ClockAction::Animate(false));
         let state = state.after(LessonAction::SetPresented(is_presenter));
         let tab = Tab {
+            device,
+            clock: SteadyClock::default(),
+            writer: RoomWriter::default(),
             session: Session::new(client, conducted),
             state,
             is_asleep: false,
             is_cut,
+            is_muted: false,
             received,
             stored_outbox,
             page: PageId(0),
@@ -252,7 +301,8 @@ impl Class {
     }
 
     fn receive(&mut self, nth: usize, event: SessionEvent<'_>) {
-        let effects = self.tabs[nth].session.receive(event, clock(nth, self.now_ms));
+        let now_ms = self.clock(nth);
+        let effects = self.tabs[nth].session.receive(event, now_ms);
         self.perform(nth, effects);
     }
 
@@ -260,6 +310,7 @@ impl Class {
         for effect in effects {
             let tab = &mut self.tabs[nth];
             match effect {
+                Effect::Send(_) if tab.is_muted => {}
                 Effect::Send(message) => tab.outbox.push_back(message),
                 Effect::Dispatch(action) => tab.dispatched.push_back(action),
                 Effect::ParseLesson(source) => {
@@ -269,7 +320,11 @@ impl Class {
                 }
                 Effect::StoreOutbox(outbox) => tab.stored_outbox = outbox,
                 Effect::Leave(error) => panic!("tab {nth} had to leave: {error:?}"),
-                Effect::RetryLater | Effect::Admitted | Effect::Ended | Effect::Render => {}
+                Effect::RetryLater
+                | Effect::Admitted
+                | Effect::Ended
+                | Effect::Missing
+                | Effect::Render => {}
             }
         }
     }
@@ -281,17 +336,14 @@ impl Class {
         self.now_ms += if std::mem::take(&mut self.has_delayed_action) { 10 } else { 100 };
         let mut is_busy = false;
         for nth in self.awake() {
-            let actions = self.arrivals(nth, |tab| &mut tab.dispatched);
+            let (actions, ms) = (self.arrivals(nth, |tab| &mut tab.dispatched), self.clock(nth));
             let tab = &mut self.tabs[nth];
             self.has_delayed_action |= !tab.dispatched.is_empty();
             actions.into_iter().for_each(|action| tab.apply(action));
-            let now = Now {
-                ms: clock(nth, self.now_ms),
-                virtual_time: tab.state.cluster().now(),
-                random: 7,
-            };
+            let now = Now { ms, virtual_time: tab.state.cluster().now(), random: 7 };
             let mut effects = tab.start_exam();
             if tab.dispatched.is_empty() {
+                tab.writer.update(&tab.device.storage, &tab.session, ms);
                 effects.extend(tab.session.sync(&tab.state, now, tab.is_cut));
             }
             self.perform(nth, effects);
@@ -350,13 +402,14 @@ impl Class {
 
     /// Reveals the answer to the exam question, which is the first choice.
     pub fn reveal_exam(&mut self, nth: usize) {
-        let now_ms = clock(nth, self.now_ms);
+        let now_ms = self.clock(nth);
         self.with_session(nth, |session| session.reveal_exam([0].into(), now_ms));
     }
 
     /// Submits an action from a tab without waiting for the room.
     pub fn send(&mut self, nth: usize, action: impl Into<RoomAction>) {
-        let effects = self.tabs[nth].session.ask(action.into(), clock(nth, self.now_ms));
+        let now_ms = self.clock(nth);
+        let effects = self.tabs[nth].session.ask(action.into(), now_ms);
         self.perform(nth, effects);
     }
 
@@ -416,6 +469,15 @@ impl Class {
         self.stop_host();
         self.awake().into_iter().for_each(|nth| self.connect(nth));
         self.settle();
+    }
+
+    /// Lets every tab, which must be cut off, try a host that has an empty store.
+    pub fn try_empty_host(&mut self) {
+        let stopped = std::mem::take(&mut self.host);
+        (0..self.tabs.len()).for_each(|nth| self.connect(nth));
+        self.settle();
+        assert!(self.tabs.iter().all(|tab| tab.session.is_missing()));
+        self.host = stopped;
     }
 
     /// Disconnects every tab, and leaves the host only its stored records.

@@ -4,7 +4,7 @@ use app_state::RoomStep;
 use app_state::sync::{Activity, Effect, RoomError, Session, SessionEvent};
 use lesson::Track;
 use role_play::{Game, Move};
-use room::{Client, HostError, RoomRejection, RoomToken};
+use room::{Answering, Client, HostError, RoomAction, RoomRejection, RoomToken};
 
 use super::class::Class;
 
@@ -65,6 +65,16 @@ fn the_host_accepts_moves_only_while_a_game_is_on() {
     assert_eq!(join_after(&[]), Some(RoomRejection::TooLate));
     assert_eq!(join_after(&[RoomStep::Play(Game::Election)]), None);
     assert_eq!(join_after(&[RoomStep::Discuss, RoomStep::Confirm]), Some(RoomRejection::TooLate));
+}
+
+#[test]
+fn two_quick_changes_of_the_rules_for_answering_both_apply() {
+    let mut class = Class::new(Track::Workshop, 0);
+    let current = |class: &Class| class.tabs[0].session.client().answering().clone();
+    class.send(0, RoomAction::Answering(Answering { hides_scores: true, ..current(&class) }));
+    class.ask(0, RoomAction::Answering(Answering { limit_s: 30, ..current(&class) }));
+    let accepted = &class.tabs[0].session.client().room().answering;
+    assert_eq!((accepted.hides_scores, accepted.limit_s), (true, 30));
 }
 
 #[test]

@@ -12,6 +12,7 @@ use std::ops::Range;
 
 use pulldown_cmark::{Event, Options, Parser, Tag, TagEnd};
 
+pub use self::tree::plain_line;
 pub(crate) use self::tree::plain_text;
 pub use self::tree::{Block, Inline, Link, PageChoice};
 use crate::error::LessonErrorKind;

@@ -129,6 +129,13 @@ pub(crate) fn plain_text(blocks: &[Block]) -> String {
     text
 }
 
+/// Returns the text of a line without formatting.
+pub fn plain_line(line: &[Inline]) -> String {
+    let mut text = String::new();
+    add_inlines(line, &mut text);
+    text
+}
+
 fn add_block(block: &Block, text: &mut String) {
     match block {
         Block::Heading(line) | Block::Paragraph(line) => add_inlines(line, text),

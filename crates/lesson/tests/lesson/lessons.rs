@@ -509,6 +509,14 @@ fn parse_errors_report_their_line() {
 }
 
 /// Parses a one-page lesson whose question has these choices.
+#[test]
+fn a_question_is_all_of_the_text_before_the_choices() {
+    let page = "# Terms\n\n> Who *leads*\n> term 2?\n\n- S1 is down\n\nThink first.\n\n- [x] S2\n- [ ] S1\n  No.\n\nAfterwards.\n";
+    let lesson =
+        read("test", &test_support::lessons::lesson_file(&[page])).expect("the lesson is valid");
+    assert_eq!(lesson.pages[0].question(), "Terms Who leads term 2? S1 is down Think first.");
+}
+
 fn question(choices: &str) -> Result<Lesson, (usize, LessonErrorKind)> {
     let text = format!("{FRONT_MATTER}\nWho?\n\n{choices}\n");
     read("q", &text).map_err(|error| (error.line, error.kind))

@@ -9,9 +9,9 @@ use std::collections::{BTreeSet, VecDeque};
 
 use serde::{Deserialize, Serialize};
 
-use crate::model::action::{RoomAction, RoomEntry};
+use crate::model::action::{Answering, RoomAction, RoomEntry};
 use crate::model::member::ParticipantId;
-use crate::model::question::RoomQuestion;
+use crate::model::question::{Poll, RoomQuestion};
 use crate::model::rejection::RoomRejection;
 use crate::model::state::Room;
 use crate::model::token::RoomToken;
@@ -44,6 +44,8 @@ pub struct Client {
     room: Room,
     /// The room time minus the page's own clock, once the host has been heard.
     clock_offset_ms: Option<i64>,
+    /// The latest room time that this page has received or derived.
+    known_ms: u64,
     /// The secret that the presenter pages share.
     page_key: Option<RoomToken>,
     /// The connected participants.
@@ -79,6 +81,8 @@ pub struct Outbox {
     taps: Vec<RoomAction>,
     /// What a presenter needs in order to record more reveals.
     clock_offset_ms: Option<i64>,
+    #[serde(default)]
+    known_ms: u64,
     page_key: Option<RoomToken>,
 }
 
@@ -106,6 +110,7 @@ impl Client {
             invitation: None,
             room: Room::default(),
             clock_offset_ms: None,
+            known_ms: 0,
             page_key: None,
             connected: Vec::new(),
             is_opener_connected: false,
@@ -167,6 +172,23 @@ impl Client {
     /// and the host applies it only once.
     pub fn mark_disconnected(&mut self) {
         (self.is_admitted, self.is_in_flight) = (false, false);
+        // The host may have received an action that is now dropped, so its ID cannot be used again.
+        if self.was_sent && self.queue.front().is_some_and(RoomAction::expires_with_connection) {
+            (self.last_id, self.was_sent) = (self.last_id + 1, false);
+        }
+        self.queue.retain(|action| !action.expires_with_connection());
+    }
+
+    /// Returns whether this page may show an answer before the host has accepted its reveal. Any other
+    /// presenter page is a remote control, whose screen the audience does not see.
+    pub fn may_reveal_offline(&self) -> bool {
+        self.participant_id.is_none() && self.is_conductor()
+    }
+
+    /// Returns the room time at `now_ms` by the page's own clock, once the host has been heard.
+    pub fn advance_to(&mut self, now_ms: u64) -> Option<u64> {
+        self.known_ms = now_ms.saturating_add_signed(self.clock_offset_ms?);
+        Some(self.known_ms)
     }
 
     /// Queues an action. Returns `false` if the queue is full.
@@ -181,13 +203,15 @@ impl Client {
         has_space
     }
 
-    /// Queues an action that the user has taken at `now_ms` by the page's own clock.
+    /// Queues an action that the user has taken at `now_ms` by the page's own [clock](crate::SteadyClock).
+    /// A remote control's reveal gets no time, because it counts only from when the host accepts it.
     pub fn submit_at(&mut self, mut action: RoomAction, now_ms: u64) -> bool {
         if let RoomAction::Vote { tapped_ms, .. }
         | RoomAction::Reveal { tapped_ms, .. }
         | RoomAction::Conceal { tapped_ms, .. } = &mut action
+            && (!self.is_presenter || self.may_reveal_offline())
         {
-            *tapped_ms = self.clock_offset_ms.map(|offset| now_ms.saturating_add_signed(offset));
+            *tapped_ms = self.advance_to(now_ms);
         }
         // A latecomer must not get an answer that has left the screen before they joined.
         if let RoomAction::Conceal { question, tapped_ms } = &action {
@@ -205,18 +229,35 @@ impl Client {
     /// Returns what must survive a reload. It is the default if there is nothing.
     #[must_use]
     pub fn outbox(&self) -> Outbox {
-        let taps = self.queue.iter().filter(|action| action.is_timed()).cloned().collect();
-        Outbox {
-            taps,
-            clock_offset_ms: self.page_key.and(self.clock_offset_ms),
-            page_key: self.page_key,
+        if self.room.has_ended {
+            return Outbox::default();
+        }
+        let waits = |action: &&RoomAction| action.is_timed() && !action.expires_with_connection();
+        let taps = self.queue.iter().filter(waits).cloned().collect();
+        let Self { clock_offset_ms, known_ms, page_key, .. } = *self;
+        match page_key {
+            Some(_) => Outbox { taps, clock_offset_ms, known_ms, page_key },
+            None => Outbox { taps, ..Outbox::default() },
         }
     }
 
-    /// Continues with the [`outbox`](Self::outbox) of the same member's earlier page.
-    pub fn restore(&mut self, outbox: Outbox) {
-        self.queue.extend(outbox.taps);
-        (self.clock_offset_ms, self.page_key) = (outbox.clock_offset_ms, outbox.page_key);
+    /// Continues with the [`outbox`](Self::outbox) of the same member's earlier page. The room time
+    /// does not go back, even if the clock that now reads `now_ms` has.
+    pub fn restore(&mut self, outbox: Outbox, now_ms: u64) {
+        let Outbox { taps, clock_offset_ms, known_ms, page_key } = outbox;
+        self.queue.extend(taps);
+        let least_offset = known_ms.checked_signed_diff(now_ms);
+        self.clock_offset_ms = clock_offset_ms.and(clock_offset_ms.max(least_offset));
+        (self.known_ms, self.page_key) = (known_ms, page_key);
+    }
+
+    /// Returns the rules for answering that the room will have once it has this page's queued actions.
+    pub fn answering(&self) -> &Answering {
+        let queued = self.queue.iter().rev().find_map(|action| match action {
+            RoomAction::Answering(answering) => Some(answering),
+            _ => None,
+        });
+        queued.unwrap_or(&self.room.answering)
     }
 
     /// Returns whether an action is waiting for the host's answer.
@@ -250,6 +291,7 @@ impl Client {
             }
             _ => self.clock_offset_ms,
         };
+        self.advance_to(now_ms);
         self.handle(message)
     }
 
@@ -409,6 +451,11 @@ impl Client {
         self.participant_id
     }
 
+    /// Iterates over the participants who are disconnected.
+    pub fn offline(&self) -> impl Iterator<Item = ParticipantId> {
+        self.room.participants.keys().copied().filter(|id| !self.connected.contains(id))
+    }
+
     /// Returns the participants who are connected.
     #[must_use]
     pub fn connected(&self) -> &[ParticipantId] {
@@ -465,6 +512,15 @@ impl Client {
             }
         }
         shown
+    }
+
+    /// Returns whether this presenter page may show the answer to the open poll.
+    pub fn shows_answer(&self) -> bool {
+        let is_recorded = |poll: &Poll| self.shown_answers().contains(&&poll.question);
+        match self.may_reveal_offline() {
+            true => self.room.poll.as_ref().is_some_and(is_recorded),
+            false => self.room.is_revealed(),
+        }
     }
 
     /// Returns whether the host has answered every queued action.

@@ -22,6 +22,10 @@ const MAX_DOUBLINGS: u32 = 4;
 /// The range of delays between reconnection attempts, as `(initial, maximum)`.
 const RETRY_DELAY_MS: (u32, u32) = (300, 3_000);
 
+/// How much longer each reply that the room does not exist makes the delay, and the longest such delay. The
+/// host counts these attempts as wrong codes, and a class may share one address.
+const MISSING_DELAY_MS: (u32, u32) = (1_000, 60_000);
+
 /// The maximum size of a message that the watchdog parses. A message that exceeds this size must be
 /// a room update, so it is passed on without being parsed.
 const MAX_CONTROL_BYTES: usize = 1 << 10;
@@ -35,6 +39,8 @@ pub struct Watchdog {
     connection: Connection,
     /// The number of consecutive failed connections.
     failures: u32,
+    /// The number of those failures in which the host did not know the room.
+    misses: u32,
     /// The number of consecutive connections that timed out right after the welcome message. At
     /// that point the room's snapshot may still be downloading, but we cannot tell, because
     /// browsers report no progress until the whole message has arrived. So we double the deadlines
@@ -108,6 +114,7 @@ impl Watchdog {
             Ok(FromHost::Accepted { .. } | FromHost::Rejected { .. }) => {
                 connection.has_action_in_flight = false;
             }
+            Ok(FromHost::Error(HostError::NoSuchRoom)) => self.misses += 1,
             Ok(FromHost::Error(HostError::TooManyTries)) => return !connection.is_joining,
             _ => {}
         }
@@ -147,14 +154,16 @@ impl Watchdog {
     /// instant.
     pub fn failed(&mut self, jitter: f64) -> u32 {
         let (first, longest) = RETRY_DELAY_MS;
-        let delay = longest.min(first << self.failures.min(8));
+        let (per_miss, longest_if_missing) = MISSING_DELAY_MS;
+        let if_missing = longest_if_missing.min(per_miss.saturating_mul(self.misses));
+        let delay = longest.min(first << self.failures.min(8)).max(if_missing);
         self.failures = self.failures.saturating_add(1);
         delay - (f64::from(delay / 2) * jitter.clamp(0.0, 1.0)) as u32
     }
 
     /// Records that the page has rejoined its room, which resets the retry delay.
     pub fn recovered(&mut self) {
-        self.failures = 0;
+        (self.failures, self.misses) = (0, 0);
     }
 
     /// Returns whether the last connection failed and no later one has succeeded.

@@ -191,6 +191,12 @@ impl RoomAction {
         matches!(self, Self::Vote { .. } | Self::Reveal { .. } | Self::Conceal { .. })
     }
 
+    /// Returns whether the action changes the answer on screen as of its arrival. If it were sent again
+    /// after a lost connection, it would do so when nobody expects it.
+    pub(crate) fn expires_with_connection(&self) -> bool {
+        matches!(self, Self::Reveal { tapped_ms: None, .. } | Self::Conceal { tapped_ms: None, .. })
+    }
+
     /// Returns the participants whom the action gives a server, if `by` performs it. Their names are public.
     pub(crate) fn players(&self, by: Option<ParticipantId>) -> Vec<ParticipantId> {
         match self {

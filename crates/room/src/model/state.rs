@@ -144,6 +144,26 @@ impl Room {
         self.pages.iter().find(|page| page.id == *id)
     }
 
+    /// Returns the part of the room that its results need. It has no runs and no lesson's source, and of the
+    /// questions and pages only those that someone has voted on.
+    pub fn results(&self) -> Self {
+        let mut journal = self.journal.clone();
+        journal.questions.retain(|asked| !asked.votes.is_empty());
+        let is_voted_on = |page: &&SharedPage| {
+            journal.questions.iter().any(|asked| asked.poll.question.page() == Some(&page.id))
+        };
+        Self {
+            has_ended: self.has_ended,
+            participants: self.participants.clone(),
+            answering: self.answering.clone(),
+            screen: self.screen,
+            ranks: self.ranks.clone(),
+            pages: self.pages.iter().filter(is_voted_on).cloned().collect(),
+            journal,
+            ..Self::default()
+        }
+    }
+
     /// Returns whether `member` is a presenter page.
     pub(crate) fn is_presenter(&self, member: Option<ParticipantId>) -> bool {
         member.is_none_or(|id| self.presenters.contains(&id))

@@ -1,6 +1,8 @@
 //! Tests the deadlines that a page uses to detect a dead connection to its room's host.
 
-use room::{Client, FromHost, HEARTBEAT, HostError, RoomAction, RoomToken, ToHost, Watchdog};
+use room::{
+    Client, FromHost, HEARTBEAT, HostError, RoomAction, RoomToken, SteadyClock, ToHost, Watchdog,
+};
 
 const ACTION: ToHost = ToHost::Do { id: 1, action: RoomAction::Leave };
 
@@ -119,4 +121,26 @@ fn retries_back_off_until_the_page_recovers() {
     watchdog.recovered();
     assert!(!watchdog.is_reconnecting());
     assert_eq!(watchdog.failed(0.0), 300);
+}
+
+#[test]
+fn sixty_phones_that_wait_for_a_deleted_room_settle_at_the_rate_that_one_address_is_allowed() {
+    let mut watchdog = Watchdog::default();
+    let mut try_again = || {
+        assert!(receive(&mut watchdog, &FromHost::Error(HostError::NoSuchRoom)));
+        watchdog.failed(0.0)
+    };
+    let delays: Vec<u32> = (0..100).map(|_| try_again()).collect();
+    assert_eq!((delays[0], delays[99]), (1_000, 60_000));
+    watchdog.recovered();
+    assert!(watchdog.failed(0.0) < 1_000);
+}
+
+#[test]
+fn the_steady_clock_does_not_drift_when_the_system_clocks_are_rounded_differently() {
+    let (mut clock, start_ms) = (SteadyClock::default(), 1_800_000_000_000);
+    for elapsed_ms in (0..3_600_000).step_by(7) {
+        let read_ms = clock.read(elapsed_ms, start_ms + elapsed_ms / 100 * 100);
+        assert_eq!(read_ms, start_ms + elapsed_ms);
+    }
 }
