@@ -3,7 +3,9 @@
 use static_site::build::fingerprint::{UNHASHED, with_hash};
 
 use crate::catalog::{pattern, t, update_text};
+use crate::host::RoomHost;
 use crate::page::{LAPTOP, PROJECTOR, Page};
+use crate::room::{enter_room, open_room};
 use crate::site_copy::SiteCopy;
 use crate::site_server::{Listener, SiteServer};
 
@@ -144,6 +146,59 @@ fn a_tab_keeps_its_version_when_another_tab_updates() {
     assert!(!is_new(&page), "this tab keeps its version");
     accept_update(&page);
     assert!(is_new(&page));
+}
+
+/// Returns a release whose page has this attribute. With `worker`, it has an earlier release's service worker.
+fn release(name: &str, worker: Option<&str>) -> SiteCopy {
+    let copy = SiteCopy::new(name);
+    copy.deploy_update("index.html", |page| {
+        page.replace("<html ", &format!("<html data-release=\"{name}\" "))
+    });
+    copy.rewrite("service-worker.js", |current| {
+        let files = current
+            .lines()
+            .find(|line| line.starts_with("const FILES"))
+            .expect("it lists the files");
+        let worker =
+            worker.map_or(current.clone(), |worker| worker.replace("const FILES = {};", files));
+        let worker = worker.replace("const VERSION = \"", &format!("const VERSION = \"{name}"));
+        worker.replace("isLoopback = ", "isLoopback = false && ")
+    });
+    copy
+}
+
+#[test]
+fn the_address_of_a_room_leads_to_the_current_page_and_other_tabs_go_on() {
+    let earlier = release("first", Some(include_str!("scripts/service_worker_0_3_0.js")));
+    let mut host = RoomHost::start();
+    host.deploy(earlier.dir());
+    let mut page = Page::open_with_service_worker(&host.url, "?lang=en&seed=42");
+    page.until("the page is cached", |page| {
+        page.script("return !!navigator.serviceWorker.controller;", &[])
+    });
+    let shown = |page: &Page| -> String {
+        page.script("return document.documentElement.dataset.release ?? '';", &[])
+    };
+    let talk = page.window();
+    for name in ["second", "third"] {
+        let next = release(name, None);
+        host.deploy(next.dir());
+        let (_presenter, code) = open_room(&host, "seed=7");
+        page.script::<()>(
+            &format!("window.open('?lang=en&room={code}', '_blank', 'noopener'); return null;"),
+            &[],
+        );
+        page.until("there are two tabs", |page| page.windows().len() == 2);
+        let other = page.windows().into_iter().find(|window| *window != talk);
+        page.switch_to_window(&other.expect("there is a second window"));
+        page.until("the tab has the host's page", |page| shown(page) == name);
+        page = enter_room(page, "Ann");
+        page.close_window();
+        page.switch_to_window(&talk);
+    }
+    page.click(t!("button-lessons"));
+    page.find("searchbox", t!("lessons-search"));
+    assert_eq!(shown(&page), "first");
 }
 
 #[test]

@@ -33,6 +33,10 @@ impl SiteCopy {
         copy
     }
 
+    pub fn dir(&self) -> &Path {
+        &self.dir.0
+    }
+
     /// Modifies a file.
     pub fn rewrite(&self, file: &str, change: impl FnOnce(String) -> String) {
         let path = self.dir.0.join(file);
