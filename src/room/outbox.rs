@@ -13,8 +13,9 @@ fn key(client: &Client) -> String {
     format!("raft-workshop-room-outbox-{}-{member}", client.code())
 }
 
-pub(super) fn store(client: &Client, outbox: &Outbox) {
-    match serde_json::to_string(outbox).ok().filter(|_| *outbox != Outbox::default()) {
+pub(super) fn store(client: &Client, outbox: Outbox) {
+    let outbox = outbox.for_next_page(now_ms(), js_sys::Date::now() as u64);
+    match serde_json::to_string(&outbox).ok().filter(|_| outbox != Outbox::default()) {
         // If this fails, the outbox lasts only as long as the tab.
         Some(text) => _ = set_displacing(&Area::Shared, &key(client), &text),
         None => discard(client),

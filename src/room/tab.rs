@@ -94,11 +94,11 @@ impl Tab {
                     homework::ask_to_persist();
                 }
             }
-            Effect::StoreOutbox(waiting) => self
-                .get()
-                .session
-                .iter()
-                .for_each(|session| outbox::store(session.client(), &waiting)),
+            Effect::StoreOutbox(waiting) => {
+                if let Some(session) = &self.get().session {
+                    outbox::store(session.client(), waiting);
+                }
+            }
             Effect::Ended => self.get_mut().end(),
             Effect::Missing => self.get_mut().fall_back_on_results(),
             Effect::ParseLesson(source) => self.clone().parse_lesson(source),

@@ -442,7 +442,9 @@ fn setting_a_clock_back_changes_no_score() {
         class.vote(1);
         class.tabs[0].device.clock_change_ms = -30_000;
         if is_reloaded {
+            // The clock is set back again while no page is loaded.
             class.set_cut(0, true);
+            class.tabs[0].device.clock_change_ms = -60_000;
             class.reload(0);
         }
         class.apply(0, LessonAction::Forward);

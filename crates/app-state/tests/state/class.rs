@@ -307,6 +307,8 @@ impl Class {
     }
 
     fn perform(&mut self, nth: usize, effects: Vec<Effect>) {
+        let (now_ms, wall_ms) =
+            (self.clock(nth), wall_clock(nth, &self.tabs[nth].device, self.now_ms));
         for effect in effects {
             let tab = &mut self.tabs[nth];
             match effect {
@@ -318,7 +320,9 @@ impl Class {
                     tab.session
                         .set_parsed_lesson(&source, is_valid.then(|| custom_lesson(&source)));
                 }
-                Effect::StoreOutbox(outbox) => tab.stored_outbox = outbox,
+                Effect::StoreOutbox(outbox) => {
+                    tab.stored_outbox = outbox.for_next_page(now_ms, wall_ms)
+                }
                 Effect::Leave(error) => panic!("tab {nth} had to leave: {error:?}"),
                 Effect::RetryLater
                 | Effect::Admitted

@@ -86,6 +86,16 @@ pub struct Outbox {
     page_key: Option<RoomToken>,
 }
 
+impl Outbox {
+    /// Converts the outbox for the next page, whose [clock](crate::SteadyClock) starts at the wall clock.
+    /// The arguments are this page's clock and the wall clock now.
+    pub fn for_next_page(mut self, now_ms: u64, wall_ms: u64) -> Self {
+        let lead_ms = now_ms.checked_signed_diff(wall_ms).unwrap_or(0);
+        self.clock_offset_ms = self.clock_offset_ms.map(|offset| offset + lead_ms);
+        self
+    }
+}
+
 /// The outcome of handling a message from the host.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum Reception {
