@@ -51,7 +51,7 @@ pub fn RoomBadge(props: &RoomBadgeProps) -> Html {
         <div class="room-badge">
             <Button {name} onclick={shared.callback(UiAction::Open(Panel::Room))} />
             if let Some(forward) = after_replay { <ForwardButton {forward} /> }
-            if room.has_unsaved_results() { <p role="alert">{ shared.text(key!("room-badge-unsaved")) }</p> }
+            if let Some(alert) = room.alert() { <p role="alert">{ shared.text(alert) }</p> }
             if !room.is_over() {
                 { for lines(&shared, &room, &client).into_iter().map(|line| html! { <p>{ line }</p> }) }
             }
@@ -115,8 +115,7 @@ pub fn room_status(shared: &Shared, room: &RoomState) -> Option<String> {
         }
     };
     let code = texts.with(key!("room-badge"), &[("code", client.code().into())]);
-    let unsaved = room.has_unsaved_results().then(|| key!("room-badge-unsaved"));
-    let warning = room.warning().or(unsaved).map(|key| texts.get(key));
+    let warning = room.warning().or(room.alert()).map(|key| texts.get(key));
     let parts = [Some(code), activity_name(shared, room), Some(progress), warning];
     Some(parts.into_iter().flatten().collect::<Vec<_>>().join(" · "))
 }

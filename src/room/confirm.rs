@@ -4,6 +4,7 @@ use text::key;
 use web_sys::HtmlElement;
 use yew::prelude::*;
 
+use crate::ui::browser::scroll_into_view;
 use crate::ui::button::Button;
 use crate::ui::icon::Icon;
 use crate::ui::shared::use_shared;
@@ -18,15 +19,18 @@ pub(super) struct ConfirmProps {
     pub(super) onanswer: Callback<bool>,
 }
 
-/// Renders a question with buttons to confirm and cancel. The dialog takes the keyboard focus,
-/// which also scrolls it into view.
+/// Renders a question with buttons to confirm and cancel. The dialog takes the keyboard focus
+/// and scrolls into view.
 #[component]
 pub(super) fn Confirm(props: &ConfirmProps) -> Html {
     let shared = use_shared();
     let node = use_node_ref();
     use_effect_with(node.clone(), |node| {
-        // It is harmless if focusing fails.
-        let _ = node.cast::<HtmlElement>().map(|element| element.focus());
+        if let Some(element) = node.cast::<HtmlElement>() {
+            // It is harmless if focusing fails.
+            let _ = element.focus();
+            scroll_into_view(&element);
+        }
     });
     html! {
         <div class="room-confirm" role="alertdialog" aria-label={&props.question} tabindex="-1" ref={node}>

@@ -308,6 +308,12 @@ impl RoomState {
         self.tab.get().writer.is_unsaved()
     }
 
+    /// Returns a lasting problem, which the badge reports because a [warning](Self::warning) covers the stage.
+    pub(super) fn alert(&self) -> Option<Key> {
+        let unsaved = self.has_unsaved_results().then(|| key!("room-badge-unsaved"));
+        unsaved.or(self.is_missing().then(|| key!("room-badge-missing")))
+    }
+
     /// Returns whether the room needs the lessons in this tab.
     #[must_use]
     pub fn needs_lessons(&self) -> bool {
@@ -338,7 +344,7 @@ impl RoomState {
         let has_sync_error = || self.session().is_some_and(|it| it.has_sync_error());
         let was_superseded = || self.rejection() == Some(RoomRejection::NotConducting);
         match is_disconnected {
-            true if self.is_missing() => Some(key!("room-missing")),
+            true if self.is_missing() => None,
             true => self.tab.get().connection.outage().or(Some(key!("room-lost"))),
             false if was_superseded() => Some(key!("room-not-conducting")),
             false if self.session().is_some_and(|session| session.has_failed_replay()) => {

@@ -7,9 +7,10 @@ use app_state::sync::{Activity, Session};
 use app_state::{Forward, RoomStep, UiAction};
 use cluster::Cluster;
 use room::Client;
-use text::key;
+use text::{Key, key};
 use yew::prelude::*;
 
+use super::badge::resume_button;
 use super::confirm::Confirm;
 use super::controller::{RoomRole, RoomState};
 use super::devices::Devices;
@@ -63,10 +64,7 @@ pub fn Lobby(props: &LobbyProps) -> Html {
             screen.set(Screen::Room)
         });
     }
-    let is_ending =
-        room.is_disconnected() && room.session().is_some_and(|session| session.is_ending());
-    let error = room.rejection().map(rejection_text).or_else(|| room.error().map(error_text));
-    let error = (is_ending && !room.is_missing()).then_some(key!("room-end-pending")).or(error);
+    let error = error(&room);
     let status = html! {
         <p class="mistake" role="status">{ error.map(|key| with_program_link(&shared.text(key))) }</p>
     };
@@ -137,6 +135,17 @@ pub fn Lobby(props: &LobbyProps) -> Html {
     }
 }
 
+/// Returns the text of the panel's status line.
+fn error(room: &RoomState) -> Option<Key> {
+    if room.is_missing() {
+        Some(key!("room-missing"))
+    } else if room.is_disconnected() && room.session().is_some_and(|session| session.is_ending()) {
+        Some(key!("room-end-pending"))
+    } else {
+        room.rejection().map(rejection_text).or_else(|| room.error().map(error_text))
+    }
+}
+
 /// Renders the results and a button. The button goes back to the room's controls if the presenter
 /// came from there. In the summary it ends the room, and after that it leads to the saved rooms.
 fn results(shared: &Shared, room: &RoomState, screen: &UseStateHandle<Screen>) -> Html {
@@ -151,8 +160,14 @@ fn results(shared: &Shared, room: &RoomState, screen: &UseStateHandle<Screen>) -
         Some(Activity::Summary) => (key!("room-end"), show(screen, Screen::Confirming)),
         _ => (key!("room-results-back"), show(screen, Screen::Room)),
     };
+    let has_key = |code: &String| {
+        room.presented().iter().any(|saved| saved.code == *code && saved.presenter().is_some())
+    };
     html! {
         <Results>
+            if let Some(code) = room.code().filter(|code| room.is_over() && has_key(code)) {
+                { resume_button(shared, room, &code) }
+            }
             if **screen == Screen::Confirming {
                 { end_confirmation(shared, room, screen) }
             } else {
@@ -169,10 +184,13 @@ fn is_gone(room: &RoomState) -> bool {
 /// Renders the question whether to end the room or, once it is gone, to discard its results.
 fn end_confirmation(shared: &Shared, room: &RoomState, screen: &UseStateHandle<Screen>) -> Html {
     let connected = room.client().filter(|client| client.is_connected());
-    let offline = [("count", connected.map_or(0, |client| client.offline().count()).into())];
-    let (question, action) = match is_gone(room) {
-        true => (shared.texts.get(key!("room-discard-question")), key!("room-leave")),
-        false => (shared.texts.with(key!("room-end-question"), &offline), key!("room-end-confirm")),
+    let (question, action) = match connected.map(|client| client.offline().count()) {
+        _ if is_gone(room) => (shared.texts.get(key!("room-discard-question")), key!("room-leave")),
+        Some(offline) => (
+            shared.texts.with(key!("room-end-question"), &[("count", offline.into())]),
+            key!("room-end-confirm"),
+        ),
+        None => (shared.texts.get(key!("room-end-question-offline")), key!("room-end-confirm")),
     };
     let (room, screen) = (room.clone(), screen.setter());
     let onanswer = Callback::from(move |is_confirmed| {

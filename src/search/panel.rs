@@ -109,26 +109,10 @@ fn use_scroll_to_report(has_report: bool, is_searching: bool) -> NodeRef {
     let report = node.clone();
     use_effect_with((has_report, is_searching), move |_| {
         if let Some(report) = report.cast::<Element>().filter(|_| has_report) {
-            scroll_into_view(&report);
+            browser::scroll_into_view(&report);
         }
     });
     node
-}
-
-/// Scrolls the nearest ancestor whose content overflows until `element` is visible. If the element
-/// is too tall to fit, its top stays visible. Unlike `scrollIntoView`, this never scrolls the rest
-/// of the page, or the outer page when the app is embedded.
-fn scroll_into_view(element: &Element) {
-    /// The margins above and below the element, in rem. The top margin leaves room for the tabs.
-    const MARGINS: (f64, f64) = (3.0, 0.5);
-    let mut ancestors = std::iter::successors(element.parent_element(), |it| it.parent_element());
-    let Some(scroller) = ancestors.find(|it| it.scroll_height() > it.client_height() + 1) else {
-        return;
-    };
-    let (inner, outer) = (element.get_bounding_client_rect(), scroller.get_bounding_client_rect());
-    let hidden = inner.bottom() - outer.bottom() + MARGINS.1 * browser::rem();
-    let available = inner.top() - outer.top() - MARGINS.0 * browser::rem();
-    scroller.set_scroll_top(scroller.scroll_top() + hidden.min(available).max(0.0).ceil() as i32);
 }
 
 /// Renders the report. If the search found nothing, also lists what it did not cover.

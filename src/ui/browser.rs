@@ -232,3 +232,19 @@ pub(crate) fn navigation_type() -> Option<NavigationType> {
     let entries = web_sys::window()?.performance()?.get_entries_by_type("navigation");
     Some(entries.get(0).dyn_into::<PerformanceNavigationTiming>().ok()?.type_())
 }
+
+/// Scrolls the nearest ancestor whose content overflows until `element` is visible. If the element
+/// is too tall to fit, its top stays visible. Unlike `scrollIntoView`, this never scrolls the rest
+/// of the page, or the outer page when the app is embedded.
+pub fn scroll_into_view(element: &web_sys::Element) {
+    /// The margins above and below the element, in rem. The top margin leaves room for the tabs.
+    const MARGINS: (f64, f64) = (3.0, 0.5);
+    let mut ancestors = std::iter::successors(element.parent_element(), |it| it.parent_element());
+    let Some(scroller) = ancestors.find(|it| it.scroll_height() > it.client_height() + 1) else {
+        return;
+    };
+    let (inner, outer) = (element.get_bounding_client_rect(), scroller.get_bounding_client_rect());
+    let hidden = inner.bottom() - outer.bottom() + MARGINS.1 * rem();
+    let available = inner.top() - outer.top() - MARGINS.0 * rem();
+    scroller.set_scroll_top(scroller.scroll_top() + hidden.min(available).max(0.0).ceil() as i32);
+}

@@ -192,6 +192,7 @@ fn the_address_of_a_room_leads_to_the_current_page_and_other_tabs_go_on() {
         let other = page.windows().into_iter().find(|window| *window != talk);
         page.switch_to_window(&other.expect("there is a second window"));
         page.until("the tab has the host's page", |page| shown(page) == name);
+        page.until("the app has started", |page| page.count("#opening") == 0);
         page = enter_room(page, "Ann");
         page.close_window();
         page.switch_to_window(&talk);

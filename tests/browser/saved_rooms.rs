@@ -42,11 +42,13 @@ fn a_host_that_does_not_know_the_room_makes_nobody_forget_it() {
     let (presenter, phone, code) = open_vote(&host);
     reveal(&presenter, &phone);
     host.switch_store();
-    wait_for_text(&presenter, t!("room-missing"));
+    wait_for_text(&presenter, t!("room-badge-missing"));
     wait_for_text(&phone, t!("room-not-on-host"));
     presenter.script::<()>(CLOSE, &[]);
     presenter.go_to("?lang=en");
     presenter.click(t!("room-resume", code = code));
+    presenter.click(t!("room-badge", code = code));
+    wait_for_text(&presenter, t!("room-missing"));
     let csv = export(&presenter, &code);
     assert!(
         csv.contains("\"Ann\"") && !csv.contains('#') && !csv.contains(t!("room-csv-unscored")),
@@ -54,7 +56,10 @@ fn a_host_that_does_not_know_the_room_makes_nobody_forget_it() {
     );
     fit::assert_fits(&presenter, "with a saved room", "");
 
+    presenter.click(t!("room-results"));
     host.switch_store();
+    presenter.click(t!("room-resume", code = code));
+    presenter.click(t!("room-badge", code = code));
     wait_for_screen(&phone, "vote");
     expect_only_connection_errors(&[&presenter, &phone]);
     drop(phone);
@@ -116,7 +121,8 @@ fn the_rooms_that_0_3_0_has_stored_are_listed() {
     presenter.click_in_menu(t!("button-room"));
     let ended: serde_json::Value = serde_json::from_str(ended).expect("the fixture is JSON");
     let csv = export(&presenter, ended[0][0].as_str().expect("it has a code"));
-    assert_eq!(csv, include_str!("../../crates/share/tests/fixtures/rules-7-0.3.0/ended-room.csv"));
+    let expected = include_str!("../../crates/share/tests/fixtures/rules-7-0.3.0/ended-room.csv");
+    assert_eq!(csv.trim_start_matches('\u{feff}'), expected);
     presenter.click(t!("room-resume", code = code));
     presenter.until("the page presents again", |page| room_status(page).0 == "presenter");
 }

@@ -85,6 +85,18 @@ pub fn dismiss(area: &impl StorageArea, code: &str) {
     find(area, code, true).map(|room| SavedRoom { is_dismissed: true, ..room }.overwrite(area));
 }
 
+/// Lets the saved room of a client that has just connected follow a host whose log is shorter, as after the
+/// restore of a backup. A presenter's results so far remain, as a room of their own.
+pub fn follow_host(area: &impl StorageArea, client: &Client) {
+    let saved = find(area, client.code(), client.is_presenter());
+    let Some(saved) = saved.filter(|saved| saved.number > client.welcome_number()) else { return };
+    let code = format!("{}-{}", saved.code, saved.number);
+    let copy = SavedRoom { code, has_ended: true, token: None, ..saved.clone() };
+    if !(saved.is_presenter && saved.has_answers) || copy.overwrite(area) {
+        SavedRoom { number: 0, ..saved }.overwrite(area);
+    }
+}
+
 impl SavedRoom {
     /// Describes a member's room with these [results](Session::results).
     pub fn new(client: &Client, results: &Room, now_ms: u64) -> Self {

@@ -88,6 +88,7 @@ room-voted = Answer received. You can change it until the presenter reveals the 
 room-vote-unsent = This selection has not been sent yet.
 room-vote-scored = Your answer before the reveal was scored: “{ $answer }”. Changing it does not change your score.
 room-vote-unscored = The answer has already been shown, so your vote is not scored.
+room-vote-unsent = Your last answer has not been sent.
 room-vote-lost = Your last answer was not counted.
 room-done = Solved! Wait for the presenter to continue.
 room-entry-key = An entry’s small number is its term. A filled entry is committed.
@@ -109,8 +110,8 @@ room-storage-full = The room server’s disk is full. Free up some space and the
 room-storage-unavailable = The room server cannot access its storage. The room will resume automatically once it can.
 room-no-host = This site does not host rooms. Install raft-workshop on your computer, run the command above and open the URL that it prints.
 room-no-room = This room does not exist or has ended. Check the code.
-room-missing = The host does not know this room. If you have restarted it, use the same rooms file. The results are in the Room panel.
-room-not-on-host = The room is no longer on the host.
+room-missing = This room has ended or expired, or the room server was restarted with another rooms file. This tab keeps trying to reconnect.
+room-not-on-host = The room server does not have this room. Trying again…
 room-version = This page is out of date. Reload it.
 room-too-many = The room server has reached its room limit. Try again later.
 room-too-many-tries = Too many attempts. Try again in a minute.
@@ -170,6 +171,7 @@ room-watch-help = Questions and games will appear here.
 
 ## Results
 
+room-end-question-offline = End the room for everyone? This tab is offline, so it cannot tell who else is. Votes that are waiting on a phone may not count.
 room-end-question =
     { $count ->
         [0] End the room for everyone?
@@ -184,6 +186,7 @@ room-saved-help = These results are stored only in this browser, which may delet
 room-discard = Discard
 room-discard-confirm = Discard for good
 room-discard-open-question = Discard the results? They cannot be restored, and you will not be able to resume or end this room.
+room-badge-missing = Not on the room server
 room-badge-unsaved = Results not saved
 room-results-unsaved = The browser’s storage is full or blocked, so the latest results are not saved. Export them before you close this tab.
 room-review = What to review
@@ -191,7 +194,7 @@ room-other-answers = Questions outside the games
 room-results-back = Back to the room
 room-results-close = Discard results and leave
 room-discard-question = Discard the results? They cannot be restored.
-room-end-pending = The room will end when this tab reaches the host again. Keep the tab open.
+room-end-pending = The room will end when this tab reaches the room server again. Keep the tab open.
 room-results-empty = Nobody has answered a question yet.
 room-results-unscored = Unscored votes, which only the CSV lists: { $count }
 room-export = Export CSV

@@ -78,6 +78,7 @@ room-voted = 已收到你的答案，公布之前仍可修改。
 room-vote-unsent = 当前选择尚未提交。
 room-vote-scored = 已按你在公布前的答案计分：“{ $answer }”。修改答案不会改变得分。
 room-vote-unscored = 答案已经公布过，你的作答不计分。
+room-vote-unsent = 你的上一个答案尚未发出。
 room-vote-lost = 你的上一个答案未被计入。
 room-done = 完成！请等待主持人继续。
 room-entry-key = 条目上的小数字是任期，实心条目表示已提交。
@@ -99,8 +100,8 @@ room-storage-full = 房间服务器的磁盘已满。释放空间后，房间会
 room-storage-unavailable = 房间服务器无法访问存储。存储恢复后，房间会自动恢复。
 room-no-host = 本站点不提供房间服务。请在你的电脑上安装 raft-workshop，运行上面的命令，并打开它输出的网址。
 room-no-room = 房间不存在或已结束，请检查房间码。
-room-missing = 主机上没有这个房间。如果重启过主机，请使用原来的房间文件。成绩可在“房间”面板中查看。
-room-not-on-host = 主机上已没有这个房间。
+room-missing = 这个房间已结束或已过期，或者房间服务器重启时使用了其他房间文件。此标签页会继续尝试连接。
+room-not-on-host = 房间服务器上没有这个房间，正在重试…
 room-version = 页面版本过旧，请刷新。
 room-too-many = 房间数量已达服务器上限，请稍后再试。
 room-too-many-tries = 尝试次数过多，请一分钟后再试。
@@ -160,6 +161,7 @@ room-watch-help = 问题和游戏会出现在这里。
 
 ## Results
 
+room-end-question-offline = 要为所有人结束房间吗？此标签页已离线，无法得知还有谁离线。尚未发出的答案可能不计分。
 room-end-question =
     { $count ->
         [0] 要为所有人结束房间吗？
@@ -173,6 +175,7 @@ room-saved-help = 这些成绩只存放在此浏览器中，可能被浏览器�
 room-discard = 丢弃
 room-discard-confirm = 永久丢弃
 room-discard-open-question = 要丢弃成绩吗？丢弃后无法恢复，也无法再返回或结束这个房间。
+room-badge-missing = 服务器上没有此房间
 room-badge-unsaved = 成绩未保存
 room-results-unsaved = 浏览器的存储空间已满或不可用，最新成绩未能保存。请在关闭此标签页之前导出。
 room-review = 需要复习的内容
@@ -180,7 +183,7 @@ room-other-answers = 游戏之外的题目
 room-results-back = 返回房间
 room-results-close = 丢弃成绩并退出
 room-discard-question = 要丢弃成绩吗？丢弃后无法恢复。
-room-end-pending = 此标签页重新连上主机后，房间才会结束。请不要关闭标签页。
+room-end-pending = 此标签页重新连上房间服务器后，房间才会结束。请不要关闭标签页。
 room-results-empty = 还没有人答过题。
 room-results-unscored = 未计分的答案（仅列在 CSV 中）：{ $count }
 room-export = 导出 CSV

@@ -610,8 +610,8 @@ impl Session {
         player.is_some_and(|(you, round)| self.absences.has_begun(you, round))
     }
 
-    /// Returns whether the participant's latest vote will never count. This lasts until their next
-    /// action.
+    /// Returns whether the participant's latest vote was rejected, or still waits although the room
+    /// [is over](Self::is_over). This lasts until their next action.
     #[must_use]
     pub fn is_vote_lost(&self) -> bool {
         let room = self.client.room();

@@ -2,7 +2,7 @@
 
 use app_state::sync::{Session, SessionEvent};
 use room::{Client, RoomToken};
-use saved_work::rooms::{self, RoomWriter};
+use saved_work::rooms::{self, RoomWriter, SavedRoom};
 use serde_json::{Value, json};
 
 use super::browser::Area;
@@ -70,4 +70,20 @@ fn full_storage_is_reported_until_there_is_space_and_keeps_no_key_to_an_ended_ro
     area.leave_room(10_000);
     writer.update(&area, &ended, 3_000);
     assert_eq!((writer.is_unsaved(), saved(&area)), (false, (1, false)));
+}
+
+#[test]
+fn a_host_that_is_restored_from_a_backup_overwrites_no_results() {
+    let area = Area::default();
+    RoomWriter::default().save(&area, &session(&[reveal()]), 2);
+    let restored = session(&[]);
+    rooms::follow_host(&area, restored.client());
+    RoomWriter::default().save(&area, &restored, 3);
+    let row = |room: &SavedRoom| {
+        let results = room.results().expect("the results are intact");
+        let points: u32 = results.participants.values().map(|anna| anna.correct).sum();
+        (room.code.clone(), points, room.presenter().is_some())
+    };
+    let rows = Vec::from_iter(rooms::list(&area).iter().map(row));
+    assert_eq!(rows, [("KFRM4T".into(), 0, true), ("KFRM4T-5".into(), 1, false)]);
 }
