@@ -282,8 +282,12 @@ fn a_held_back_message_can_be_dropped() {
         .envelopes()
         .iter()
         .find(|envelope| sim.cluster.is_held_back(envelope))
-        .map(|envelope| envelope.id);
-    sim.apply(Command::Drop(held.expect("a message is held back")));
+        .map(|envelope| envelope.id)
+        .expect("a message is held back");
+    let in_flight = sim.envelopes().len();
+    sim.apply(Command::Drop(held));
+    assert!(sim.envelopes().iter().all(|envelope| envelope.id != held), "the message is gone");
+    assert_eq!(sim.envelopes().len(), in_flight - 1, "the other messages remain");
 }
 
 #[test]
