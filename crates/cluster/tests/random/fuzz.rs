@@ -114,6 +114,13 @@ fn command() -> impl Strategy<Value = Command> {
         1 => server().prop_map(Command::Wipe),
         1 => server().prop_map(Command::FailWrite),
         1 => server().prop_map(Command::FinishWrite),
+        1 => server().prop_map(Command::Crash),
+        1 => server().prop_map(Command::Restart),
+        1 => server().prop_map(Command::Pause),
+        1 => server().prop_map(Command::Resume),
+        1 => server().prop_map(Command::Heartbeat),
+        1 => prop::option::of(server()).prop_map(|to| Command::Request(to, value("x"))),
+        1 => prop::sample::select(vec![Command::Step, Command::Hold, Command::Flow, Command::Heal]),
     ]
 }
 

@@ -1,6 +1,7 @@
-//! Fuzzes the simulator by interpreting random bytes as commands to a cluster.
+//! Checks that a condition matches the log or message that it quotes, in clusters that have run
+//! random commands.
 
-use cluster::{Cluster, Command, EnvelopeId, MAX_ENVELOPES, Rejection, Settings};
+use cluster::{Cluster, Command, EnvelopeId, Settings};
 use proptest::collection::vec;
 use proptest::prelude::*;
 use raft::{Config, MAX_SERVERS, MessageKind, ServerId, ServerSet};
@@ -132,33 +133,6 @@ proptest! {
                 panic!("{text} is not a condition");
             };
             prop_assert!(conditions.hold(&cluster), "{}", text);
-        }
-    }
-}
-
-proptest! {
-    #![proptest_config(cases(1_500))]
-
-    /// The safety properties hold under any sequence of commands.
-    #[test]
-    fn no_schedule_violates_a_property(bytes in vec(any::<u8>(), 0..MAX_BYTES)) {
-        let mut reader = Reader(bytes.iter());
-        let mut cluster = Cluster::new(reader.settings()).expect("these settings are valid");
-        let mut events = Vec::new();
-        while reader.0.len() > 0 {
-            let command = reader.command(&cluster);
-            events.clear();
-            let steps = cluster.steps();
-            let done = cluster.apply(&command, &mut events);
-            prop_assert_eq!(cluster.violation(), None, "after {:?}", command);
-            prop_assert!(cluster.network().envelopes().len() <= MAX_ENVELOPES);
-            // A `Run` command lasts at most half a second, so only a livelock could exceed the
-            // event limit.
-            prop_assert_ne!(done, Err(Rejection::TooManyEvents), "{:?}", command);
-            if done.is_err() {
-                prop_assert!(events.is_empty(), "rejected {:?} emitted {:?}", command, events);
-                prop_assert_eq!(cluster.steps(), steps);
-            }
         }
     }
 }
