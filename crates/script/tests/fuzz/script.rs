@@ -6,7 +6,7 @@ use std::sync::OnceLock;
 use proptest::collection::vec;
 use proptest::prelude::*;
 use proptest::sample::Index;
-use script::{Runner, parse_line};
+use script::{Runner, parse, parse_line};
 
 use super::cases;
 
@@ -135,8 +135,9 @@ proptest! {
     #![proptest_config(cases(500))]
 
     #[test]
-    fn random_bytes_never_panic(bytes in vec(any::<u8>(), 0..400)) {
+    fn arbitrary_input_never_panics(bytes in vec(any::<u8>(), 0..400), text in "\\PC{0,60}") {
         play(&bytes)?;
+        play(text.as_bytes())?;
     }
 
     #[test]
@@ -161,5 +162,107 @@ proptest! {
         let mut text = script.get(scripts()).clone().into_bytes();
         mutations.iter().for_each(|mutation| mutation.apply(&mut text));
         play(&text)?;
+    }
+}
+
+/// Lines that all parse, though they may fail when executed.
+const LINES: &[&str] = &[
+    "cluster 1",
+    "cluster 3",
+    "cluster 9",
+    "seed 7",
+    "set election-timeout 1ms..2ms",
+    "set election-timeout 150ms..300ms",
+    "set heartbeat 1ms",
+    "set latency 0ms",
+    "set latency 10ms..15ms",
+    "set loss 50%",
+    "set loss 0%",
+    "set duplication 100%",
+    "set duplication 0%",
+    "set max-entries 1",
+    "set no-op on",
+    "set retry 1ms",
+    "flow",
+    "hold",
+    "run 0ms",
+    "run 1ms",
+    "run 200ms",
+    "step 1",
+    "step 50",
+    "until leader",
+    "until S1 candidate",
+    "until not leader",
+    "until notes 0",
+    "until time >= 1s",
+    "until S2 timer <= 5ms",
+    "until leaderless >= 1",
+    "boot S1 term 3 voted S2 log a@1 b@3",
+    "boot S2 term 2 log a@1 c@2",
+    "timeout S1",
+    "timeout S2 S3",
+    "timeout S9",
+    "timer S1 0ms",
+    "timer S2 60s",
+    "heartbeat S1",
+    "heartbeat S2",
+    "request \"x\"",
+    "request S1 \"y\"",
+    "request S3 \"z\"",
+    "deliver all",
+    "deliver S1->*",
+    "deliver *->S1",
+    "deliver newest *->*",
+    "deliver #3",
+    "drop all",
+    "drop newest *->S2",
+    "duplicate all",
+    "duplicate *->S1",
+    "forge S2->S1 AppendEntries term 9 prev 0@0 entries q@0 q@9 q@2 commit 9",
+    "forge S1->S1 AppendEntriesReply term 1 accepted match 18446744073709551615",
+    "forge S2->S1 AppendEntriesReply term 1 accepted match 18446744073709551615",
+    "forge S2->S1 AppendEntriesReply term 2 refused",
+    "forge S3->S1 RequestVoteReply term 1 granted",
+    "forge S1->S2 RequestVote term 1000000 last 18446744073709551615@1000000",
+    "forge S3->S2 AppendEntries term 2 prev 18446744073709551615@0 commit 18446744073709551615",
+    "forge S3->S2 AppendEntries term 3 prev 1@1 entries a@1 commit 18446744073709551615",
+    "settle",
+    "crash S1",
+    "crash S2 S3",
+    "restart S1",
+    "restart S2 S3",
+    "pause S1",
+    "pause S2",
+    "resume S1",
+    "resume S2",
+    "split S1 | S2",
+    "split S1 S2 | S3",
+    "cut S1->S2",
+    "cut S2->S1",
+    "heal",
+    "split-vote",
+    "split-vote begin",
+    "expect agreed",
+    "expect safe",
+    "expect S1 match S2 1",
+    "expect committed \"x\"",
+];
+
+proptest! {
+    #![proptest_config(cases(20))]
+
+    /// Runs extreme settings and forged messages to the end, without the limit of `MAX_EVENTS`.
+    #[test]
+    fn random_sequences_of_lines_never_panic(
+        script in vec(proptest::sample::select(LINES.to_vec()), 1..40),
+    ) {
+        let parsed = parse(&script.join("\n")).expect("the lines parse");
+        let mut runner = Runner::new();
+        let mut events = Vec::new();
+        for line in &parsed.lines {
+            events.clear();
+            // Skip lines that fail.
+            let _ = runner.run_line(line, &mut events);
+        }
     }
 }
