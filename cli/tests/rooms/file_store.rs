@@ -131,6 +131,46 @@ pub(super) fn host_with_store(store: &[u8]) -> Host {
     Host::in_dir(dir, &[])
 }
 
+fn names(room: &Room) -> Vec<&str> {
+    room.participants.values().map(|it| it.name.as_str()).collect()
+}
+
+/// Returns each participant's name and number of correct answers.
+fn scores(room: &Room) -> Vec<(&str, u32)> {
+    room.participants.values().map(|it| (it.name.as_str(), it.correct)).collect()
+}
+
+/// Returns the first group's number of commands, and the position and checksum that it shows.
+fn stage(room: &Room) -> (usize, u64, &str) {
+    let (run, shown) = (&room.groups[0].run, &room.groups[0].shown);
+    (run.commands.len(), shown.position, shown.checksum.as_str())
+}
+
+/// Checks that each text is part of a command in the first group's run.
+#[track_caller]
+fn assert_has_commands(room: &Room, texts: &[&str]) {
+    let commands = &room.groups[0].run.commands;
+    for &text in texts {
+        assert!(commands.iter().any(|command| command.contains(text)), "{text}: {commands:?}");
+    }
+}
+
+/// Checks that the first group's last three commands contain these texts, in order.
+#[track_caller]
+fn assert_last_commands(room: &Room, texts: [&str; 3]) {
+    let commands = &room.groups[0].run.commands;
+    for (command, text) in commands[commands.len() - texts.len()..].iter().zip(texts) {
+        assert!(command.contains(text), "{text}: {command}");
+    }
+}
+
+/// Returns the role-play that results from the moves in a journal.
+fn replay(journal: &Journal) -> RolePlay {
+    let mut play = RolePlay::default();
+    play.catch_up(journal);
+    play
+}
+
 /// Returns each player's id, rank, right answers and total answers, best player first.
 fn totals(room: &Room, play: &RolePlay) -> Vec<(u32, usize, usize, usize)> {
     let ranking = results::ranking(room, play);
@@ -252,14 +292,12 @@ fn every_stored_room_keeps_all_of_its_moves_in_order() {
 fn a_format_2_store_keeps_a_game_in_progress_and_an_open_vote() {
     let host = host_with_store(include_bytes!("fixtures/format-2-in-progress.rooms"));
     let (game, _) = room_and_journal(&host, "PPNKK2", "e008dfc7fb6bfd4f0cb65b8968ceb988");
-    let scores: Vec<_> = game.participants.values().map(|it| (&*it.name, it.correct)).collect();
-    assert_eq!(scores, [("Player 1", 0), ("Игрок, \"2\"", 1), ("=1+1", 0)]);
+    assert_eq!(scores(&game), [("Player 1", 0), ("Игрок, \"2\"", 1), ("=1+1", 0)]);
     assert_eq!((game.number, game.locked, game.has_ended), (29, false, false));
     assert_eq!(counts(&game), (13, 1));
 
     let (vote, journal) = room_and_journal(&host, "68KNX8", "8a7079489d096fd0be2136f85b3a8ef6");
-    let scores: Vec<_> = vote.participants.values().map(|it| (&*it.name, it.correct)).collect();
-    assert_eq!(scores, [("Player 1", 1), ("Player 2", 1)]);
+    assert_eq!(scores(&vote), [("Player 1", 1), ("Player 2", 1)]);
     assert_eq!((vote.number, vote.poll.is_some(), vote.is_revealed()), (22, true, false));
     assert_eq!((vote.votes().len(), journal.moves.len()), (1, 0));
 }
@@ -269,8 +307,7 @@ fn a_format_2_store_keeps_a_game_in_progress_and_an_open_vote() {
 fn a_format_2_store_keeps_its_room_and_journal() {
     let host = host_with_store(include_bytes!("fixtures/format-2.rooms"));
     let (room, journal) = room_and_journal(&host, "PRJ7DD", "9d5365220d9976e43a7aca7739cabfa9");
-    let scores: Vec<_> = room.participants.values().map(|it| (&*it.name, it.correct)).collect();
-    assert_eq!(scores, [("Anna", 2), ("Борис, \"Б\"", 1), ("=1+1", 1)]);
+    assert_eq!(scores(&room), [("Anna", 2), ("Борис, \"Б\"", 1), ("=1+1", 1)]);
     assert_eq!(
         (room.number, room.locked, room.has_ended, room.is_revealed()),
         (42, false, false, true)
@@ -292,8 +329,7 @@ fn a_format_2_store_keeps_its_scored_and_unscored_votes() {
         room.participants.values().map(|it| (&*it.name, it.correct, it.answered)).collect();
     assert_eq!(scores, [("Player 1", 1, 2), ("Игрок, \"2\"", 1, 2), ("=1+1", 1, 2)]);
     assert_eq!((room.number, &room.poll, journal.moves.len()), (57, &None, 6));
-    let (run, shown) = (&room.groups[0].run, &room.groups[0].shown);
-    assert_eq!((run.commands.len(), shown.position, &*shown.checksum), (4, 1, "e111e111b2bd8923"));
+    assert_eq!(stage(&room), (4, 1, "e111e111b2bd8923"));
     assert_eq!(
         scored(&room),
         [(first_reply(), vec![0], vec![0, 1, 0]), (page("your-sheet", 0), vec![2], vec![0, 2, 1])]
@@ -337,8 +373,7 @@ fn finish_game(play: &mut RolePlay) {
 fn a_stored_game_that_was_ended_midway_resumes_and_reaches_its_goal() {
     let host = host_with_store(KEPT_VOTES);
     let (room, journal) = room_and_journal(&host, KEPT_VOTES_CODE, KEPT_VOTES_PRESENTER);
-    let mut play = RolePlay::default();
-    play.catch_up(&journal);
+    let mut play = replay(&journal);
     assert_eq!(totals(&room, &play), [(2, 1, 3, 4), (1, 2, 2, 3), (3, 2, 2, 3)]);
     assert_eq!(play.resumable().map(|round| round.game.number()), Some(4));
 
@@ -360,17 +395,15 @@ fn room_with_latecomers() -> (Room, Journal) {
 #[test]
 fn a_format_2_store_keeps_its_revealed_vote() {
     let (room, journal) = room_with_latecomers();
-    let scores: Vec<_> = room.participants.values().map(|one| (&*one.name, one.correct)).collect();
     assert_eq!(
-        scores,
+        scores(&room),
         [("Player 1", 1), ("Игрок, \"2\"", 0), ("=1+1", 1), ("<b>x</b>", 0), ("", 1)]
     );
     assert_eq!(
         (room.number, room.is_revealed(), room.locked, room.has_ended),
         (49, true, false, false)
     );
-    let (run, shown) = (&room.groups[0].run, &room.groups[0].shown);
-    assert_eq!((run.commands.len(), shown.position, &*shown.checksum), (3, 2, "8ab7d2a00c14d039"));
+    assert_eq!(stage(&room), (3, 2, "8ab7d2a00c14d039"));
     assert_eq!(room.poll.as_ref().map(|poll| &poll.question), Some(&first_reply()));
     assert_eq!(scored(&room), [(first_reply(), vec![0], vec![0, 1, 0, 2, 0])]);
     assert_eq!(journal.moves.len(), 9);
@@ -379,8 +412,7 @@ fn a_format_2_store_keeps_its_revealed_vote() {
 #[test]
 fn a_stored_game_with_latecomers_and_an_expired_timer_resumes_and_reaches_its_goal() {
     let (room, journal) = room_with_latecomers();
-    let mut play = RolePlay::default();
-    play.catch_up(&journal);
+    let mut play = replay(&journal);
     assert_eq!(
         totals(&room, &play),
         [(1, 1, 2, 2), (3, 1, 2, 2), (5, 1, 1, 1), (2, 4, 0, 2), (4, 4, 0, 1)]
@@ -421,15 +453,12 @@ fn a_stored_game_with_latecomers_and_an_expired_timer_resumes_and_reaches_its_go
 fn a_stored_game_with_a_held_timer_continues_and_reaches_its_goal() {
     let host = host_with_store(include_bytes!("fixtures/format-2-held-timer.rooms"));
     let (room, journal) = room_and_journal(&host, "DPFNJJ", "2507cb1fea9ea312f787ae78d0feae7d");
-    let scores: Vec<_> = room.participants.values().map(|one| (&*one.name, one.correct)).collect();
-    assert_eq!(scores, [("Player 1", 2), ("Игрок, \"2\"", 1), ("=1+1", 1), ("", 0)]);
+    assert_eq!(scores(&room), [("Player 1", 2), ("Игрок, \"2\"", 1), ("=1+1", 1), ("", 0)]);
     assert_eq!((room.number, &room.poll, room.locked, room.has_ended), (282, &None, false, false));
     assert_eq!(counts(&room), (9, 2));
-    let (run, shown) = (&room.groups[0].run, &room.groups[0].shown);
-    assert_eq!((run.commands.len(), shown.position, &*shown.checksum), (3, 0, "8be9c6f559b2a317"));
+    assert_eq!(stage(&room), (3, 0, "8be9c6f559b2a317"));
 
-    let mut play = RolePlay::default();
-    play.catch_up(&journal);
+    let mut play = replay(&journal);
     assert_eq!(totals(&room, &play), [(1, 1, 3, 3), (3, 2, 3, 4), (2, 3, 1, 3), (4, 4, 0, 3)]);
     let group = |play: &RolePlay| play.current().expect("the game is on").groups[0].clone();
     let stored = group(&play);
@@ -448,18 +477,12 @@ fn a_stored_game_with_a_held_timer_continues_and_reaches_its_goal() {
 fn a_stored_locked_room_keeps_its_scores_and_its_stopped_game() {
     let host = host_with_store(include_bytes!("fixtures/format-2-locked.rooms"));
     let (room, journal) = room_and_journal(&host, "MXN492", "4abf6610572cb811ee80f2f5fcd1743c");
-    let scores: Vec<_> = room.participants.values().map(|one| (&*one.name, one.correct)).collect();
-    assert_eq!(scores, [("<b>x</b>", 2), ("=1+1", 2)]);
+    assert_eq!(scores(&room), [("<b>x</b>", 2), ("=1+1", 2)]);
     assert_eq!((room.number, &room.poll, room.locked, room.has_ended), (411, &None, true, false));
     assert_eq!(counts(&room), (29, 5));
-    let (run, shown) = (&room.groups[0].run, &room.groups[0].shown);
-    assert_eq!(
-        (run.commands.len(), shown.position, &*shown.checksum),
-        (10, 40, "735d45e82309826a")
-    );
+    assert_eq!(stage(&room), (10, 40, "735d45e82309826a"));
 
-    let mut play = RolePlay::default();
-    play.catch_up(&journal);
+    let play = replay(&journal);
     assert_eq!(totals(&room, &play), [(2, 1, 6, 17), (1, 2, 2, 8)]);
     let groups = &play.rounds()[0].groups;
     let outcomes: Vec<_> = groups.iter().map(|group| group.outcome()).collect();
@@ -472,15 +495,12 @@ fn a_stored_locked_room_keeps_its_scores_and_its_stopped_game() {
 fn a_stored_blocked_game_reaches_its_goal_after_the_repair() {
     let host = host_with_store(include_bytes!("fixtures/format-2-blocked.rooms"));
     let (room, journal) = room_and_journal(&host, "79T8F7", "ebdd2bd29b8c4b02d66284fb38b0928a");
-    let scores: Vec<_> = room.participants.values().map(|one| (&*one.name, one.correct)).collect();
-    assert_eq!(scores, [("Player 1", 1), ("Игрок 2", 2)]);
+    assert_eq!(scores(&room), [("Player 1", 1), ("Игрок 2", 2)]);
     assert_eq!((room.number, &room.poll, room.locked), (254, &None, false));
     assert_eq!(counts(&room), (45, 3));
-    let (run, shown) = (&room.groups[0].run, &room.groups[0].shown);
-    assert_eq!((run.commands.len(), shown.position, &*shown.checksum), (5, 1, "e111e111b2bd8923"));
+    assert_eq!(stage(&room), (5, 1, "e111e111b2bd8923"));
 
-    let mut play = RolePlay::default();
-    play.catch_up(&journal);
+    let mut play = replay(&journal);
     assert_eq!(totals(&room, &play), [(2, 1, 9, 21), (1, 2, 4, 11)]);
     let outcome = |play: &RolePlay| play.rounds()[0].groups[0].outcome();
     assert_eq!(outcome(&play), None);
@@ -494,20 +514,16 @@ fn a_stored_blocked_game_reaches_its_goal_after_the_repair() {
 fn a_stored_room_keeps_its_votes_and_its_stage_after_a_lesson() {
     let host = host_with_store(include_bytes!("fixtures/format-2-left-lesson.rooms"));
     let (room, journal) = room_and_journal(&host, "NNTHWN", "30932f9bc23e8fadda49088eb18691e6");
-    let scores: Vec<_> = room.participants.values().map(|one| (&*one.name, one.correct)).collect();
-    assert_eq!(scores, [("Player 1", 1), ("Игрок 2", 2)]);
+    assert_eq!(scores(&room), [("Player 1", 1), ("Игрок 2", 2)]);
     assert_eq!((room.number, &room.poll, room.locked), (49, &None, false));
     assert_eq!(journal.moves.len(), 0);
-    let (run, shown) = (&room.groups[0].run, &room.groups[0].shown);
-    assert_eq!((run.commands.len(), shown.position, &*shown.checksum), (7, 43, "feb595832076ed80"));
+    assert_eq!(stage(&room), (7, 43, "feb595832076ed80"));
 
     assert_eq!(
         scored(&room),
         [(page("redirect", 1), vec![1], vec![1, 1]), (page("redirect", 4), vec![1], vec![0, 1])]
     );
-    let mut play = RolePlay::default();
-    play.catch_up(&journal);
-    assert_eq!(totals(&room, &play), [(2, 1, 2, 2), (1, 2, 1, 2)]);
+    assert_eq!(totals(&room, &replay(&journal)), [(2, 1, 2, 2), (1, 2, 1, 2)]);
 }
 
 /// The store has one revealed vote, two answers from a seat and values in three languages.
@@ -515,22 +531,12 @@ fn a_stored_room_keeps_its_votes_and_its_stage_after_a_lesson() {
 fn a_stored_room_keeps_its_typed_values_and_its_seats_answers() {
     let host = host_with_store(include_bytes!("fixtures/format-2-typed-values.rooms"));
     let (room, journal) = room_and_journal(&host, "5NP975", "3942159e3f3ca68e7acd00158e02f4d5");
-    let scores: Vec<_> = room.participants.values().map(|one| (&*one.name, one.correct)).collect();
-    assert_eq!(scores, [("Player 1", 2), ("玩家 2", 1)]);
+    assert_eq!(scores(&room), [("Player 1", 2), ("玩家 2", 1)]);
     assert_eq!((room.number, &room.poll, room.locked), (337, &None, false));
     assert_eq!(counts(&room), (0, 3));
-    let (run, shown) = (&room.groups[0].run, &room.groups[0].shown);
-    assert_eq!(
-        (run.commands.len(), shown.position, &*shown.checksum),
-        (13, 221, "7e418e10bbcfb69c")
-    );
-    for (action, value) in run.commands.iter().skip(10).zip(["aput_k_7", "да_нет", "你好_世界"])
-    {
-        assert!(format!("{action:?}").contains(value), "{action:?}");
-    }
-    let mut play = RolePlay::default();
-    play.catch_up(&journal);
-    assert_eq!(totals(&room, &play), [(1, 1, 2, 3), (2, 2, 1, 1)]);
+    assert_eq!(stage(&room), (13, 221, "7e418e10bbcfb69c"));
+    assert_last_commands(&room, ["aput_k_7", "да_нет", "你好_世界"]);
+    assert_eq!(totals(&room, &replay(&journal)), [(1, 1, 2, 3), (2, 2, 1, 1)]);
 }
 
 /// The store has one revealed vote, one answer from a seat, and two values that follow a lesson's.
@@ -538,21 +544,12 @@ fn a_stored_room_keeps_its_typed_values_and_its_seats_answers() {
 fn a_stored_room_keeps_the_values_that_follow_a_request_task() {
     let host = host_with_store(include_bytes!("fixtures/format-2-request-task.rooms"));
     let (room, journal) = room_and_journal(&host, "KNDDM9", "dcf9aad6a729d0de9f856f7b843416f5");
-    let names: Vec<_> = room.participants.values().map(|one| &*one.name).collect();
-    assert_eq!(names, ["Player 1", "Игрок 2"]);
+    assert_eq!(names(&room), ["Player 1", "Игрок 2"]);
     assert_eq!((room.number, &room.poll, room.locked), (28, &None, false));
     assert_eq!(counts(&room), (0, 2));
-    let (run, shown) = (&room.groups[0].run, &room.groups[0].shown);
-    assert_eq!(
-        (run.commands.len(), shown.position, &*shown.checksum),
-        (13, 13, "c66bffd3754af34d")
-    );
-    for (action, value) in run.commands.iter().skip(10).zip(["R", "x=5", "y_7"]) {
-        assert!(format!("{action:?}").contains(value), "{action:?}");
-    }
-    let mut play = RolePlay::default();
-    play.catch_up(&journal);
-    assert_eq!(totals(&room, &play), [(1, 1, 1, 1), (2, 2, 0, 2)]);
+    assert_eq!(stage(&room), (13, 13, "c66bffd3754af34d"));
+    assert_last_commands(&room, ["R", "x=5", "y_7"]);
+    assert_eq!(totals(&room, &replay(&journal)), [(1, 1, 1, 1), (2, 2, 0, 2)]);
 }
 
 /// The store has one revealed vote and two typed values. Two of its tabs were reloaded after a trap.
@@ -560,21 +557,12 @@ fn a_stored_room_keeps_the_values_that_follow_a_request_task() {
 fn a_stored_room_keeps_the_work_of_reloaded_tabs() {
     let host = host_with_store(include_bytes!("fixtures/format-2-reloaded.rooms"));
     let (room, journal) = room_and_journal(&host, "77CFMW", "26b11d34e7b88c12e949eddba2279402");
-    let names: Vec<_> = room.participants.values().map(|one| &*one.name).collect();
-    assert_eq!(names, ["Player 1", "玩家 2"]);
+    assert_eq!(names(&room), ["Player 1", "玩家 2"]);
     assert_eq!((room.number, &room.poll, room.locked), (20, &None, false));
     assert_eq!(counts(&room), (0, 1));
-    let (run, shown) = (&room.groups[0].run, &room.groups[0].shown);
-    assert_eq!(
-        (run.commands.len(), shown.position, &*shown.checksum),
-        (13, 15, "c662f4d46257e973")
-    );
-    for (action, value) in run.commands.iter().skip(10).zip(["R", "x=6", "y_8"]) {
-        assert!(format!("{action:?}").contains(value), "{action:?}");
-    }
-    let mut play = RolePlay::default();
-    play.catch_up(&journal);
-    assert_eq!(totals(&room, &play), [(2, 1, 1, 1), (1, 2, 0, 1)]);
+    assert_eq!(stage(&room), (13, 15, "c662f4d46257e973"));
+    assert_last_commands(&room, ["R", "x=6", "y_8"]);
+    assert_eq!(totals(&room, &replay(&journal)), [(2, 1, 1, 1), (1, 2, 0, 1)]);
 }
 
 /// The store has one revealed vote, three assignments and a duplicated message. Six tabs resumed it.
@@ -582,22 +570,14 @@ fn a_stored_room_keeps_the_work_of_reloaded_tabs() {
 fn a_stored_room_keeps_its_time_between_two_events() {
     let host = host_with_store(include_bytes!("fixtures/format-2-resumed.rooms"));
     let (room, journal) = room_and_journal(&host, "HCMRTP", "a6913ce783830dd730b8816ea93c9c1a");
-    let names: Vec<_> = room.participants.values().map(|one| &*one.name).collect();
-    assert_eq!(names, ["Player 1", "Игрок 2"]);
+    assert_eq!(names(&room), ["Player 1", "Игрок 2"]);
     assert_eq!((room.number, &room.poll, room.locked), (26, &None, false));
     assert_eq!(counts(&room), (0, 1));
-    let (run, shown) = (&room.groups[0].run, &room.groups[0].shown);
-    assert_eq!(
-        (run.commands.len(), shown.position, &*shown.checksum),
-        (22, 21, "e05b14521ec214a1")
-    );
+    assert_eq!(stage(&room), (22, 21, "e05b14521ec214a1"));
+    let shown = &room.groups[0].shown;
     assert_eq!((shown.at_us, shown.slowdown, shown.holds), (2714, 0, false));
-    for value in ["x=1", "balance=70", "y=2"] {
-        assert!(format!("{:?}", run.commands).contains(value), "{value}");
-    }
-    let mut play = RolePlay::default();
-    play.catch_up(&journal);
-    assert_eq!(totals(&room, &play), [(1, 1, 1, 1), (2, 2, 0, 1)]);
+    assert_has_commands(&room, &["x=1", "balance=70", "y=2"]);
+    assert_eq!(totals(&room, &replay(&journal)), [(1, 1, 1, 1), (2, 2, 0, 1)]);
 }
 
 /// The store has one revealed vote, and a run that a new tab resumed while it was playing.
@@ -605,22 +585,14 @@ fn a_stored_room_keeps_its_time_between_two_events() {
 fn a_stored_room_keeps_playing_from_its_own_time() {
     let host = host_with_store(include_bytes!("fixtures/format-2-resumed-playing.rooms"));
     let (room, journal) = room_and_journal(&host, "W3NFR9", "a5b0dee2a2720cb2a6fe42281827e249");
-    let names: Vec<_> = room.participants.values().map(|one| &*one.name).collect();
-    assert_eq!(names, ["Player 1", "Игрок 2"]);
+    assert_eq!(names(&room), ["Player 1", "Игрок 2"]);
     assert_eq!((room.number, &room.poll, room.locked), (112, &None, false));
     assert_eq!(counts(&room), (0, 1));
-    let (run, shown) = (&room.groups[0].run, &room.groups[0].shown);
-    assert_eq!(
-        (run.commands.len(), shown.position, &*shown.checksum),
-        (14, 41, "85850908dcfda333")
-    );
+    assert_eq!(stage(&room), (14, 41, "85850908dcfda333"));
+    let shown = &room.groups[0].shown;
     assert_eq!((shown.at_us, shown.slowdown, shown.holds), (193_025, 88, false));
-    for value in ["x=1", "y=2"] {
-        assert!(format!("{:?}", run.commands).contains(value), "{value}");
-    }
-    let mut play = RolePlay::default();
-    play.catch_up(&journal);
-    assert_eq!(totals(&room, &play), [(1, 1, 1, 1), (2, 2, 0, 1)]);
+    assert_has_commands(&room, &["x=1", "y=2"]);
+    assert_eq!(totals(&room, &replay(&journal)), [(1, 1, 1, 1), (2, 2, 0, 1)]);
 }
 
 /// The store has one revealed vote, and a run that holds its messages after Back and Step.
@@ -628,19 +600,14 @@ fn a_stored_room_keeps_playing_from_its_own_time() {
 fn a_stored_room_keeps_holding_its_messages() {
     let host = host_with_store(include_bytes!("fixtures/format-2-holding.rooms"));
     let (room, journal) = room_and_journal(&host, "V9J79D", "07df55e77a05a83be0f3060fc611941d");
-    let names: Vec<_> = room.participants.values().map(|one| &*one.name).collect();
-    assert_eq!(names, ["Player 1", "Игрок 2"]);
+    assert_eq!(names(&room), ["Player 1", "Игрок 2"]);
     assert_eq!((room.number, &room.poll, room.locked), (27, &None, false));
     assert_eq!(counts(&room), (0, 1));
-    let (run, shown) = (&room.groups[0].run, &room.groups[0].shown);
-    assert_eq!((run.commands.len(), shown.position, &*shown.checksum), (9, 9, "edd75f24a6113236"));
+    assert_eq!(stage(&room), (9, 9, "edd75f24a6113236"));
+    let shown = &room.groups[0].shown;
     assert_eq!((shown.at_us, shown.holds), (10_210, true));
-    for value in ["x=1", "y=2"] {
-        assert!(format!("{:?}", run.commands).contains(value), "{value}");
-    }
-    let mut play = RolePlay::default();
-    play.catch_up(&journal);
-    assert_eq!(totals(&room, &play), [(1, 1, 1, 1), (2, 2, 0, 1)]);
+    assert_has_commands(&room, &["x=1", "y=2"]);
+    assert_eq!(totals(&room, &replay(&journal)), [(1, 1, 1, 1), (2, 2, 0, 1)]);
 }
 
 /// The store has one revealed vote, and a run that removes a server and then writes.
@@ -648,19 +615,14 @@ fn a_stored_room_keeps_holding_its_messages() {
 fn a_stored_room_keeps_a_removal_followed_by_a_write() {
     let host = host_with_store(include_bytes!("fixtures/format-2-removal.rooms"));
     let (room, journal) = room_and_journal(&host, "73F36X", "97196b3f40f619990466e2e197c1aec9");
-    let names: Vec<_> = room.participants.values().map(|one| &*one.name).collect();
-    assert_eq!(names, ["Player 1", "Игрок 2"]);
+    assert_eq!(names(&room), ["Player 1", "Игрок 2"]);
     assert_eq!((room.number, &room.poll, room.locked), (86, &None, false));
     assert_eq!(counts(&room), (0, 1));
-    let (run, shown) = (&room.groups[0].run, &room.groups[0].shown);
-    assert_eq!((run.commands.len(), shown.position, &*shown.checksum), (8, 30, "9d7292bc16fa2aeb"));
+    assert_eq!(stage(&room), (8, 30, "9d7292bc16fa2aeb"));
+    let shown = &room.groups[0].shown;
     assert_eq!((shown.at_us, shown.holds), (168_362, false));
-    for command in ["members S1 S2", "x=1"] {
-        assert!(format!("{:?}", run.commands).contains(command), "{command}");
-    }
-    let mut play = RolePlay::default();
-    play.catch_up(&journal);
-    assert_eq!(totals(&room, &play), [(1, 1, 1, 1), (2, 2, 0, 1)]);
+    assert_has_commands(&room, &["members S1 S2", "x=1"]);
+    assert_eq!(totals(&room, &replay(&journal)), [(1, 1, 1, 1), (2, 2, 0, 1)]);
 }
 
 /// The host has just rewritten the store, which has one revealed vote and a pending retry.
@@ -668,19 +630,14 @@ fn a_stored_room_keeps_a_removal_followed_by_a_write() {
 fn a_rewritten_store_keeps_a_room_with_a_retried_write() {
     let host = host_with_store(include_bytes!("fixtures/format-2-retry.rooms"));
     let (room, journal) = room_and_journal(&host, "8JCJTC", "2cfc28a735dfa309138c81653b1634ce");
-    let names: Vec<_> = room.participants.values().map(|one| &*one.name).collect();
-    assert_eq!(names, ["Player 1", "Игрок 2"]);
+    assert_eq!(names(&room), ["Player 1", "Игрок 2"]);
     assert_eq!((room.number, &room.poll, room.locked), (71, &None, false));
     assert_eq!(counts(&room), (0, 1));
-    let (run, shown) = (&room.groups[0].run, &room.groups[0].shown);
-    assert_eq!((run.commands.len(), shown.position, &*shown.checksum), (4, 19, "67fc9b07dc4f697f"));
+    assert_eq!(stage(&room), (4, 19, "67fc9b07dc4f697f"));
+    let shown = &room.groups[0].shown;
     assert_eq!((shown.at_us, shown.holds), (255_220, false));
-    for command in ["pause S2", "pause S3", "x=1"] {
-        assert!(format!("{:?}", run.commands).contains(command), "{command}");
-    }
-    let mut play = RolePlay::default();
-    play.catch_up(&journal);
-    assert_eq!(totals(&room, &play), [(1, 1, 1, 1), (2, 2, 0, 1)]);
+    assert_has_commands(&room, &["pause S2", "pause S3", "x=1"]);
+    assert_eq!(totals(&room, &replay(&journal)), [(1, 1, 1, 1), (2, 2, 0, 1)]);
 }
 
 /// The host was killed with one revealed vote and one open vote.
@@ -688,13 +645,10 @@ fn a_rewritten_store_keeps_a_room_with_a_retried_write() {
 fn the_store_of_0_2_0_keeps_its_private_votes() {
     let host = host_with_store(include_bytes!("fixtures/format-2-private-votes.rooms"));
     let (room, journal) = room_and_journal(&host, "H4NFH3", "a41e13e298eb765a90047ea8312df437");
-    let names: Vec<_> = room.participants.values().map(|one| &*one.name).collect();
-    assert_eq!(names, ["Player 1", "Игрок 2"]);
+    assert_eq!(names(&room), ["Player 1", "Игрок 2"]);
     assert_eq!(&*room.groups[0].shown.checksum, "b789995d46cddf69");
     assert_eq!((room.poll.is_some(), room.votes().len()), (true, 1));
-    let mut play = RolePlay::default();
-    play.catch_up(&journal);
-    assert_eq!(totals(&room, &play), [(1, 1, 1, 1), (2, 2, 0, 1)]);
+    assert_eq!(totals(&room, &replay(&journal)), [(1, 1, 1, 1), (2, 2, 0, 1)]);
 }
 
 /// The host was killed in a custom lesson, with one revealed vote and one open vote.
@@ -702,8 +656,7 @@ fn the_store_of_0_2_0_keeps_its_private_votes() {
 fn the_store_of_0_3_0_keeps_its_lesson_and_its_scores() {
     let host = host_with_store(include_bytes!("fixtures/format-3.rooms"));
     let (room, _) = room_and_journal(&host, "27NM98", "8a446ac99fbebdc2fe71767995db4c70");
-    let names: Vec<_> = room.participants.values().map(|one| &*one.name).collect();
-    assert_eq!(names, ["Player 1", "Игрок 2"]);
+    assert_eq!(names(&room), ["Player 1", "Игрок 2"]);
     assert_eq!(&*room.groups[0].shown.checksum, "c0d33d76c0e4d04a");
     assert!(room.lesson.get().is_some_and(|source| source.contains("Speaker note")));
     assert_eq!((room.poll.is_some(), room.votes().len()), (true, 1));
