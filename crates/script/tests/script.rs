@@ -1,4 +1,5 @@
-//! Tests of the script language: golden scripts, syntax, round trips, errors, limits and copying.
+//! Tests of the script language: golden scripts, syntax, round trips, errors, limits, copying and
+//! fuzzing.
 
 mod script {
     mod batches;
@@ -9,10 +10,12 @@ mod script {
     mod errors;
     mod faults;
     mod forms;
+    mod fuzz;
     mod golden;
     mod leader;
     mod limits;
     mod progress;
+    mod quoting;
     mod reasons;
     mod round_trip;
     mod runner;

@@ -1,4 +1,7 @@
 //! Fuzzes the script parser and runner with random bytes and mutated scripts.
+//!
+//! Nothing may panic or hang, and every parsed line must survive printing. The seed is fixed.
+//! `cargo xtask fuzz` tries other seeds.
 
 use std::path::{Path, PathBuf};
 use std::sync::OnceLock;
@@ -7,8 +10,7 @@ use proptest::collection::vec;
 use proptest::prelude::*;
 use proptest::sample::Index;
 use script::{Runner, parse, parse_line};
-
-use super::cases;
+use test_support::cases::cases;
 
 /// The number of events after which a script is cut short.
 const MAX_EVENTS: usize = 3_000;

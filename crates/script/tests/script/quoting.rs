@@ -6,9 +6,8 @@ use proptest::collection::vec;
 use proptest::prelude::*;
 use raft::{Config, MAX_SERVERS, MessageKind, ServerId, ServerSet};
 use script::{Instruction, MessageText};
+use test_support::cases::cases;
 use test_support::value;
-
-use super::cases;
 
 /// The maximum size of a schedule. A command takes one to three bytes.
 const MAX_BYTES: usize = 600;
