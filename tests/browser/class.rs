@@ -1,4 +1,4 @@
-//! Runs the role-play workshop with one presenter and three phones: the first vote, every game and
+//! Runs the role-play workshop with one presenter and three phones: the first vote, three games and
 //! the summary. The tests of `app-state` press the forward key through the pages in between.
 
 use serde::Deserialize;
@@ -12,6 +12,9 @@ use crate::room::{
     enter_room, expect_only_connection_errors, pause_before_key, pause_before_reveal, room_status,
     wait_for_participants,
 };
+
+/// The numbers of the games to play. The tests of `role-play` play all five.
+const GAMES: [usize; 3] = [1, 4, 5];
 
 /// An upper bound on the key presses, so that a workshop that goes in circles ends the test.
 const MAX_PRESSES: usize = 100;
@@ -129,8 +132,8 @@ fn play_game(presenter: &Page, phones: &mut Vec<Page>, number: usize) {
             presenter.press(&["PageUp"]);
             presenter.until("the game goes on", |page| page.count(".room-confirm") == 0);
         }
-        2 => presenter.reload(),
         4 => drop(phones.pop()),
+        5 => presenter.reload(),
         _ => {}
     }
     presenter.until("the projector shows the game", |page| !groups(page).is_empty());
@@ -192,12 +195,12 @@ fn a_clicker_runs_the_workshop_with_three_phones() {
 
     press_until(&presenter, t!("presenter-reveal"));
     vote(&presenter, &phones, &code);
-    for number in 1..=5 {
+    for number in GAMES {
         skip_to_game(&presenter, number);
         play_game(&presenter, &mut phones, number);
     }
     presenter.find("button", t!("room-export"));
-    titles().iter().for_each(|title| wait_for_text(&presenter, title));
+    GAMES.iter().for_each(|number| wait_for_text(&presenter, titles()[number - 1]));
     phones.iter().for_each(|phone| wait_for_screen(phone, "result"));
     wait_for_text(&phones[0], t!("room-review"));
     for screen in ["mistake", "turn with result"] {

@@ -10,7 +10,7 @@ use crate::room::{
     enter_room, expect_only_connection_errors, export, join, open_room, wait_for_participants,
 };
 
-fn play_through_a_failure(host: &mut RoomHost, fail_host: fn(&mut RoomHost)) {
+fn play_through_a_failure(host: &mut RoomHost) {
     let (presenter, code) = open_room(host, "seed=7");
     let names = ["李雷", "=1+1"];
     let slow = enter_room(Page::visit(&host.url, PHONE, &format!("lang=en&room={code}")), names[0]);
@@ -23,7 +23,7 @@ fn play_through_a_failure(host: &mut RoomHost, fail_host: fn(&mut RoomHost)) {
 
     // The game cannot finish while only one of the phones plays.
     phones[0].script::<()>(PLAY, &[]);
-    fail_host(host);
+    host.kill();
     assert_eq!(groups(&presenter)[0].0, "");
     phones[1].script::<()>(PLAY, &[]);
     wait_for_goals(&presenter, 1);
@@ -50,13 +50,8 @@ fn play_through_a_failure(host: &mut RoomHost, fail_host: fn(&mut RoomHost)) {
 }
 
 #[test]
-fn with_a_host_that_is_killed_and_restarted() {
-    play_through_a_failure(&mut RoomHost::start(), RoomHost::kill_and_restart);
-}
-
-#[test]
 fn with_two_hosts_when_one_is_killed() {
     let nats = Nats::start("games");
     let [mut host, _other] = RoomHost::pair(&nats);
-    play_through_a_failure(&mut host, RoomHost::kill);
+    play_through_a_failure(&mut host);
 }

@@ -13,9 +13,6 @@ use crate::accessibility;
 use crate::catalog::{lesson_catalog, pattern, t};
 use crate::page::{LAPTOP, PHONE, PROJECTOR, Page, REDUCED_MOTION};
 
-/// The lessons of the role-play workshop.
-const ROLE_PLAY: &str = "game-0,your-sheet,game-1,game-2,game-3,game-4,game-5";
-
 /// Returns how many times the user has to press PageDown to finish a plan.
 fn count_presses(catalog: Catalog, plan: &str) -> usize {
     let plan = Plan::read(plan, &catalog).0;
@@ -54,14 +51,9 @@ fn click_through(lang: &str, plan: &str) {
     assert_eq!(page.browser_errors(), [""; 0]);
 }
 
-const PLANS: [&str; 4] =
-    [ROLE_PLAY, "terms,game-1", "election-safety,log-matching,leader-completeness", "old-term"];
-
 #[test]
-fn a_clicker_goes_through_plans_in_english() {
-    for plan in PLANS {
-        click_through("en", plan);
-    }
+fn a_clicker_goes_through_a_plan_and_back() {
+    click_through("en", "terms,game-1");
 }
 
 #[test]

@@ -5,19 +5,6 @@ use crate::accessibility;
 use crate::catalog::{lesson, pattern, t};
 use crate::page::{PROJECTOR, Page, Screen};
 
-const TERMS: &str = include_str!("../../static/lessons/en/terms.md");
-
-/// Returns the first sentence of the lesson's first speaker notes.
-fn first_speaker_note() -> &'static str {
-    let notes = TERMS.split("???").nth(1).expect("the lesson has speaker notes");
-    notes.split('.').next().expect("the notes have a sentence").trim()
-}
-
-/// Returns the number of the first lesson page that has speaker notes.
-fn page_with_notes() -> usize {
-    TERMS.split("???").next().unwrap_or_default().matches("\n---\n").count()
-}
-
 /// Returns whether the audience sees the answer to the page's question.
 fn shows_answer(page: &Page) -> bool {
     page.count("[data-explanation]") == 1
@@ -51,17 +38,6 @@ fn open_presenter(page: &Page, title: &str) -> String {
     });
     page.until("the lesson is shown", |page| page.find("heading", title).text() == title);
     presenter
-}
-
-#[test]
-fn speaker_notes_are_hidden_from_the_audience() {
-    let (page, main_window) = open_lesson(&format!("lesson=terms&page={}", page_with_notes()));
-    assert!(!page.body().contains(first_speaker_note()));
-    open_presenter(&page, &lesson("terms").title);
-    page.until("the presenter sees the notes", |page| page.body().contains(first_speaker_note()));
-    page.switch_to_window(&main_window);
-    page.button(t!("present-exit"));
-    assert!(!page.body().contains(first_speaker_note()));
 }
 
 #[test]

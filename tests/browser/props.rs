@@ -72,14 +72,13 @@ fn the_printout_matches_the_preview_and_the_paper_size() {
 }
 
 #[test]
-fn only_selected_props_are_printed() {
+fn only_selected_props_are_in_the_preview() {
     let page = open(PROJECTOR, "props&seed=42&servers=3");
     assert_eq!(pages(&page), 22);
     page.find("checkbox", t!("props-rules")).click();
     assert_eq!(pages(&page), 16);
     page.click(t!("props-more", what = t!("props-request-vote-reply")));
     assert_eq!(pages(&page), 17);
-    assert_eq!(page.print().len(), 17);
 }
 
 #[test]

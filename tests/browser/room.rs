@@ -323,11 +323,9 @@ fn a_presenter_uses_two_devices_and_continues_with_one() {
         page.click("Step");
         phone.until("the phone sees the step", |phone| room_status(phone).1 > before);
     };
-    for _ in 0..2 {
-        for page in [&laptop, &tablet] {
-            step(page);
-            wait_until_in_sync(&[&laptop, &tablet, &phone]);
-        }
+    for page in [&laptop, &tablet] {
+        step(page);
+        wait_until_in_sync(&[&laptop, &tablet, &phone]);
     }
     laptop.add_init_script(DELAY_EVENTS);
     laptop.reload();

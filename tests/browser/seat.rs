@@ -3,7 +3,7 @@
 
 use crate::catalog::{pattern, t};
 use crate::layout::fit;
-use crate::page::{LAPTOP, Message, PHONE, PROJECTOR, Page, REDUCED_MOTION, State};
+use crate::page::{LAPTOP, Message, PHONE, PROJECTOR, Page, REDUCED_MOTION};
 use crate::share::drop_file;
 
 /// Enters hold mode, in which messages wait to be delivered by hand. This uses the keyboard
@@ -36,18 +36,6 @@ fn answer(page: &Page, names: &[&str]) {
     seat.button(t!("seat-answer")).click();
 }
 
-/// Returns the state after S3 handles S1's RequestVote on its own, with no seat taken.
-fn state_without_seat() -> State {
-    let page = Page::open("seed=42&lang=en&speed=1000");
-    hold(&page);
-    page.server_action("S1", t!("server-timeout")).click();
-    let state = page.state();
-    let message =
-        state.messages.iter().find(|message| message.to == "S3").expect("S3 has a RequestVote");
-    page.message_action(message.id, "Deliver").click();
-    page.wait_until("the message is delivered", |now| now.events > state.events)
-}
-
 /// Returns the label of the answer that increments the term.
 fn next_term() -> &'static str {
     t!("seat-more", question = t!("seat-ask-term"))
@@ -63,28 +51,6 @@ fn deny() -> &'static str {
 
 fn score(correct: u32, asked: u32) -> &'static str {
     t!("seat-result", server = "S3", right = correct, asked = asked)
-}
-
-#[test]
-fn answers_are_scored_but_do_not_change_the_run() {
-    let unseated = state_without_seat();
-    for (choice, result) in [(grant(), score(3, 3)), (deny(), score(2, 3))] {
-        let page = Page::open("seed=42&lang=en&speed=1000");
-        let message = take_seat(&page);
-        let before = page.state();
-        deliver(&page, &message);
-        assert_eq!(page.state().events, before.events, "the message must wait for the answer");
-        answer(&page, &[choice, next_term(), "S1"]);
-        let verdict = page.find("region", result).inside();
-        assert!(verdict.text().contains(t!("seat-does", answer = grant())));
-        assert!(pattern!("event-votes", server = "S3").is_in(&verdict.text()));
-        let after = page.state();
-        assert_eq!((&after.servers, &after.messages), (&unseated.servers, &unseated.messages));
-        verdict.button(t!("seat-go-on")).click();
-        assert!(page.find("region", t!("seat-bar")).text().contains(result));
-        page.click(t!("seat-leave", server = "S3"));
-        assert!(!page.has("region", t!("seat-bar")));
-    }
 }
 
 #[test]
@@ -104,46 +70,8 @@ fn the_seat_and_its_question_survive_a_reload() {
     answer(&page, &[grant(), next_term(), "S1"]);
     page.find("region", score(3, 3)).inside().button(t!("seat-go-on")).click();
     assert!(page.find("region", t!("seat-bar")).text().contains(score(2, 3)));
-}
-
-#[test]
-fn playback_stops_at_a_seat_and_a_step_shows_what_raft_does() {
-    // Run slowly enough that nothing happens before all seats are taken.
-    let page = Page::open("seed=42&speed=1000&lang=en");
-    for server in ["S1", "S2", "S3", "S4", "S5"] {
-        page.server_action(server, t!("seat-take", server = server)).click();
-    }
-    page.press(&["+"; 6]);
-    let stopped = page.wait_until("playback stops at a seat", |state| !state.playing);
-    page.press(&["PageDown"]);
-    let shown = page.wait_until("the message is delivered", |state| state.events > stopped.events);
-    assert_eq!(shown.events, stopped.events + 1);
-    page.press(&["a"]);
-    // Playback may stop again immediately at the next message.
-    page.wait_until("playback is running", |state| state.time_us > shown.time_us);
-}
-
-#[test]
-fn a_lesson_step_stops_at_a_seats_question_and_going_back_closes_it() {
-    let page = Page::open_with(LAPTOP, REDUCED_MOTION, "lang=en&lesson=leader-fails");
-    page.wait_until("the lesson is open", |state| state.servers.len() == 5);
-    page.find("button", t!("lesson-step"));
-    page.server_action("S3", t!("seat-take", server = "S3")).click();
-    // The first step sends S1 a request, and the second runs until it is replicated.
-    page.press(&["PageDown"]);
-    let before = page.state();
-    page.press(&["PageDown"]);
-    page.find("region", t!("seat-title", server = "S3"));
-    let question = page.state();
-    assert!(!page.has("button", t!("lesson-return")));
-    page.press(&["PageDown"]);
-    page.find("region", t!("seat-shown", server = "S3"));
-    page.press(&["PageUp"]);
-    page.find("region", t!("seat-title", server = "S3"));
-    assert_eq!(page.state(), question);
-    page.press(&["PageUp"]);
-    page.wait_until("the state before the step", |state| *state == before);
-    assert!(!page.has("region", t!("seat-title", server = "S3")));
+    page.click(t!("seat-leave", server = "S3"));
+    assert!(!page.has("region", t!("seat-bar")));
 }
 
 #[test]

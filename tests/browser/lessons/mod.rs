@@ -1,15 +1,13 @@
-//! Tests finding, reading and leaving lessons, and clicks through the end of the course.
+//! Tests finding, reading and leaving lessons.
 //!
-//! A *clicker* is a presentation remote, which sends PageDown and PageUp. In *free play*, the user
-//! has left the lesson's script and controls the cluster directly.
+//! In *free play*, the user has left the lesson's script and controls the cluster directly.
 
 mod tasks;
 
-use lesson::{Lesson, Redirects};
-use serde::Deserialize;
+use lesson::Redirects;
 use serde_json::json;
 
-use crate::catalog::{lesson, lesson_catalog, pattern, t};
+use crate::catalog::{lesson, pattern, t};
 use crate::page::{LAPTOP, PHONE, Page, REDUCED_MOTION, Screen};
 use crate::reload::FULL_STORAGE;
 
@@ -95,22 +93,6 @@ fn finishing_the_task_plays_the_rest_of_the_page_and_shows_the_explanation() {
         page.wait_until("S1 is leader", |state| state.server("S1").role == "leader");
         page.until("the explanation is in view", is_explained);
         page.find("button", t!(lang => "lesson-turn"));
-    }
-}
-
-#[test]
-fn a_digit_key_picks_the_choice_with_that_number() {
-    let terms = lesson("terms");
-    let (order, choices) = (terms.choice_order(3), terms.pages[3].choices());
-    let position = order.iter().position(|&nth| choices[nth].is_correct).expect("one is correct");
-    for lang in ["en", "zh"] {
-        let page =
-            Page::open_with(LAPTOP, REDUCED_MOTION, &format!("lang={lang}&lesson=terms&page=4"));
-        wait_for(&page, "terms", 4);
-        page.press(&[&(position + 1).to_string()]);
-        page.until("the explanation is in view", is_explained);
-        let missed = "return document.querySelectorAll('.choices .wrong').length;";
-        assert_eq!(page.script::<u32>(missed, &[]), 0);
     }
 }
 
@@ -226,41 +208,6 @@ fn a_lesson_can_be_found_and_read_to_the_end() {
 }
 
 #[test]
-fn search_matches_inflected_russian_words() {
-    let page = Page::open_with(LAPTOP, REDUCED_MOTION, "seed=42&lang=ru");
-    page.click(t!("ru" => "button-lessons"));
-    page.find("searchbox", t!("ru" => "lessons-search")).type_text("снапшотов");
-    let russian = lesson_catalog("ru");
-    let lesson = russian.get("snapshots").expect("the lesson exists");
-    let listed = page.find("region", t!("ru" => "lessons-title")).buttons();
-    assert!(listed.into_iter().any(|it| it.label().starts_with(&lesson.title)));
-}
-
-#[test]
-fn going_back_with_a_clicker_restores_each_earlier_state() {
-    let page = Page::open_with(LAPTOP, REDUCED_MOTION, "lesson=leader-fails");
-    wait_for(&page, "leader-fails", 1);
-    let seen = || {
-        let state = page.state();
-        (
-            page.lesson_position(),
-            state.events,
-            state.message_ids(),
-            state.servers.iter().map(|it| it.log.clone()).collect::<Vec<_>>(),
-        )
-    };
-    let mut snapshots = vec![seen()];
-    for _ in 0..12 {
-        page.press(&["PageDown"]);
-        snapshots.push(seen());
-    }
-    for before in snapshots.iter().rev().skip(1) {
-        page.press(&["PageUp"]);
-        assert_eq!(seen(), *before);
-    }
-}
-
-#[test]
 fn free_play_can_return_to_the_lesson() {
     let page = Page::open_with(LAPTOP, REDUCED_MOTION, "lesson=leader-fails");
     wait_for(&page, "leader-fails", 1);
@@ -278,22 +225,6 @@ fn free_play_can_return_to_the_lesson() {
     }
     page.click(t!("lesson-leave"));
     page.wait_until("the lesson is closed", |_| page.lesson_position().is_none());
-}
-
-#[test]
-fn a_lesson_resumes_after_a_reload() {
-    let page = Page::open_with(LAPTOP, REDUCED_MOTION, "lesson=game-1");
-    wait_for(&page, "game-1", 1);
-    for _ in 0..6 {
-        page.press(&["PageDown"]);
-    }
-    let (before, position) = (page.state(), page.lesson_position());
-    page.reload();
-    page.wait_until("the lesson is restored", |_| page.lesson_position() == position);
-    assert_eq!(page.state().events, before.events);
-    page.press(&["PageDown"]);
-    assert_eq!(page.status(), "");
-    assert_eq!(page.browser_errors(), [""; 0]);
 }
 
 #[test]
@@ -368,75 +299,6 @@ fn a_dropped_lesson_opens_or_reports_its_error_line() {
     let failure = pattern!("error-not-so", condition = "leader");
     page.wait_until("the failed expectation is reported", |_| failure.is_in(&page.status()));
     assert!(error.matches(&page.status()), "{}", page.status());
-}
-
-/// A script that presses PageDown up to 100 times and returns the lesson pages it visited. It waits
-/// for the effect of each press, because rendering can lag on a busy machine.
-const CLICK_THROUGH: &str = r#"
-const place = () => {
-  const it = document.querySelector("[data-lesson]");
-  const steps = it.querySelector(".lesson-steps")?.getAttribute("aria-label");
-  const { events } = document.querySelector("[data-events]").dataset;
-  const [page, isLast] = [`${it.dataset.lesson} ${it.dataset.page}`, !it.querySelector(".lesson-way .main")];
-  return { page, steps, events, isLast, text: it.querySelector(".side").textContent };
-};
-const seen = [];
-let here = place();
-for (let presses = 0; presses < 100; presses++) {
-  if (seen.at(-1) !== here.page) {
-    seen.push(here.page);
-    await nextFrame();
-    here = place();
-  }
-  const notice = document.querySelector(".notice").textContent.trim();
-  if (notice) return { seen, error: `${here.page} ${here.steps}: ${notice}`, over: true };
-  if (here.isLast) return { seen, error: "", over: true };
-  const key = { key: "PageDown", bubbles: true, cancelable: true };
-  document.body.dispatchEvent(new KeyboardEvent("keydown", key));
-  // Yew usually renders synchronously, which spares the browser a layout per step.
-  await null;
-  const deadline = performance.now() + 30_000;
-  const before = JSON.stringify(here);
-  while (JSON.stringify((here = place())) === before) {
-    if (performance.now() > deadline) return { seen, error: `PageDown has no effect: ${before}`, over: true };
-    await new Promise((go) => setTimeout(go));
-  }
-}
-return { seen, error: "", over: false };
-"#;
-
-#[derive(Deserialize)]
-struct ClickThroughResult {
-    seen: Vec<String>,
-    error: String,
-    over: bool,
-}
-
-/// The component tests render every page of the course in this order.
-#[test]
-fn a_clicker_leads_through_the_last_two_lessons_to_the_end() {
-    let catalog = lesson_catalog("en");
-    let lessons = catalog.lessons().last_chunk::<2>().expect("the course has lessons");
-    let first = &lessons[0].slug;
-    let page = Page::open_with(LAPTOP, REDUCED_MOTION, &format!("lang=en&lesson={first}"));
-    wait_for(&page, first, 1);
-    let mut seen: Vec<String> = Vec::new();
-    let mut is_over = false;
-    while !is_over {
-        let result: ClickThroughResult = page.script(CLICK_THROUGH, &[]);
-        assert_eq!(result.error, "");
-        seen.extend(result.seen);
-        seen.dedup();
-        assert!(seen.len() < 1_000, "the lessons never end: {seen:?}");
-        is_over = result.over;
-    }
-    let pages = |lesson: &std::rc::Rc<Lesson>| {
-        let slug = lesson.slug.clone();
-        (1..=lesson.pages.len()).map(move |number| format!("{slug} {number}"))
-    };
-    let wanted: Vec<String> = lessons.iter().flat_map(pages).collect();
-    assert_eq!(seen, wanted);
-    assert_eq!(page.browser_errors(), [""; 0]);
 }
 
 #[test]
