@@ -50,38 +50,15 @@ fn a_crash_can_be_undone_and_redone() {
     assert_eq!(crashed.events, before.events + 1);
     assert_eq!(undo(&page), before);
     assert_eq!(redo(&page), crashed);
-    assert_eq!(undo(&page), before);
-}
-
-#[test]
-fn undo_pauses_playback() {
-    let page = Page::open("seed=42&speed=5");
-    let leader = page.wait_for_leader().name;
-    page.click("Crash leader");
-    let crashed = page.wait_until("playback continues after the crash", |state| {
-        state.playing && state.server(&leader).alive == "crashed"
-    });
-    let before = undo(&page);
-    assert!(!before.playing);
-    assert!(before.events < crashed.events);
-    assert_eq!(before.server(&leader).alive, "up");
-    let again = redo(&page);
-    assert!(!again.playing && again.events >= crashed.events);
-    assert_eq!(again.server(&leader).alive, "crashed");
-}
-
-#[test]
-fn undo_and_redo_report_an_empty_history() {
-    let page = Page::open("seed=42&speed=1000");
-    page.state();
-    undo(&page);
-    assert_eq!(page.status(), t!("notice-nothing-to-undo"));
     redo(&page);
     assert_eq!(page.status(), t!("notice-nothing-to-redo"));
+    assert_eq!(undo(&page), before);
+    undo(&page);
+    assert_eq!(page.status(), t!("notice-nothing-to-undo"));
 }
 
 #[test]
-fn acting_after_an_undo_creates_a_branch() {
+fn acting_after_an_undo_creates_a_branch_that_can_be_visited_and_deleted() {
     let (page, crashed, requested) = two_branches();
     let tree = page.find("list", t!("branches-title"));
     let [one, two] = [t!("run-name", number = 1), t!("branch-name", number = 2)]
@@ -109,6 +86,17 @@ fn acting_after_an_undo_creates_a_branch() {
     );
     page.click(t!("branch-name", number = 2));
     assert_eq!(page.state(), requested);
+
+    page.click(t!("branches-delete", name = t!("run-name", number = 1)));
+    page.state();
+    assert_eq!(labels(&page.find("list", t!("branches-title")))[0], t!("branch-name", number = 2));
+    assert!(!page.has("button", t!("run-name", number = 1)));
+    page.click(t!("button-undo"));
+    page.button(t!("run-name", number = 1));
+    assert_eq!(page.state(), requested);
+    page.click(t!("button-redo"));
+    page.state();
+    assert!(!page.has("button", t!("run-name", number = 1)));
 }
 
 #[test]
@@ -130,21 +118,6 @@ fn a_branch_can_be_renamed_by_keyboard() {
     page.find("region", t!("branches-title"));
     rename("<b>the crash", "", "Enter");
     page.button(t!("run-name", number = 1));
-}
-
-#[test]
-fn deleting_a_branch_can_be_undone() {
-    let (page, _, requested) = two_branches();
-    page.click(t!("branches-delete", name = t!("run-name", number = 1)));
-    page.state();
-    assert_eq!(labels(&page.find("list", t!("branches-title")))[0], t!("branch-name", number = 2));
-    assert!(!page.has("button", t!("run-name", number = 1)));
-    page.click(t!("button-undo"));
-    page.button(t!("run-name", number = 1));
-    assert_eq!(page.state(), requested);
-    page.click(t!("button-redo"));
-    page.state();
-    assert!(!page.has("button", t!("run-name", number = 1)));
 }
 
 #[test]

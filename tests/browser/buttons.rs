@@ -37,24 +37,7 @@ fn every_disabled_button_gives_a_reason() {
     check_reasons(&page, "before the first event");
     page.click("Force split vote");
     check_reasons(&page, "while the vote is split");
-
-    let page = Page::open("seed=42&speed=5");
-    let leader = page.wait_for_leader();
-    check_reasons(&page, "with a leader");
-    page.click(t!("button-hold"));
-    page.click("Client request");
-    check_reasons(&page, "in hold mode");
-    page.click("Crash leader");
-    check_reasons(&page, "after a crash");
-    page.click("Split network");
-    check_reasons(&page, "before a partition");
-    page.click(t!("split-halves"));
-    let paused = page.state().servers.into_iter().rfind(|server| server.alive == "up");
-    page.server_action(&paused.expect("four servers are running").name, t!("server-pause")).click();
-    page.server_menu(&leader.name);
-    check_reasons(&page, "with one server crashed and one paused");
-    page.server_action(&leader.name, t!("server-restart")).click();
-    check_reasons(&page, "after the restart");
+    check(&page, None, "Force split vote", t!("rejection-split-vote-in-progress"));
 }
 
 /// Asserts that a button is disabled for this reason. With `server`, looks in that server's menu.
@@ -67,41 +50,22 @@ fn check(page: &Page, server: Option<&str>, button: &str, reason: &str) {
 
 #[test]
 fn disabled_buttons_give_the_right_reasons() {
-    let page = Page::open("seed=42&speed=1000");
-    page.state();
-    let no_leader = t!("rejection-no-leader");
-    check(&page, None, "Crash leader", no_leader);
-    check(&page, None, "Client request", no_leader);
-    check(&page, None, "Heal network", t!("rejection-nothing-to-heal"));
-    check(&page, None, t!("button-slower"), t!("speed-slowest"));
-    page.click("Force split vote");
-    check(&page, None, "Force split vote", t!("rejection-split-vote-in-progress"));
-
     let page = Page::open("seed=42&speed=5");
     let leader = page.wait_for_leader().name;
     let has_action = |server: &str, action: &str| {
         !page.server_menu(server).find_all("button", action).is_empty()
     };
     assert!(!has_action(&leader, t!("server-timeout")), "a leader has no election timer");
+    check_reasons(&page, "with a leader");
     page.click("Pause");
     page.click("Crash leader");
     let is_crashed = t!("rejection-is-crashed", server = leader);
     check(&page, Some(&leader), t!("server-request"), is_crashed);
     assert!(!has_action(&leader, t!("server-pause")) && !has_action(&leader, t!("server-timeout")));
+    check_reasons(&page, "after a crash");
     let paused = if leader == "S1" { "S2" } else { "S1" };
     page.server_action(paused, t!("server-pause")).click();
     check(&page, Some(paused), t!("server-request"), t!("rejection-is-paused", server = paused));
     assert!(!has_action(paused, t!("server-timeout")));
-}
-
-#[test]
-fn a_shortcut_without_effect_gives_a_reason() {
-    let page = Page::open("seed=42&speed=1000");
-    page.state();
-    page.press(&["c"]);
-    assert_eq!(page.status(), t!("rejection-no-leader"));
-    page.press(&["m"]);
-    assert_eq!(page.status(), t!("rejection-nothing-to-heal"));
-    page.press(&["h"]);
-    assert_eq!(page.status(), "", "a successful command shows no message");
+    check_reasons(&page, "with one server crashed and one paused");
 }

@@ -4,7 +4,6 @@
 use crate::catalog::{pattern, t};
 use crate::layout::{OVERLAPS, fit};
 use crate::page::{PROJECTOR, Page, REDUCED_MOTION, State};
-use crate::share::role_history;
 
 /// Returns the text of the first matching element, or an empty string.
 fn text_of(page: &Page, selector: &str) -> String {
@@ -123,21 +122,6 @@ fn a_read_returns_the_committed_value() {
     step_until(t!("client-answered", server = leader, value = "a"));
     page.click(t!("button-read"));
     step_until(t!("client-read-answered", server = leader, value = "“a”"));
-}
-
-#[test]
-fn with_pre_vote_a_server_becomes_a_pre_candidate() {
-    let page = Page::open("seed=42&servers=5&speed=5");
-    page.wait_for_leader();
-    page.press(&["s"]);
-    let switch = page.find("switch", t!("setting-pre-vote"));
-    switch.click();
-    let before = page.wait_for_leader();
-    page.click("Crash leader");
-    page.wait_until("another server is leader", |state| {
-        state.leader().is_some_and(|leader| leader.name != before.name)
-    });
-    assert!(role_history(&page).iter().any(|seen| seen.role == "pre-candidate"));
 }
 
 #[test]

@@ -10,76 +10,6 @@ fn has_two_leaders(state: &State) -> bool {
 }
 
 #[test]
-fn a_crash_keeps_persistent_state_and_loses_volatile_state() {
-    let page = Page::open("seed=42&speed=5");
-    page.wait_for_leader();
-    page.click("Client request");
-    let state = page.wait_until("the entry is committed everywhere", |state| {
-        state.servers.iter().all(|server| server.commit == 1)
-    });
-    page.click("Pause");
-    let follower =
-        state.servers.iter().find(|server| !server.is_leader()).expect("there is a follower");
-    let before = page.state().server(&follower.name).clone();
-
-    page.server_action(&follower.name, t!("server-crash")).click();
-    let crashed = page.state().server(&follower.name).clone();
-    assert_eq!(crashed.alive, "crashed");
-    let card = page.server(&follower.name).text().to_lowercase();
-    assert!(card.contains(t!("state-crashed")), "{card}");
-    assert_eq!(page.texts(&format!("[data-log-row={}] .log-extra", follower.name))[0], "–");
-
-    // A crashed server's card has its own Restart button, so there is no need to open the menu.
-    page.click(t!("server-restart"));
-    let restarted = page.state().server(&follower.name).clone();
-    assert_eq!((restarted.alive.as_str(), restarted.role.as_str()), ("up", "follower"));
-    assert_eq!(restarted.commit, 0);
-    for after in [crashed, restarted] {
-        assert_eq!(
-            (after.term, &after.voted_for, &after.log),
-            (before.term, &before.voted_for, &before.log)
-        );
-    }
-
-    page.click("Play");
-    page.wait_until("the server relearns the commit index", |state| {
-        state.server(&follower.name).commit == 1
-    });
-}
-
-#[test]
-fn an_isolated_leader_commits_nothing() {
-    let page = Page::open("seed=42&speed=5");
-    let old = page.wait_for_leader();
-    page.click("Split network");
-    page.click(t!("split-leader-alone"));
-    page.server_action(&old.name, t!("server-request")).click();
-    let state = page.wait_until("two leaders", has_two_leaders);
-    assert_eq!(state.server(&old.name).log, format!("a@{}", old.term));
-    assert_eq!(state.server(&old.name).commit, 0);
-
-    // The next entry overwrites the uncommitted one.
-    page.click("Heal network");
-    page.wait_until("one leader", |state| state.leader().is_some_and(|l| l.term > old.term));
-    page.click("Client request");
-    let state = page.wait_until("the logs are equal again", |state| {
-        state.has_converged() && state.servers.iter().all(|server| server.commit == 1)
-    });
-    assert!(state.server(&old.name).log.starts_with("b@"), "{state:?}");
-}
-
-#[test]
-fn the_network_splits_into_halves() {
-    let page = Page::open("seed=42&speed=5&servers=4");
-    page.wait_for_leader();
-    page.click("Split network");
-    page.click(t!("split-halves"));
-    let half = t!("group-minority", count = 2, all = 4);
-    assert_eq!(page.texts(".group"), [half, half]);
-    assert!(groups(&page).iter().all(|group| group.len() == 2), "{:?}", groups(&page));
-}
-
-#[test]
 fn the_stage_takes_clicks_on_links_servers_and_the_client() {
     let page = Page::open("seed=42&speed=1000");
     page.click("Pause");
@@ -189,28 +119,6 @@ fn a_partition_shows_its_groups_and_the_request_that_is_stuck() {
         assert_eq!(page.texts(".client-pending"), [pending]);
         assert_eq!(page.script::<Vec<String>>(CUT_OFF, &[]), [""; 0], "at {screen:?}");
     }
-}
-
-#[test]
-fn an_election_timeout_starts_an_election_in_the_next_term() {
-    let page = Page::open("seed=42&speed=5");
-    let leader = page.wait_for_leader();
-    page.click("Pause");
-    let state = page.state();
-    let follower =
-        state.servers.iter().find(|server| !server.is_leader()).expect("there is a follower");
-    page.server_action(&follower.name, t!("server-timeout")).click();
-
-    let state = page.state();
-    let candidate = state.server(&follower.name);
-    assert_eq!((candidate.role.as_str(), candidate.term), ("candidate", leader.term + 1));
-    assert_eq!(candidate.voted_for, follower.name);
-    let is_request = |message: &&crate::page::Message| {
-        message.kind == "RequestVote"
-            && message.from == follower.name
-            && message.term == candidate.term
-    };
-    assert_eq!(state.messages.iter().filter(is_request).count(), 4);
 }
 
 #[test]

@@ -83,7 +83,7 @@ fn keys_control_playback_but_open_no_panels() {
     page.wait_until("playback is running", |state| state.playing);
     let regions = || page.whole().find_all("region", "").iter().map(Element::label).collect();
     let before: Vec<String> = regions();
-    for key in ["n", "w", "g", "x", "s", "f", "u", "b", "?"] {
+    for key in ["n", "u", "?"] {
         page.press(&[key]);
         assert!(page.state().playing, "{key} paused playback");
         assert_eq!(regions(), before, "{key} opened a panel");

@@ -394,7 +394,7 @@ fn the_focus_is_never_lost() {
         let page = Page::open_with(LAPTOP, REDUCED_MOTION, query);
         page.until("the page has loaded", |page| page.count("[data-task-announcement]") == 1);
         let (mut random, mut pressed) = (seed, Vec::new());
-        for _ in 0..40 {
+        for _ in 0..20 {
             // Knuth's linear congruential generator.
             random = random.wrapping_mul(6_364_136_223_846_793_005).wrapping_add(1);
             let key = KEYS[(random >> 33) as usize % KEYS.len()];

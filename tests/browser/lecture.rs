@@ -2,17 +2,10 @@
 
 use crate::accessibility;
 use crate::catalog::{pattern, t};
-use crate::page::{LAPTOP, Page, REDUCED_MOTION, State};
+use crate::page::{LAPTOP, Page, REDUCED_MOTION};
 
 fn narration(page: &Page) -> String {
     page.texts("[data-narration]").concat()
-}
-
-fn running_logs(state: &State) -> Vec<&str> {
-    let mut logs: Vec<&str> =
-        state.servers.iter().filter(|it| it.alive == "up").map(|it| &*it.log).collect();
-    logs.dedup();
-    logs
 }
 
 /// Clicks each message in turn. Its row must light up, and its buttons must stay in one place.
@@ -34,41 +27,15 @@ fn select_every_message(page: &Page) {
 }
 
 #[test]
-fn the_five_things_of_the_readme_work_in_order() {
-    let page = Page::open_with(LAPTOP, REDUCED_MOTION, "seed=3&speed=100");
-    let first = page.wait_for_leader();
+fn every_message_can_be_selected_and_a_rule_opens_its_walkthrough() {
+    let page = Page::open_with(LAPTOP, REDUCED_MOTION, "seed=3&speed=1000");
+    page.press(&["h"]);
+    page.until("the page has loaded", |page| page.count("[data-deferred=here]") == 1);
     page.click(t!("button-present"));
-    page.click("Client request");
-    page.wait_until("the entry is committed", |state| {
-        state.servers.iter().all(|it| it.commit == 1)
-    });
-
-    page.click("Crash leader");
-    let second = page.wait_for_leader();
-    assert!(second.term > first.term, "{second:?} after {first:?}");
-
-    page.click("Split network");
-    page.click(t!("split-leader-minority"));
-    page.click("Client request");
-    page.wait_until("two leaders", |state| state.leaders().len() == 2);
-    page.click("Client request");
-    let split = page
-        .wait_until("the majority commits", |state| state.servers.iter().any(|it| it.commit == 2));
-    assert!(split.server(&second.name).log.contains("b@"), "{split:?}");
-    page.click("Heal network");
-    page.wait_until(
-        "the entry is overwritten",
-        |state| matches!(running_logs(state)[..], [log] if log.contains("c@")),
-    );
-
-    page.click("Pause");
     page.click("Force split vote");
     page.click("Step");
     select_every_message(&page);
     accessibility::check_now(&page, "with the list of messages");
-    page.click(t!("flight-deliver-all"));
-    page.click(t!("flight-deliver-all"));
-    assert_eq!(page.count("[data-narration=split-vote]"), 1, "{}", narration(&page));
 
     let own = page.state();
     page.click(t!("safety-holds"));

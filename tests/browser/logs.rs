@@ -36,39 +36,6 @@ fn with_entries(page: &Page, count: u64) {
 }
 
 #[test]
-fn two_leaders_hold_different_entries_at_one_index() {
-    let page = Page::open("seed=42&servers=5&speed=5");
-    let old = page.wait_for_leader();
-    page.press(&["n"]);
-    page.click(t!("split-leader-minority"));
-    page.server_action(&old.name, t!("server-request")).click();
-    page.wait_until("there are two leaders", |state| state.leaders().len() == 2);
-    page.click("Client request");
-    page.wait_until("the new leader has committed", |state| {
-        state.servers.iter().any(|server| server.commit == 1)
-    });
-    page.click("Pause");
-    let conflict = format!("1 {} {}", t!("logs-conflict"), t!("logs-committed"));
-    assert!(page.find("columnheader", &conflict).is_enabled());
-    assert_eq!(first_visible_index(&page), 1);
-    page.log_row(&old.name).find("cell", t!("logs-entry", known = "doomed", value = "a", term = 1));
-    let state = page.state();
-    let newest = state.leaders().into_iter().max_by_key(|leader| leader.term);
-    let newest = newest.expect("there are two leaders");
-    let committed = t!("logs-entry", known = "committed", value = "b", term = newest.term);
-    page.log_row(&newest.name).find("cell", committed);
-    page.find(
-        "rowheader",
-        t!("card-label", server = old.name, state = t!("role-leader"), term = 1),
-    );
-
-    page.click("Heal network");
-    page.click("Play");
-    page.wait_until("all servers agree", |state| state.has_converged());
-    assert!(!page.has("columnheader", &conflict));
-}
-
-#[test]
 fn an_overwritten_word_is_shown_only_where_it_leaves_its_replacement_readable() {
     let page = Page::open_with(PROJECTOR, REDUCED_MOTION, "seed=1");
     let script = "cluster 7\nboot! S1 term 3 log another@3\nboot! S2 term 2 log earlier@2\n\

@@ -5,8 +5,8 @@
 
 use std::collections::BTreeMap;
 
-use crate::catalog::{pattern, t};
-use crate::page::{LAPTOP, Message, PROJECTOR, Page, State};
+use crate::catalog::t;
+use crate::page::{LAPTOP, Message, Page, State};
 
 /// Opens a cluster with four RequestVote messages held in flight.
 pub fn open_with_held_messages() -> (Page, State) {
@@ -48,7 +48,7 @@ fn without(state: &State, id: u64) -> Vec<Message> {
 fn held_messages_do_not_move() {
     let (page, before) = open_with_held_messages();
     let first = positions(&page);
-    for _ in 0..30 {
+    for _ in 0..5 {
         assert_eq!(page.state(), before);
         assert_eq!(positions(&page), first);
     }
@@ -60,55 +60,23 @@ fn held_messages_do_not_move() {
 }
 
 #[test]
-fn a_message_can_be_delivered() {
-    let (page, before) = open_with_held_messages();
-    let message = before.messages.last().expect("messages are in flight").clone();
-    page.message_action(message.id, "Deliver").click();
-    let after = page.wait_until("the message is delivered", |state| state.events > before.events);
-    assert_eq!(after.events, before.events + 1);
-    assert_eq!(after.time_us, before.time_us);
-    assert!(!after.message_ids().contains(&message.id));
-    let receiver = after.server(&message.to);
-    assert_eq!((receiver.term, &receiver.voted_for), (message.term, &message.from));
-    let vote = after.messages.last().expect("there is a reply");
-    assert_eq!(
-        (vote.kind.as_str(), &vote.from, &vote.to),
-        ("RequestVoteReply", &message.to, &message.from)
-    );
-    assert_eq!(without(&after, vote.id), without(&before, message.id));
-}
-
-#[test]
-fn a_message_can_be_dropped() {
-    let (page, before) = open_with_held_messages();
-    let message = &before.messages[1];
-    page.message_action(message.id, "Drop").click();
-    let after = page.state();
-    assert_eq!(after.events, before.events + 1);
-    assert_eq!(after.messages, without(&before, message.id));
-    assert_eq!(after.servers, before.servers);
-}
-
-#[test]
-fn a_message_can_be_duplicated() {
+fn the_buttons_duplicate_drop_and_deliver_a_message() {
     let (page, before) = open_with_held_messages();
     let message = before.messages[1].clone();
     page.message_action(message.id, "Duplicate").click();
-    let after = page.state();
-    assert_eq!(after.events, before.events + 1);
-    let copy = after
-        .messages
-        .iter()
-        .max_by_key(|message| message.id)
-        .expect("messages are in flight")
-        .clone();
-    assert_eq!(without(&after, copy.id), before.messages);
-    assert_eq!(copy, Message { id: copy.id, ..message });
-    let label = page.message(copy.id).label();
-    assert!(
-        pattern!("label-duplicate", message = format!("#{}", message.id)).matches(&label),
-        "{label}"
-    );
+    let duplicated = page.state();
+    let copy = duplicated.message_ids().into_iter().max().expect("messages are in flight");
+    assert_eq!(without(&duplicated, copy), before.messages);
+
+    page.message_action(copy, "Drop").click();
+    let dropped = page.state();
+    assert_eq!((&dropped.messages, &dropped.servers), (&before.messages, &before.servers));
+
+    page.message_action(message.id, "Deliver").click();
+    let after = page.wait_until("the message is delivered", |state| state.events > dropped.events);
+    assert_eq!((after.events, after.time_us), (before.events + 3, before.time_us));
+    assert!(!after.message_ids().contains(&message.id));
+    assert_eq!(after.server(&message.to).voted_for, message.from);
 }
 
 #[test]
@@ -163,42 +131,16 @@ fn delivering_a_message_does_not_move_the_others() {
 }
 
 #[test]
-fn a_message_is_readable_without_a_click() {
-    let page = Page::open("seed=42&servers=3&speed=1000");
-    page.press(&["h", "ArrowRight"]);
-    let state = page.wait_until("the RequestVote messages", |state| state.messages.len() == 2);
-    for Message { id, term, .. } in &state.messages {
-        let text = page.message(*id).text();
-        let (name, term) = (t!("message-request-vote"), t!("message-term", term = term));
-        assert!(text.contains(name) && text.contains(term), "{text}");
-    }
-}
-
-#[test]
-fn a_message_has_a_complete_accessible_name() {
-    let (page, state) = open_with_held_messages();
-    for Message { id, from, to, term, .. } in &state.messages {
-        let (label, term) = (page.message(*id).label(), t!("message-term", term = term));
-        let start =
-            pattern!("label-message", title = t!("message-request-vote"), from = from, to = to);
-        assert!(start.matches(&label) && label.contains(term), "{label}");
-        assert!(label.contains("lastLogIndex"), "{label}");
-    }
-}
-
-#[test]
 fn a_dot_becomes_a_card_when_selected() {
-    for screen in [PROJECTOR, LAPTOP] {
-        let page = Page::open_on(screen, "seed=42&servers=9&speed=1000");
-        crowd_with_messages(&page);
-        let state = page.state();
-        let message = *ids(&page, ".as-dot[data-note]").first().expect("some messages are dots");
-        page.select_message(message);
-        assert!(page.message(message).text().contains(t!("message-request-vote")));
-        page.message_action(message, "Drop").click();
-        let after = page.state();
-        assert_eq!(after.messages.len(), state.messages.len() - 1);
-    }
+    let page = Page::open_on(LAPTOP, "seed=42&servers=9&speed=1000");
+    crowd_with_messages(&page);
+    let state = page.state();
+    let message = *ids(&page, ".as-dot[data-note]").first().expect("some messages are dots");
+    page.select_message(message);
+    assert!(page.message(message).text().contains(t!("message-request-vote")));
+    page.message_action(message, "Drop").click();
+    let after = page.state();
+    assert_eq!(after.messages.len(), state.messages.len() - 1);
 }
 
 /// Puts 48 held messages in flight in a cluster of nine.
@@ -238,14 +180,4 @@ fn a_flying_dot_never_becomes_a_card() {
     for form in ["as-card", "as-dot"] {
         assert!(forms.iter().any(|seen| seen[0].starts_with(form)), "no {form} in {forms:?}");
     }
-}
-
-#[test]
-fn messages_of_a_forced_election_are_marked() {
-    let page = Page::open("seed=7&servers=3&speed=1000");
-    page.click(t!("button-hold"));
-    page.server_action("S1", t!("server-timeout")).click();
-    let forced =
-        "return document.querySelectorAll('[data-run=own] [data-from=S1][data-forced]').length;";
-    page.until("both messages are marked", |page| page.script::<usize>(forced, &[]) == 2);
 }

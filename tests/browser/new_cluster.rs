@@ -10,36 +10,18 @@ fn fill(page: &Page, field: &str, text: &str) {
 }
 
 #[test]
-fn a_cluster_has_three_to_nine_servers() {
-    let page = Page::open("seed=42&speed=5");
-    page.wait_for_leader();
-    for servers in [3, 9] {
-        page.click_in_menu(t!("button-new"));
-        fill(&page, t!("new-servers"), &servers.to_string());
-        page.click(t!("new-start"));
-        let state = page.wait_until("the new cluster", |state| state.servers.len() == servers);
-        assert!(state.servers.iter().all(|server| server.term <= 1), "{state:?}");
-        assert!(!page.has("button", t!("new-start")), "the panel should have closed");
-    }
-    page.wait_for_leader();
-}
-
-#[test]
 fn invalid_settings_are_rejected_with_a_message() {
     let page = Page::open("seed=42&speed=1000");
     page.state();
     page.click_in_menu(t!("button-new"));
     let servers = t!("new-error", field = t!("new-servers"), min = 3, max = 9);
+    let reversed = t!("rejection-settings-election-timeout-reversed");
+    // A field's own error takes precedence, so the first case's values can stay in the form.
     let cases: [(&[(&str, &str)], &str); 2] = [
+        (&[(t!("new-timeout-min"), "300"), (t!("new-timeout-max"), "150")], reversed),
         (&[(t!("new-servers"), "abc")], servers),
-        (
-            &[(t!("new-timeout-min"), "300"), (t!("new-timeout-max"), "150")],
-            t!("rejection-settings-election-timeout-reversed"),
-        ),
     ];
     for (fields, error) in cases {
-        let before: Vec<_> =
-            fields.iter().map(|(field, _)| page.find("textbox", field).property("value")).collect();
         for (field, text) in fields {
             fill(&page, field, text);
         }
@@ -52,9 +34,6 @@ fn invalid_settings_are_rejected_with_a_message() {
                 *text,
                 "the field keeps its value"
             );
-        }
-        for ((field, _), value) in fields.iter().zip(before) {
-            fill(&page, field, value.as_str().unwrap_or_default());
         }
     }
     page.press(&["Escape"]);

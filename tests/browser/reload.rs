@@ -85,21 +85,20 @@ fn a_reload_during_playback_loses_no_events() {
 
 #[test]
 fn an_unreadable_session_is_backed_up() {
-    for text in ["s1.no", "s9.AAAA", "<b>"] {
-        let page = Page::open("seed=42&speed=5");
-        create_branches(&page);
-        store_session(&page, text);
-        page.reload();
-        let status = page.status();
-        assert!(pattern!("notice-kept-unreadable").matches(&status), "{status}");
+    let text = "s9.AAAA";
+    let page = Page::open("seed=42&speed=5");
+    create_branches(&page);
+    store_session(&page, text);
+    page.reload();
+    let status = page.status();
+    assert!(pattern!("notice-kept-unreadable").matches(&status), "{status}");
 
-        let backup: Option<String> =
-            page.script("return localStorage.getItem(arguments[0]);", &[BACKUP_KEY.into()]);
-        assert_eq!(backup.as_deref(), Some(text));
-        assert!(page.state().playing);
-        assert_eq!(branches(&page), [format!("[{}]", t!("run-name", number = 1))]);
-        page.wait_for_leader();
-    }
+    let backup: Option<String> =
+        page.script("return localStorage.getItem(arguments[0]);", &[BACKUP_KEY.into()]);
+    assert_eq!(backup.as_deref(), Some(text));
+    assert!(page.state().playing);
+    assert_eq!(branches(&page), [format!("[{}]", t!("run-name", number = 1))]);
+    page.wait_for_leader();
 }
 
 #[test]

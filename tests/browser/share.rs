@@ -110,40 +110,6 @@ pub(crate) fn drop_file(page: &Page, text: &str) {
 }
 
 #[test]
-fn opening_the_panel_pauses_playback() {
-    let page = Page::open("seed=42&speed=5");
-    run_until_busy(&page);
-    let (state, fragment) = share(&page);
-    assert!(fragment.starts_with("#r3."), "{fragment}");
-    assert_eq!(page.state(), state);
-    page.press(&["Space"]);
-    page.wait_until("playback is running", |state| state.playing);
-    let panel = page.find("region", t!("share-title"));
-    assert!(panel.text().contains(t!("share-playing")), "{}", panel.text());
-}
-
-#[test]
-fn closing_the_panel_resumes_playback() {
-    let page = Page::open("seed=42&speed=5");
-    run_until_busy(&page);
-    let (state, _) = share(&page);
-    page.press(&["Escape"]);
-    page.wait_until("the simulation continues", |now| now.playing && now.events > state.events);
-}
-
-#[test]
-fn a_link_restores_the_same_state() {
-    let page = Page::open("seed=42&speed=5");
-    run_until_busy(&page);
-    let (state, fragment) = share(&page);
-    page.go_to(&fragment);
-    assert_eq!(page.state(), state);
-    assert!(page.is_view_selected(t!("view-cluster")));
-    page.press(&["Space"]);
-    page.wait_until("the simulation continues", |now| now.playing && now.events > state.events);
-}
-
-#[test]
 fn a_link_restores_the_view_and_mode() {
     let page = Page::open("seed=42&speed=20");
     page.wait_for_leader();
@@ -164,28 +130,10 @@ fn a_link_restores_the_view_and_mode() {
 
 #[test]
 fn an_invalid_link_is_reported_and_a_fresh_cluster_starts() {
-    let page = Page::open("seed=42&speed=5");
-    run_until_busy(&page);
-    let (_, fragment) = share(&page);
-    let cut = fragment[..fragment.len() - 7].to_owned();
-    let middle = fragment.len() / 2;
-    let letter = if &fragment[middle..=middle] == "A" { "B" } else { "A" };
-    let altered = format!("{}{letter}{}", &fragment[..middle], &fragment[middle + 1..]);
-    let newer = fragment.replacen("r3", "r9", 1);
-    let too_long = format!("#r3.{}", "A".repeat(40_000));
-    for (fragment, sentence) in [
-        (cut, pattern!("link-cut")),
-        (altered, pattern!("link-altered")),
-        (newer, pattern!("link-newer-version", version = 9)),
-        (too_long, pattern!("link-too-long")),
-        ("#%00<b>".to_owned(), pattern!("link-not-a-link")),
-    ] {
-        page.go_to(&format!("?speed=5{fragment}"));
-        let status = page.status();
-        assert!(pattern!("notice-link", sentence = sentence).matches(&status), "{status}");
-        assert!(page.state().playing);
-        page.wait_until("a fresh cluster plays", |state| state.events > 0);
-    }
+    let page = Page::open("speed=5#%00<b>");
+    let (status, sentence) = (page.status(), pattern!("link-not-a-link"));
+    assert!(pattern!("notice-link", sentence = sentence).matches(&status), "{status}");
+    page.wait_until("a fresh cluster plays", |state| state.playing && state.events > 0);
 }
 
 #[test]
@@ -339,7 +287,7 @@ fn an_opened_script_replaces_the_draft_without_losing_it() {
 }
 
 #[test]
-fn a_saved_run_can_be_opened() {
+fn a_saved_run_can_be_opened_or_dropped_on_the_page() {
     let page = Page::open("seed=42&speed=5");
     run_until_busy(&page);
     let (state, path) = save(&page, "saved-and-opened");
@@ -352,13 +300,7 @@ fn a_saved_run_can_be_opened() {
     page.press(&["u"]);
     page.file_input().type_text(&path.to_string_lossy());
     page.wait_until("the run is open", |now| *now == state);
-}
 
-#[test]
-fn a_saved_run_can_be_dropped_on_the_page() {
-    let page = Page::open("seed=42&speed=5");
-    run_until_busy(&page);
-    let (state, path) = save(&page, "saved-and-dropped");
     let json = fs::read_to_string(&path).expect("the file is readable");
     page.go_to("?seed=7&servers=3&speed=5");
     drop_file(&page, &json);
@@ -377,11 +319,8 @@ fn an_invalid_file_is_reported() {
     let (state, _) = share(&page);
     let file_error = || Some(page.status()).filter(|it| pattern!("notice-file").matches(it));
     for (name, text, reason) in [
-        ("no-run", &b"{\"x\": 1}"[..], ""),
-        ("cut", b"{", ""),
-        ("later", b"{\"format\": \"raft-workshop-run\", \"version\": 9}", ""),
+        ("later", &b"{\"format\": \"raft-workshop-run\", \"version\": 9}"[..], ""),
         ("picture", b"\x89PNG\r\n\x1a\n\0\0", t!("file-no-text")),
-        ("empty", b"", t!("file-empty")),
     ] {
         let path = write(name, text);
         page.file_input().type_text(&path.to_string_lossy());

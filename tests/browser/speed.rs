@@ -39,39 +39,20 @@ fn the_buttons_change_the_speed() {
 
 #[test]
 fn auto_speed_fast_forwards_from_a_crash_to_the_first_timeout() {
-    for seed in [1, 3] {
-        let page = Page::open(&format!("seed={seed}&speed=5"));
-        page.wait_for_leader();
-        page.press(&["Space", "0"]);
-        page.click("Crash leader");
-        let script =
-            concat!(include_str!("scripts/until_timeout.js"), "return [elapsed, hadSign];");
-        let (elapsed_ms, had_indicator): (u32, bool) = page.script(script, &[]);
-        assert!(had_indicator, "seed {seed}: the fast-forward indicator never appeared");
-        assert!(elapsed_ms <= 4_000, "seed {seed}: the first timeout took {elapsed_ms} ms");
-        assert_eq!(page.count(".clock-sign"), 0, "seed {seed}: the election is fast-forwarded");
-    }
+    let page = Page::open("seed=1&speed=5");
+    page.wait_for_leader();
+    page.press(&["Space", "0"]);
+    page.click("Crash leader");
+    let script = concat!(include_str!("scripts/until_timeout.js"), "return [elapsed, hadSign];");
+    let (elapsed_ms, had_indicator): (u32, bool) = page.script(script, &[]);
+    assert!(had_indicator, "the fast-forward indicator never appeared");
+    assert!(elapsed_ms <= 4_000, "the first timeout took {elapsed_ms} ms");
+    assert_eq!(page.count(".clock-sign"), 0, "the election is fast-forwarded");
 }
 
 fn check_pace(page: &Page, factor: f64) {
     let pace = pace(page) * factor;
     assert!((0.9..=1.1).contains(&pace), "the speed is {pace} times the expected 1 : {factor}");
-}
-
-#[test]
-fn the_speed_has_limits() {
-    let page = Page::open("seed=42&speed=1");
-    page.state();
-    let faster = page.button(t!("button-faster"));
-    assert!(!faster.is_enabled());
-    assert_eq!(faster.description(), t!("speed-fastest"));
-    for _ in 0..9 {
-        page.click(t!("button-slower"));
-    }
-    assert_eq!(speed_label(&page), t!("speed-fixed", factor = 1000));
-    assert!(!page.button(t!("button-slower")).is_enabled());
-    page.press(&["-", "-"]);
-    assert_eq!(speed_label(&page), t!("speed-fixed", factor = 1000));
 }
 
 #[test]

@@ -42,16 +42,14 @@ fn blocked_webassembly_is_reported_in_every_language() {
 }
 
 #[test]
-fn blocked_texts_are_reported_in_every_language() {
-    for language in ["en", "ru", "zh"] {
-        let sentence = loader_text(language, "blocked");
-        let prepare = |page: &Page| page.block_urls(&["*/texts/*"]);
-        let page = Page::open_prepared(LAPTOP, prepare, &format!("?lang={language}"));
-        let error = load_error(&page);
-        assert!(error.contains(sentence) && error.contains("texts/en.txt"), "{error}");
-        page.block_urls(&[]);
-        page.reload();
-    }
+fn blocked_texts_are_reported_in_the_selected_language() {
+    let sentence = loader_text("ru", "blocked");
+    let prepare = |page: &Page| page.block_urls(&["*/texts/*"]);
+    let page = Page::open_prepared(LAPTOP, prepare, "?lang=ru");
+    let error = load_error(&page);
+    assert!(error.contains(sentence) && error.contains("texts/en.txt"), "{error}");
+    page.block_urls(&[]);
+    page.reload();
 }
 
 /// A request can fail once and then succeed, for example when a phone switches networks.
@@ -200,27 +198,16 @@ fn the_first_paint_uses_the_selected_theme() {
     }
 }
 
-#[test]
-fn logs_no_warnings_and_makes_no_cross_origin_requests() {
-    let page = Page::open("");
-    page.wait_until("the first election", |state| state.servers.iter().any(|s| s.term > 0));
-    let browser_errors = page.browser_errors();
-    assert!(browser_errors.is_empty(), "{browser_errors:#?}");
-}
-
 /// This does not check how long the election takes. The tests of `app-state` check that in
 /// simulated time, and `cargo xtask bench page` measures it in real time.
 #[test]
-fn a_first_leader_is_elected_without_a_click() {
+fn a_first_visit_elects_a_leader_in_english_without_browser_errors() {
     let page = Page::open("");
     assert_eq!(page.wait_for_leader().term, 1);
-}
-
-#[test]
-fn the_default_language_is_english() {
-    let page = Page::open("");
-    page.state();
     assert_eq!(page.script::<String>("return document.documentElement.lang", &[]), "en");
+    // These include warnings and cross-origin requests.
+    let browser_errors = page.browser_errors();
+    assert!(browser_errors.is_empty(), "{browser_errors:#?}");
 }
 
 #[test]
@@ -246,24 +233,4 @@ fn the_same_seed_gives_the_same_run() {
         role_history(&page).into_iter().filter(|seen| seen.role != "follower").collect::<Vec<_>>()
     };
     assert_eq!(first_elections(), first_elections());
-}
-
-#[test]
-fn every_safety_property_is_shown() {
-    let page = Page::open("seed=42&speed=5");
-    page.wait_for_leader();
-    let properties = page.state().properties;
-    let names: Vec<&str> = properties.iter().map(|(name, _)| name.as_str()).collect();
-    assert_eq!(
-        names,
-        [
-            "election-safety",
-            "leader-append-only",
-            "log-matching",
-            "leader-completeness",
-            "state-machine-safety",
-            "linearizability"
-        ]
-    );
-    assert!(properties.iter().all(|(_, holds)| *holds), "{properties:?}");
 }

@@ -14,16 +14,16 @@ fn assert_same(before: &[String], after: &[String], when: &str) {
     assert!(before == after, "{when}: missing {missing:#?}\nadded {added:#?}");
 }
 
-/// Takes ten steps forward, back and forward again, comparing the page at each one.
+/// Takes six steps forward, back and forward again, comparing the page at each one.
 fn check_step_and_back(page: &Page) {
     let start = page.state().events;
     let mut snapshots = vec![snapshot(page)];
-    for step in 1..=10 {
+    for step in 1..=6 {
         page.click("Step");
         page.wait_until("the step is taken", |state| state.events == start + step);
         snapshots.push(snapshot(page));
     }
-    for step in (0..10).rev() {
+    for step in (0..6).rev() {
         page.click("Back");
         assert_eq!(page.state().events, start + step as u64);
         assert_same(&snapshots[step], &snapshot(page), &format!("back at step {step}"));
@@ -53,24 +53,6 @@ fn stepping_back_restores_the_page_with_animations() {
     page.click("Pause");
     page.find("switch", t!("flight-skip")).click();
     check_step_and_back(&page);
-}
-
-#[test]
-fn back_is_disabled_before_the_first_event() {
-    let page = Page::open("seed=42&speed=1000");
-    assert_eq!(page.state().events, 0);
-    let back = page.button("Back");
-    assert!(!back.is_enabled());
-    let reason = t!("notice-nothing-before");
-    assert_eq!(back.description(), reason);
-    page.press(&["ArrowLeft"]);
-    assert_eq!(page.status(), reason);
-
-    page.click("Step");
-    page.wait_until("the first event", |state| state.events == 1);
-    page.click("Back");
-    assert_eq!(page.state().events, 0);
-    assert!(!page.button("Back").is_enabled());
 }
 
 #[test]

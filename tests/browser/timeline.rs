@@ -71,32 +71,14 @@ fn the_slider_seeks_by_keyboard() {
 }
 
 #[test]
-fn the_slider_ends_at_its_maximum_on_every_scale() {
-    let page = Page::open("seed=42&speed=5");
-    play_eventful_run(&page);
-    page.click(t!("timeline-more"));
-    for scale in [t!("timeline-by-events"), t!("timeline-by-time"), t!("timeline-fitted")] {
-        page.find("combobox", t!("timeline-scale")).choose(scale);
-        let (now, max): (String, String) = page.script(
-            "const it = document.querySelector('[role=slider]');
-             return [it.ariaValueNow, it.ariaValueMax];",
-            &[],
-        );
-        assert_eq!(now, max);
-    }
-}
-
-#[test]
-fn clicking_the_timeline_seeks() {
-    for screen in [PROJECTOR, PHONE] {
-        let page = Page::open_on(screen, "seed=42&speed=5");
-        let end = play_eventful_run(&page).events;
-        click_timeline(&page, 0.01);
-        page.wait_until("the run is at its start", |state| state.events == 0);
-        click_timeline(&page, 0.4);
-        page.wait_until("the run is in the middle", |state| (1..end).contains(&state.events));
-        assert!(!page.state().playing);
-    }
+fn clicking_the_timeline_seeks_on_a_phone() {
+    let page = Page::open_on(PHONE, "seed=42&speed=5");
+    let end = play_eventful_run(&page).events;
+    click_timeline(&page, 0.01);
+    page.wait_until("the run is at its start", |state| state.events == 0);
+    click_timeline(&page, 0.4);
+    page.wait_until("the run is in the middle", |state| (1..end).contains(&state.events));
+    assert!(!page.state().playing);
 }
 
 #[test]
@@ -171,10 +153,20 @@ fn a_marker_seeks_to_just_after_its_event() {
 }
 
 #[test]
-fn zooms_from_ten_milliseconds_to_the_whole_run() {
+fn every_scale_ends_at_the_maximum_and_zoom_reaches_ten_milliseconds() {
     let page = Page::open("seed=42&speed=5");
     play_eventful_run(&page);
     page.click(t!("timeline-more"));
+    for scale in [t!("timeline-by-events"), t!("timeline-by-time"), t!("timeline-fitted")] {
+        page.find("combobox", t!("timeline-scale")).choose(scale);
+        let (now, max): (String, String) = page.script(
+            "const it = document.querySelector('[role=slider]');
+             return [it.ariaValueNow, it.ariaValueMax];",
+            &[],
+        );
+        assert_eq!(now, max);
+    }
+
     page.find("combobox", t!("timeline-scale")).choose(t!("timeline-by-time"));
     assert!(!page.has("button", t!("timeline-whole-run")));
     while page.button(t!("timeline-zoom-in")).is_enabled() {

@@ -280,6 +280,13 @@ fn a_newer_link_version_is_reported() {
 }
 
 #[test]
+fn each_kind_of_damage_has_its_own_message() {
+    assert_eq!(key_of(&LinkError::Truncated.sentence()), key!("link-cut"));
+    assert_eq!(key_of(&LinkError::Altered.sentence()), key!("link-altered"));
+    assert_eq!(key_of(&LinkError::TooLong.sentence()), key!("link-too-long"));
+}
+
+#[test]
 fn an_oversized_link_is_rejected_before_decoding() {
     let fragment = format!("#r1.{}", "A".repeat(MAX_LINK_CHARS));
     assert_eq!(from_fragment(&fragment), Err(LinkError::TooLong));
