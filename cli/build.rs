@@ -8,7 +8,7 @@ use std::path::{Path, PathBuf};
 use std::process::ExitCode;
 use std::{env, fs, io};
 
-use static_site::build::embed::{self, BUILD_NOTICE, NO_PAGE_VARIABLE, Source, UNOPTIMIZED_NOTICE};
+use static_site::build::embed::{self, BUILD_NOTICE, NO_PAGE_VARIABLE, Source};
 use static_site::build::stamp::{self, Stamp};
 
 fn main() -> ExitCode {
@@ -81,12 +81,6 @@ fn include(root: &Path, page: &Path, out: &Path) -> io::Result<String> {
     for source in stamp::sources(root)? {
         println!("cargo::rerun-if-changed={}", source.display());
     }
-    let stamp = Stamp::read(page).ok_or_else(|| io::Error::other("its build is incomplete"))?;
-    if !stamp.is_optimized() {
-        println!("cargo::warning={UNOPTIMIZED_NOTICE}");
-        // The optimizer needs Node.js. Installing it usually changes PATH, so rebuild when that
-        // happens.
-        println!("cargo::rerun-if-env-changed=PATH");
-    }
+    Stamp::read(page).ok_or_else(|| io::Error::other("its build is incomplete"))?;
     embed::copy(page, &out.join("embedded"))
 }

@@ -21,7 +21,7 @@ jobs:
       image: rust:1.100-bookworm
       options: --init --shm-size 2g
     steps:
-      - uses: actions/checkout@v5
+      - uses: actions/checkout@v7
       - uses: actions/cache@v5
         with:
           path: |
@@ -29,7 +29,7 @@ jobs:
             ~/.cache/raft-workshop
             target
           key: test-${{ runner.os }}-${{ hashFiles('Cargo.*', 'xtask/src/tools/mod.rs', '.github/workflows/ci.yml') }}
-      - uses: actions/setup-node@v5
+      - uses: actions/setup-node@v7
         with:
           node-version: 26
       - run: .ci/run
@@ -45,7 +45,7 @@ jobs:
       CARGO_INCREMENTAL: 0
       CARGO_PROFILE_DEV_DEBUG: 0
     steps:
-      - uses: actions/checkout@v5
+      - uses: actions/checkout@v7
       - uses: actions/cache@v5
         with:
           path: |

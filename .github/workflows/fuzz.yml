@@ -29,7 +29,7 @@ jobs:
       PROPTEST_RNG_SEED: ${{ github.run_id }}
       RAFT_WORKSHOP_LAG_MS: 200
     steps:
-      - uses: actions/checkout@v5
+      - uses: actions/checkout@v7
       - run: cargo xtask ${{ matrix.command }}
 
   # The other workflows pin Rust, but users build with the latest release.
@@ -40,7 +40,7 @@ jobs:
       image: rust:bookworm
       options: --init --shm-size 2g
     steps:
-      - uses: actions/checkout@v5
+      - uses: actions/checkout@v7
       - run: rustup update stable && rustup default stable
       # A badly split module can fail only at run time, so open the page and a lesson. The download
       # budget is tuned for the pinned Rust, and without `CI` it only warns.

@@ -26,10 +26,10 @@ jobs:
     container: ${{ matrix.container }}
     timeout-minutes: 90
     steps:
-      - uses: actions/checkout@v5
+      - uses: actions/checkout@v7
       - run: rustup default 1.100
       # The page needs wasm-opt, which comes from npm.
-      - uses: actions/setup-node@v5
+      - uses: actions/setup-node@v7
         with:
           node-version: 26
       - run: cargo xtask package --tag "$GITHUB_REF_NAME"

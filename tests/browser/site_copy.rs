@@ -1,11 +1,12 @@
 //! A copy of the built page that a test can modify, to simulate an update or a broken deployment.
 
 use std::fs;
-use std::path::Path;
+use std::path::{Path, PathBuf};
 
 use static_site::build::fingerprint::{self, without_hash};
 use test_support::programs::TempDir;
 
+use crate::driver::required_env;
 use crate::site_server::{Listener, SiteServer};
 
 const DIRS: [&str; 3] = ["", "texts/", "lessons/"];
@@ -18,7 +19,7 @@ pub struct SiteCopy {
 impl SiteCopy {
     /// Copies the page for the named test.
     pub fn new(test: &str) -> Self {
-        let dist = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../dist");
+        let dist = PathBuf::from(required_env("RAFT_WORKSHOP_DIST"));
         let copy = Self { dir: TempDir::new(test) };
         for dir in DIRS {
             fs::create_dir_all(copy.dir.0.join(dir)).expect("the directory is writable");

@@ -44,7 +44,7 @@ const COMMANDS: &[XtaskCommand] = &[
     },
     XtaskCommand {
         name: "dist",
-        arguments: "[--single] [--out DIR]",
+        arguments: "[--single] [--no-wasm-opt] [--out DIR]",
         about: "Build the release into dist/ or DIR; --single builds one self-contained HTML file",
         run: dist::run,
     },
@@ -57,8 +57,8 @@ const COMMANDS: &[XtaskCommand] = &[
     XtaskCommand {
         name: "test",
         arguments: "[--update] [STEP]... [-- ARGUMENTS]",
-        about: "Run all checks and tests, or only the named steps; ARGUMENTS go to the test runners,\n      \
-                and --update rewrites snapshots and golden files",
+        about: "Run the usual checks and tests, or the named steps; `release` names all the others.\n      \
+                ARGUMENTS go to the test runners, and --update rewrites snapshots and golden files",
         run: test::run,
     },
     XtaskCommand {

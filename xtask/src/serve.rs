@@ -38,8 +38,7 @@ struct Options {
 pub fn run(arguments: lexopt::Parser) -> Result<()> {
     let options = parse(arguments)?;
     check_port(options.port)?;
-    let needs = if options.release { trunk::NEEDS_UNOPTIMIZED } else { trunk::NEEDS_DEBUG };
-    let toolbox = Toolbox::with(needs)?;
+    let toolbox = Toolbox::with(trunk::NEEDS_SERVE)?;
 
     say!("Building the page. The first build takes a few minutes.");
     let room_host_port = free_port()?;

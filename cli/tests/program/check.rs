@@ -248,21 +248,22 @@ fn the_rust_example_writes_a_valid_trace() {
 }
 
 #[test]
-#[ignore = "uses whichever of g++, Python and the JDK are installed"]
-fn the_examples_in_other_languages_write_valid_traces() {
-    // macOS and Windows have placeholders that start but fail. Java 8 rejects this flag too.
-    let works = |program| {
-        Command::new(program).arg("--version").output().is_ok_and(|output| output.status.success())
-    };
-    if works("g++") {
-        let mut program = compile_example(Command::new("g++").arg("-std=c++17"), "trace.cpp");
-        assert_writes_valid_trace(&mut program);
-    }
-    for (program, source) in [("python3", "trace.py"), ("java", "trace.java")] {
-        if works(program) {
-            assert_writes_valid_trace(Command::new(program).arg(example(source)));
-        }
-    }
+#[ignore = "needs g++"]
+fn the_cpp_example_writes_a_valid_trace() {
+    let mut program = compile_example(Command::new("g++").arg("-std=c++17"), "trace.cpp");
+    assert_writes_valid_trace(&mut program);
+}
+
+#[test]
+#[ignore = "needs Python"]
+fn the_python_example_writes_a_valid_trace() {
+    assert_writes_valid_trace(Command::new("python3").arg(example("trace.py")));
+}
+
+#[test]
+#[ignore = "needs a JDK"]
+fn the_java_example_writes_a_valid_trace() {
+    assert_writes_valid_trace(Command::new("java").arg(example("trace.java")));
 }
 
 #[test]

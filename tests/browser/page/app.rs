@@ -120,11 +120,6 @@ impl Page {
         self.script(script, &[selector.into()])
     }
 
-    /// Returns a server's row in the log table.
-    pub fn log_row(&self, name: &str) -> Scope<'_> {
-        self.part(&format!("[data-log-row={name}]"), &format!("the log of {name}"))
-    }
-
     /// Returns the history of recent events, newest first. Opens the History tab if necessary.
     pub fn narration(&self) -> String {
         if !self.has("log", t!("explanation-title")) {

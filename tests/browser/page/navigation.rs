@@ -9,6 +9,7 @@ use serde_json::json;
 use super::emulation::REDUCED_MOTION;
 use super::screen::{PROJECTOR, Screen};
 use super::session::Page;
+use crate::driver::required_env;
 use crate::tab::Tab;
 
 /// A script that disables service workers. Every test uses a new origin, so without this script,
@@ -111,7 +112,7 @@ impl Page {
     /// Opens the single-file build from disk, with `suffix` appended to its URL.
     pub fn open_file(screen: Screen, suffix: &str) -> Self {
         let page = Self::empty(Tab::dedicated(), screen);
-        let file = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../dist/raft-workshop.html");
+        let file = Path::new(&required_env("RAFT_WORKSHOP_DIST")).join("raft-workshop.html");
         let address = format!("file://{}{suffix}", file.display());
         let opened = page.browser.post("url", &json!({ "url": address }));
         opened.unwrap_or_else(|error| panic!("cannot open the file: {error}"));

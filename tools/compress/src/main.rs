@@ -3,7 +3,7 @@
 //! The encoder is generic, so it is compiled with the settings of the crate that calls it. This
 //! crate exists so that those can be optimized while xtask, which runs it, is not.
 
-use std::{env, fs, path::Path};
+use std::{env, ffi::OsString, fs, panic::resume_unwind, path::Path, thread};
 
 use anyhow::{Context, Result, ensure};
 
@@ -13,9 +13,16 @@ const QUALITY: i32 = 11;
 const WINDOW: i32 = 24;
 
 fn main() -> Result<()> {
-    env::args_os().skip(1).try_for_each(|path| {
-        write_copy(path.as_ref()).with_context(|| format!("cannot compress {}", path.display()))
-    })
+    // There are only a few dozen files, and a few of them take nearly all of the time.
+    let start = |path: OsString| {
+        thread::spawn(move || {
+            write_copy(path.as_ref()).with_context(|| format!("cannot compress {}", path.display()))
+        })
+    };
+    let threads: Vec<_> = env::args_os().skip(1).map(start).collect();
+    threads
+        .into_iter()
+        .try_for_each(|thread| thread.join().unwrap_or_else(|cause| resume_unwind(cause)))
 }
 
 fn write_copy(path: &Path) -> Result<()> {

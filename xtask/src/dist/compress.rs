@@ -6,7 +6,7 @@ use std::{fs, io::Write, path::Path};
 use anyhow::{Context, Result};
 use flate2::{Compression, write::GzEncoder};
 
-use crate::shell;
+use crate::{shell, tools::local};
 
 /// The extensions of formats that are already compressed.
 const COMPRESSED_EXTENSIONS: [&str; 4] = ["woff2", "png", "br", "gz"];
@@ -17,8 +17,7 @@ const COMPRESSED_EXTENSIONS: [&str; 4] = ["woff2", "png", "br", "gz"];
 /// # Errors
 /// Fails if a file cannot be read or written.
 pub fn add_compressed_copies(dir: &Path, files: &[String]) -> Result<()> {
-    let mut brotli = shell::cargo();
-    brotli.args(["run", "--package", "compress", "--profile", "tools", "--quiet", "--"]);
+    let mut brotli = local::command("compress", "compress");
     for name in files {
         let path = dir.join(name);
         if path.extension().is_some_and(|extension| {

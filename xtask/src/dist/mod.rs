@@ -7,30 +7,55 @@ mod offline;
 mod policy;
 mod single;
 
-use std::{env, fs, path::Path};
+use std::{
+    env, fs,
+    path::{Path, PathBuf},
+    thread,
+};
 
-use anyhow::{Context, Result, ensure};
+use anyhow::{Context, Result, anyhow, ensure};
 use lexopt::Arg;
-use static_site::build::{embed::UNOPTIMIZED_NOTICE, fingerprint, stamp::Stamp};
+use static_site::build::{fingerprint, stamp::Stamp};
 
 pub use self::files::SINGLE_FILE;
 use self::files::{HEADERS, HOSTING_DOC, files_in};
 use crate::{
     project, shell,
-    tools::{optimizer::Optimizer, toolbox::Toolbox, trunk},
+    tools::{
+        WASM_TARGET, local,
+        optimizer::{self, Optimizer},
+        toolbox::Toolbox,
+        trunk,
+    },
 };
+
+/// The notice for a page that lacks `wasm-opt` although it should have it.
+const UNOPTIMIZED_NOTICE: &str = "The page was built without wasm-opt. It works the same but \
+    is a larger download. For the smaller page, install Node.js with npm and build again.";
+
+/// What a release page is built for. All kinds are compiled alike, and differ in the slow steps after that.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum PageBuild {
+    /// The smallest download.
+    Published,
+    /// For `cargo install`: without `wasm-opt`, which saves only a few percent after compression.
+    Installed,
+    /// For the browser tests: also without the compressed copies.
+    Tested,
+}
 
 /// Builds the release into `dist/`, or into the directory given with `--out`. With `--single`, the
 /// command runs Trunk and writes the self-contained HTML file, but does not add offline support,
-/// compressed copies or `_headers`.
+/// compressed copies or `_headers`. `--no-wasm-opt` builds the page as `cargo install` does.
 ///
 /// # Errors
 /// Fails if an argument is unknown, a tool cannot be installed, or the build fails.
 pub fn run(mut arguments: lexopt::Parser) -> Result<()> {
-    let (mut is_single, mut out) = (false, None);
+    let (mut is_single, mut out, mut kind) = (false, None, PageBuild::Published);
     while let Some(argument) = arguments.next()? {
         match argument {
             Arg::Long("single") => is_single = true,
+            Arg::Long("no-wasm-opt") => kind = PageBuild::Installed,
             Arg::Long("out") => out = Some(std::path::absolute(arguments.value()?)?),
             other => return Err(other.unexpected().into()),
         }
@@ -39,15 +64,15 @@ pub fn run(mut arguments: lexopt::Parser) -> Result<()> {
     let dist = out.unwrap_or_else(project::dist_dir);
     let toolbox = Toolbox::with(trunk::NEEDS_UNOPTIMIZED)?;
     if is_single {
-        build_page(&toolbox, &dist)?;
+        build_page(&toolbox, &dist, kind)?;
         write_single_file(&dist)?;
         say!("Built {}. It opens in a browser without a server.", dist.join(SINGLE_FILE).display());
     } else {
-        build_into(&toolbox, &dist)?;
+        build_into(&toolbox, &dist, kind)?;
         say!("Built the page in {}. Any static web server can serve it.", dist.display());
         say!("See {HOSTING_DOC} for the required HTTP headers.");
     }
-    if !Optimizer::find().has_wasm_opt() {
+    if kind == PageBuild::Published && !Optimizer::find().has_wasm_opt() {
         say!("{UNOPTIMIZED_NOTICE}");
     }
     Ok(())
@@ -74,21 +99,26 @@ fn prepare_output(out: &Path) -> Result<()> {
 /// # Errors
 /// Fails if the build fails.
 pub fn build(toolbox: &Toolbox) -> Result<()> {
-    build_into(toolbox, &project::dist_dir())
+    build_into(toolbox, &project::dist_dir(), PageBuild::Published)
 }
 
-fn build_into(toolbox: &Toolbox, dist: &Path) -> Result<()> {
+/// Builds a release page into a directory, unless that is up to date.
+///
+/// # Errors
+/// Fails if the build fails.
+pub fn build_into(toolbox: &Toolbox, dist: &Path, kind: PageBuild) -> Result<()> {
     let version = shell::output(shell::cargo().arg("--version")).context("cannot run Cargo")?;
     let variables = ["RUSTFLAGS", "RAFT_WORKSHOP_REPOSITORY"];
-    let toolchain = version + &variables.map(|name| env::var(name).unwrap_or_default()).concat();
-    let stamp = Stamp::new(&project::root(), &toolchain, Optimizer::find().has_wasm_opt())
+    let flags = variables.map(|name| env::var(name).unwrap_or_default()).concat();
+    let has_wasm_opt = kind == PageBuild::Published && Optimizer::find().has_wasm_opt();
+    let stamp = Stamp::new(&project::root(), &format!("{version} {flags} {kind:?} {has_wasm_opt}"))
         .context("cannot read the page's sources")?;
     if Stamp::read(dist).as_ref() == Some(&stamp) {
         say!("{} is up to date.", dist.display());
         return Ok(());
     }
-    build_page(toolbox, dist)?;
-    add_deployment_files(dist)?;
+    build_page(toolbox, dist, kind)?;
+    add_deployment_files(dist, kind)?;
     stamp.write(dist).with_context(|| format!("cannot write to {}", dist.display()))
 }
 
@@ -102,19 +132,44 @@ pub fn page_files(dist: &Path) -> Result<Vec<String>> {
 
 /// Adds the single-file build, offline support, hashed names, compressed copies and headers to
 /// Trunk's output.
-fn add_deployment_files(dist: &Path) -> Result<()> {
+fn add_deployment_files(dist: &Path, kind: PageBuild) -> Result<()> {
     write_single_file(dist)?;
     record_sizes(dist)?;
     offline::add_manifest(dist)?;
     fingerprint::rename_files(dist, &files_in(dist)?).context("cannot hash the file names")?;
     offline::add_worker(dist)?;
-    compress::add_compressed_copies(dist, &files_in(dist)?)?;
+    if kind != PageBuild::Tested {
+        compress::add_compressed_copies(dist, &files_in(dist)?)?;
+    }
     fs::write(dist.join(HEADERS), headers(dist)?).context("cannot write dist/_headers")
 }
 
-fn build_page(toolbox: &Toolbox, dist: &Path) -> Result<()> {
-    shell::run(trunk::command(toolbox, "build").arg("--release").arg("--dist").arg(dist))
-        .context("cannot build the page")
+fn build_page(toolbox: &Toolbox, dist: &Path, kind: PageBuild) -> Result<()> {
+    let toolbox = toolbox.preferring(compile(kind)?);
+    let mut trunk = trunk::command(&toolbox, "build");
+    trunk.envs((kind != PageBuild::Published).then_some((optimizer::SKIP_VARIABLE, "1")));
+    shell::run(trunk.arg("--release").arg("--dist").arg(dist)).context("cannot build the page")
+}
+
+/// Compiles the page's binaries and the local tools, and returns the directory of the latter. Trunk would link
+/// one binary after another, and leave a core idle for minutes.
+fn compile(kind: PageBuild) -> Result<PathBuf> {
+    let tools = thread::spawn(move || {
+        local::build("pack")?;
+        if kind != PageBuild::Tested {
+            local::build("compress")?;
+        }
+        local::build("bindgen")
+    });
+    let mut cargo = shell::cargo();
+    cargo.args(["build", "--profile", "page", "--target", WASM_TARGET]);
+    // These select what Trunk does. With `--package`, Cargo could choose other features.
+    let index = fs::read_to_string(project::root().join("index.html"))?;
+    for (binary, _) in index.split("data-bin=\"").skip(1).filter_map(|rest| rest.split_once('"')) {
+        cargo.args(["--bin", binary]);
+    }
+    let compiled = shell::run(&mut cargo).context("cannot compile the page");
+    compiled.and(tools.join().map_err(|_| anyhow!("the thread that builds the tools panicked"))?)
 }
 
 fn write_single_file(dist: &Path) -> Result<()> {

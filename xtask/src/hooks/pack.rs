@@ -1,11 +1,8 @@
 //! `cargo xtask lessons` and `cargo xtask texts`, which run `tools/pack`.
-//!
-//! If xtask linked that code, every command would wait for the simulator to compile. A new text
-//! would also make a hook replace the running xtask, which Windows does not allow.
 
 use anyhow::Result;
 
-use crate::{project, shell};
+use crate::{project, shell, tools::local};
 
 /// Packs the `lessons` or the `texts` into Trunk's staging directory, or into `dist/` when run by
 /// hand.
@@ -16,9 +13,7 @@ pub fn run(what: &str, mut arguments: lexopt::Parser) -> Result<()> {
     if let Some(argument) = arguments.next()? {
         return Err(argument.unexpected().into());
     }
-    let mut command = shell::cargo();
-    command.args(["run", "--quiet", "--package", "pack", "--profile", "tools", "--", what]);
-    shell::run(command.arg(project::page_dir()))
+    shell::run(local::command("pack", "pack").arg(what).arg(project::page_dir()))
 }
 
 #[cfg(test)]

@@ -18,7 +18,7 @@ use anyhow::{Context, Result, anyhow, ensure};
 use super::{guard, styles};
 use crate::{
     project, shell,
-    tools::{self, Need, optimizer::Optimizer, toolbox::Toolbox},
+    tools::{self, local, optimizer::Optimizer},
 };
 
 /// The script that fetches the deferred modules. It is inlined into the `wasm-bindgen` glue code.
@@ -37,8 +37,6 @@ const MODULES: [(&str, &str); 6] = [
 
 /// The end of the glue code's `import` statement for the loader.
 const LOADER_MODULE: &str = "from \"./__wasm_split.js\"";
-
-const NEEDS: &[Need] = &[Need::Tool(&tools::WASM_SPLIT), Need::Tool(&tools::WASM_BINDGEN)];
 
 /// The WebAssembly features that rustc uses. The splitter does not record them in the deferred
 /// module, so `wasm-opt` needs them as flags.
@@ -75,7 +73,6 @@ pub fn run(mut arguments: lexopt::Parser) -> Result<()> {
 
 /// Splits the page's module in the directory `page`, and shrinks all modules there.
 fn split(page: &Path) -> Result<()> {
-    let toolbox = Toolbox::with(NEEDS)?;
     let name = hashed_name(page, "_bg.wasm")?;
     rename_script(page, &name)?;
     // The path is `PROFILE/BINARY.wasm`. The Cargo profile and the binary are both called `page`.
@@ -83,9 +80,8 @@ fn split(page: &Path) -> Result<()> {
     let module = project::target_dir()?.join(tools::WASM_TARGET).join("page/page.wasm");
     let split_dir = project::target_dir()?.join("split");
 
-    let mut split = toolbox.command("wasm-split-cli");
-    shell::run(split.arg(module).arg(&split_dir).args(["--out-name", "page"]))?;
-    let mut bindgen = toolbox.command("wasm-bindgen");
+    shell::run(local::command("bindgen", "wasm-split").arg(module).arg(&split_dir))?;
+    let mut bindgen = local::command("bindgen", "wasm-bindgen");
     bindgen.args(["--target", "web", "--no-typescript", "--out-name", "page"]);
     // Keep the linker's exports, through which the modules share memory and functions.
     bindgen.arg("--keep-lld-exports");

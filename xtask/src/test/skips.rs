@@ -24,16 +24,25 @@ pub const NATIVE: &[OptionalNeed] = &[
         need: Need::System(&tools::GO),
         tests: &["trace_go_", "traces_from_the_go_lab"],
     },
+    OptionalNeed { need: Need::System(&tools::CPP), tests: &["the_cpp_example"] },
+    OptionalNeed { need: Need::System(&tools::PYTHON), tests: &["the_python_example"] },
+    OptionalNeed { need: Need::System(&tools::JAVA), tests: &["the_java_example"] },
 ];
 
-/// The optional prerequisites of the Chromium tests.
-pub const BROWSER: &[OptionalNeed] = &[
-    OptionalNeed { need: Need::System(&tools::NATS), tests: &["with_two_hosts"] },
+/// The optional prerequisites of the `browser` step.
+pub const BROWSER: &[OptionalNeed] =
+    &[OptionalNeed { need: Need::System(&tools::NATS), tests: &["with_two_hosts"] }, CHINESE_FONT];
+
+const CHINESE_FONT: OptionalNeed =
+    OptionalNeed { need: Need::Font(&tools::CHINESE_FONT), tests: &["languages::"] };
+
+/// The optional prerequisites of the `published` step.
+pub const PUBLISHED: &[OptionalNeed] = &[
     OptionalNeed { need: Need::System(&tools::CURL), tests: &["hosting::"] },
     OptionalNeed { need: Need::System(&tools::OPENSSL), tests: &["hosting::"] },
     OptionalNeed { need: Need::Unpacked(&tools::NGINX), tests: &["hosting::nginx_"] },
     OptionalNeed { need: Need::Unpacked(&tools::CADDY), tests: &["hosting::caddy_"] },
-    OptionalNeed { need: Need::Font(&tools::CHINESE_FONT), tests: &["languages::"] },
+    CHINESE_FONT,
 ];
 
 /// Returns the optional prerequisites that are missing.
@@ -53,6 +62,7 @@ mod tests {
 
     use super::*;
     use crate::project;
+    use crate::test::runners::{PUBLISHED_TESTS, SMOKE_TESTS};
 
     fn sources(dir: &Path) -> String {
         let paths = fs::read_dir(dir).expect("the dir exists").flatten().map(|it| it.path());
@@ -62,9 +72,13 @@ mod tests {
 
     #[test]
     fn every_filter_names_existing_tests() {
-        for (optional, dir) in [(NATIVE, "cli/tests"), (BROWSER, "tests/browser")] {
+        let of = |needs: &[OptionalNeed]| -> Vec<&str> {
+            needs.iter().flat_map(|optional| optional.tests).copied().collect()
+        };
+        let browser = [&of(BROWSER), &of(PUBLISHED), PUBLISHED_TESTS, SMOKE_TESTS].concat();
+        for (filters, dir) in [(of(NATIVE), "cli/tests"), (browser, "tests/browser")] {
             let sources = sources(&project::root().join(dir));
-            for filter in optional.iter().flat_map(|it| it.tests) {
+            for filter in filters {
                 let (modules, function) = filter.rsplit_once("::").unwrap_or(("", filter));
                 let mut modules = modules.split_terminator("::");
                 assert!(modules.all(|name| sources.contains(&format!("mod {name}"))), "{filter}");

@@ -32,10 +32,8 @@ const FAST_BUILD_SETTINGS: [(&str, &str); 3] = [
     ("CARGO_PROFILE_RELEASE_CODEGEN_UNITS", "16"),
 ];
 
-/// C compiler flags that turn off the AVX-512 code in libdeflate 1.23, which Trunk locks. That code
-/// uses a target attribute that GCC 16 has removed.
-const PORTABLE_C_FLAGS: &str = "-DLIBDEFLATE_ASSEMBLER_DOES_NOT_SUPPORT_AVX512VNNI \
-                                -DLIBDEFLATE_ASSEMBLER_DOES_NOT_SUPPORT_VPCLMULQDQ";
+/// The oldest major version of Node.js that the project supports.
+const NODE_VERSION: u32 = 26;
 
 /// Ensures that a compilation target is installed.
 ///
@@ -141,6 +139,17 @@ fn unpack(packages: &[&str], scratch: &Scratch) -> Result<()> {
     Ok(())
 }
 
+/// Returns a warning if the output of `node --version` shows that Node.js is too old.
+pub fn node_warning(reported: &str) -> Option<String> {
+    let major: u32 = reported.trim_start_matches('v').split('.').next()?.parse().ok()?;
+    (major < NODE_VERSION).then(|| {
+        format!(
+            "warning: Node.js {major} is too old, so the tools from npm may fail; install version \
+             {NODE_VERSION} or later from https://nodejs.org"
+        )
+    })
+}
+
 fn require(system: &SystemPackage) -> Result<()> {
     let names = system.programs.join("` or `");
     system.find().map(drop).with_context(|| format!("no `{names}` in PATH"))
@@ -226,9 +235,9 @@ fn fetch(tool: &Tool, version: &str, scratch: &Scratch) -> Result<()> {
     }
     scratch.clear()?;
     match tool.source {
-        ToolSource::Crate { features, optimized, .. } => {
+        ToolSource::Crate { optimized, .. } => {
             let install = |lock: Option<&str>| {
-                let mut command = cargo_install(tool.name, version, features, scratch);
+                let mut command = cargo_install(tool.name, version, scratch);
                 command.args(tool.programs.iter().flat_map(|program| ["--bin", program]));
                 for package in optimized {
                     command.arg(format!("--config=profile.release.package.{package}.opt-level=1"));
@@ -295,14 +304,11 @@ fn is_offline() -> bool {
 /// Returns the `cargo install` command. The command disables the crate's default features. Trunk's
 /// default features are a downloader and TLS support. We use neither, and they double the build
 /// time.
-fn cargo_install(name: &str, version: &str, features: &str, scratch: &Scratch) -> Command {
+fn cargo_install(name: &str, version: &str, scratch: &Scratch) -> Command {
     let mut command = shell::cargo();
     command.args(["install", name, "--version", version, "--no-default-features"]);
-    command.args(["--features", features]);
     command.arg("--root").arg(&scratch.staging).arg("--target-dir").arg(&scratch.build);
     command.envs(FAST_BUILD_SETTINGS);
-    let own_flags = env::var("CFLAGS").unwrap_or_default();
-    command.env("CFLAGS", format!("{PORTABLE_C_FLAGS} {own_flags}").trim_end());
     // Suppresses Cargo's advice to add the scratch directory to PATH.
     shell::prepend_path(&mut command, &[scratch.staging.join("bin")]);
     command
@@ -415,6 +421,13 @@ mod tests {
         assert!(!fetches_with_binstall("echo trunk 1.2.4", 0)?, "the version is wrong");
         assert!(!fetches_with_binstall("exit 127", 0)?, "the binary needs a newer libc");
         Ok(())
+    }
+
+    #[test]
+    fn only_an_old_node_gets_a_warning() {
+        let warning = node_warning("v18.20.4\n").unwrap_or_default();
+        assert!(warning.contains("Node.js 18 is too old") && warning.contains("26"), "{warning}");
+        assert_eq!([node_warning("v26.0.0\n"), node_warning("v100.1.0\n")], [None, None]);
     }
 
     /// Builds Trunk with a Cargo that fails. Returns the number of attempts and the error.

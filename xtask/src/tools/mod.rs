@@ -6,6 +6,7 @@
 //! directory, so each tool is only installed once.
 
 mod install;
+pub mod local;
 pub mod missing;
 pub mod optimizer;
 pub mod platform;
@@ -70,8 +71,7 @@ pub struct Tool {
     pub name: &'static str,
     version: Version,
     source: ToolSource,
-    /// The binaries that we build, and run with `--version` to check the tool's version. If the
-    /// list is empty, all are built and none is checked.
+    /// The binaries that we build, and run with `--version` to check the tool's version.
     programs: &'static [&'static str],
     /// A phrase that completes "Installing NAME, which …".
     purpose: &'static str,
@@ -91,10 +91,9 @@ enum Version {
 
 /// The registry that a tool is installed from.
 enum ToolSource {
-    /// A Rust crate, built with the given features and its own lock file. A [`prebuilt`] binary is
+    /// A Rust crate, built with its own lock file. A [`prebuilt`] binary is
     /// used instead if one is available.
     Crate {
-        features: &'static str,
         is_on_conda_forge: bool,
         /// The packages that dominate the tool's running time. Only these are compiled with
         /// optimization.
@@ -136,8 +135,8 @@ pub static CLIPPY: Component = Component { name: "clippy", subcommand: "clippy" 
 
 pub static TRUNK: Tool = Tool {
     name: "trunk",
-    version: Version::AcceptedByTrunk("0.21.14"),
-    source: ToolSource::Crate { features: "", is_on_conda_forge: true, optimized: &[] },
+    version: Version::AcceptedByTrunk("0.22.1"),
+    source: ToolSource::Crate { is_on_conda_forge: true, optimized: &[] },
     programs: &["trunk"],
     purpose: "builds and serves the page",
     install_time: "a few seconds with cargo-binstall or micromamba, otherwise about 5 minutes on 2 cores",
@@ -147,7 +146,6 @@ pub static WASM_BINDGEN: Tool = Tool {
     name: "wasm-bindgen-cli",
     version: Version::Locked("wasm-bindgen"),
     source: ToolSource::Crate {
-        features: "",
         is_on_conda_forge: false,
         optimized: &["wasm-bindgen-cli-support", "walrus", "wasmparser", "wasm-encoder"],
     },
@@ -156,22 +154,9 @@ pub static WASM_BINDGEN: Tool = Tool {
     install_time: "a few seconds with cargo-binstall, otherwise about 2 minutes on 2 cores",
 };
 
-pub static WASM_SPLIT: Tool = Tool {
-    name: "wasm_split_cli_support",
-    version: Version::Pinned("0.2.4"),
-    source: ToolSource::Crate {
-        features: "build-binary",
-        is_on_conda_forge: false,
-        optimized: &["wasm_split_cli_support", "wasmparser", "wasm-encoder"],
-    },
-    programs: &[],
-    purpose: "splits the WebAssembly module in two",
-    install_time: "about 1 minute on 2 cores",
-};
-
 pub static WASM_OPT: Tool = Tool {
     name: "binaryen",
-    version: Version::Pinned("132.0.0"),
+    version: Version::Pinned("134.0.0"),
     source: ToolSource::Npm,
     programs: &["wasm-opt"],
     purpose: "shrinks the release build",
@@ -208,7 +193,7 @@ pub static REVEAL: Tool = Tool {
 pub static GECKODRIVER: Tool = Tool {
     name: "geckodriver",
     version: Version::Pinned("0.37.1"),
-    source: ToolSource::Crate { features: "", is_on_conda_forge: true, optimized: &[] },
+    source: ToolSource::Crate { is_on_conda_forge: true, optimized: &[] },
     programs: &["geckodriver"],
     purpose: "controls Firefox",
     install_time: "a few seconds with micromamba, otherwise a few minutes",
@@ -306,6 +291,33 @@ pub static GO: SystemPackage = SystemPackage {
     homebrew: &["go"],
 };
 
+pub static CPP: SystemPackage = SystemPackage {
+    display_name: "g++",
+    programs: &["g++"],
+    debian: &["g++"],
+    ubuntu: None,
+    fedora: &["gcc-c++"],
+    homebrew: &["gcc"],
+};
+
+pub static PYTHON: SystemPackage = SystemPackage {
+    display_name: "Python",
+    programs: &["python3"],
+    debian: &["python3"],
+    ubuntu: None,
+    fedora: &["python3"],
+    homebrew: &["python"],
+};
+
+pub static JAVA: SystemPackage = SystemPackage {
+    display_name: "a JDK",
+    programs: &["javac"],
+    debian: &["default-jdk-headless"],
+    ubuntu: None,
+    fedora: &["java-latest-openjdk-devel"],
+    homebrew: &["openjdk"],
+};
+
 pub static OPENSSL: SystemPackage = SystemPackage {
     display_name: "OpenSSL",
     programs: &["openssl"],
@@ -330,7 +342,12 @@ impl SystemPackage {
         // Also search /usr/sbin, as the tests do. Debian installs servers there, and the directory
         // is only in root's PATH.
         let find = |name| shell::find(name).or_else(|| shell::find_in("/usr/sbin".as_ref(), name));
-        self.programs.iter().copied().find_map(find)
+        let path = self.programs.iter().copied().find_map(find)?;
+        // macOS and Windows have placeholders for these, which start but fail. So does Java 8 with this flag.
+        let may_be_placeholder =
+            [&CPP, &PYTHON, &JAVA].iter().any(|known| known.programs == self.programs);
+        (!may_be_placeholder || shell::succeeds(Command::new(&path).arg("--version")))
+            .then_some(path)
     }
 }
 
@@ -346,7 +363,11 @@ impl Tool {
 
     /// Returns whether the tool is an npm package that is not installed yet.
     pub fn needs_node(&self) -> bool {
-        matches!(self.source, ToolSource::Npm) && !self.is_available()
+        self.is_from_npm() && !self.is_available()
+    }
+
+    fn is_from_npm(&self) -> bool {
+        matches!(self.source, ToolSource::Npm)
     }
 
     /// Returns the version to install.
@@ -411,12 +432,16 @@ impl Tool {
     }
 
     fn accepts(&self, reported: &str, wanted: &str) -> bool {
-        let range = match self.version {
+        version::matches(reported, wanted)
+            || self.range().is_some_and(|range| version::is_in_range(reported, &range))
+    }
+
+    /// Returns the requirement on the version, such as `>=0.21.14, <0.23`, if several will do.
+    fn range(&self) -> Option<String> {
+        match self.version {
             Version::AcceptedByTrunk(_) => version::in_trunk_toml("trunk-version").ok(),
             Version::Pinned(_) | Version::Locked(_) => None,
-        };
-        version::matches(reported, wanted)
-            || range.is_some_and(|range| version::is_in_range(reported, &range))
+        }
     }
 }
 
@@ -451,7 +476,7 @@ mod tests {
     fn any_trunk_that_trunk_toml_accepts_is_used() -> Result<()> {
         let installed = TRUNK.version()?;
         assert!(version::is_in_range(&installed, &version::in_trunk_toml("trunk-version")?));
-        for accepted in ["0.21.15", "0.22.0", "0.22.1"] {
+        for accepted in ["0.21.14", "0.21.15", "0.22.0", "0.22.2"] {
             assert!(TRUNK.accepts(accepted, &installed), "{accepted}");
         }
         for rejected in ["0.21.9", "0.21.13", "0.22.0-beta.1", "0.23.0", "1.0.0", "22"] {

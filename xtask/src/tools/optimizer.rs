@@ -1,7 +1,7 @@
 //! Shrinks WebAssembly modules with `wasm-opt`, if it is available. It is optional because we
 //! install it from npm, and the build should also work on a machine without Node.js.
 
-use std::{fs, path::Path};
+use std::{env, fs, path::Path};
 
 use anyhow::{Context, Result};
 
@@ -19,14 +19,18 @@ const NAME_SECTION: &[u8] = b"\x04name";
 const PASSES: [&str; 3] =
     ["-Oz", "--skip-pass=merge-similar-functions", "--reorder-functions-by-name"];
 
+/// The environment variable that turns `wasm-opt` off. It reaches Trunk's hook.
+pub const SKIP_VARIABLE: &str = "RAFT_WORKSHOP_NO_WASM_OPT";
+
 /// The optimizer in use: `wasm-opt`, or else a fallback that only removes function names.
 pub struct Optimizer(Option<Toolbox>);
 
 impl Optimizer {
-    /// Looks for `wasm-opt`, and installs it if it is missing and npm is available. Never installs
-    /// Node.js.
+    /// Looks for `wasm-opt` unless [`SKIP_VARIABLE`] is set, and installs it if it is missing and npm is
+    /// available. Never installs Node.js.
     pub fn find() -> Self {
-        let is_obtainable = NODE.find().is_some() || WASM_OPT.is_available();
+        let is_obtainable = env::var_os(SKIP_VARIABLE).is_none()
+            && (NODE.find().is_some() || WASM_OPT.is_available());
         let toolbox = is_obtainable.then(|| Toolbox::with(&[Need::Tool(&WASM_OPT)]));
         Self(toolbox.and_then(|it| it.inspect_err(|error| say!("warning: {error:#}")).ok()))
     }

@@ -9,12 +9,11 @@ pub fn installers(tool: &Tool, version: &str, dir: &Path) -> Vec<Command> {
     let ToolSource::Crate { is_on_conda_forge, .. } = tool.source else { return Vec::new() };
     let mut commands = Vec::new();
     if is_on_conda_forge && cfg!(unix) {
-        commands.push(micromamba(tool.name, version, dir));
+        // conda-forge may lag behind, and its latest acceptable version saves minutes of compiling.
+        let versions = tool.range().map_or(format!("={version}"), |range| range.replace(' ', ""));
+        commands.push(micromamba(tool.name, &versions, dir));
     }
-    // Without a program that reports its version, we could not check that the download runs.
-    if !tool.programs.is_empty() {
-        commands.push(binstall(tool.name, version, dir));
-    }
+    commands.push(binstall(tool.name, version, dir));
     commands
 }
 
@@ -34,10 +33,10 @@ pub fn advice(tool: &Tool, version: &str) -> String {
     )
 }
 
-fn micromamba(name: &str, version: &str, dir: &Path) -> Command {
+fn micromamba(name: &str, versions: &str, dir: &Path) -> Command {
     let mut command = Command::new("micromamba");
     command.args(["create", "--yes", "--quiet", "--override-channels", "--channel", "conda-forge"]);
-    command.arg("--prefix").arg(dir).arg(format!("{name}={version}"));
+    command.arg("--prefix").arg(dir).arg(format!("{name}{versions}"));
     command
 }
 

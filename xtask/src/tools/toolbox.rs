@@ -49,6 +49,12 @@ impl Toolbox {
                 _ => self.install([need], &mut missing),
             }
         }
+        if needs.iter().any(|need| matches!(need, Need::Tool(tool) if tool.is_from_npm()))
+            && let Some(version) = shell::output(shell::command("node").arg("--version"))
+            && let Some(warning) = install::node_warning(&version)
+        {
+            say!("{warning}");
+        }
         missing
     }
 
@@ -83,6 +89,11 @@ impl Toolbox {
         let mut command = installed.map_or_else(|| shell::command(program), Command::new);
         self.add_to_path(&mut command);
         command
+    }
+
+    /// Returns these tools, preceded by those in a directory.
+    pub fn preferring(&self, dir: PathBuf) -> Self {
+        Self { dirs: [vec![dir], self.dirs.clone()].concat(), installed: self.installed.clone() }
     }
 
     /// Adds the tools to a command's `PATH`.

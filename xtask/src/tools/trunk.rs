@@ -8,29 +8,20 @@ use crate::{
     tools::{self, Need},
 };
 
-/// The prerequisites of a debug build of the page.
-pub const NEEDS_DEBUG: &[Need] = &[
+/// The prerequisites of `cargo xtask serve`.
+pub const NEEDS_SERVE: &[Need] = &[
     Need::Target(tools::WASM_TARGET),
     Need::Tool(&tools::TRUNK),
     Need::Tool(&tools::WASM_BINDGEN),
 ];
 
 /// The minimum prerequisites of a release build. They do not include `wasm-opt`, which is optional.
-pub const NEEDS_UNOPTIMIZED: &[Need] = &[
-    Need::Target(tools::WASM_TARGET),
-    Need::Tool(&tools::TRUNK),
-    Need::Tool(&tools::WASM_BINDGEN),
-    Need::Tool(&tools::WASM_SPLIT),
-];
+pub const NEEDS_UNOPTIMIZED: &[Need] =
+    &[Need::Target(tools::WASM_TARGET), Need::Tool(&tools::TRUNK)];
 
 /// The prerequisites of a release build that meets the download budget.
-pub const NEEDS_RELEASE: &[Need] = &[
-    Need::Target(tools::WASM_TARGET),
-    Need::Tool(&tools::TRUNK),
-    Need::Tool(&tools::WASM_BINDGEN),
-    Need::Tool(&tools::WASM_SPLIT),
-    Need::Tool(&tools::WASM_OPT),
-];
+pub const NEEDS_RELEASE: &[Need] =
+    &[Need::Target(tools::WASM_TARGET), Need::Tool(&tools::TRUNK), Need::Tool(&tools::WASM_OPT)];
 
 /// Returns a Trunk command that runs in the workspace root.
 pub fn command(toolbox: &Toolbox, subcommand: &str) -> Command {
@@ -77,6 +68,9 @@ mod tests {
             lines.iter().filter_map(|line| Some(line.split_once(' ')?.0.to_owned())).collect()
         };
         let (all, default) = (names(&["--depth=0", "--workspace"]), names(&["--depth=0"]));
-        assert_eq!(all.difference(&default).collect::<Vec<_>>(), ["pack", "raft-workshop-cli"]);
+        assert_eq!(
+            all.difference(&default).collect::<Vec<_>>(),
+            ["bindgen", "pack", "raft-workshop-cli"]
+        );
     }
 }

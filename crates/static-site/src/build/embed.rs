@@ -15,15 +15,11 @@ use super::stamp::Stamp;
 /// the release binary is built without the page.
 pub const NO_PAGE_VARIABLE: &str = "RAFT_WORKSHOP_NO_PAGE";
 
-/// The notice for a page that was built without `wasm-opt`.
-pub const UNOPTIMIZED_NOTICE: &str = "The page was built without wasm-opt. It works the same but \
-    is a larger download. For the smaller page, install Node.js with npm and build again.";
-
 /// The warning for a build that had to build the page.
 pub const BUILD_NOTICE: &str = "This build also built the web page, which takes several minutes. If \
-    they were missing, it added Rust's wasm32-unknown-unknown target and installed Trunk, \
-    wasm-bindgen, a WebAssembly splitter and wasm-opt (about 200 MB) into ~/.cache/raft-workshop, \
-    or into $RAFT_WORKSHOP_TOOLS. The binary does not need them, so you can delete that directory.";
+    they were missing, it added Rust's wasm32-unknown-unknown target and installed Trunk into \
+    ~/.cache/raft-workshop, or into $RAFT_WORKSHOP_TOOLS. The binary does not need them, so you can \
+    delete that directory.";
 
 /// The environment variable that has the same effect as Cargo's `--offline`.
 pub const OFFLINE_VARIABLE: &str = "CARGO_NET_OFFLINE";
@@ -73,7 +69,7 @@ impl Source {
 pub fn build_command(root: &Path, scratch: &Path, page: &Path) -> Command {
     let mut command = Command::new(env::var_os("CARGO").unwrap_or_else(|| "cargo".into()));
     command.current_dir(root).args(["run", "--locked", "--package=xtask", "--profile=tools", "--"]);
-    command.args(["dist", "--out"]).arg(page);
+    command.args(["dist", "--no-wasm-opt", "--out"]).arg(page);
     command.envs(env::var_os("NUM_JOBS").map(|jobs| ("CARGO_BUILD_JOBS", jobs)));
     if forbids_network(&parent_command_line()) {
         command.env(OFFLINE_VARIABLE, "true");
@@ -153,14 +149,14 @@ mod tests {
     fn a_missing_page_is_built_and_a_current_one_is_reused() {
         let workspace = Workspace::new("embed-missing");
         assert_eq!(release(&workspace), Source::Build);
-        workspace.build(true);
+        workspace.build();
         assert_eq!(release(&workspace), Source::Dist);
     }
 
     #[test]
     fn a_stale_page_is_not_embedded() {
         let workspace = Workspace::new("embed-stale");
-        workspace.build(true);
+        workspace.build();
         workspace.write("src/lib.rs", "two");
         assert_eq!(release(&workspace), Source::Build);
     }
@@ -170,7 +166,7 @@ mod tests {
         let workspace = Workspace::new("embed-debug");
         workspace.write("dist/index.html", "debug");
         assert_eq!(release(&workspace), Source::Build);
-        workspace.build(true);
+        workspace.build();
         workspace.write("dist/index.html", "debug, written over a release");
         assert_eq!(release(&workspace), Source::Build);
     }
@@ -204,7 +200,7 @@ mod tests {
     #[test]
     fn the_copy_has_every_file_but_the_stamp() -> io::Result<()> {
         let workspace = Workspace::new("embed-copy");
-        workspace.build(true);
+        workspace.build();
         let to = workspace.0.join("out");
         let items = copy(&workspace.0.join("dist"), &to)?;
         let names: Vec<&str> = items.split('"').skip(1).step_by(4).collect();

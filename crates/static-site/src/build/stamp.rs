@@ -18,24 +18,22 @@ const IGNORED: [&str; 7] = ["target", "dist", "tests", "benches", "docs", "cli",
 /// A file directly in the workspace root affects the page only if it has one of these extensions.
 const ROOT_EXTENSIONS: [&str; 4] = ["toml", "lock", "html", "rs"];
 
-/// A record of what went into a release build: the sources, the toolchain, and whether `wasm-opt`
-/// was used.
+/// A record of what went into a release build: the sources and the toolchain.
 #[derive(Debug, PartialEq, Eq)]
 pub struct Stamp {
     sources: u64,
     toolchain: u64,
-    is_optimized: bool,
 }
 
 impl Stamp {
     /// Computes the stamp for a build of the workspace at `root`. `toolchain` identifies the
-    /// compiler and its flags, and `is_optimized` indicates whether the build uses `wasm-opt`.
+    /// compiler, its flags and the steps that follow it.
     ///
     /// # Errors
     /// Fails if a source file cannot be read.
-    pub fn new(root: &Path, toolchain: &str, is_optimized: bool) -> io::Result<Self> {
+    pub fn new(root: &Path, toolchain: &str) -> io::Result<Self> {
         let toolchain = finish(Sha256::new_with_prefix(toolchain));
-        Ok(Self { sources: hash(&sources(root)?)?, toolchain, is_optimized })
+        Ok(Self { sources: hash(&sources(root)?)?, toolchain })
     }
 
     /// Reads the stamp in the directory `page`. Returns `None` if there is no stamp, or if the
@@ -43,9 +41,9 @@ impl Stamp {
     pub fn read(page: &Path) -> Option<Self> {
         let text = fs::read_to_string(page.join(FILE)).ok()?;
         let numbers: Option<Vec<u64>> = text.lines().map(|line| line.parse().ok()).collect();
-        let [sources, toolchain, optimized, output] = numbers?[..] else { return None };
+        let [sources, toolchain, output] = numbers?[..] else { return None };
         let is_intact = hash(&entries(page).ok()?).ok()? == output;
-        is_intact.then_some(Self { sources, toolchain, is_optimized: optimized == 1 })
+        is_intact.then_some(Self { sources, toolchain })
     }
 
     /// Writes the stamp file into the directory `page`. The file also records a hash of the built
@@ -54,19 +52,14 @@ impl Stamp {
     /// # Errors
     /// Fails if the page cannot be read or the stamp cannot be written.
     pub fn write(&self, page: &Path) -> io::Result<()> {
-        let Self { sources, toolchain, is_optimized } = self;
-        let (optimized, output) = (u8::from(*is_optimized), hash(&entries(page)?)?);
-        fs::write(page.join(FILE), format!("{sources}\n{toolchain}\n{optimized}\n{output}\n"))
+        let Self { sources, toolchain } = self;
+        let output = hash(&entries(page)?)?;
+        fs::write(page.join(FILE), format!("{sources}\n{toolchain}\n{output}\n"))
     }
 
     /// Returns whether the build used the sources that are now in the workspace at `root`.
     pub(crate) fn is_current(&self, root: &Path) -> bool {
         sources(root).and_then(|paths| hash(&paths)).is_ok_and(|hash| hash == self.sources)
-    }
-
-    /// Returns whether the build used `wasm-opt`.
-    pub fn is_optimized(&self) -> bool {
-        self.is_optimized
     }
 }
 
@@ -125,11 +118,10 @@ mod tests {
 
     impl Workspace {
         /// Fakes a release build by writing a few files and a stamp to `dist/`.
-        pub(crate) fn build(&self, is_optimized: bool) {
+        pub(crate) fn build(&self) {
             self.write("dist/index.html", "release");
             self.write("dist/texts/en.txt", "texts");
-            let stamp =
-                Stamp::new(&self.0, "cargo 1", is_optimized).expect("the sources are readable");
+            let stamp = Stamp::new(&self.0, "cargo 1").expect("the sources are readable");
             stamp.write(&self.0.join("dist")).expect("the stamp is writable");
         }
     }
@@ -137,7 +129,7 @@ mod tests {
     #[test]
     fn only_page_sources_affect_the_stamp() {
         let workspace = Workspace::new("stamp-sources");
-        workspace.build(true);
+        workspace.build();
         let stamp = Stamp::read(&workspace.0.join("dist")).expect("the page is stamped");
         let unrelated =
             ["src/tests/a.rs", "README.md", "a.rooms", "cli/a.rs", "out/CACHEDIR.TAG", ".git/HEAD"];
@@ -146,20 +138,19 @@ mod tests {
             assert!(stamp.is_current(&workspace.0), "{name}");
         }
         for name in ["src/lib.rs", "static/a.css", "index.html", "Cargo.lock", ".cargo/a.toml"] {
-            let before = Stamp::new(&workspace.0, "", true).expect("the sources are readable");
+            let before = Stamp::new(&workspace.0, "").expect("the sources are readable");
             workspace.write(name, "new");
             assert!(!before.is_current(&workspace.0), "{name}");
         }
     }
 
     #[test]
-    fn the_toolchain_and_the_optimizer_are_recorded() {
+    fn the_toolchain_is_recorded() {
         let workspace = Workspace::new("stamp-settings");
-        workspace.build(false);
+        workspace.build();
         let stamp = Stamp::read(&workspace.0.join("dist"));
-        let with = |toolchain, optimized| Stamp::new(&workspace.0, toolchain, optimized).ok();
-        assert_eq!(stamp, with("cargo 1", false));
-        assert_ne!(stamp, with("cargo 2", false));
-        assert_ne!(stamp, with("cargo 1", true));
+        let with = |toolchain| Stamp::new(&workspace.0, toolchain).ok();
+        assert_eq!(stamp, with("cargo 1"));
+        assert_ne!(stamp, with("cargo 2"));
     }
 }
