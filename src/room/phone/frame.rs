@@ -32,7 +32,7 @@ pub fn notice(shared: &Shared, room: &RoomState) -> Option<String> {
     if room.session().is_some_and(|session| session.is_vote_lost()) {
         let reason = room.rejection().map(|reason| shared.texts.get(rejection_text(reason)));
         let fate =
-            if room.is_missing() { key!("room-vote-unsent") } else { key!("room-vote-lost") };
+            if room.is_missing() { key!("room-vote-waiting") } else { key!("room-vote-lost") };
         let parts = [Some(shared.texts.get(fate)), reason];
         return Some(parts.into_iter().flatten().collect::<Vec<_>>().join(" "));
     }

@@ -6,9 +6,17 @@ use std::ops::Add;
 
 use proptest::test_runner::{Config, RngSeed};
 
-/// Returns a config that runs `default_cases` cases, unless `PROPTEST_CASES` sets a different
-/// number.
-pub fn cases(default_cases: u32) -> Config {
+/// The usual run has one in this many cases. `cargo xtask fuzz` has them all.
+const SAMPLE: u32 = 4;
+
+/// Returns a config that runs `depth` cases with [fresh seeds](has_fresh_seeds), and a quarter of them otherwise.
+pub fn cases(depth: u32) -> Config {
+    all_cases(if has_fresh_seeds() { depth } else { depth.div_ceil(SAMPLE) })
+}
+
+/// Returns a config that runs `default_cases` cases with any seeds. It is for a test that also checks which
+/// situations its cases reach.
+pub fn all_cases(default_cases: u32) -> Config {
     let from_env = Config::default();
     let rng_seed = match from_env.rng_seed {
         RngSeed::Random => RngSeed::Fixed(20_141_010),

@@ -57,7 +57,19 @@ const HOSTING_TESTS: &str = "hosting::";
 
 /// The Chromium tests that run only on the published page: those of its files, and those that repeat a check
 /// for many pages or window sizes.
-pub const PUBLISHED_TESTS: &[&str] = &[HOSTING_TESTS, "offline::", "single_file::", "lesson_fit::"];
+pub const PUBLISHED_TESTS: &[&str] = &[
+    HOSTING_TESTS,
+    "offline::",
+    "single_file::",
+    "accessibility::on_a_",
+    "layout::matrix::",
+    "layout::messages::",
+    "layout::states::",
+    "lesson_fit::",
+    "lessons::tasks::",
+    "props::the_printout_matches",
+    "screens::",
+];
 
 /// The Chromium tests that run on both pages, because a badly optimized module fails only at run time. Between
 /// them, they load every module.

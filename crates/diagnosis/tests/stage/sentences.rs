@@ -253,7 +253,7 @@ fn every_sentence_can_be_said() {
     let (texts, names) = marked_texts();
     let languages = Locale::all().map(Language::new).collect();
     let mut occurrences = Occurrences { texts, languages, found: BTreeMap::new() };
-    let count = test_support::cases::cases(SEQUENCES).cases.into();
+    let count = test_support::cases::all_cases(SEQUENCES).cases.into();
     for seed in seeds(0..count) {
         let mut presenter = Presenter::new(seed % FIRST_EXPERT + FIRST_EXPERT);
         let mut state = presenter.open().after(ClockAction::SkipRoutine(seed % 2 == 0));

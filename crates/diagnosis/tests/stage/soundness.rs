@@ -10,7 +10,7 @@ use raft::{BreakableRule, BrokenRules, EntryId, Index, Server, ServerId, Term};
 use rand_pcg::Pcg32;
 use rand_pcg::rand_core::Rng;
 use search::{Model, Outcome, Search, SearchGoal};
-use test_support::cases::{cases, has_fresh_seeds, seeds};
+use test_support::cases::{all_cases, has_fresh_seeds, seeds};
 use test_support::{s, value};
 
 use super::experiments::after;

@@ -7,7 +7,7 @@ use expect_test::{Expect, expect};
 use proptest::strategy::{Strategy, ValueTree};
 use proptest::test_runner::TestRunner;
 use raft::{BreakableRule, Config as RaftConfig, ServerId};
-use test_support::cases::{cases, has_fresh_seeds};
+use test_support::cases::{all_cases, has_fresh_seeds};
 use test_support::schedule::{
     Schedule, concurrent_reads, contested_elections, leader_churn, membership_changes, schedules,
 };
@@ -381,7 +381,7 @@ fn check_violations(schedule: &Schedule, rule: BreakableRule) -> usize {
 fn every_step_that_depends_on_a_disabled_rule_is_explained_as_a_violation() {
     let rules = BreakableRule::ALL.into_iter();
     for rule in rules.filter(|rule| *rule != BreakableRule::RandomTimeouts) {
-        let mut runner = TestRunner::new(cases(32));
+        let mut runner = TestRunner::new(all_cases(32));
         let mut violations = 0;
         for case in 0..runner.config().cases {
             let action_count = 60..120;

@@ -10,7 +10,7 @@ use explain::{Explanation, MAX_CAPTION_CHARS};
 use proptest::strategy::{Strategy, ValueTree};
 use proptest::test_runner::TestRunner;
 use raft::{Config as RaftConfig, Rule, ServerId, ServerSet};
-use test_support::cases::{cases, has_fresh_seeds};
+use test_support::cases::{all_cases, has_fresh_seeds};
 use test_support::schedule::{Schedule, schedules};
 use text::Texts;
 
@@ -194,7 +194,7 @@ fn check_schedule(schedule: &Schedule, texts: &Texts, coverage: &mut Coverage) {
 fn every_step_is_explained_in_short_sentences() {
     let texts = Texts::english();
     let mut coverage = Coverage::default();
-    let mut runner = TestRunner::new(cases(60));
+    let mut runner = TestRunner::new(all_cases(60));
     let strategy = schedules(60..160);
     for case in 0..runner.config().cases {
         let mut schedule =

@@ -10,7 +10,7 @@ use explain::{Check, Condition, Inspection, Verdict};
 use proptest::strategy::{BoxedStrategy, Strategy, ValueTree};
 use proptest::test_runner::TestRunner;
 use raft::{BreakableRule, Effect, Message, MessageKind, Persistent, Rule};
-use test_support::cases::{cases, has_fresh_seeds};
+use test_support::cases::{all_cases, has_fresh_seeds};
 use test_support::harness::TestCluster;
 use test_support::s;
 use test_support::schedule::{self, Schedule};
@@ -182,7 +182,7 @@ fn every_step_has_an_inspection_that_agrees_with_the_engine() {
     let languages: Vec<Texts> = Locale::all()
         .map(|it| Texts::from_ftl(it.code(), it.catalog()).expect("the catalog is valid"))
         .collect();
-    let mut runner = TestRunner::new(cases(120));
+    let mut runner = TestRunner::new(all_cases(120));
     let mut coverage = Coverage::default();
     for case in 0..runner.config().cases as usize {
         let tree = strategies[case % strategies.len()].new_tree(&mut runner);

@@ -15,7 +15,7 @@ use proptest::strategy::ValueTree;
 use proptest::test_runner::TestRunner;
 use raft::{Effect, Index, ServerId};
 use script::{AppliedChange, Runner};
-use test_support::cases::{cases, has_fresh_seeds};
+use test_support::cases::{all_cases, has_fresh_seeds};
 use test_support::schedule::{RandomAction, Schedule, all_features, leader_churn};
 use test_support::value;
 use text::Texts;
@@ -190,7 +190,7 @@ fn schedules() -> impl Strategy<Value = Schedule> {
 
 #[test]
 fn the_page_is_right_about_every_request_while_retries_are_switched() {
-    let mut runner = TestRunner::new(cases(400));
+    let mut runner = TestRunner::new(all_cases(400));
     let (mut rejected, mut lost_after_retry) = (0, 0);
     for _ in 0..runner.config().cases {
         let schedule = schedules().new_tree(&mut runner).expect("there is a schedule").current();
@@ -205,7 +205,7 @@ fn the_page_is_right_about_every_request_while_retries_are_switched() {
 }
 
 proptest! {
-    #![proptest_config(cases(100))]
+    #![proptest_config(all_cases(100))]
 
     #[test]
     fn writes_with_equal_values_are_listed_like_distinct_ones(schedule in schedules()) {
