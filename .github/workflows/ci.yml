@@ -33,6 +33,12 @@ jobs:
         with:
           node-version: 26
       - run: .ci/run
+      - run: cargo xtask test release
+        # As in `.ci/run`, so that its build is reused.
+        env:
+          CARGO_INCREMENTAL: 0
+          CARGO_PROFILE_DEV_CODEGEN_UNITS: 1
+          CARGO_PROFILE_DEV_DEBUG: 0
 
   quick:
     strategy:

@@ -17,7 +17,7 @@ jobs:
         command:
           - fuzz --minutes 60
           # The seed chooses the window sizes at which nothing may be clipped, and the lag varies where runs pause.
-          - test browser
+          - test browser published
     runs-on: ubuntu-latest
     timeout-minutes: 120
     container:
@@ -30,6 +30,9 @@ jobs:
       RAFT_WORKSHOP_LAG_MS: 200
     steps:
       - uses: actions/checkout@v7
+      - uses: actions/setup-node@v7
+        with:
+          node-version: 26
       - run: cargo xtask ${{ matrix.command }}
 
   # The other workflows pin Rust, but users build with the latest release.
@@ -41,7 +44,10 @@ jobs:
       options: --init --shm-size 2g
     steps:
       - uses: actions/checkout@v7
+      - uses: actions/setup-node@v7
+        with:
+          node-version: 26
       - run: rustup update stable && rustup default stable
       # A badly split module can fail only at run time, so open the page and a lesson. The download
       # budget is tuned for the pinned Rust, and without `CI` it only warns.
-      - run: "CI=false cargo xtask test browser -- first_minute::"
+      - run: "CI=false cargo xtask test published -- first_minute::"

@@ -1,4 +1,4 @@
-//! `cargo xtask fuzz`: runs the native tests with fresh seeds for a given number of minutes.
+//! `cargo xtask fuzz`: runs the native tests with fresh seeds and all of their cases, for a given number of minutes.
 //!
 //! It runs all of them, so that there is no list to keep up to date. Seeded tests get their seeds from
 //! `test_support::cases`, and `tidy` checks that they do.

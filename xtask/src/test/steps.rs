@@ -207,8 +207,8 @@ impl TestStep {
 
     /// Returns the missing prerequisites of this step and of the step that it depends on.
     pub fn blockers(&self, missing: &Missing) -> Vec<&'static str> {
-        let dependency = known_steps().filter(|step| Some(step.name) == self.depends_on);
-        let needs = dependency.chain([self]).flat_map(TestStep::required);
+        let dependency = known_steps().find(|step| Some(step.name) == self.depends_on);
+        let needs = [dependency, Some(self)].into_iter().flatten().flat_map(TestStep::required);
         needs.filter(|need| missing.contains(*need)).map(Need::name).collect()
     }
 }

@@ -173,6 +173,7 @@ impl Workshop {
         self.class.cast(phone, choice);
     }
 
+    #[expect(clippy::too_many_lines, reason = "one arm per kind")]
     fn happen(&mut self, event: &Event) {
         let (device, tabs) = (self.device, self.class.tabs.len());
         match event {

@@ -261,7 +261,7 @@ impl Adversary {
 #[test]
 fn no_hostile_run_refutes_a_verdict() {
     let mut adversary = Adversary::new(seeds(0..1).sum());
-    for nth in 0..cases(1_500).cases {
+    for nth in 0..all_cases(1_500).cases {
         let run = Run::new(&adversary.open(), &format!("run {nth}"));
         adversary.attack(run, 25);
     }
@@ -335,7 +335,7 @@ fn a_deposed_leader_that_can_change_the_members_leaves_an_entry_on_half_of_them_
 #[test]
 fn no_hostile_run_refutes_a_verdict_after_a_wipe_or_a_disabled_rule() {
     let mut adversary = Adversary::new(seeds(0..1).sum());
-    for nth in 0..cases(600).cases {
+    for nth in 0..all_cases(600).cases {
         let context = format!("run {nth}");
         let cluster = adversary.damage(&context);
         adversary.attack(Run::new(&cluster, &context), 4);
