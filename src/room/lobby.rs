@@ -100,15 +100,6 @@ pub fn Lobby(props: &LobbyProps) -> Html {
         }
     };
     let has_step = matches!(props.forward, Some(Forward::Room(step)) if step != RoomStep::Confirm);
-    // Closing the panel would leave the phones on a discussion that the projector no longer shows.
-    let onclose = match room.activity() {
-        Some(Activity::Discussion(_) | Activity::Summary)
-            if room.is_presented() && !room.is_disconnected() =>
-        {
-            room.step(RoomStep::Stage)
-        }
-        _ => shared.callback(UiAction::Close),
-    };
     html! {
         <section class={classes!("lobby", "scrolls", error.is_some().then_some("has-error"))} aria-labelledby="lobby-title">
             <div class="panel-top">
@@ -120,7 +111,7 @@ pub fn Lobby(props: &LobbyProps) -> Html {
                 }
                 if has_step { <ForwardButton forward={props.forward.clone()} /> }
                 <Button name={shared.text(if is_open { key!("room-back-to-stage") } else { key!("button-close") })}
-                    icon={Icon::Cross} onclick={onclose} />
+                    icon={Icon::Cross} onclick={on_close(&shared, &room)} />
             </div>
             { leave_confirmation(&shared, &room) }
             if room.has_unsaved_results() {
@@ -132,6 +123,19 @@ pub fn Lobby(props: &LobbyProps) -> Html {
             { content }
             if is_in_room { { status } }
         </section>
+    }
+}
+
+/// Returns the handler of the button that closes the panel.
+fn on_close(shared: &Shared, room: &RoomState) -> Callback<MouseEvent> {
+    // Closing the panel would leave the phones on a discussion that the projector no longer shows.
+    match room.activity() {
+        Some(Activity::Discussion(_) | Activity::Summary)
+            if room.is_presented() && !room.is_disconnected() =>
+        {
+            room.step(RoomStep::Stage)
+        }
+        _ => shared.callback(UiAction::Close),
     }
 }
 

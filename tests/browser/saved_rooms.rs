@@ -47,7 +47,6 @@ fn a_host_that_does_not_know_the_room_makes_nobody_forget_it() {
     presenter.script::<()>(CLOSE, &[]);
     presenter.go_to("?lang=en");
     presenter.click(t!("room-resume", code = code));
-    presenter.click(t!("room-badge", code = code));
     wait_for_text(&presenter, t!("room-missing"));
     let csv = export(&presenter, &code);
     assert!(

@@ -56,7 +56,7 @@ const COMMANDS: &[XtaskCommand] = &[
     },
     XtaskCommand {
         name: "test",
-        arguments: "[--update] [STEP]... [-- ARGUMENTS]",
+        arguments: "[--update] [release] [STEP]... [-- ARGUMENTS]",
         about: "Run the usual checks and tests, or the named steps; `release` names all the others.\n      \
                 ARGUMENTS go to the test runners, and --update rewrites snapshots and golden files",
         run: test::run,

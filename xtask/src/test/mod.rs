@@ -5,6 +5,7 @@
 
 mod background;
 mod runners;
+mod session;
 mod skips;
 mod steps;
 mod strictness;
@@ -13,7 +14,6 @@ mod tally;
 use std::{
     env,
     ffi::OsString,
-    process::Command,
     time::{Duration, Instant},
 };
 
@@ -21,15 +21,12 @@ use anyhow::{Context, Result, anyhow, bail};
 
 use self::{
     background::Background,
-    skips::OptionalNeed,
+    session::Session,
     steps::{Lane, TestStep, select},
     tally::TestTally,
 };
 pub use self::{runners::build_host, steps::step_names};
-use crate::{
-    shell,
-    tools::{Need, missing::Missing, platform::Platform, toolbox::Toolbox},
-};
+use crate::tools::{Need, missing::Missing, platform::Platform, toolbox::Toolbox};
 
 /// The option that rewrites snapshots and golden files.
 const UPDATE: &str = "--update";
@@ -174,18 +171,6 @@ fn summarize(times: &[(&str, Duration)], skipped: &[String], tally: TestTally) {
     }
 }
 
-/// The state that the steps share.
-#[derive(Default)]
-struct Session {
-    toolbox: Toolbox,
-    missing: Missing,
-    update: bool,
-    runner_arguments: Vec<OsString>,
-    tally: TestTally,
-    /// The duration of each step that has passed.
-    times: Vec<(&'static str, Duration)>,
-}
-
 impl Session {
     fn run_all(&mut self, steps: &[&'static TestStep]) -> Result<()> {
         let [first, foreground, background] = split_into_lanes(steps);
@@ -225,49 +210,6 @@ impl Session {
         let time = start.elapsed();
         say!("=== {}: ok in {:.1} s", step.name, time.as_secs_f64());
         self.times.push((step.name, time));
-        Ok(())
-    }
-
-    /// Returns a Cargo command with the tools in its `PATH`.
-    fn cargo(&self, arguments: &[&str]) -> Command {
-        let mut command = shell::cargo();
-        command.args(arguments);
-        self.toolbox.add_to_path(&mut command);
-        if self.update {
-            // Both `expect-test` and the golden files honor this variable.
-            command.env("UPDATE_EXPECT", "1");
-        }
-        command
-    }
-
-    /// Returns whether the user has selected tests by name.
-    fn has_name_filter(&self) -> bool {
-        !runners::split_name_filters(&self.runner_arguments).0.is_empty()
-    }
-
-    /// Returns the arguments for a test runner. The user's arguments come first, followed by a
-    /// `--skip` for each group of tests whose prerequisite is missing.
-    fn filters(&self, optional: &[OptionalNeed]) -> Vec<OsString> {
-        let tests = skips::unmet(optional, &self.missing).into_iter().flat_map(|it| it.tests);
-        let skips = tests.flat_map(|test| ["--skip", test]).map(OsString::from);
-        self.runner_arguments.iter().cloned().chain(skips).collect()
-    }
-
-    /// Runs a test runner and counts its tests. Fails if no test ran, since the step would then
-    /// prove nothing.
-    fn count_tests(&mut self, command: &mut Command, arguments: Vec<OsString>) -> Result<()> {
-        if !arguments.is_empty() {
-            command.arg("--").args(arguments);
-        }
-        let mut tally = TestTally::default();
-        let result = shell::run_streaming(command, |line| {
-            tally += TestTally::from_line(line).unwrap_or_default();
-        });
-        self.tally += tally;
-        result?;
-        if tally.ran() == 0 {
-            bail!("no test ran");
-        }
         Ok(())
     }
 }

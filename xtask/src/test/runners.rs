@@ -12,7 +12,11 @@ use std::{
 
 use anyhow::{Context, Result};
 
-use super::{Session, skips, strictness::Strictness};
+use super::{
+    session::{Session, split_name_filters},
+    skips::{self, HOSTING_TESTS, PUBLISHED_TESTS, SMOKE_TESTS},
+    strictness::Strictness,
+};
 use crate::{
     browser::{
         chromedriver::{self, Driver},
@@ -51,29 +55,6 @@ const ENGINE_TEST_PREFIX: &str = "engines::";
 
 /// The number of tests to show in the list of the slowest browser tests.
 const SLOWEST_COUNT: usize = 10;
-
-/// The name prefix of the browser tests that need the compressed copies of the page's files.
-const HOSTING_TESTS: &str = "hosting::";
-
-/// The Chromium tests that run only on the published page: those of its files, and those that repeat a check
-/// for many pages or window sizes.
-pub const PUBLISHED_TESTS: &[&str] = &[
-    HOSTING_TESTS,
-    "offline::",
-    "single_file::",
-    "accessibility::on_a_",
-    "layout::matrix::",
-    "layout::messages::",
-    "layout::states::",
-    "lesson_fit::",
-    "lessons::tasks::",
-    "props::the_printout_matches",
-    "screens::",
-];
-
-/// The Chromium tests that run on both pages, because a badly optimized module fails only at run time. Between
-/// them, they load every module.
-pub const SMOKE_TESTS: &[&str] = &["deferred::", "speaker::", "absence::"];
 
 pub fn fmt(session: &mut Session) -> Result<()> {
     shell::run(&mut session.cargo(&["fmt", "--all", "--check"]))
@@ -210,11 +191,6 @@ pub fn engine(session: &mut Session, name: &str) -> Result<()> {
     set_threads_per_core(&mut command, 1);
     command.envs(tools::FIREFOX.find().map(|path| ("RAFT_WORKSHOP_FIREFOX", path)));
     session.count_tests(&mut command, engine_filters(name, &session.runner_arguments))
-}
-
-/// Splits the user's test runner arguments into the leading name filters and the options.
-pub fn split_name_filters(given: &[OsString]) -> (&[OsString], &[OsString]) {
-    given.split_at(given.iter().take_while(|word| !word.to_string_lossy().starts_with('-')).count())
 }
 
 /// Rewrites the user's test runner arguments so that they select only one browser engine's tests.

@@ -1,4 +1,4 @@
-//! Decides which tests to skip when prerequisites are missing.
+//! Decides which tests a step skips: those of another step, and those whose prerequisites are missing.
 
 use crate::tools::{self, Need, missing::Missing};
 
@@ -8,6 +8,29 @@ pub struct OptionalNeed {
     /// The name filters that match those tests.
     pub tests: &'static [&'static str],
 }
+
+/// The name prefix of the browser tests that need the compressed copies of the page's files.
+pub const HOSTING_TESTS: &str = "hosting::";
+
+/// The Chromium tests that run only on the published page: those of its files, and those that repeat a check
+/// for many pages or window sizes.
+pub const PUBLISHED_TESTS: &[&str] = &[
+    HOSTING_TESTS,
+    "offline::",
+    "single_file::",
+    "accessibility::on_a_",
+    "layout::matrix::",
+    "layout::messages::",
+    "layout::states::",
+    "lesson_fit::",
+    "lessons::tasks::",
+    "props::the_printout_matches",
+    "screens::",
+];
+
+/// The Chromium tests that run on both pages, because a badly optimized module fails only at run time. Between
+/// them, they load every module.
+pub const SMOKE_TESTS: &[&str] = &["deferred::", "speaker::", "absence::"];
 
 /// The test that runs the shell examples in the docs.
 const DOC_EXAMPLES: &str = "every_shell_example_runs";
@@ -62,7 +85,6 @@ mod tests {
 
     use super::*;
     use crate::project;
-    use crate::test::runners::{PUBLISHED_TESTS, SMOKE_TESTS};
 
     fn sources(dir: &Path) -> String {
         let paths = fs::read_dir(dir).expect("the dir exists").flatten().map(|it| it.path());

@@ -3,7 +3,8 @@
 use anyhow::{Result, bail};
 
 use super::{
-    Session, runners,
+    runners,
+    session::Session,
     skips::{self, OptionalNeed},
 };
 use crate::tools::{self, Need, missing::Missing, trunk};
