@@ -26,11 +26,11 @@ pub(super) fn Confirm(props: &ConfirmProps) -> Html {
     let shared = use_shared();
     let node = use_node_ref();
     use_effect_with(node.clone(), |node| {
-        if let Some(element) = node.cast::<HtmlElement>() {
-            // It is harmless if focusing fails.
-            let _ = element.focus();
-            scroll_into_view(&element);
-        }
+        // It is harmless if focusing fails.
+        let _ = node.cast::<HtmlElement>().map(|element| element.focus());
+    });
+    use_effect_with((node.clone(), props.question.clone()), |(node, _)| {
+        node.cast().iter().for_each(scroll_into_view)
     });
     html! {
         <div class="room-confirm" role="alertdialog" aria-label={&props.question} tabindex="-1" ref={node}>

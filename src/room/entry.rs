@@ -50,7 +50,7 @@ pub(super) fn EntryScreen(props: &EntryScreenProps) -> Html {
                 </ul>
             }
             <div class="panel-row">
-                <Button class="main" name={shared.text(key!("room-open"))} onclick={on_room(RoomState::open)} />
+                <Button class={classes!(room.code().is_none().then_some("main"))} name={shared.text(key!("room-open"))} onclick={on_room(RoomState::open)} />
                 if room.code().is_some() {
                     <Button name={shared.text(key!("room-leave"))} onclick={on_room(RoomState::close)} />
                 } else {

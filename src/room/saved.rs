@@ -64,5 +64,6 @@ fn details(shared: &Shared, saved: &SavedRoom) -> String {
     let count = saved.participant_count;
     let people =
         (count > 0).then(|| shared.texts.with(key!("room-people"), &[("count", count.into())]));
-    time.into_iter().chain(people).collect::<Vec<String>>().join(" · ")
+    let set_aside = saved.is_set_aside().then(|| shared.texts.get(key!("room-saved-set-aside")));
+    time.into_iter().chain(people).chain(set_aside).collect::<Vec<String>>().join(" · ")
 }

@@ -90,6 +90,9 @@ impl Tab {
                 let TabState { session, connection, .. } = &mut *self.get_mut();
                 connection.mark_recovered();
                 save_membership(session.as_ref().map(|it| (it.client(), it.conducted())));
+                if session.as_ref().is_some_and(|session| session.client().is_presenter()) {
+                    homework::ask_to_persist();
+                }
             }
             Effect::StoreOutbox(waiting) => {
                 if let Some(session) = &self.get().session {
@@ -219,18 +222,7 @@ impl Tab {
                 return;
             }
         };
-        self.update(|session| {
-            let was_connected = session.client().is_connected();
-            let effects = session.receive(event, now_ms());
-            let client = session.client();
-            if client.is_connected() && !was_connected {
-                rooms::follow_host(&Area::Shared, client);
-                if client.is_presenter() {
-                    homework::ask_to_persist();
-                }
-            }
-            effects
-        });
+        self.update(|session| session.receive(event, now_ms()));
     }
 
     /// Rejoins the room that is named in the URL or saved in the tab's storage, if any.

@@ -85,18 +85,6 @@ pub fn dismiss(area: &impl StorageArea, code: &str) {
     find(area, code, true).map(|room| SavedRoom { is_dismissed: true, ..room }.overwrite(area));
 }
 
-/// Lets the saved room of a client that has just connected follow a host whose log is shorter, as after the
-/// restore of a backup. A presenter's results so far remain, as a room of their own.
-pub fn follow_host(area: &impl StorageArea, client: &Client) {
-    let saved = find(area, client.code(), client.is_presenter());
-    let Some(saved) = saved.filter(|saved| saved.number > client.welcome_number()) else { return };
-    let code = format!("{}-{}", saved.code, saved.number);
-    let copy = SavedRoom { code, has_ended: true, token: None, ..saved.clone() };
-    if !(saved.is_presenter && saved.has_answers) || copy.overwrite(area) {
-        SavedRoom { number: 0, ..saved }.overwrite(area);
-    }
-}
-
 impl SavedRoom {
     /// Describes a member's room with these [results](Session::results).
     pub fn new(client: &Client, results: &Room, now_ms: u64) -> Self {
@@ -143,17 +131,37 @@ impl SavedRoom {
         Client::returning(token, &self.code, self.you, self.is_presenter)
     }
 
+    /// Returns whether these results were set aside, because the host had lost some of their answers.
+    pub fn is_set_aside(&self) -> bool {
+        self.code.contains('-')
+    }
+
     /// Stores the room, unless another tab has stored the same or later results. Returns `false` if there was no
     /// space, in which case the earlier results stay.
     pub fn store(&self, area: &impl StorageArea) -> bool {
-        let progress = |room: &Self| (room.has_ended, room.number);
         let stored = find(area, &self.code, self.is_presenter);
-        let is_stored = stored.is_some_and(|stored| progress(&stored) >= progress(self))
-            || self.overwrite(area);
+        let is_stored = match stored {
+            Some(stored) => self.replace(area, stored),
+            None => self.overwrite(area),
+        };
         if !is_stored && self.has_ended {
             forget_key(area, &self.code);
         }
         is_stored
+    }
+
+    /// Replaces a stored room without losing a presenter's answers. If this room lacks some, as after the restore
+    /// of a backup, the stored one stays under a code of its own.
+    fn replace(&self, area: &impl StorageArea, stored: Self) -> bool {
+        let [old, new] = [&stored, self].map(|room| room.results().unwrap_or_default());
+        let progress = |room: &Self| (room.has_ended, room.number);
+        if progress(&stored) >= progress(self) && old.has_answers_of(&new) {
+            return true;
+        }
+        let code = format!("{}-{}", stored.code, stored.number);
+        let set_aside = Self { code, has_ended: true, token: None, ..stored };
+        (!self.is_presenter || new.has_answers_of(&old) || set_aside.overwrite(area))
+            && self.overwrite(area)
     }
 
     fn overwrite(&self, area: &impl StorageArea) -> bool {

@@ -182,6 +182,7 @@ room-end-confirm = End and show results
 room-cancel = Cancel
 room-results = Results
 room-saved = Saved rooms
+room-saved-set-aside = has answers that the room server has lost
 room-saved-help = These results are stored only in this browser, which may delete them. Export the CSV to keep them or take them along.
 room-discard = Discard
 room-discard-confirm = Discard for good

@@ -178,6 +178,7 @@ room-end-confirm = Завершить и показать итоги
 room-cancel = Отмена
 room-results = Итоги
 room-saved = Сохранённые комнаты
+room-saved-set-aside = есть ответы, утерянные сервером комнат
 room-saved-help = Итоги хранятся только в этом браузере, и он может их удалить. Чтобы сохранить или перенести их, выгрузите CSV.
 room-discard = Удалить
 room-discard-confirm = Удалить навсегда

@@ -171,6 +171,7 @@ room-end-confirm = 结束并查看成绩
 room-cancel = 取消
 room-results = 成绩
 room-saved = 已保存的房间
+room-saved-set-aside = 含有房间服务器已丢失的答案
 room-saved-help = 这些成绩只存放在此浏览器中，可能被浏览器清除。如需保留或带走，请导出 CSV。
 room-discard = 丢弃
 room-discard-confirm = 永久丢弃

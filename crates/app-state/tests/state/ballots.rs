@@ -276,7 +276,8 @@ impl Workshop {
     fn check_saved_results(&mut self) {
         for device in 0..=TABLET {
             let Tab { session, device: Device { storage, .. }, .. } = &self.class.tabs[device];
-            let (client, saved) = (session.client(), rooms::list(storage).remove(0));
+            let [saved] = &rooms::list(storage)[..] else { panic!("expected one saved room") };
+            let client = session.client();
             let key = (!client.room().has_ended).then_some(client.token());
             assert_eq!(saved.presenter().map(|presenter| presenter.token()), key);
             if client.room().number > 0 {

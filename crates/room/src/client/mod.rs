@@ -490,11 +490,6 @@ impl Client {
         self.is_admitted && self.room.number >= self.welcome_number
     }
 
-    /// Returns the number of the last entry that the host had when this page last connected.
-    pub fn welcome_number(&self) -> u64 {
-        self.welcome_number
-    }
-
     /// Returns this page's latest vote in the open poll, if the host has yet to answer it.
     #[must_use]
     pub fn pending_vote(&self) -> Option<&BTreeSet<u8>> {

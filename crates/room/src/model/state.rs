@@ -155,6 +155,7 @@ impl Room {
         Self {
             has_ended: self.has_ended,
             participants: self.participants.clone(),
+            joined_count: self.joined_count,
             answering: self.answering.clone(),
             screen: self.screen,
             ranks: self.ranks.clone(),
@@ -162,6 +163,29 @@ impl Room {
             journal,
             ..Self::default()
         }
+    }
+
+    /// Returns whether the room has every move, answer and correct choice that another copy of it has, apart from the
+    /// answers of those who have been removed. A later copy always does, unless the host has lost part of the log.
+    pub fn has_answers_of(&self, other: &Self) -> bool {
+        let is_removed =
+            |id: &ParticipantId| id.0 <= self.joined_count && !self.participants.contains_key(id);
+        let (ours, theirs) = (&self.journal, &other.journal);
+        let has_votes = theirs.questions.iter().all(|asked| {
+            let own = ours.asked(&asked.poll.question);
+            let own = own.filter(|own| own.correct.is_some() || asked.correct.is_none());
+            asked.votes.iter().all(|(id, votes)| {
+                let own_votes = own.and_then(|own| own.votes.get(id));
+                is_removed(id) || own_votes.is_some_and(|own| own.starts_with(votes))
+            })
+        });
+        let has_seat_answers = theirs.seat_answers.iter().enumerate().all(|(nth, answers)| {
+            let own = ours.seat_answers.get(nth);
+            answers
+                .iter()
+                .all(|answer| is_removed(&answer.0) || own.is_some_and(|own| own.contains(answer)))
+        });
+        has_votes && has_seat_answers && ours.moves.starts_with(&theirs.moves)
     }
 
     /// Returns whether `member` is a presenter page.

@@ -74,16 +74,30 @@ fn full_storage_is_reported_until_there_is_space_and_keeps_no_key_to_an_ended_ro
 
 #[test]
 fn a_host_that_is_restored_from_a_backup_overwrites_no_results() {
-    let area = Area::default();
-    RoomWriter::default().save(&area, &session(&[reveal()]), 2);
-    let restored = session(&[]);
-    rooms::follow_host(&area, restored.client());
-    RoomWriter::default().save(&area, &restored, 3);
+    let ask = |exam: u8| json!({"ask": {"question": {"exam": exam}, "choices": 2}});
     let row = |room: &SavedRoom| {
         let results = room.results().expect("the results are intact");
         let points: u32 = results.participants.values().map(|anna| anna.correct).sum();
         (room.code.clone(), points, room.presenter().is_some())
     };
-    let rows = Vec::from_iter(rooms::list(&area).iter().map(row));
-    assert_eq!(rows, [("KFRM4T".into(), 0, true), ("KFRM4T-5".into(), 1, false)]);
+    // The restored log lacks the reveal, and is then longer than the lost one, or ends.
+    for (later, has_key) in [(vec![ask(2), ask(3)], true), (vec![json!("end")], false)] {
+        let (area, mut writer) = (Area::default(), RoomWriter::default());
+        writer.save(&area, &session(&[reveal()]), 2);
+        area.leave_room(0);
+        writer.save(&area, &session(&later), 3);
+        assert_eq!((writer.is_unsaved(), saved(&area).0), (true, 1));
+        area.leave_room(10_000);
+        writer.save(&area, &session(&later), 4);
+        let rows = Vec::from_iter(rooms::list(&area).iter().map(row));
+        assert_eq!(rows, [("KFRM4T".into(), 0, has_key), ("KFRM4T-5".into(), 1, false)]);
+    }
+}
+
+#[test]
+fn removing_a_participant_leaves_no_copy_of_their_answers() {
+    let area = Area::default();
+    RoomWriter::default().save(&area, &session(&[reveal()]), 1);
+    RoomWriter::default().save(&area, &session(&[reveal(), json!({"remove": 1})]), 2);
+    assert_eq!((rooms::list(&area).len(), saved(&area).0), (1, 0));
 }
