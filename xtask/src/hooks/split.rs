@@ -80,6 +80,8 @@ fn split(page: &Path) -> Result<()> {
     let module = project::target_dir()?.join(tools::WASM_TARGET).join("page/page.wasm");
     let split_dir = project::target_dir()?.join("split");
 
+    // This shows the progress of a first build, which takes a minute.
+    local::build("bindgen")?;
     shell::run(local::command("bindgen", "wasm-split").arg(module).arg(&split_dir))?;
     let mut bindgen = local::command("bindgen", "wasm-bindgen");
     bindgen.args(["--target", "web", "--no-typescript", "--out-name", "page"]);

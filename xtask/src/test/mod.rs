@@ -1,4 +1,4 @@
-//! `cargo xtask test`: runs the checks and tests, exactly as CI does.
+//! `cargo xtask test`: runs the checks and tests.
 //!
 //! The work is divided into named [`steps`]. The lints and the native tests run in this process, while a second
 //! process builds the page and tests it in browsers.
@@ -44,7 +44,7 @@ const SNAPSHOT_STEPS: [&str; 2] = ["native", "browser"];
 pub fn run(arguments: lexopt::Parser) -> Result<()> {
     let Options { names, update, runner_arguments } = parse(arguments)?;
     let mut steps = select(&names)?;
-    let (toolbox, missing) = prepare(&steps, !names.is_empty())?;
+    let (toolbox, missing) = prepare(&steps, names.iter().any(|name| name != steps::RELEASE))?;
     let skipped = skipped(&steps, &missing);
     steps.retain(|step| step.blockers(&missing).is_empty());
     let mut session = Session { toolbox, missing, update, runner_arguments, ..Session::default() };
@@ -56,8 +56,7 @@ pub fn run(arguments: lexopt::Parser) -> Result<()> {
     result
 }
 
-/// Reports what the system lacks, and only then installs the tools of the steps that can run. The background
-/// process installs its own.
+/// Reports what the system lacks, and only then installs the tools of the steps that can run.
 fn prepare(steps: &[&'static TestStep], are_named: bool) -> Result<(Toolbox, Missing)> {
     let mut reported = Vec::new();
     let mut report = |missing: &Missing| {
@@ -77,8 +76,7 @@ fn prepare(steps: &[&'static TestStep], are_named: bool) -> Result<(Toolbox, Mis
     let needs: Vec<Need> = steps.iter().flat_map(|step| step.all_needs()).collect();
     let mut missing = toolbox.prepare_system(&needs);
     report(&missing)?;
-    let [first, foreground, _] = split_into_lanes(steps);
-    for step in first.iter().chain(&foreground) {
+    for step in steps {
         if step.blockers(&missing).is_empty() {
             toolbox.install(step.all_needs(), &mut missing);
             report(&missing)?;

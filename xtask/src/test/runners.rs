@@ -13,7 +13,7 @@ use std::{
 use anyhow::{Context, Result};
 
 use super::{
-    session::{Session, split_name_filters},
+    session::Session,
     skips::{self, HOSTING_TESTS, PUBLISHED_TESTS, SMOKE_TESTS},
     strictness::Strictness,
 };
@@ -197,7 +197,8 @@ pub fn engine(session: &mut Session, name: &str) -> Result<()> {
 /// The leading arguments are name filters, and each gets the engine's prefix: `menus` becomes
 /// `engines::webkit::menus`. The options after them are unchanged.
 fn engine_filters(name: &str, given: &[OsString]) -> Vec<OsString> {
-    let (filters, options) = split_name_filters(given);
+    let count = given.iter().take_while(|it| !it.to_string_lossy().starts_with('-')).count();
+    let (filters, options) = given.split_at(count);
     let filters = if filters.is_empty() { &[OsString::new()] } else { filters };
     let filters =
         filters.iter().map(|it| format!("{ENGINE_TEST_PREFIX}{name}::{}", it.display()).into());

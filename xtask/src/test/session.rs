@@ -13,6 +13,9 @@ use crate::{
     tools::{missing::Missing, toolbox::Toolbox},
 };
 
+/// The options of a test runner that the next word belongs to.
+const OPTIONS_WITH_VALUE: [&str; 4] = ["--skip", "--test-threads", "--color", "--format"];
+
 /// One run of the command.
 #[derive(Default)]
 pub struct Session {
@@ -40,7 +43,15 @@ impl Session {
 
     /// Returns whether the user has selected tests by name.
     pub fn has_name_filter(&self) -> bool {
-        !split_name_filters(&self.runner_arguments).0.is_empty()
+        let mut words = self.runner_arguments.iter();
+        while let Some(word) = words.next() {
+            if OPTIONS_WITH_VALUE.iter().any(|option| word == option) {
+                words.next();
+            } else if !word.to_string_lossy().starts_with('-') {
+                return true;
+            }
+        }
+        false
     }
 
     /// Returns the arguments for a test runner. The user's arguments come first, followed by a
@@ -70,7 +81,17 @@ impl Session {
     }
 }
 
-/// Splits the user's test runner arguments into the leading name filters and the options.
-pub fn split_name_filters(given: &[OsString]) -> (&[OsString], &[OsString]) {
-    given.split_at(given.iter().take_while(|word| !word.to_string_lossy().starts_with('-')).count())
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_name_filter_may_follow_an_option_but_is_not_its_value() {
+        let has_filter = |words: &str| {
+            let runner_arguments = words.split(' ').map(OsString::from).collect();
+            Session { runner_arguments, ..Session::default() }.has_name_filter()
+        };
+        assert!(has_filter("screens") && has_filter("--skip room --exact screens"));
+        assert!(!has_filter("--nocapture") && !has_filter("--skip room"));
+    }
 }

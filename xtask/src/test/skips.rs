@@ -28,8 +28,7 @@ pub const PUBLISHED_TESTS: &[&str] = &[
     "screens::",
 ];
 
-/// The Chromium tests that run on both pages, because a badly optimized module fails only at run time. Between
-/// them, they load every module.
+/// The Chromium tests that run on both pages, because a badly optimized module fails only at run time.
 pub const SMOKE_TESTS: &[&str] = &["deferred::", "speaker::", "absence::"];
 
 /// The test that runs the shell examples in the docs.

@@ -85,7 +85,8 @@ const USUAL: &[TestStep] = &[
         about: "build the page for the browser tests",
         lane: Lane::Background,
         depends_on: None,
-        needs: &[trunk::NEEDS_UNOPTIMIZED],
+        // The page is of no use without what `browser` needs.
+        needs: &[trunk::NEEDS_UNOPTIMIZED, BROWSER, BROWSER_LIBRARIES],
         optional: &[],
         run: runners::page,
     },

@@ -17,14 +17,7 @@ const PROFILE: &str = "tools";
 /// # Errors
 /// Fails if the build does.
 pub fn build(package: &str) -> Result<PathBuf> {
-    shell::run(shell::cargo().args([
-        "build",
-        "--quiet",
-        "--profile",
-        PROFILE,
-        "--package",
-        package,
-    ]))?;
+    shell::run(shell::cargo().args(["build", "--profile", PROFILE, "--package", package]))?;
     Ok(project::target_dir()?.join(PROFILE))
 }
 
