@@ -235,9 +235,9 @@ fn fetch(tool: &Tool, version: &str, scratch: &Scratch) -> Result<()> {
     }
     scratch.clear()?;
     match tool.source {
-        ToolSource::Crate { optimized, .. } => {
+        ToolSource::Crate { features, optimized, .. } => {
             let install = |lock: Option<&str>| {
-                let mut command = cargo_install(tool.name, version, scratch);
+                let mut command = cargo_install(tool.name, version, features, scratch);
                 command.args(tool.programs.iter().flat_map(|program| ["--bin", program]));
                 for package in optimized {
                     command.arg(format!("--config=profile.release.package.{package}.opt-level=1"));
@@ -301,12 +301,11 @@ fn is_offline() -> bool {
     env::var_os(OFFLINE_VARIABLE).is_some_and(|value| value == "true")
 }
 
-/// Returns the `cargo install` command. The command disables the crate's default features. Trunk's
-/// default features are a downloader and TLS support. We use neither, and they double the build
-/// time.
-fn cargo_install(name: &str, version: &str, scratch: &Scratch) -> Command {
+/// Returns the `cargo install` command, which enables only the given features.
+fn cargo_install(name: &str, version: &str, features: &str, scratch: &Scratch) -> Command {
     let mut command = shell::cargo();
     command.args(["install", name, "--version", version, "--no-default-features"]);
+    command.args(["--features", features]);
     command.arg("--root").arg(&scratch.staging).arg("--target-dir").arg(&scratch.build);
     command.envs(FAST_BUILD_SETTINGS);
     // Suppresses Cargo's advice to add the scratch directory to PATH.

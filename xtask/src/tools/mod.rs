@@ -91,9 +91,10 @@ enum Version {
 
 /// The registry that a tool is installed from.
 enum ToolSource {
-    /// A Rust crate, built with its own lock file. A [`prebuilt`] binary is
+    /// A Rust crate, built with the given features and its own lock file. A [`prebuilt`] binary is
     /// used instead if one is available.
     Crate {
+        features: &'static str,
         is_on_conda_forge: bool,
         /// The packages that dominate the tool's running time. Only these are compiled with
         /// optimization.
@@ -136,7 +137,8 @@ pub static CLIPPY: Component = Component { name: "clippy", subcommand: "clippy" 
 pub static TRUNK: Tool = Tool {
     name: "trunk",
     version: Version::AcceptedByTrunk("0.22.1"),
-    source: ToolSource::Crate { is_on_conda_forge: true, optimized: &[] },
+    // It does not compile without a TLS library.
+    source: ToolSource::Crate { features: "rustls", is_on_conda_forge: true, optimized: &[] },
     programs: &["trunk"],
     purpose: "builds and serves the page",
     install_time: "a few seconds with cargo-binstall or micromamba, otherwise about 5 minutes on 2 cores",
@@ -146,6 +148,7 @@ pub static WASM_BINDGEN: Tool = Tool {
     name: "wasm-bindgen-cli",
     version: Version::Locked("wasm-bindgen"),
     source: ToolSource::Crate {
+        features: "",
         is_on_conda_forge: false,
         optimized: &["wasm-bindgen-cli-support", "walrus", "wasmparser", "wasm-encoder"],
     },
@@ -193,7 +196,7 @@ pub static REVEAL: Tool = Tool {
 pub static GECKODRIVER: Tool = Tool {
     name: "geckodriver",
     version: Version::Pinned("0.37.1"),
-    source: ToolSource::Crate { is_on_conda_forge: true, optimized: &[] },
+    source: ToolSource::Crate { features: "", is_on_conda_forge: true, optimized: &[] },
     programs: &["geckodriver"],
     purpose: "controls Firefox",
     install_time: "a few seconds with micromamba, otherwise a few minutes",
