@@ -39,3 +39,10 @@ pub mod trace_viewer;
 pub mod ui;
 
 pub use self::app::run;
+
+// As an integration test, these would need a second native build of this library, which takes a minute.
+#[cfg(test)]
+extern crate self as raft_workshop;
+#[cfg(test)]
+#[path = "../tests/components/mod.rs"]
+mod components;

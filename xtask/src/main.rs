@@ -119,6 +119,9 @@ const COMMANDS: &[XtaskCommand] = &[
 ];
 
 fn main() -> ExitCode {
+    if let Some(code) = test::compiler::run_if_wrapping() {
+        return code;
+    }
     match dispatch(lexopt::Parser::from_env()) {
         Ok(()) => ExitCode::SUCCESS,
         Err(error) => {

@@ -4,6 +4,7 @@
 //! process builds the page and tests it in browsers.
 
 mod background;
+pub mod compiler;
 mod runners;
 mod session;
 mod skips;
@@ -224,7 +225,7 @@ mod tests {
             let lanes = split_into_lanes(&select(&names).expect("all exist"));
             lanes.map(|lane| lane.iter().map(|step| step.name).collect::<Vec<_>>().join(" "))
         };
-        assert_eq!(lanes(&[]), ["fmt biome", "clippy clippy-wasm native", "page browser"]);
+        assert_eq!(lanes(&[]), ["fmt biome", "clippy native", "page browser"]);
         assert_eq!(lanes(&["browser"]), ["", "page browser", ""]);
     }
 

@@ -13,6 +13,7 @@ use std::{
 use anyhow::{Context, Result};
 
 use super::{
+    compiler,
     session::Session,
     skips::{self, HOSTING_TESTS, PUBLISHED_TESTS, SMOKE_TESTS},
     strictness::Strictness,
@@ -112,7 +113,7 @@ pub fn quick(session: &mut Session) -> Result<()> {
 
 fn native_tests(session: &mut Session, targets: &[&str], filters: Vec<OsString>) -> Result<()> {
     let mut command = session.cargo(&["test", "--workspace", "--no-fail-fast"]);
-    command.args(targets);
+    compiler::wrap(command.args(targets));
     // The OS divides CPU time among threads, and the browsers that the background steps start have
     // many threads. Use several threads per core, so that the native tests get a fair share and do
     // not finish last.

@@ -12,12 +12,14 @@ pub struct OptionalNeed {
 /// The name prefix of the browser tests that need the compressed copies of the page's files.
 pub const HOSTING_TESTS: &str = "hosting::";
 
-/// The Chromium tests that run only on the published page: those of its files, and those that repeat a check
-/// for many pages or window sizes.
+/// The Chromium tests that run only on the published page.
 pub const PUBLISHED_TESTS: &[&str] = &[
+    // Its files.
     HOSTING_TESTS,
     "offline::",
     "single_file::",
+    "talk::the_single_file",
+    // One check, repeated for many pages or window sizes.
     "accessibility::on_a_",
     "layout::matrix::",
     "layout::messages::",
@@ -26,6 +28,15 @@ pub const PUBLISHED_TESTS: &[&str] = &[
     "lessons::tasks::",
     "props::the_printout_matches",
     "screens::",
+    "seat::no_card_of_a_seat_covers",
+    // Whole sessions of a room, with several devices and outages.
+    "class::",
+    "games::",
+    "role_play::the_presenter_controls",
+    "room::a_phone_notices_a_relay",
+    "room::a_presenter_uses_two_devices",
+    "room::phones_play_servers",
+    "room::the_exam_runs",
 ];
 
 /// The Chromium tests that run on both pages, because a badly optimized module fails only at run time.
@@ -55,11 +66,15 @@ pub const NATIVE: &[OptionalNeed] = &[
 pub const BROWSER: &[OptionalNeed] =
     &[OptionalNeed { need: Need::System(&tools::NATS), tests: &["with_two_hosts"] }, CHINESE_FONT];
 
+const NATS_HOSTS: OptionalNeed =
+    OptionalNeed { need: Need::System(&tools::NATS), tests: &["with_two_hosts"] };
+
 const CHINESE_FONT: OptionalNeed =
     OptionalNeed { need: Need::Font(&tools::CHINESE_FONT), tests: &["languages::"] };
 
 /// The optional prerequisites of the `published` step.
 pub const PUBLISHED: &[OptionalNeed] = &[
+    NATS_HOSTS,
     OptionalNeed { need: Need::System(&tools::CURL), tests: &["hosting::"] },
     OptionalNeed { need: Need::System(&tools::OPENSSL), tests: &["hosting::"] },
     OptionalNeed { need: Need::Unpacked(&tools::NGINX), tests: &["hosting::nginx_"] },

@@ -63,15 +63,6 @@ const USUAL: &[TestStep] = &[
         run: runners::clippy,
     },
     TestStep {
-        name: "clippy-wasm",
-        about: "lint the WebAssembly targets",
-        lane: Lane::Foreground,
-        depends_on: None,
-        needs: &[LINTER, WASM],
-        optional: &[],
-        run: runners::clippy_wasm,
-    },
-    TestStep {
         name: "native",
         about: "run the unit, integration and doc tests",
         lane: Lane::Foreground,
@@ -103,6 +94,15 @@ const USUAL: &[TestStep] = &[
 
 /// The steps that [`RELEASE`] names. They concern the published files, other platforms and all window sizes.
 const BEFORE_RELEASE: &[TestStep] = &[
+    TestStep {
+        name: "clippy-wasm",
+        about: "lint the WebAssembly targets",
+        lane: Lane::Foreground,
+        depends_on: None,
+        needs: &[LINTER, WASM],
+        optional: &[],
+        run: runners::clippy_wasm,
+    },
     TestStep {
         name: "docs",
         about: "build the API docs, denying warnings",
@@ -141,7 +141,7 @@ const BEFORE_RELEASE: &[TestStep] = &[
     },
     TestStep {
         name: "published",
-        about: "test the published page in Chromium: hosting, updates and all window sizes",
+        about: "test the published page in Chromium: hosting, updates, long rooms and all window sizes",
         lane: Lane::Background,
         depends_on: Some(DIST),
         needs: &[BROWSER, BROWSER_LIBRARIES],
