@@ -27,21 +27,9 @@ pub fn all_cases(default_cases: u32) -> Config {
     Config { cases, rng_seed, failure_persistence: None, ..from_env }
 }
 
-/// Returns the first quarter of the `usual` seeds but at least three, or a fresh seed for each of them if
-/// `PROPTEST_RNG_SEED` is set.
+/// Returns the `usual` seeds, or as many fresh ones if `PROPTEST_RNG_SEED` is set. Fresh seeds are
+/// shifted by less than 2³⁰, so they still fit in 32 bits.
 pub fn seeds<T, I>(usual: I) -> impl Iterator<Item = T> + Clone
-where
-    T: TryFrom<u64, Error: Debug> + Add<Output = T>,
-    I: Iterator<Item = T> + Clone,
-{
-    let depth = usual.size_hint().0;
-    let count = if has_fresh_seeds() { depth } else { depth.div_ceil(SAMPLE as usize).max(3) };
-    all_seeds(usual).take(count)
-}
-
-/// Returns the `usual` seeds, or as many fresh ones if `PROPTEST_RNG_SEED` is set. Like [`all_cases`], it is for a
-/// test that also checks what it reaches. Fresh seeds are shifted by less than 2³⁰, so they still fit in 32 bits.
-pub fn all_seeds<T, I>(usual: I) -> impl Iterator<Item = T> + Clone
 where
     T: TryFrom<u64, Error: Debug> + Add<Output = T>,
     I: Iterator<Item = T> + Clone,

@@ -32,6 +32,9 @@ use crate::{
 /// The package whose determinism tests also run in WebAssembly.
 const WASM_TEST_PACKAGE: &str = "cluster";
 
+/// The package that [`clippy_wasm`] lints instead of [`clippy`], because its libraries are slow to check.
+const BINDGEN: &str = "bindgen";
+
 /// The name of the CLI binary. Browser tests start it as the server for rooms (shared sessions).
 const CLI_BINARY: &str = "raft-workshop";
 
@@ -69,14 +72,17 @@ pub fn biome(session: &mut Session) -> Result<()> {
 }
 
 pub fn clippy(session: &mut Session) -> Result<()> {
+    let packages = ["--workspace", "--exclude", BINDGEN];
     // `--all-targets` would check each library a second time even if it has no unit tests.
-    lint(session, &["--workspace", "--lib", "--bins", "--tests", "--examples"])?;
+    lint(session, &[&packages[..], &["--lib", "--bins", "--tests", "--examples"]].concat())?;
     // `--tests` omits the browser tests and page benchmarks, which Cargo only builds when
     // `--test` or `--bench` selects them.
-    lint(session, &["--workspace", "--test", "*", "--bench", "*"])
+    lint(session, &[&packages[..], &["--test", "*", "--bench", "*"]].concat())
 }
 
 pub fn clippy_wasm(session: &mut Session) -> Result<()> {
+    // With `--workspace`, the libraries have the features that the `docs` step needs too.
+    lint(session, &["--workspace", "--bin", "wasm-bindgen", "--bin", "wasm-split"])?;
     let target =
         ["--package", PAGE_PACKAGE, "--package", WASM_TEST_PACKAGE, "--target", tools::WASM_TARGET];
     lint(session, &[&target[..], &["--lib", "--bins", "--test", WASM_TESTS]].concat())

@@ -63,8 +63,7 @@ pub const NATIVE: &[OptionalNeed] = &[
 ];
 
 /// The optional prerequisites of the `browser` step.
-pub const BROWSER: &[OptionalNeed] =
-    &[OptionalNeed { need: Need::System(&tools::NATS), tests: &["with_two_hosts"] }, CHINESE_FONT];
+pub const BROWSER: &[OptionalNeed] = &[NATS_HOSTS, CHINESE_FONT];
 
 const NATS_HOSTS: OptionalNeed =
     OptionalNeed { need: Need::System(&tools::NATS), tests: &["with_two_hosts"] };

@@ -96,7 +96,7 @@ const USUAL: &[TestStep] = &[
 const BEFORE_RELEASE: &[TestStep] = &[
     TestStep {
         name: "clippy-wasm",
-        about: "lint the WebAssembly targets",
+        about: "lint the WebAssembly targets and tools",
         lane: Lane::Foreground,
         depends_on: None,
         needs: &[LINTER, WASM],

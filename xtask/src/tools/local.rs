@@ -12,12 +12,18 @@ use crate::{project, shell};
 /// The Cargo profile of the tools, and the directory of their binaries.
 const PROFILE: &str = "tools";
 
-/// Builds a package's programs, and returns the directory that has them.
+/// Returns the command that builds a package's programs.
+pub fn build_command(package: &str) -> Command {
+    let mut command = shell::cargo();
+    command.args(["build", "--profile", PROFILE, "--package", package]);
+    command
+}
+
+/// Returns the directory of the built programs.
 ///
 /// # Errors
-/// Fails if the build does.
-pub fn build(package: &str) -> Result<PathBuf> {
-    shell::run(shell::cargo().args(["build", "--profile", PROFILE, "--package", package]))?;
+/// Fails if Cargo cannot read the workspace.
+pub fn dir() -> Result<PathBuf> {
     Ok(project::target_dir()?.join(PROFILE))
 }
 

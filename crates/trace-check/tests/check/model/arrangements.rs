@@ -1,7 +1,7 @@
 //! Cuts excerpts from correct runs, and arranges their lines as buffers, log collectors and `cat` do.
 
 use serde_json::{Value, json};
-use test_support::cases::{all_seeds, cases, has_fresh_seeds};
+use test_support::cases::{cases, has_fresh_seeds, seeds};
 use text::Texts;
 use trace_check::TraceReader;
 
@@ -160,7 +160,7 @@ fn complete_form(form: Form) -> Form {
 fn no_excerpt_of_a_correct_run_is_accused_in_any_order_that_its_lines_show() {
     use Storage::{Background, CopiedBeforeKill, DiesBeforeLine, Synchronous};
     let mut accused = Vec::new();
-    for seed in all_seeds(0..u64::from(cases(60).cases)) {
+    for seed in seeds(0..u64::from(cases(60).cases)) {
         let mut dice = Dice::new(!seed);
         let storage = dice.pick(&[Synchronous, DiesBeforeLine, Background, CopiedBeforeKill]);
         let world = World::run(seed, storage);
@@ -207,7 +207,7 @@ fn shuffle_parts(file: &[Line], dice: &mut Dice) -> Vec<Line> {
 
 #[test]
 fn no_correct_run_is_accused_however_its_parts_are_joined() {
-    for seed in all_seeds(0..u64::from(cases(40).cases)).chain([1_676]) {
+    for seed in seeds(0..u64::from(cases(40).cases)).chain([1_676]) {
         let (mut dice, world) = (Dice::new(!seed), World::run(seed, Storage::Background));
         let whole = lines_of(&world, Form::random(&mut dice, &world), &mut dice);
         for nth in 0..5 {
@@ -225,7 +225,7 @@ fn no_correct_run_is_accused_however_its_parts_are_joined() {
 
 #[test]
 fn no_correct_run_is_accused_wherever_its_shared_file_is_rotated() {
-    for seed in all_seeds(0..u64::from(cases(30).cases)).chain([2_340]) {
+    for seed in seeds(0..u64::from(cases(30).cases)).chain([2_340]) {
         let (mut dice, world) = (Dice::new(!seed), World::run(seed, Storage::Background));
         let mut lines = lines_of(&world, Form::random(&mut dice, &world), &mut dice);
         lines.truncate(300);
@@ -256,7 +256,7 @@ fn no_correct_run_is_accused_wherever_its_shared_file_is_rotated() {
 
 #[test]
 fn no_correct_run_is_accused_if_buffers_end_inside_its_lines() {
-    for seed in all_seeds(0..u64::from(cases(40).cases)) {
+    for seed in seeds(0..u64::from(cases(40).cases)) {
         let (mut dice, world) = (Dice::new(!seed), World::run(seed, Storage::Synchronous));
         let size = dice.pick(&[1_024, 4_096, 8_192]);
         let (mut file, mut buffers) = (String::new(), vec![String::new(); SERVERS]);
@@ -275,7 +275,7 @@ fn no_correct_run_is_accused_if_buffers_end_inside_its_lines() {
 
 #[test]
 fn a_clock_that_goes_back_hides_no_later_violation() {
-    for seed in all_seeds(0..u64::from(cases(20).cases)) {
+    for seed in seeds(0..u64::from(cases(20).cases)) {
         let (mut dice, world) = (Dice::new(!seed), World::run(seed, Storage::Synchronous));
         let mut lines = lines_of(&world, Form::FULL, &mut dice);
         let Line { server, time, .. } = lines[lines.len() - 1];
@@ -314,7 +314,7 @@ fn no_correct_run_is_accused_if_a_logger_repeats_a_field_with_a_stale_value() {
         ("logFrom", "logFrom", "1"),
         ("members", "members", "[0]"),
     ];
-    for seed in all_seeds(0..u64::from(cases(30).cases)) {
+    for seed in seeds(0..u64::from(cases(30).cases)) {
         let (mut dice, world) = (Dice::new(!seed), World::run(seed, Storage::Synchronous));
         let (field, synonym, stale) = dice.pick(&fields);
         let key = format!("\"{}\":", dice.pick(&[field, synonym]));
@@ -333,7 +333,7 @@ fn no_correct_run_is_accused_if_a_logger_repeats_a_field_with_a_stale_value() {
 
 #[test]
 fn no_time_in_a_field_of_the_users_own_changes_a_report() {
-    for seed in all_seeds(0..u64::from(cases(20).cases)) {
+    for seed in seeds(0..u64::from(cases(20).cases)) {
         let (mut dice, world) = (Dice::new(!seed), World::run(seed, Storage::RepliesEarly));
         let mut lines = lines_of(&world, Form::FULL, &mut dice);
         lines.truncate(dice.pick(&[4, 300]));
@@ -378,7 +378,7 @@ fn stamped(program: Program, Line { time, step, .. }: &Line) -> String {
 fn no_excerpt_of_another_programs_log_is_accused_in_any_order_that_its_lines_show() {
     use Program::{Ccf, Consul, Etcd, EtcdTrace, RaftRs};
     let mut accused = Vec::new();
-    for seed in all_seeds(0..u64::from(cases(20).cases)) {
+    for seed in seeds(0..u64::from(cases(20).cases)) {
         let (mut dice, world) = (Dice::new(!seed), World::run(seed, Storage::Synchronous));
         for program in [Etcd, Consul, RaftRs, EtcdTrace, Ccf] {
             let line =
@@ -415,7 +415,7 @@ fn verdict_and_doubt(file: &[Line]) -> (usize, bool) {
 #[test]
 fn only_a_file_that_shows_a_wrong_order_is_checked_less_and_the_report_says_so() {
     let mut caught = 0;
-    for seed in all_seeds(0..u64::from(cases(30).cases)) {
+    for seed in seeds(0..u64::from(cases(30).cases)) {
         let (mut dice, world) = (Dice::new(!seed), World::run(seed, Storage::RepliesEarly));
         let lines = lines_of(&world, Form::FULL, &mut dice);
         let (violations, is_doubted) = verdict_and_doubt(&lines);

@@ -1,7 +1,7 @@
 //! Damages correct traces of every format in ways that the input shows. None may be accused.
 
 use serde_json::{Value, json};
-use test_support::cases::{all_seeds, cases, has_fresh_seeds};
+use test_support::cases::{cases, has_fresh_seeds, seeds};
 use trace_check::{PatternSet, TraceReader};
 
 use super::lines::Form;
@@ -110,7 +110,7 @@ fn no_damaged_trace_in_our_format_is_accused() {
     // With the first two, some lines of a test are taken for leftovers of another. With the third, a gap
     // hides the boundary between two servers' files.
     let rare = [425_275_542, 15_142_656, 678_751_590];
-    for seed in all_seeds(0..u64::from(cases(40).cases)).chain(rare) {
+    for seed in seeds(0..u64::from(cases(40).cases)).chain(rare) {
         let mut dice = Dice::new(seed);
         let world =
             correct_run(&mut dice, &[Synchronous, DiesBeforeLine, Background, CopiedBeforeKill]);
@@ -134,7 +134,7 @@ fn no_damaged_trace_in_our_format_is_accused() {
 #[test]
 fn no_log_that_is_read_with_patterns_is_accused_for_lines_behind_a_marker() {
     const PATTERNS: &str = r"state ^S{server} {event} at term {term} as {role} with commit {commit}, ending with {lastIndex}@{lastTerm}\.$";
-    for seed in all_seeds(0..u64::from(cases(10).cases)) {
+    for seed in seeds(0..u64::from(cases(10).cases)) {
         let mut dice = Dice::new(seed);
         let world = correct_run(&mut dice, &[Storage::Synchronous, Storage::Background]);
         let mut log = String::new();
@@ -202,7 +202,7 @@ fn no_damaged_log_of_another_program_is_accused() {
         [Program::Etcd, Program::Consul, Program::RaftRs, Program::EtcdTrace, Program::Ccf]
     {
         let mut warned = 0;
-        for seed in all_seeds(0..u64::from(cases(12).cases)) {
+        for seed in seeds(0..u64::from(cases(12).cases)) {
             let mut dice = Dice::new(seed);
             let files = two_runs(program, &mut dice);
             warned += assert_not_accused(&format!("{program:?}-{seed}"), &files, &mut dice);

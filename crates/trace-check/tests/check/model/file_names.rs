@@ -1,7 +1,7 @@
 //! Writes each server's steps to a file of its own without the `server` field, under right and wrong names.
 
 use serde_json::Value;
-use test_support::cases::{all_seeds, cases};
+use test_support::cases::{cases, seeds};
 use trace_check::TraceReader;
 
 use super::lines::{Files, Form};
@@ -45,7 +45,7 @@ fn verdict(files: &[(String, Vec<Value>)]) -> (usize, String) {
 
 #[test]
 fn no_correct_run_is_accused_whatever_its_files_are_called() {
-    for seed in all_seeds(0..u64::from(cases(60).cases)) {
+    for seed in seeds(0..u64::from(cases(60).cases)) {
         let (mut dice, world) = (Dice::new(!seed), World::run(seed, Storage::Synchronous));
         for name in NAMES {
             let form =
@@ -73,7 +73,7 @@ fn no_correct_run_is_accused_whatever_its_files_are_called() {
 
 #[test]
 fn two_leaders_of_a_term_are_found_in_files_that_are_named_like_their_servers() {
-    for seed in all_seeds(0..u64::from(cases(12).cases)) {
+    for seed in seeds(0..u64::from(cases(12).cases)) {
         let (mut dice, world) = (Dice::new(!seed), World::run(seed, Storage::Synchronous));
         let trace = &Form::FULL.write(&world, &mut dice)[0];
         for omitted in [&["server"][..], &["server", "votedFor"]] {

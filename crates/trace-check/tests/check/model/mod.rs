@@ -13,7 +13,7 @@ use std::collections::BTreeMap;
 use std::fs;
 
 use serde_json::{Value, json};
-use test_support::cases::{all_seeds, cases, has_fresh_seeds};
+use test_support::cases::{cases, has_fresh_seeds, seeds};
 use trace_check::TraceReader;
 
 use self::lines::{Files, Form};
@@ -60,7 +60,7 @@ const RARE_SEEDS: [u64; 13] = [
 fn no_correct_run_is_accused_however_it_is_logged() {
     use Storage::{Background, CopiedBeforeKill, DiesBeforeLine, Synchronous};
     let mut accused = Vec::new();
-    for seed in all_seeds(0..u64::from(cases(80).cases)).chain(RARE_SEEDS) {
+    for seed in seeds(0..u64::from(cases(80).cases)).chain(RARE_SEEDS) {
         let mut dice = Dice::new(!seed);
         let storage =
             dice.pick(&[Synchronous, DiesBeforeLine, Background, Background, CopiedBeforeKill]);
@@ -99,7 +99,7 @@ fn disguise_messages(file: &str, form: &Form, odds: usize, dice: &mut Dice) -> S
 #[test]
 fn no_correct_run_is_accused_whichever_messages_are_unknown() {
     let mut accused = Vec::new();
-    for seed in all_seeds(0..u64::from(cases(60).cases)).chain([3_188]) {
+    for seed in seeds(0..u64::from(cases(60).cases)).chain([3_188]) {
         let mut dice = Dice::new(!seed);
         let storage =
             dice.pick(&[Storage::Synchronous, Storage::DiesBeforeLine, Storage::Background]);
@@ -135,7 +135,7 @@ fn add_clients(file: &str, clients: usize, dice: &mut Dice) -> String {
 
 #[test]
 fn no_correct_run_is_accused_however_many_clients_it_logs() {
-    for seed in all_seeds(0..u64::from(cases(60).cases)) {
+    for seed in seeds(0..u64::from(cases(60).cases)) {
         let mut dice = Dice::new(!seed);
         let world = World::run(seed, dice.pick(&[Storage::Synchronous, Storage::Background]));
         let (form, clients) = (Form::random(&mut dice, &world), 1 + dice.below(8));
@@ -169,7 +169,7 @@ fn omit_fields(file: &str, odds: usize, dice: &mut Dice) -> String {
 #[test]
 fn no_correct_run_is_accused_whichever_fields_are_omitted() {
     let (mut accused, mut complete_runs) = (Vec::new(), 0);
-    for seed in all_seeds(0..u64::from(cases(60).cases)).chain([1_499, 1_962]) {
+    for seed in seeds(0..u64::from(cases(60).cases)).chain([1_499, 1_962]) {
         let mut dice = Dice::new(!seed);
         let storage = dice.pick(&[Storage::Synchronous, Storage::Background]);
         let world = World::run(seed, storage);
@@ -263,7 +263,7 @@ fn every_proven_loss_is_a_violation_with_the_default_options() {
     use Storage::{DropsLastEntry, FollowerForgets, LeaderForgets, RepliesEarly};
     for storage in [RepliesEarly, FollowerForgets, LeaderForgets, DropsLastEntry] {
         let mut proven = 0;
-        for seed in all_seeds(0..u64::from(cases(40).cases)) {
+        for seed in seeds(0..u64::from(cases(40).cases)) {
             let (mut world, mut dice) = (World::run(seed, storage), Dice::new(!seed));
             let sparse = Form {
                 files: Files::One,
