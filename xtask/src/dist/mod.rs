@@ -7,7 +7,11 @@ mod offline;
 mod policy;
 mod single;
 
-use std::{env, fs, path::Path, thread};
+use std::{
+    env, fs,
+    path::{Path, PathBuf},
+    thread,
+};
 
 use anyhow::{Context, Result, anyhow, ensure};
 use lexopt::Arg;
@@ -141,21 +145,22 @@ fn add_deployment_files(dist: &Path, kind: PageBuild) -> Result<()> {
 }
 
 fn build_page(toolbox: &Toolbox, dist: &Path, kind: PageBuild) -> Result<()> {
-    compile(kind)?;
-    let toolbox = toolbox.preferring(local::dir()?);
+    let toolbox = toolbox.preferring(compile(kind)?);
     let mut trunk = trunk::command(&toolbox, "build");
     trunk.envs((kind != PageBuild::Published).then_some((optimizer::SKIP_VARIABLE, "1")));
     shell::run(trunk.arg("--release").arg("--dist").arg(dist)).context("cannot build the page")
 }
 
-/// Compiles the page's binaries and the local tools. Trunk would link one binary after another, and leave a
-/// core idle for minutes.
-fn compile(kind: PageBuild) -> Result<()> {
-    let compress = (kind != PageBuild::Tested).then_some("compress");
-    // With one job, the tools last until the page's library compiles, which uses only one core.
-    let build = |package| shell::run(local::build_command(package).args(["--jobs", "1"]));
-    let tools =
-        thread::spawn(move || ["pack", "bindgen"].into_iter().chain(compress).try_for_each(build));
+/// Compiles the page's binaries and the local tools, and returns the directory of the latter. Trunk would link
+/// one binary after another, and leave a core idle for minutes.
+fn compile(kind: PageBuild) -> Result<PathBuf> {
+    let tools = thread::spawn(move || {
+        local::build("pack")?;
+        if kind != PageBuild::Tested {
+            local::build("compress")?;
+        }
+        local::build("bindgen")
+    });
     let mut cargo = shell::cargo();
     cargo.args(["build", "--profile", "page", "--target", WASM_TARGET]);
     // These select what Trunk does. With `--package`, Cargo could choose other features.

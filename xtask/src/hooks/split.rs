@@ -81,7 +81,7 @@ fn split(page: &Path) -> Result<()> {
     let split_dir = project::target_dir()?.join("split");
 
     // This shows the progress of a first build, which takes a minute.
-    shell::run(&mut local::build_command("bindgen"))?;
+    local::build("bindgen")?;
     shell::run(local::command("bindgen", "wasm-split").arg(module).arg(&split_dir))?;
     let mut bindgen = local::command("bindgen", "wasm-bindgen");
     bindgen.args(["--target", "web", "--no-typescript", "--out-name", "page"]);

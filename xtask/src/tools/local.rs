@@ -12,18 +12,12 @@ use crate::{project, shell};
 /// The Cargo profile of the tools, and the directory of their binaries.
 const PROFILE: &str = "tools";
 
-/// Returns the command that builds a package's programs.
-pub fn build_command(package: &str) -> Command {
-    let mut command = shell::cargo();
-    command.args(["build", "--profile", PROFILE, "--package", package]);
-    command
-}
-
-/// Returns the directory of the built programs.
+/// Builds a package's programs, and returns the directory that has them.
 ///
 /// # Errors
-/// Fails if Cargo cannot read the workspace.
-pub fn dir() -> Result<PathBuf> {
+/// Fails if the build does.
+pub fn build(package: &str) -> Result<PathBuf> {
+    shell::run(shell::cargo().args(["build", "--profile", PROFILE, "--package", package]))?;
     Ok(project::target_dir()?.join(PROFILE))
 }
 
