@@ -1,6 +1,7 @@
 //! Checks the workspace's structure and documentation.
 
 mod tidy {
+    mod assertions;
     mod cycles;
     mod documents;
     mod items;

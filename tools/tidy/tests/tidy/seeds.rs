@@ -10,7 +10,7 @@ use regex_lite::Regex;
 const FIXED: &str =
     r"for [^{]*\bseed\b.* in .*(\d\.\.|SEEDS \{)|\d\.\..*\|&?seed\||::deterministic|rng_seed: ";
 
-fn files(dir: &Path) -> Vec<PathBuf> {
+pub fn files(dir: &Path) -> Vec<PathBuf> {
     let paths = fs::read_dir(dir).into_iter().flatten().flatten().map(|it| it.path());
     paths.flat_map(|path| if path.is_dir() { files(&path) } else { vec![path] }).collect()
 }
