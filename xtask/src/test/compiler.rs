@@ -1,4 +1,4 @@
-//! Compiles the integration tests without optimization, and the libraries that they test with it.
+//! Compiles the integration tests without optimization. The libraries that they test stay optimized.
 //!
 //! Optimizing a test takes longer than it saves, but a Cargo profile has only one level for a package's
 //! library and its tests. So xtask acts as Cargo's wrapper around rustc.

@@ -92,7 +92,7 @@ const USUAL: &[TestStep] = &[
     },
 ];
 
-/// The steps that [`RELEASE`] names. They concern the published files, other platforms and all window sizes.
+/// The steps that [`RELEASE`] names. They check the published files and other platforms, or are slow.
 const BEFORE_RELEASE: &[TestStep] = &[
     TestStep {
         name: "clippy-wasm",
@@ -141,7 +141,7 @@ const BEFORE_RELEASE: &[TestStep] = &[
     },
     TestStep {
         name: "published",
-        about: "test the published page in Chromium: hosting, updates, long rooms and all window sizes",
+        about: "test the published page in Chromium: hosting, updates, room sessions and layout",
         lane: Lane::Background,
         depends_on: Some(DIST),
         needs: &[BROWSER, BROWSER_LIBRARIES],

@@ -210,8 +210,9 @@ pub fn tool(tool: &Tool, version: &str, home: &Path) -> Result<()> {
         return Ok(());
     }
     say!(
-        "Installing {} {version}, which {}, into {} (one time, {}).",
+        "Installing {} {}, which {}, into {} (one time, {}).",
         tool.name,
+        tool.range().unwrap_or_else(|| version.to_owned()),
         tool.purpose,
         home.display(),
         tool.install_time
@@ -223,7 +224,7 @@ pub fn tool(tool: &Tool, version: &str, home: &Path) -> Result<()> {
         bail!("{} was installed but does not report version {version}", tool.name);
     }
     scratch.move_to(home)?;
-    say!("Installed {} {version} in {} s.", tool.name, start.elapsed().as_secs());
+    say!("Installed {} in {} s.", tool.name, start.elapsed().as_secs());
     Ok(())
 }
 
