@@ -35,6 +35,8 @@ pub(crate) struct PendingRequest {
     id: RequestId,
     /// The time of the first attempt.
     at: Micros,
+    /// Whether every message since then has taken its full time to arrive.
+    is_timed: bool,
     pub(crate) operation: Operation,
     /// The server that the client last sent the request to, not counting redirects. A retry goes to
     /// the next server after this one. If redirects updated this field, servers with stale
@@ -163,6 +165,7 @@ impl Clients {
         self.pending.push(PendingRequest {
             id,
             at,
+            is_timed: true,
             operation,
             sent_to,
             last_server: sent_to,
@@ -173,6 +176,11 @@ impl Clients {
             prior_answer,
         });
         id
+    }
+
+    /// Leaves the pending requests without a duration.
+    pub(crate) fn stop_timing(&mut self) {
+        self.pending.iter_mut().for_each(|request| request.is_timed = false);
     }
 
     pub(crate) fn request_mut(&mut self, id: RequestId) -> Option<&mut PendingRequest> {
@@ -197,7 +205,7 @@ impl Clients {
         self.finish(id, |request| Request {
             server,
             state,
-            duration_us: Some(now - request.at),
+            duration_us: request.is_timed.then(|| now - request.at),
             ..request.to_request()
         });
     }

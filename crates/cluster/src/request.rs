@@ -21,7 +21,8 @@ pub struct Request {
     pub id: RequestId,
     /// The virtual time at which the client first sent the request.
     pub at: Micros,
-    /// The time from the first attempt to the answer, if the request has succeeded.
+    /// The time from the first attempt to the answer, if the request has succeeded and no message
+    /// was delivered early in between.
     pub duration_us: Option<Micros>,
     /// The server that holds the request, has answered it or has failed to answer it. While the
     /// request awaits a retry, this is the last server that had it.

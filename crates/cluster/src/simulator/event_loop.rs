@@ -84,15 +84,31 @@ impl Cluster {
             }
         };
         if let Some(loss) = loss {
-            return self.log(events, EventKind::Network(NetworkEvent::Lost(envelope, loss)));
+            return self.lose(envelope, loss, events);
         }
         self.deliveries += 1;
+        self.missed_heartbeats[envelope.to.slot()].remove(envelope.from);
+        if self.now < envelope.arrives_at {
+            // A delivery by hand takes no time, so a duration that includes it would mean nothing.
+            self.leader_lost_at = None;
+            self.clients.stop_timing();
+        }
         self.log_with(events, || EventKind::Network(NetworkEvent::Delivered(envelope.clone())));
         if self.apply_deviation(&envelope, events) {
             return;
         }
         let input = Input::Receive { from: envelope.from, message: &envelope.message };
         self.step_server(envelope.to, input, events);
+    }
+
+    /// Reports the loss of a message that has left the network.
+    pub(crate) fn lose(&mut self, envelope: Rc<Envelope>, loss: Loss, events: &mut Vec<Event>) {
+        let is_from_leader =
+            matches!(envelope.message, Message::AppendEntries(_) | Message::InstallSnapshot(_));
+        if is_from_leader && loss != Loss::ReceiverCrashed {
+            self.missed_heartbeats[envelope.to.slot()].insert(envelope.from);
+        }
+        self.log(events, EventKind::Network(NetworkEvent::Lost(envelope, loss)));
     }
 
     pub(crate) fn fire(&mut self, server: ServerId, timer: Timer, events: &mut Vec<Event>) {

@@ -75,8 +75,11 @@ pub struct Cluster {
     split_vote: Option<SplitVote>,
     /// The term of the forced split vote, once it has been reported as leaderless.
     tied_term: Option<Term>,
-    /// The latest time at which a running leader crashed, was paused or stepped down.
+    /// The latest time at which a running leader crashed, was paused or stepped down, unless a
+    /// message has been delivered early since.
     leader_lost_at: Option<Micros>,
+    /// For each receiver, the senders whose heartbeat it has missed since it last heard from them.
+    missed_heartbeats: [ServerSet; raft::MAX_SERVERS],
     /// The simulated disks, or `None` as long as every disk writes instantly and reliably.
     disks: Option<Box<Disks>>,
     /// The per-server write latency ranges, which override [`Settings::disk_us`].
@@ -164,6 +167,7 @@ impl Cluster {
             split_vote: None,
             tied_term: None,
             leader_lost_at: None,
+            missed_heartbeats: Default::default(),
             disks: None,
             disk_latencies: Vec::new(),
             wiped: ServerSet::default(),
@@ -468,10 +472,17 @@ impl Cluster {
     }
 
     /// Returns the time since which no running server has been a leader. Returns `None` if one is,
-    /// or if this run has not had a leader yet.
+    /// if this run has not had a leader yet, or if an early delivery has cut that time short.
     #[must_use]
     pub fn leaderless_since(&self) -> Option<Micros> {
         self.leader_lost_at.filter(|_| self.leader().is_none())
+    }
+
+    /// Returns whether the network has lost a leader's heartbeat or entries on their way to a
+    /// follower, and has delivered nothing on that link since.
+    #[must_use]
+    pub fn has_missed_heartbeat(&self, follower: ServerId, leader: ServerId) -> bool {
+        self.missed_heartbeats[follower.slot()].contains(leader)
     }
 
     /// Returns whether a term has ended without a leader: no server won it, and either the cluster has

@@ -41,8 +41,8 @@ fn pending_requests_come_first() {
             Write “b” S1: pending at index 2
             Write “d” S2: no reply, outcome unknown; in fact not committed so far
             Write “c” S2: rejected
-            Read S1: returned “a” in 0 ms
-            Write “a” S1: committed in 0 ms
+            Read S1: returned “a”
+            Write “a” S1: committed
         "#]],
     );
 }

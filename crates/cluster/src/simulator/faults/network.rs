@@ -2,7 +2,7 @@
 
 use raft::{MAX_SERVERS, Message, ServerId, ServerSet};
 
-use crate::event::{Event, EventKind, Loss, NetworkEvent, OperatorEvent};
+use crate::event::{Event, EventKind, Loss, OperatorEvent};
 use crate::network::{EnvelopeId, MAX_ENVELOPES, Origin};
 use crate::rejection::Rejection;
 use crate::simulator::validate::check_forgery;
@@ -38,7 +38,8 @@ impl Cluster {
         events: &mut Vec<Event>,
     ) -> Result<(), Rejection> {
         let envelope = self.network.take(id).ok_or(Rejection::NoSuchEnvelope(id))?;
-        self.log_step(events, EventKind::Network(NetworkEvent::Lost(envelope, Loss::Dropped)));
+        self.steps += 1;
+        self.lose(envelope, Loss::Dropped, events);
         Ok(())
     }
 

@@ -296,8 +296,8 @@ fn a_retried_request_is_described_by_all_of_its_attempts() {
         Write “a” → S1: no reply, outcome unknown; Some(NoLeader)
         Write “a” → S1: pending at index 1; Some(Retry(ClientSession { client: ClientId(1), serial: 1 }, "a"))
         Write “a” → S1: awaits a retry; Some(Request("a"))
-        Write “a” → S2: pending at index 2; Write “b” → S2: committed in 0 ms; Some(Unanswered)
-        Write “b” → S3: committed in 0 ms; Write “a” → S2: no reply, outcome unknown; Some(Unanswered)
+        Write “a” → S2: pending at index 2; Write “b” → S2: committed; Some(Unanswered)
+        Write “b” → S3: committed; Write “a” → S2: no reply, outcome unknown; Some(Unanswered)
         Read → S3: returned “a” in 66.9 ms; Write “a” → S1: committed in 24.4 ms; Some(ReadResult("a"))
     "#]].assert_eq(&endings.concat());
 }
