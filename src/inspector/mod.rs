@@ -14,7 +14,13 @@ use self::clients::Clients;
 use self::history::HistoryProps;
 use self::step::step;
 use crate::ui::fit::use_fit;
+use crate::ui::presenter::PresenterState;
 use crate::ui::shared::use_shared;
+use crate::ui::storage::Preference;
+use crate::ui::toggle::Toggle;
+
+/// Whether the projector view shows the whole inspector and the whole list of messages.
+const DETAILS: Preference = Preference("raft-workshop-projected-details");
 
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum Tab {
@@ -48,6 +54,20 @@ fn Inspector(InspectorProps { state, history }: &InspectorProps) -> Html {
     let shared = use_shared();
     let panel = use_fit();
     let open = use_state_eq(|| 0_usize);
+    let has_details = use_state_eq(|| false);
+    use_effect_with(has_details.setter(), |setter| {
+        setter.set(DETAILS.get().is_some_and(|stored| stored == "true"))
+    });
+    // A lesson shows the inspector only to point at its details.
+    let is_projected = use_context::<Option<PresenterState>>()
+        .flatten()
+        .is_some_and(|presenter| presenter.is_projected);
+    let may_be_brief = is_projected && state.lessons().open_reading().is_none();
+    let is_brief = may_be_brief && !*has_details;
+    let toggle_details = Callback::from(move |_| {
+        DETAILS.set(&is_brief.to_string());
+        has_details.set(is_brief);
+    });
     {
         // Selecting a message or an entry opens the tab that describes it.
         let open = open.clone();
@@ -74,15 +94,18 @@ fn Inspector(InspectorProps { state, history }: &InspectorProps) -> Html {
             </button>
         }
     };
-    let (open_tab, name, _) = TABS[*open];
+    let (open_tab, name, _) = TABS[if is_brief { 0 } else { *open }];
     let (branch, past) = (state.history().branch().clone(), state.past().clone());
     html! {
         <section class="why" data-inspector={name} aria-label={shared.text(key!("step-inspector"))}>
-            <div class="step-tabs" role="tablist">
-                { for TABS.into_iter().enumerate().map(tab) }
-            </div>
-            <div class="step-panel" id="step-panel" ref={panel} role="tabpanel" tabindex="0"
-                aria-labelledby={format!("step-tab-{name}")}>
+            if !is_brief {
+                <div class="step-tabs" role="tablist">{ for TABS.into_iter().enumerate().map(tab) }</div>
+            }
+            if may_be_brief {
+                <Toggle name={shared.text(key!("step-details"))} on={!is_brief} action="details" onclick={toggle_details} />
+            }
+            <div class={classes!("step-panel", is_brief.then_some("brief"))} id="step-panel" ref={panel} tabindex="0"
+                role={(!is_brief).then_some("tabpanel")} aria-labelledby={(!is_brief).then(|| format!("step-tab-{name}"))}>
                 { match open_tab {
                     Tab::Step => step(state),
                     Tab::History => history.emit(HistoryProps { branch, past, position: state.position(), readable: state.is_readable() }),

@@ -48,11 +48,16 @@ fn Step(StepProps { subject }: &StepProps) -> Html {
         Subject::InFlight(envelope, cluster) => {
             let inspection = explain::inspect_message(&shared.texts, cluster, envelope);
             let caption = html! { <small class="step-in-flight">{ shared.text(key!("step-in-flight")) }</small> };
-            return report(&shared, &inspection, caption);
+            return report(&shared, &inspection, caption, None);
         }
         Subject::Entry(entry) => {
             let inspection = explain::inspect_entry(&shared.texts, entry);
-            return report(&shared, &inspection, html! { <small>{ inspection.section }</small> });
+            return report(
+                &shared,
+                &inspection,
+                html! { <small>{ inspection.section }</small> },
+                None,
+            );
         }
         Subject::Step(step) => step,
         Subject::Nothing => {
@@ -64,19 +69,25 @@ fn Step(StepProps { subject }: &StepProps) -> Html {
     let separator = if inspection.section.is_empty() { "" } else { " · " };
     let caption =
         html! { <small>{ time.unwrap_or_default() }{ separator }{ inspection.section }</small> };
-    report(&shared, &inspection, caption)
+    report(&shared, &inspection, caption, Some("narrated"))
 }
 
-fn report(shared: &Shared, inspection: &Inspection, caption: Html) -> Html {
-    let Inspection { title, fields, checks, result, changes, remark, .. } = inspection;
+fn report(
+    shared: &Shared,
+    inspection: &Inspection,
+    caption: Html,
+    class: Option<&'static str>,
+) -> Html {
+    let Inspection { title, fields, checks, result, timer, changes, remark, .. } = inspection;
     html! {
-        <div class="step-report">
+        <div class={classes!("step-report", class)}>
             <div class="step-title"><h2>{ title }</h2>{ caption }</div>
             { field_list("step-fields", fields) }
             if !checks.is_empty() {
                 <ol class="step-checks">{ for checks.iter().map(|it| check(shared, it)) }</ol>
             }
             if !result.is_empty() { <p class="step-result">{ result }</p> }
+            if !timer.is_empty() { <p class="step-timer">{ timer }</p> }
             { field_list("step-fields step-changes", changes) }
             if !remark.is_empty() { <p class="step-remark">{ remark }</p> }
         </div>

@@ -57,16 +57,13 @@ impl Concept {
         let hide = |selector: &str| format!(".app :is({selector}) {{ display: none !important; }}");
         match self {
             Self::Role => {
-                let card = ".app .stage .card[data-alive=up]";
                 hide("[data-alive=up] .card-role")
-                    + &format!(
-                        "{card} {{ justify-content: center; grid-template-columns: 4em 0; }}"
-                    )
+                    + ".app .stage .card[data-alive=up] { justify-content: center; grid-template-columns: 4em 0; }"
             }
             Self::Timer => hide(".card-timer svg"),
             Self::Vote => hide(".card-vote"),
             Self::Term => hide(".card-term") + ".app [class*=term-] { --term: var(--term-1); }",
-            Self::Log => hide(".logs"),
+            Self::Log => hide(".logs, .card-log, .card-copies, .card-remark, .card-overwritten"),
             Self::Client => hide(".client, .client-traffic"),
             Self::Messages(kind) => {
                 hide(&messages(cluster, |it| kind.is_none_or(|kind| kind == it.message.kind())))

@@ -34,7 +34,8 @@ pub(super) fn highlight(all: &str) -> Html {
     let inspector = format!(".app .side .why:is({all}) {{ display: flex; }}");
     // The highlight takes the place of the focus ring, so it takes the ring's color too.
     let focused = format!(":is({all}):focus-visible {{ outline-color: var(--ink) !important; }}");
-    let rules = format!("{all} {{ {outline} }} {focused} {visible} {raised} {inspector}");
+    let vote = format!(".card-vote.past:is({all}) {{ display: block; }}");
+    let rules = format!("{all} {{ {outline} }} {focused} {visible} {raised} {inspector} {vote}");
     html! { <style>{ rules }</style> }
 }
 
@@ -56,8 +57,10 @@ pub fn selector(target: &Target) -> String {
                 CardPart::Term => format!("{card} .card-term"),
                 CardPart::Vote => format!("{card} .card-vote"),
                 CardPart::Timer => format!("{card} .card-timer"),
-                CardPart::Log => row,
-                CardPart::Entry(index) => format!("{row} [data-index=\"{index}\"]"),
+                CardPart::Log => format!("{row}, {card} .card-log"),
+                CardPart::Entry(index) => {
+                    format!("{row} [data-index=\"{index}\"], {card} [data-card-index=\"{index}\"]")
+                }
                 CardPart::Volatile => format!("{row} .log-extra"),
                 CardPart::Crash
                 | CardPart::Restart

@@ -5,7 +5,7 @@ use std::rc::Rc;
 use app_state::UiAction;
 use cluster::NodeState;
 use explain::Values;
-use layout::{CellStatus, LogEntry, LogRow, ServerView};
+use layout::{CellStatus, LogRow, ServerView, short_value};
 use raft::{EntryId, Index, Payload, RoleKind, Term};
 use text::{Texts, key};
 use yew::prelude::*;
@@ -15,7 +15,7 @@ use super::detail::STATE_MACHINE;
 use super::measure::state_width;
 use super::table::{cell, clickable_cell, gap};
 use crate::stage::card::{label, status};
-use crate::stage::entry::{payload_entry, short_value};
+use crate::stage::entry::{entry_state, stored_entry};
 use crate::ui::names::term_class;
 use crate::ui::shared::{Shared, use_shared};
 
@@ -98,57 +98,26 @@ fn card_substitute(texts: &Texts, server: &ServerView) -> Html {
 
 fn render_cell(shared: &Shared, props: &ServerLogProps, index: Index, status: CellStatus) -> Html {
     let (texts, server) = (&*shared.texts, &props.row.server);
-    let max_length = props.columns.max_length;
-    let removed = |term: Term, payload: &Payload| {
-        payload_entry(payload, term, max_length, classes!("removed"))
-    };
+    let entry = |class| stored_entry(server, index, status, props.columns.max_length, class);
     match status {
         CellStatus::Empty => cell(index, None, gap()),
         CellStatus::Truncated(term, payload) => {
-            cell(index, Some(describe(texts, term, &payload, "removed")), removed(term, &payload))
+            cell(index, Some(describe(texts, term, &payload, "removed")), entry(None))
         }
         CellStatus::Snapshot(_) => {
             let is_first = props.row.cells.first().is_some_and(|(first, _)| *first == index);
             let content = if is_first { snapshot_bar(texts, props) } else { Html::default() };
             cell(index, Some(texts.get(key!("logs-in-snapshot"))), content)
         }
-        CellStatus::Entry(LogEntry {
-            term,
-            payload,
-            is_committed,
-            is_skipped,
-            is_new,
-            is_doomed,
-            replaced,
-        }) => {
-            let is_unwritten = server.unwritten.log_from.is_some_and(|first| index >= first);
-            let state = match () {
-                () if is_doomed => "doomed",
-                () if is_skipped => "skipped",
-                () if is_committed && is_unwritten => "committed-unwritten",
-                () if is_committed => "committed",
-                () if is_unwritten => "unwritten",
-                () => "uncommitted",
-            };
-            let is_violated = server.violated.flatten() == Some(index);
-            let id = Some(EntryId { index, term });
+        CellStatus::Entry(stored) => {
+            let id = Some(EntryId { index, term: stored.term });
             let is_selected = props.selected == id;
             let onclick = props
                 .explains_entries
                 .then(|| shared.callback(UiAction::SelectEntry(id.filter(|_| !is_selected))));
-            let class = classes!(
-                state.split('-').collect::<Vec<_>>(),
-                is_selected.then_some("asked"),
-                is_new.then_some("new"),
-                is_violated.then_some("violated")
-            );
-            let content = html! {
-                <>
-                    { payload_entry(&payload, term, max_length, class) }
-                    { replaced.map(|(term, payload)| removed(term, &payload)) }
-                </>
-            };
-            clickable_cell(index, Some(describe(texts, term, &payload, state)), content, onclick)
+            let state = entry_state(server, index, &stored);
+            let description = describe(texts, stored.term, &stored.payload, state);
+            clickable_cell(index, Some(description), entry(is_selected.then_some("asked")), onclick)
         }
     }
 }

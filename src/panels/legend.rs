@@ -1,12 +1,14 @@
 //! The legend, which explains every symbol in the drawing of the cluster and in the log table, and
 //! the main marks on the timeline.
 
-use layout::{HEARTBEAT, Votes, stack_symbol};
+use diagnosis::{Count, VoterSet};
+use layout::{Copies, CopiesState, HEARTBEAT, Tally, stack_symbol};
+use raft::{Entry, Payload, ServerSet};
 use text::{Key, key};
 use yew::prelude::*;
 
-use crate::stage::card::vote_tally;
 use crate::stage::entry::entry;
+use crate::stage::tally;
 use crate::stage::timer::ring;
 use crate::ui::icon::Icon;
 use crate::ui::shared::Shared;
@@ -18,9 +20,8 @@ pub(super) fn legend(shared: &Shared) -> Html {
         };
         html! { <div><h3>{ shared.text(title) }</h3><ul>{ for rows.into_iter().map(row) }</ul></div> }
     };
-    let votes = Votes { granted: 2, denied: 1, voters: 5, needed: Some(3) };
     let mut servers = servers();
-    servers.insert(4, (vote_tally(&shared.texts, votes, 3), key!("legend-votes")));
+    servers.splice(4..4, tallies(shared));
     html! {
         <section class="legend term-1" aria-label={shared.text(key!("legend-title"))}>
             { section(key!("legend-servers"), servers) }
@@ -46,6 +47,25 @@ fn servers() -> Vec<(Html, Key)> {
         (card("focused"), key!("legend-focused")),
         (html! { <b class="unwritten">{ "3" }</b> }, key!("legend-unwritten")),
         (Icon::FastForward.draw(), key!("legend-fast-forward")),
+    ]
+}
+
+fn tallies(shared: &Shared) -> [(Html, Key); 4] {
+    let count = Count { set: VoterSet::Only, have: 2, needed: 2, all: 3 };
+    let full = Tally { count, agreed: ServerSet::first(2), denied: 0 };
+    let short = Tally { count: Count { have: 1, ..count }, agreed: ServerSet::first(1), denied: 0 };
+    let copies = |state, tally| {
+        let entry = Entry { term: 1, payload: Payload::NoOp };
+        tally::copies(&shared.texts, &Copies { index: 1, entry, state, tallies: vec![tally] })
+    };
+    [
+        (tally::votes(&shared.texts, &[Tally { denied: 1, ..short }], None), key!("legend-votes")),
+        (copies(CopiesState::Pending, short), key!("legend-copies")),
+        (copies(CopiesState::EarlierThan(2), full), key!("legend-copies-earlier-term")),
+        (
+            html! { <>{ entry("a", Some(1), classes!()) }<span class="entry gap">{ "2" }</span></> },
+            key!("legend-card-log"),
+        ),
     ]
 }
 

@@ -18,9 +18,6 @@ use crate::ui::number::{NumberUnit, read_whole};
 use crate::ui::number_keys::step_on_arrows;
 use crate::ui::shared::use_shared;
 
-/// The smallest cluster that the form offers, because a smaller one cannot tolerate a failure.
-const MIN_SERVERS: usize = 3;
-
 /// Properties of [`NewCluster`].
 #[derive(Clone, PartialEq, Properties)]
 pub(super) struct NewClusterProps {
@@ -80,7 +77,7 @@ impl NewClusterField {
 
     fn range(self) -> (u64, u64) {
         match self {
-            Self::Servers => (MIN_SERVERS as u64, MAX_SERVERS as u64),
+            Self::Servers => (1, MAX_SERVERS as u64),
             Self::Seed => (0, 999_999),
             Self::Parameter(parameter) => parameter.range(),
         }

@@ -10,7 +10,6 @@ use text::{Key, key};
 use yew::prelude::*;
 
 use crate::stage::card::status;
-use crate::stage::entry::short_value;
 use crate::ui::button::Button;
 use crate::ui::image::ImageOptions;
 use crate::ui::shared::use_shared;
@@ -50,13 +49,8 @@ pub(super) fn PictureExport(props: &PictureExportProps) -> Html {
         let (texts, cluster, parts) = (shared.texts.clone(), props.cluster.clone(), *parts);
         let history = props.history.clone();
         Callback::from(move |dark| {
-            let subject = Subject {
-                cluster: &cluster,
-                branch: history.branch(),
-                texts: &texts,
-                status,
-                value: short_value,
-            };
+            let subject =
+                Subject { cluster: &cluster, branch: history.branch(), texts: &texts, status };
             picture::draw(subject, parts, if dark { &DARK } else { &LIGHT })
         })
     };

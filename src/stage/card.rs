@@ -1,25 +1,21 @@
 //! The card that represents a server in the drawing of the cluster. The server's name appears
-//! inside a ring that shows the election timer. The card also shows the server's role, term and
-//! vote.
+//! inside a ring that shows the election timer. The card also shows the server's role and
+//! term, its vote or a tally, and the end of its log.
 
 use std::rc::Rc;
 
 use app_state::UiAction;
 use cluster::NodeState;
-use layout::{Membership, Point, Rect, ServerView, TimerLabel, Votes};
+use layout::{CardDetail, Membership, Point, Rect, ServerView, TimerLabel, vote_text};
 use raft::{RoleKind, ServerId, Term};
-use text::{Key, Texts, key};
+use text::{Texts, key};
 use yew::prelude::*;
 
+use super::card_log::ShownLog;
+use super::tally;
 use super::timer::ring;
 use crate::ui::names::{role_symbol, term_class};
 use crate::ui::shared::{Shared, use_shared};
-
-/// The largest number of voters for which a tally has room for names.
-const MAX_NAMED_VOTERS: usize = 5;
-
-/// The largest number of voters for which a tally has room for check marks and crosses.
-const MAX_MARKED_VOTERS: usize = 6;
 
 /// The contents of a server's card. The server may be simulated or may come from a recorded trace.
 pub struct CardContent<'a> {
@@ -33,8 +29,10 @@ pub struct CardContent<'a> {
     pub is_term_unwritten: bool,
     /// What accompanies the ring of its election timer, or `None` if that is not running.
     pub timer: Option<TimerLabel>,
-    /// The card's last line of text, which usually shows the server's vote.
-    pub footer: Html,
+    /// Its vote or its tally.
+    pub detail: Html,
+    /// The end of its log.
+    pub log: Html,
 }
 
 impl CardContent<'_> {
@@ -52,11 +50,14 @@ impl CardContent<'_> {
                         <span class="timer-ms" role="timer" aria-label={texts.get(key!("timer-label"))}></span>
                     }
                 </span>
-                <b class={classes!("card-role", is_long.then_some("long"))}>{ self.status }</b>
-                <span class={classes!("card-term", self.is_term_unwritten.then_some("unwritten"))}>
-                    { format!("{} {term}", texts.get(key!("card-term"))) }
-                </span>
-                { self.footer }
+                <div class="card-lines">
+                    <b class={classes!("card-role", is_long.then_some("long"))}>{ self.status }</b>
+                    <span class={classes!("card-term", self.is_term_unwritten.then_some("unwritten"))}>
+                        { format!("{} {term}", texts.get(key!("card-term"))) }
+                    </span>
+                    { self.detail }
+                </div>
+                { self.log }
                 if is_next {
                     <span class="timer-next">{ texts.get(key!("timer-next")) }</span>
                 }
@@ -77,6 +78,12 @@ pub fn position(rect: &Rect) -> String {
 pub struct ServerCardProps {
     /// The server.
     pub server: Rc<ServerView>,
+    /// Its vote or its tally.
+    #[prop_or_default]
+    pub detail: CardDetail,
+    /// The end of its log, if the card has room for it.
+    #[prop_or_default]
+    pub log: Option<ShownLog>,
     /// The card's position and size.
     pub rect: Rect,
     /// The labels on the card's edge. For example, a label may name the person who plays this
@@ -123,7 +130,8 @@ pub fn ServerCard(props: &ServerCardProps) -> Html {
         term: Some(server.term),
         is_term_unwritten: server.unwritten.term,
         timer: server.has_timer.then_some(props.timer_label),
-        footer: footer(texts, server, props.is_in_contest),
+        detail: detail(texts, props),
+        log: props.log.as_ref().map_or_default(|log| log.render(texts, server)),
     };
     let member = match server.membership {
         Membership::Member => "voter",
@@ -146,7 +154,7 @@ pub fn ServerCard(props: &ServerCardProps) -> Html {
             aria-label={label(texts, server)}>
             { content.render(texts) }
             if !props.tags.is_empty() {
-                <span class="card-tags">{ for props.tags.iter().map(|tag| html! { <span>{ tag }</span> }) }</span>
+                <span class="card-tags">{ for props.tags.iter().map(|tag| html! { <span data-tag={tag}>{ tag }</span> }) }</span>
             }
             { props.is_open.map(|is_open| click_target(&shared, server.id, is_open, props.is_splitting)) }
         </section>
@@ -215,57 +223,27 @@ pub fn symbol(server: &ServerView) -> &'static str {
     }
 }
 
-/// Renders the votes that a candidate has received, or the vote that any other server has cast. A
-/// contested election emphasizes who voted for whom.
-fn footer(texts: &Texts, server: &ServerView, is_in_contest: bool) -> Html {
-    let line = |key: Key, arg: text::Arg| {
-        let class = classes!(
-            "card-vote",
-            server.unwritten.vote.then_some("unwritten"),
-            is_in_contest.then_some("contested")
-        );
-        html! { <span {class}>{ texts.with(key, &[("server", arg.clone()), ("count", arg)]) }</span> }
-    };
-    // A leader stops counting at a majority, so its count would disagree with its followers' cards.
-    match (server.votes.filter(|_| server.role != RoleKind::Leader), server.voted_for) {
-        (Some(votes @ Votes { needed: Some(needed), voters: ..=MAX_NAMED_VOTERS, .. }), _)
-            if is_in_contest =>
-        {
-            let others = server.supporters.iter().filter(|voter| *voter != server.id);
-            let own = server.supporters.contains(server.id).then_some(server.id);
-            tally(texts, votes, needed, &own.into_iter().chain(others).collect::<Vec<_>>())
+/// Renders a server's vote, its tally or what it has just overwritten. A contested election emphasizes who voted for whom.
+fn detail(texts: &Texts, props: &ServerCardProps) -> Html {
+    let ServerCardProps { server, is_in_contest, .. } = props;
+    match &props.detail {
+        _ if let Some(entries) = props.log.as_ref().and_then(|log| log.overwritten(texts)) => {
+            entries
         }
-        (Some(votes @ Votes { needed: Some(needed), .. }), _) => vote_tally(texts, votes, needed),
-        (Some(votes), _) => line(key!("card-votes"), votes.granted.into()),
-        (None, Some(candidate)) => line(key!("card-voted"), candidate.into()),
-        (None, None) => line(key!("card-voted-nobody"), "".into()),
-    }
-}
-
-/// Renders one circle per voter, with a bar after the circle that completes a majority.
-pub(crate) fn vote_tally(texts: &Texts, votes: Votes, needed: usize) -> Html {
-    tally(texts, votes, needed, &[])
-}
-
-/// Renders a [`vote_tally`] whose first circles have these names in place of check marks.
-fn tally(texts: &Texts, votes: Votes, needed: usize, names: &[ServerId]) -> Html {
-    let args =
-        [("count", votes.granted.into()), ("all", votes.voters.into()), ("needed", needed.into())];
-    let label = texts.with(key!("card-tally"), &args);
-    let circle = |nth: usize| {
-        let name = names.get(nth - 1).map(ToString::to_string);
-        let (class, symbol) = match &name {
-            Some(name) => (Some("granted named"), name.as_str()),
-            _ if nth <= votes.granted => (Some("granted"), "✓"),
-            _ if nth + votes.denied > votes.voters => (Some("denied"), "✕"),
-            _ => (None, ""),
-        };
-        html! { <i class={classes!(class, (nth == needed).then_some("majority"))}>{ symbol.to_owned() }</i> }
-    };
-    html! {
-        <span class={classes!("card-vote", "pips", (votes.voters > MAX_MARKED_VOTERS).then_some("many"))} role="img" aria-label={label}>
-            { for (1..=votes.voters).map(circle) }
-        </span>
+        // A highlight can still reveal the vote.
+        CardDetail::Nothing => {
+            html! { <span class="card-vote past">{ vote_text(texts, server.voted_for) }</span> }
+        }
+        CardDetail::Vote(candidate) => {
+            let unwritten = server.unwritten.vote.then_some("unwritten");
+            let class =
+                classes!("card-vote", "current", unwritten, is_in_contest.then_some("contested"));
+            html! { <span {class}>{ vote_text(texts, *candidate) }</span> }
+        }
+        CardDetail::Votes(tallies) => {
+            tally::votes(texts, tallies, is_in_contest.then_some(server.id))
+        }
+        CardDetail::Copies(copies) => tally::copies(texts, copies),
     }
 }
 

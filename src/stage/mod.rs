@@ -3,6 +3,8 @@
 
 mod arrows;
 pub mod card;
+pub mod card_log;
+mod card_options;
 pub mod client;
 mod clock;
 pub mod entry;
@@ -14,11 +16,11 @@ pub mod message;
 pub mod network;
 pub mod overlay;
 pub mod paint;
-pub mod quorum;
-mod request;
+pub mod request;
 pub mod resting;
 pub mod specks;
 mod sprite;
+pub(crate) mod tally;
 pub(crate) mod timer;
 pub mod view;
 

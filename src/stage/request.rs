@@ -4,7 +4,8 @@ use cluster::EnvelopeId;
 use layout::RequestEffects;
 use yew::prelude::*;
 
-/// Renders a stylesheet that delays the messages, with their arrows and tags, and the new log entry.
+/// Renders a stylesheet that delays the messages, with their arrows and tags, and the new log entry
+/// with its tally.
 /// `stage.css` defines the animation and its duration.
 pub(super) fn delay(effects: &RequestEffects) -> Html {
     let RequestEffects { server, appended, sent } = effects;
@@ -16,9 +17,12 @@ pub(super) fn delay(effects: &RequestEffects) -> Html {
     };
     let mut rules: String = sent.iter().map(message).collect();
     if let Some(index) = appended {
-        let entry = format!(".log-table [data-log-row='{server}'] [data-index='{index}'] .entry");
-        rules += &entry;
-        rules += " { animation: client-wait var(--client--trip), appended 0.4s ease-out var(--client--trip); }";
+        let card = format!(".stage [data-server='{server}']");
+        rules += &format!(
+            ".log-table [data-log-row='{server}'] [data-index='{index}'] .entry, {card} [data-card-index='{index}'] .entry \
+             {{ animation: client-wait var(--client--trip), appended 0.4s ease-out var(--client--trip); }} \
+             {card} [data-copies-of='{index}'] {{ animation: client-wait var(--client--trip); }}"
+        );
     }
     html! { <style>{ rules }</style> }
 }

@@ -18,6 +18,8 @@ use yew::prelude::*;
 
 use super::arrows::{arrows, votes};
 use super::card::ServerCard;
+use super::card_log::ShownLog;
+use super::card_options::CardOptions;
 use super::client::{self, Client, ClientProps};
 use super::link_editor::{LinkEditor, SplitDraft};
 use super::message::{LabeledMessage, MessageView};
@@ -25,7 +27,7 @@ use super::network::{self, Network, NetworkProps};
 use super::overlay::{Overlay, OverlayProps};
 use super::paint::{FrameInput, Painter, use_frame_input};
 use super::timer::{self, Timers, use_timers};
-use super::{quorum, request, resting};
+use super::{request, resting};
 use crate::ui::icon::Icon;
 use crate::ui::names::side_name;
 use crate::ui::shared::{Shared, use_shared};
@@ -94,6 +96,7 @@ pub struct StageProps {
     /// Whether a lesson's multiple-choice question is open.
     has_question: bool,
     timer_detail: TimerDetail,
+    cards: CardOptions,
     /// The server that is waiting for the user to decide what it does.
     prompted_server: Option<ServerId>,
     /// The servers that have buttons below their cards.
@@ -139,6 +142,7 @@ pub fn stage(state: &AppState, options: StageOptions, painter: &Painter) -> Html
         undisclosed: if has_question || has_players { state.cluster().servers() } else { seats },
         has_question,
         timer_detail: timer::detail(state, has_players),
+        cards: CardOptions::of(state, highlights_latest),
         prompted_server: state.playback().prompt().map(|prompt| prompt.turn.server()),
         with_buttons: overlay.servers_with_buttons(),
         draft: SplitDraft::of(state).filter(|_| !options.is_read_only),
@@ -175,10 +179,14 @@ pub fn Stage(props: &StageProps) -> Html {
     use_frame_input(&props.painter, props.frame_input(&cache, &layout, &timers, &shared));
     let messages = || cache.traffic.flights().iter().zip(&cache.labeled);
     let contest = Contest::of(cluster);
-    let card = |(server, tags)| props.card(&layout, contest.as_ref(), &timers, server, tags);
+    let log_of = props.cards.logs(cluster, &props.past, &layout);
+    let card = |(server, tags): (ServerView, _)| {
+        props.card(&layout, contest.as_ref(), &timers, log_of(&server), server, tags)
+    };
     let onmousedown = props.selected.map(|_| deselect_on_background(&shared));
     html! {
         <main class={classes!("stage", layout.is_compact.then_some("compact"), layout.has_strip.then_some("has-strip"),
+                layout.is_low.then_some("low"),
                 (!props.is_readable).then_some("racing"), (!props.past.is_empty()).then_some("started"),
                 (!props.is_playing).then_some("resting"), props.has_question.then_some("hides-majorities"),
                 (space == UNMEASURED).then_some("unmeasured"), props.draft.as_ref().map(|_| "splitting"),
@@ -199,10 +207,7 @@ pub fn Stage(props: &StageProps) -> Html {
             <div class="messages" tabindex="-1" inert={props.draft.is_some()}>{ for messages().enumerate().map(|it| props.message(it)) }</div>
             // The tags come after the messages, so that a highlight's ring passes under them.
             <div class="message-tags">{ tags }</div>
-            <div class="stage-signs">
-                { quorum::counts(texts, &quorums) }
-                { props.clock_indicator(texts) }
-            </div>
+            <div class="stage-signs">{ props.clock_indicator(texts) }</div>
             <ContextProvider<Rc<Layout>> context={layout.clone()}>
                 { props.overlay.clone() }
             </ContextProvider<Rc<Layout>>>
@@ -307,10 +312,10 @@ impl StageProps {
         let player = self.options.players.get(id.slot()).filter(|name| !name.is_empty()).cloned();
         let you = || is_user_controlled.then(|| texts.get(key!("card-you")).into());
         let mut tags: Vec<AttrValue> = player.or_else(you).into_iter().collect();
-        for tag in layout::state_tags(texts, &self.cluster, &server, self.undisclosed.is_empty()) {
+        let may_disclose = self.undisclosed.is_empty();
+        for tag in layout::state_tags(texts, &self.cluster, quorums, &server, may_disclose) {
             tags.push(tag.into());
         }
-        tags.extend(quorum::tag(quorums, id));
         (server, tags)
     }
 
@@ -323,6 +328,7 @@ impl StageProps {
         layout: &Layout,
         contest: Option<&Contest>,
         timers: &Timers,
+        log: Option<ShownLog>,
         server: ServerView,
         tags: Vec<AttrValue>,
     ) -> Html {
@@ -333,8 +339,10 @@ impl StageProps {
             contest.candidates.contains(id) || contest.votes.iter().any(|(voter, _)| *voter == id)
         });
         let timer_label = timers[id.slot()].map_or_default(|timer| timer.label);
+        let detail =
+            self.cards.detail(&self.cluster, &self.cluster.nodes()[id.slot()], self.undisclosed);
         html! {
-            <ServerCard key={id.number()} server={Rc::new(server)} rect={layout.cards[id.slot()]}
+            <ServerCard key={id.number()} server={Rc::new(server)} {detail} {log} rect={layout.cards[id.slot()]}
                 {tags} {timer_label} {is_in_contest} {is_user_controlled} {is_focused} awaits_user={self.prompted_server == Some(id)}
                 is_splitting={self.draft.is_some()} side={self.prepared_side(id)}
                 is_open={(!self.options.is_read_only).then_some(self.open == Some(id))} />

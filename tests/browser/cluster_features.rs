@@ -18,7 +18,7 @@ fn follower(state: &State) -> String {
 }
 
 #[test]
-fn quorums_signs_and_tags_do_not_cover_each_other_in_a_partition() {
+fn signs_and_tags_do_not_cover_each_other_in_a_partition() {
     let page = Page::open("seed=3&speed=5");
     page.wait_for_leader();
     page.press(&["Space", "n"]);
@@ -27,7 +27,7 @@ fn quorums_signs_and_tags_do_not_cover_each_other_in_a_partition() {
     page.click("S5");
     page.click(t!("members-apply"));
     // The preview's sign has the same place as the sign for fast-forwarding.
-    for (keys, sign) in [(&["Escape"][..], ".quorums"), (&["n", "2"], ".quorums + .preview")] {
+    for (keys, sign) in [(&["Escape"][..], ".joint"), (&["n", "2"], ".preview")] {
         // A digit clicks a server's card, so the previous key must have been rendered.
         for key in keys {
             page.press(&[key]);
@@ -51,17 +51,17 @@ fn adding_a_server_goes_through_joint_consensus() {
     page.click(t!("members-add", server = "S4"));
     // The joint configuration lasts only a few events, so step rather than play.
     page.press_until("ArrowRight", "both majorities are shown", |page| {
-        page.count("[data-quorum]") >= 2
+        page.count(".joint .pips") >= 2
     });
-    assert_eq!((page.count("[data-quorum=old]"), page.count("[data-quorum=new]")), (1, 1));
-    assert_eq!(page.texts("[data-role=leader] .card-tags"), ["C-old,new"]);
+    assert_eq!(page.texts("[data-role=leader] .pips > b"), ["C-old", "C-new"]);
+    assert_eq!(page.texts("[data-server=S4] .card-tags"), ["C-new"]);
     let reason = page.button(t!("members-apply")).description();
     let reasons =
         [pattern!("rejection-change-catching-up"), pattern!("rejection-change-not-committed")];
     assert!(reasons.iter().any(|it| it.is_in(&reason)), "{reason}");
     page.click("Play");
     page.wait_until("S4 is a full member", |state| {
-        state.servers.len() == 4 && page.count("[data-quorum]") == 0
+        state.servers.len() == 4 && page.count(".card-tags") == 0
     });
     assert_eq!(page.count("[data-member=none]"), 0);
     assert_eq!(page.browser_errors(), Vec::<String>::new());
@@ -76,7 +76,7 @@ fn a_removed_server_is_marked_as_a_non_member() {
     page.click(t!("server-remove"));
     let card = format!("[data-server={other}][data-member=none]");
     page.wait_until("the server is removed", |_| page.count(&card) == 1);
-    page.wait_until("the quorum is shown", |_| page.count("[data-quorum=members]") == 1);
+    page.wait_until("two voters are counted", |_| page.count(".card-copies i") == 2);
 }
 
 #[test]

@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 use std::rc::Rc;
 
 use cluster::{Command, Settings};
-use layout::{Point, Rect, ServerView};
+use layout::{CardDetail, Point, Rect, ServerView};
 use raft_workshop::stage::card::{ServerCard, symbol};
 use raft_workshop::ui::names::term_class;
 use test_support::harness::TestCluster;
@@ -21,9 +21,10 @@ fn view(sim: &TestCluster, number: usize) -> Rc<ServerView> {
 }
 
 fn card(sim: &TestCluster, number: usize) -> Rendered {
+    let detail = CardDetail::of(&sim.cluster, sim.node(number), false);
     render::fragment(
         &fresh(3),
-        html! { <ServerCard server={view(sim, number)} rect={RECT} is_open={false} /> },
+        html! { <ServerCard server={view(sim, number)} {detail} rect={RECT} is_open={false} /> },
     )
 }
 
@@ -39,20 +40,21 @@ fn with_leader_s1() -> TestCluster {
 }
 
 #[test]
-fn a_follower_shows_its_timer_and_its_vote() {
+fn a_follower_shows_its_timer_and_keeps_its_vote_for_a_highlight() {
     let rendered = card(&with_leader_s1(), 3);
     rendered.assert_snapshot("card-follower");
-    assert_eq!(rendered.plain_text(".card-vote"), en!("card-voted", server = s(1)));
+    assert_eq!(rendered.plain_text(".card-vote.past"), en!("card-voted", server = s(1)));
     assert!(rendered.has(".timer-left"));
     assert_eq!(card(&TestCluster::new(3), 1).plain_text(".card-vote"), en!("card-voted-nobody"));
 }
 
 #[test]
-fn a_leader_shows_its_vote_and_no_timer() {
+fn a_leader_shows_its_copies_and_no_timer() {
     let rendered = card(&with_leader_s1(), 1);
     rendered.assert_snapshot("card-leader");
-    assert_eq!(rendered.plain_text(".card-vote"), en!("card-voted", server = s(1)));
-    assert!(!rendered.has(".timer-left"));
+    assert_eq!(rendered.all_texts("[data-copies=committed] i"), ["✓", "✓", ""]);
+    assert_eq!(rendered.plain_text(".card-remark"), en!("card-copies-committed"));
+    assert!(!rendered.has(".timer-left, .card-vote"));
 }
 
 #[test]

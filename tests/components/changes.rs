@@ -32,26 +32,15 @@ fn step(state: AppState, steps: usize) -> AppState {
 }
 
 #[test]
-fn joint_consensus_shows_both_quorums_and_tags_what_each_server_uses() {
+fn joint_consensus_shows_two_tallies_and_the_members_of_each_set() {
     let rendered = page(&joint());
-    let old = en!("ring-old", enough = "no", have = 1_u64, all = 3_u64, needed = 2_u64);
-    let new = en!("ring-new", enough = "no", have = 1_u64, all = 4_u64, needed = 3_u64);
-    assert_eq!(name(rendered.one(".quorums")), en!("ring-label"));
-    assert_eq!(
-        ["old", "new"].map(|it| rendered.plain_text(&format!("[data-quorum={it}]"))),
-        [old, new]
-    );
-    let mut tags = rendered.all_texts(".card-tags");
-    tags.sort();
-    assert_eq!(tags, ["C-old", "C-old", "C-old,new"], "only the leader has the entry");
-}
-
-#[test]
-fn without_a_change_no_quorum_is_shown() {
-    let (state, _) = with_leader(5);
-    assert!(!page(&state).has("[data-quorum]"));
-    let state = step(joint(), 40);
-    assert!(!page(&state).has("[data-quorum]"), "the change is complete");
+    let old = en!("card-copies", count = 1_u64, all = 3_u64, needed = 2_u64);
+    let new = en!("card-copies", count = 1_u64, all = 4_u64, needed = 3_u64);
+    let tallies: Vec<_> = rendered.all("[data-role=leader] .pips").into_iter().map(name).collect();
+    assert_eq!(tallies, [format!("C-old. {old}"), format!("C-new. {new}")]);
+    let tagged = |set| rendered.all(&format!("[data-tag={set}]")).len();
+    assert_eq!(["C-old", "C-new"].map(tagged), [3, 4]);
+    assert!(!page(&step(joint(), 40)).has(".card-tags, .joint"), "the change is complete");
 }
 
 #[test]
@@ -64,10 +53,7 @@ fn a_non_member_is_labelled() {
     let card = rendered.one("[data-member=none]");
     assert_eq!(card.attr("data-server"), Some(other.to_string().as_str()));
     assert!(name(card).contains(en!("state-outsider")), "{}", name(card));
-    assert_eq!(
-        rendered.plain_text("[data-quorum]"),
-        en!("ring-members", all = 2_u64, needed = 2_u64)
-    );
+    assert_eq!(rendered.all("[data-role=leader] .pips i").len(), 2);
 }
 
 #[test]

@@ -1,48 +1,11 @@
-//! Counts a candidate's votes, and detects a split vote (§5.2).
+//! Detects a split vote, and whether an election is decided (§5.2).
 
 use cluster::{Cluster, Node};
-use raft::{BreakableRule, EntryId, Role, Server, ServerId, ServerSet, Term};
+use raft::{BreakableRule, EntryId, Server, ServerId, ServerSet, Term};
 
 use crate::quorum::{Count, reaches_majority, voters_ahead_of};
 use crate::reach::{attainable_votes, may_win, reached, received_votes, servers_where};
 use crate::timing::ShortTimeout;
-
-/// The votes that a candidate or leader has received.
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub struct Votes {
-    /// The number of votes granted, including the server's vote for itself.
-    pub granted: usize,
-    /// The number of voters that denied their vote.
-    pub denied: usize,
-    /// The number of voters.
-    pub voters: usize,
-    /// The number of votes needed to win, or `None` if joint consensus requires two majorities.
-    pub needed: Option<usize>,
-}
-
-impl Votes {
-    /// Returns the votes that a server has received, or `None` if it is a follower.
-    #[must_use]
-    pub fn of(cluster: &Cluster, server: &Server) -> Option<Self> {
-        let configuration = server.configuration();
-        let voters = configuration.voters();
-        let (granted, denied) = match server.role() {
-            Role::Follower { .. } => return None,
-            Role::PreCandidate(it) | Role::Candidate(it) => {
-                (it.votes.intersection(voters), it.rejections)
-            }
-            // Count every vote that the leader won, even from servers that have since been removed.
-            Role::Leader(leader) => (leader.votes, ServerSet::default()),
-        };
-        Some(Self {
-            granted: granted.len(),
-            denied: denied.intersection(voters).difference(granted).len(),
-            voters: voters.len(),
-            needed: (!configuration.is_joint())
-                .then(|| Count::new(cluster, configuration, granted).needed),
-        })
-    }
-}
 
 /// A tie among candidates that reach a majority, and so could have elected a leader.
 #[derive(Clone, PartialEq, Eq, Debug)]

@@ -37,7 +37,7 @@ mod turning_point;
 
 pub use assumptions::BrokenAssumptions;
 pub use durability::{Commitment, Durability, Prospect, Survivor};
-pub use election::{SplitVote, Votes, held_voters, is_longer_but_older};
+pub use election::{SplitVote, held_voters, is_longer_but_older};
 pub use explained::Explained;
 pub use heartbeats::{
     expects_timeout, features_heartbeat, is_idle, is_last_heartbeat, starts_idle_round,
@@ -46,12 +46,15 @@ pub use milestone::Milestone;
 pub use outcome::{Outcome, OutcomeKind, is_uneventful, message_of};
 pub use outlook::{Isolation, Obstacle, Outlook};
 pub use protection::committed_term;
-pub use quorum::{Count, Side, VoterSet, reaches_majority};
+pub use quorum::{Count, Side, VoterSet, reaches_majority, support};
+pub use reach::received_votes;
 pub use remedy::Remedy;
 pub use report::Report;
 pub use routine::{ahead_of, arrival_order, is_routine, is_routine_step};
 pub use stall::{Stall, expects_entry};
 pub use summary::Summary;
-pub use timers::{counting_down, election_timer, next_to_time_out};
+pub use timers::{
+    counting_down, election_timer, missed_leader, next_to_time_out, stickiness_ends_in_flight,
+};
 pub use timing::{ShortTimeout, SlowHeartbeat, narrow_timeout};
 pub use turning_point::TurningPoint;

@@ -4,7 +4,8 @@ use std::rc::Rc;
 
 use cluster::{Cluster, Envelope, Fate, Node};
 use raft::{
-    BreakableRule, Configuration, Index, Message, Payload, Server, ServerSet, Term, is_up_to_date,
+    BreakableRule, Configuration, Index, Message, Payload, Server, ServerSet, Tally, Term,
+    is_up_to_date,
 };
 
 use crate::reach::{attainable_votes, entries_in_flight, may_win, reached, servers_where};
@@ -49,17 +50,26 @@ pub struct Count {
 impl Count {
     /// Counts `servers` toward a majority of `configuration`.
     pub(crate) fn new(cluster: &Cluster, configuration: Configuration, servers: ServerSet) -> Self {
+        let mut counts = Self::per_set(cluster, configuration, servers);
+        let first = counts.next().unwrap_or_else(|| unreachable!("a configuration has voters"));
+        counts.find(|new| new.surplus() < first.surplus()).unwrap_or(first)
+    }
+
+    /// Counts `servers` toward a majority of each set of voters in `configuration`.
+    pub fn per_set(
+        cluster: &Cluster,
+        configuration: Configuration,
+        servers: ServerSet,
+    ) -> impl Iterator<Item = Self> + use<> {
         let tallies = configuration.tallies(servers, cluster.settings().raft.broken);
-        let count = |set, nth: usize, voters: ServerSet| {
-            let (have, needed) = (tallies[nth].have, tallies[nth].needed);
-            Self { set, have, needed, all: voters.len() }
-        };
-        let Some(new) = configuration.new_members() else {
-            return count(VoterSet::Only, 0, configuration.old());
-        };
-        let (old, new) =
-            (count(VoterSet::Old, 0, configuration.old()), count(VoterSet::New, 1, new));
-        if new.surplus() < old.surplus() { new } else { old }
+        let first = if configuration.is_joint() { VoterSet::Old } else { VoterSet::Only };
+        let sets = configuration.parts().zip([first, VoterSet::New]);
+        sets.zip(tallies).map(|((voters, set), Tally { have, needed })| Self {
+            set,
+            have,
+            needed,
+            all: voters.len(),
+        })
     }
 
     /// Returns whether the counted servers are a majority of every set of voters.
@@ -111,7 +121,8 @@ pub fn reaches_majority(cluster: &Cluster, server: &Server) -> bool {
 ///
 /// Messages that are already in flight can still change the server's log and configuration, or
 /// elect it. If that would give it a majority, we count that majority.
-pub(crate) fn support(cluster: &Cluster, server: &Server) -> Count {
+#[must_use]
+pub fn support(cluster: &Cluster, server: &Server) -> Count {
     support_without(cluster, server, ServerSet::default())
 }
 

@@ -95,7 +95,8 @@ pub(crate) fn may_win(cluster: &Cluster, candidate: &Server) -> bool {
 }
 
 /// Returns the voters whose votes a candidate has received.
-pub(crate) fn received_votes(candidate: &Server) -> ServerSet {
+#[must_use]
+pub fn received_votes(candidate: &Server) -> ServerSet {
     candidate.role().as_candidate().map_or_default(|it| it.votes)
 }
 

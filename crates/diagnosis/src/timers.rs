@@ -1,7 +1,7 @@
-//! Determines which election timers are running out, and which of them expires first (§5.2).
+//! Determines which election timers are running out, which of them expires first, and why (§5.2).
 
 use cluster::{Cluster, Command, Envelope, Fate, Next};
-use raft::{Countdown, Message, Server, ServerId, ServerSet, Timer};
+use raft::{Countdown, Message, Micros, Server, ServerId, ServerSet, Term, Timer};
 
 use crate::outlook::Outlook;
 use crate::reach::servers_where;
@@ -71,4 +71,29 @@ pub fn next_to_time_out(cluster: &Cluster) -> ServerSet {
         shortest = shortest.iter().filter(|id| timer(&copy, *id) == timer(cluster, *id)).collect();
     }
     ServerSet::default()
+}
+
+/// Returns the running leader whose heartbeats all of `servers` have missed before they campaign for
+/// `term`, although no partition or cut link is in the way.
+#[must_use]
+pub fn missed_leader(cluster: &Cluster, servers: ServerSet, term: Term) -> Option<ServerId> {
+    let leader = cluster.leaders().next().filter(|leader| leader.current_term() + 1 >= term)?.id();
+    let has_missed =
+        |id| cluster.has_missed_heartbeat(id, leader) && !cluster.network().is_cut(leader, id);
+    servers.iter().all(has_missed).then_some(leader)
+}
+
+/// Returns the time at which the receiver of a vote request stops honoring its leader (§6), if that
+/// is while the request is in flight. Delivered before then, the request fails only for being early.
+#[must_use]
+pub fn stickiness_ends_in_flight(cluster: &Cluster, envelope: &Envelope) -> Option<Micros> {
+    let voter = cluster.node(envelope.to)?.up()?;
+    let is_subject = match envelope.message {
+        Message::RequestVote(request) => voter.config().leader_stickiness && !request.forced,
+        Message::PreVote(_) => true,
+        _ => false,
+    };
+    let ends_at = voter.volatile().leader_contact_at? + voter.config().election_timeout_min_us;
+    let is_in_flight = cluster.now() < ends_at && ends_at <= envelope.arrives_at;
+    (is_subject && is_in_flight && !voter.is_leader()).then_some(ends_at)
 }

@@ -10,6 +10,7 @@ use raft::{
 use crate::durability::Survivor;
 use crate::election::{SplitVote, is_ignored};
 use crate::milestone::Milestone;
+use crate::outcome::message_of;
 use crate::protection::committed_term;
 use crate::quorum::{Count, reaches_majority};
 use crate::reach::{commit_index, may_win, reached};
@@ -121,7 +122,9 @@ impl TurningPoint {
                 let survivor = Survivor::of_failover(after, server).filter(is_in_doubt);
                 // The cluster's clock may have run on, but the events have the step's time.
                 let elected_at = step.events.first()?.at;
-                let vacancy = step.before.leaderless_since().map(|since| elected_at - since);
+                let is_on_time = message_of(step).is_none_or(|vote| vote.arrives_at <= elected_at);
+                let since = step.before.leaderless_since().filter(|_| is_on_time);
+                let vacancy = since.map(|since| elected_at - since);
                 Self::Elected(id, term, survivor, vacancy)
             }
             Effect::MembersChanged { from, to }

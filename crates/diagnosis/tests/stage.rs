@@ -7,6 +7,7 @@
 mod stage {
     mod assumptions;
     mod backstage;
+    mod by_hand;
     mod causes;
     mod claims;
     mod commits;
@@ -17,6 +18,7 @@ mod stage {
     mod findings;
     mod heartbeats;
     mod legibility;
+    mod losses;
     mod motion;
     mod navigation;
     mod pace;

@@ -25,7 +25,9 @@ impl Point {
         ((other.x - self.x) / distance, (other.y - self.y) / distance)
     }
 
-    pub(super) fn offset(self, x: f64, y: f64) -> Self {
+    /// Returns the point that is `x` further right and `y` further down.
+    #[must_use]
+    pub fn offset(self, x: f64, y: f64) -> Self {
         Self { x: self.x + x, y: self.y + y }
     }
 

@@ -16,10 +16,10 @@ mod stage;
 pub mod timeline;
 
 pub use cell::{CellText, USUAL_LENGTH, short_value, shortened, text_length, value_width};
-pub use diagnosis::Votes;
 pub use geometry::{Point, Rect, Size, Space};
 pub use logs::{CellStatus, Column, LogEntry, LogRow, LogWindow, Logs};
 pub use roles::{ROLES_WIDTH, RoleArrow, Roles, Transition, last_transition, role_members};
+pub use stage::card_log::{CardColumns, CardLog};
 pub use stage::client::{ClientActivity, ClientRpc, latest_client_activity};
 pub use stage::contest::{Contest, outdated_leaders};
 pub use stage::face::{
@@ -32,6 +32,7 @@ pub use stage::request::{ClientTraffic, RequestEffects};
 pub use stage::ring::{Group, Layout, sides};
 pub use stage::server::{Membership, ServerView, Unwritten};
 pub use stage::tags::state_tags;
+pub use stage::tally::{CardDetail, Copies, CopiesState, Tally, vote_text};
 pub use stage::timers::{TimerDetail, TimerLabel, TimerView, time_left_text};
 pub use stage::traffic::{Emphasis, Scene, Traffic};
 pub use stage::weight::{Weight, weights};

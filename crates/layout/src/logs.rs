@@ -177,16 +177,13 @@ impl Logs {
         let row = |node: &Node| {
             let server = ServerView::new(cluster, node);
             let earlier = before.node(node.id()).unwrap_or(node);
-            let earlier_log = &earlier.persistent().log;
-            let cell =
-                |column: &Column| (column.index, cell(&all_logs, &server, earlier_log, *column));
             let commit_of = |node: &Node| node.server().map(|it| it.volatile().commit_index);
             Rc::new(LogRow {
                 applied: node.server().map(|server| server.volatile().last_applied),
                 machine: Self::machine(node),
                 progress: Self::progress(cluster, node),
                 has_committed: commit_of(node).unwrap_or(0) > commit_of(earlier).unwrap_or(0),
-                cells: columns.iter().map(cell).collect(),
+                cells: cells(cluster, &server, &earlier.persistent().log, window),
                 server,
             })
         };
@@ -260,10 +257,19 @@ impl Logs {
     }
 }
 
-/// Returns the cell for one index of a server's log. Recent changes are found by comparing the log
-/// with its `earlier` version.
-fn cell(all_logs: &AllLogs<'_>, server: &ServerView, earlier: &Log, column: Column) -> CellStatus {
-    let Column { index, conflict } = column;
+/// Returns the cells of a server's log. Recent changes are found by comparing the log with its
+/// `earlier` version.
+pub(crate) fn cells(
+    cluster: &Cluster,
+    server: &ServerView,
+    earlier: &Log,
+    window: LogWindow,
+) -> Vec<(Index, CellStatus)> {
+    let all_logs = AllLogs { cluster };
+    window.indexes().map(|index| (index, cell(&all_logs, server, earlier, index))).collect()
+}
+
+fn cell(all_logs: &AllLogs<'_>, server: &ServerView, earlier: &Log, index: Index) -> CellStatus {
     let start = server.log.start();
     if index <= start.index {
         return CellStatus::Snapshot((index == start.index).then_some(start.term));
@@ -281,7 +287,7 @@ fn cell(all_logs: &AllLogs<'_>, server: &ServerView, earlier: &Log, column: Colu
         is_committed,
         is_skipped: is_committed && all_logs.has_skipped(server.id, index, entry.payload),
         is_new,
-        is_doomed: conflict && all_logs.is_doomed(index, entry.term),
+        is_doomed: all_logs.is_conflict(index) && all_logs.is_doomed(index, entry.term),
         replaced: old.filter(|_| is_new),
     })
 }

@@ -15,6 +15,7 @@ mod shapes {
     mod trace;
 
     mod stage {
+        mod cards;
         mod changes;
         mod crowd;
         mod fixtures;

@@ -1,7 +1,6 @@
 //! Shows a role-play participant the state of their server and the messages in its outbox.
 
 use cluster::{Cluster, Node};
-use diagnosis::Votes;
 use raft::{Role, Server, ServerId, ServerSet};
 use role_play::{Game, Group, Input};
 use text::{Key, key};
@@ -83,9 +82,10 @@ fn role_details(
     match server.role() {
         Role::Candidate(candidate) => {
             let name = shared.texts.get(key!("game-votes"));
-            match Votes::of(cluster, server).and_then(|votes| votes.needed) {
-                Some(needed) => vec![(name, count_text(shared, candidate.votes, needed))],
-                None => both_majorities(shared, cluster, server, &name, candidate.votes),
+            match server.configuration().tallies(candidate.votes, cluster.settings().raft.broken)[..]
+            {
+                [only] => vec![(name, count_text(shared, candidate.votes, only.needed))],
+                _ => both_majorities(shared, cluster, server, &name, candidate.votes),
             }
         }
         Role::Leader(leader) => {

@@ -6,7 +6,7 @@ use std::rc::Rc;
 use layout::Layout;
 use raft::{MAX_SERVERS, ServerId};
 use text::Texts;
-use trace_check::{ObservedState, ObservedStep, short_names};
+use trace_check::{ObservedLog, ObservedState, ObservedStep, short_names};
 use yew::prelude::*;
 
 use super::server_card::ServerCard;
@@ -38,6 +38,9 @@ pub(crate) fn TraceStage(props: &TraceStageProps) -> Html {
     });
     let layout = layout.as_ref().as_ref();
     let (labels, unknown) = (short_names(names), ObservedState::default());
+    let logs = names.iter().filter_map(|name| step.state(name)?.log.as_deref());
+    let longest =
+        logs.map(ObservedLog::last_index).max().filter(|_| layout.is_none_or(|ring| !ring.is_low));
     let card = |(nth, name): (usize, &String)| {
         let card = ServerCard {
             name,
@@ -45,7 +48,10 @@ pub(crate) fn TraceStage(props: &TraceStageProps) -> Html {
             state: step.state(name).unwrap_or(&unknown),
             is_crashed: step.is_crashed(name),
         };
-        card.render(texts, layout.map(|it| position(&it.cards[nth])), *name == step.server)
+        let is_acting = *name == step.server;
+        let written = is_acting.then(|| step.change().written).flatten();
+        let log = longest.map_or_default(|end| card.log(end, written.as_ref()));
+        card.render(texts, layout.map(|it| position(&it.cards[nth])), is_acting, log)
     };
     let id = |name: &str| ServerId::new(names.iter().position(|it| it == name)? + 1);
     let lane = step.message().zip(layout).and_then(|(message, layout)| {
@@ -56,8 +62,9 @@ pub(crate) fn TraceStage(props: &TraceStageProps) -> Html {
         arrow(layout, lane, classes!("marked", term, outcome_class(message.title().1)))
     });
     let class = layout.map_or(Some("crowd"), |it| it.is_compact.then_some("compact"));
+    let low = layout.is_some_and(|ring| ring.is_low).then_some("low");
     html! {
-        <div class={classes!("stage", "trace-stage", class)} ref={node}
+        <div class={classes!("stage", "trace-stage", class, low)} ref={node}
             style={layout.map(|it| format!("font-size: {:.2}px", it.em))}
             tabindex="0" role="group" aria-label={step.sentence(texts)}>
             if let Some(layout) = layout { <svg class="stage-layer" aria-hidden="true">{ links(layout) }{ arrow }</svg> }

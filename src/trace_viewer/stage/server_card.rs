@@ -1,6 +1,8 @@
 //! The trace viewer's card for one server. Values that the trace does not report are shown as
 //! question marks.
 
+use std::ops::RangeInclusive;
+
 use cluster::NodeState;
 use raft::RoleKind;
 use text::{Texts, key};
@@ -9,10 +11,11 @@ use yew::prelude::*;
 
 use super::log_table::log_entry;
 use crate::stage::card::CardContent;
+use crate::stage::card_log::{place, tray};
 use crate::ui::names::term_class;
 
-/// The number of log entries shown under a card in a side-by-side comparison.
-const COMPARED_ENTRIES: u64 = 6;
+/// The number of log entries on a card.
+const SHOWN_ENTRIES: u64 = 5;
 
 /// The contents of a server's card.
 pub(crate) struct ServerCard<'a> {
@@ -25,7 +28,13 @@ pub(crate) struct ServerCard<'a> {
 
 impl ServerCard<'_> {
     /// Renders the card. `style` positions it.
-    pub(crate) fn render(&self, texts: &Texts, style: Option<String>, is_focused: bool) -> Html {
+    pub(crate) fn render(
+        &self,
+        texts: &Texts,
+        style: Option<String>,
+        is_focused: bool,
+        log: Html,
+    ) -> Html {
         let Self { name, label, state, is_crashed } = *self;
         let alive = if is_crashed { NodeState::Crashed } else { NodeState::Up };
         let content = CardContent {
@@ -34,7 +43,8 @@ impl ServerCard<'_> {
             term: state.term,
             is_term_unwritten: false,
             timer: None,
-            footer: html! { <span class="card-vote">{ describe_vote(state, texts) }</span> },
+            detail: html! { <span class="card-vote">{ describe_vote(state, texts) }</span> },
+            log,
         };
         html! {
             <div role="group" key={name.to_owned()} {style} title={name.to_owned()}
@@ -47,22 +57,26 @@ impl ServerCard<'_> {
         }
     }
 
-    /// Renders the card together with the server's last few log entries and its `commitIndex`, and
-    /// highlights the values that have changed.
+    /// Renders the server's log up to the index `end`, if the trace reports it, and marks the `written` entries.
+    pub(crate) fn log(&self, end: u64, written: Option<&RangeInclusive<u64>>) -> Html {
+        let first = end.saturating_sub(SHOWN_ENTRIES) + 1;
+        let cell = |index| place(index, first, None, "", log_entry(self.state, index, written));
+        let cells = (first..=end.max(SHOWN_ENTRIES)).map(cell);
+        html! { if self.state.log.is_some() { { tray(SHOWN_ENTRIES, first > 1, cells.collect()) } } }
+    }
+
+    /// Renders the card together with the server's `commitIndex`, and highlights the values that have
+    /// changed.
     pub(crate) fn render_compared(&self, texts: &Texts, change: &StateChange) -> Html {
         let marks = [
             change.role.then_some("role-changed"),
             change.term.then_some("term-changed"),
             change.vote.then_some("vote-changed"),
         ];
-        let last = self.state.log.as_deref().map_or(1, ObservedLog::last_index);
-        let first = last.saturating_sub(COMPARED_ENTRIES) + 1;
-        let entries =
-            (first..=last).map(|index| log_entry(self.state, index, change.written.as_ref()));
+        let last = self.state.log.as_deref().map_or(0, ObservedLog::last_index);
         html! {
             <div class={classes!("trace-server", marks.into_iter().flatten().collect::<Classes>())}>
-                { self.render(texts, None, false) }
-                <p class="trace-entries">{ (first > 1).then_some("…") }{ for entries }</p>
+                { self.render(texts, None, false, self.log(last, change.written.as_ref())) }
                 <p class={classes!(change.commit.then_some("changed"))}>
                     { format!("{} {}", texts.get(key!("logs-commit")), number(self.state.commit)) }
                 </p>

@@ -73,14 +73,18 @@ figure-disabled = { $condition } (rule disabled)
 
 ## [startup]
 
-event-campaigns = { $server } times out and starts an election for term { $term }: it heard from no leader.
+event-timeout-cause = { $cause ->
+        [loss] leader { $leader }’s heartbeats to it were lost
+       *[timer] it heard from no leader
+    }
+event-campaigns = { $server } times out and starts an election for term { $term }: { event-timeout-cause }.
 event-campaigns-untimed = { $server } times out and starts an election for term { $term }: it votes for itself and requests votes.
 event-campaigns-again = { $server } times out and retries in term { $term }: it heard of no winner.
 event-campaigns-alone = { $server } is elected leader of term { $term }: its own vote is a majority.
 event-retry-votes = { $server } resends RequestVote: it has no reply from { $silent }.
 event-retry-pre-votes = { $server } resends PreVote: it has no reply from { $silent }.
 event-retry-nobody = { $server } resends nothing: no retry is due.
-event-starts-pre-vote = { $server } times out and starts a pre-vote for term { $term }: it heard from no leader.
+event-starts-pre-vote = { $server } times out and starts a pre-vote for term { $term }: { event-timeout-cause }.
 event-starts-pre-vote-untimed = { $server } times out and starts a pre-vote for term { $term }: it keeps its current term until it knows that it can win.
 event-repeats-pre-vote = { $server } repeats its pre-vote for term { $term }: it did not get a majority in time.
 event-pre-votes =
@@ -107,6 +111,11 @@ event-sticks-to-leader =
         [request-vote] Leader stickiness is an exception to adopting a higher term.
        *[other] This exception extends leader stickiness.
     }
+event-request-early =
+    { $server } { $subjects ->
+        [several] do
+       *[single] does
+    } not support { $from } yet: its request was delivered by hand, sooner than the network could, so leader { $leader } still seems recent.
 event-whose-pre-vote = { $subjects ->
         [several] the pre-votes of { $voter }
        *[single] { $voter }’s pre-vote

@@ -65,7 +65,7 @@ split-cut-partitioned = A network partition separates { $from } and { $to }.
 ## New cluster
 
 new-title = New cluster
-new-servers = Servers (3 to 9)
+new-servers = Servers (1 to 9)
 new-seed = Random seed
 new-timeout-min = Min election timeout (ms)
 new-timeout-max = Max election timeout (ms)

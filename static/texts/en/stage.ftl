@@ -131,12 +131,13 @@ card-label = { $server }, { $state }, term { $term }
 card-term = term
 card-voted = voted for { $server }
 card-voted-nobody = no vote yet
-card-votes =
-    { $count ->
-        [one] { $count } vote
-       *[other] { $count } votes
-    }
 card-tally = Votes: { $count } of { $all }, needs { $needed }
+card-copies = Copies: { $count } of { $all }, needs { $needed }
+card-copies-missing = needs { $count } more ✓
+card-copies-committed = committed
+card-copies-earlier-term = needs a term { $term } entry
+card-overwrote = overwrote
+card-uses = uses { $set }
 card-you = you
 timer-label = Time until the election timeout
 timer-ms = { $ms } ms
@@ -149,7 +150,7 @@ message-waiting = held
 overflow-messages = +{ $count } not shown
 message-is-duplicate = duplicate
 
-## The sides of a partition, and the quorums of a membership change
+## The sides of a partition
 
 group-majority = Majority: { group-count }
 group-enough = Enough: { group-count }
@@ -160,21 +161,6 @@ group-count =
         [old] { $count } of { $all } in C-old
         [new] { $count } of { $all } in C-new
        *[only] { $count } of { $all }
-    }
-ring-label = Quorums
-ring-members = { $all } { $all ->
-        [one] voter
-       *[other] voters
-    }, { $needed } needed
-ring-old =
-    { $enough ->
-        [yes] ✓ C-old: { $have } of { $all }
-       *[no] C-old: { $have } of { $all }, needs { $needed }
-    }
-ring-new =
-    { $enough ->
-        [yes] ✓ C-new: { $have } of { $all }
-       *[no] C-new: { $have } of { $all }, needs { $needed }
     }
 
 ## The clients
@@ -239,6 +225,9 @@ legend-timer-next = This timer expires next. A timer shows its time left when no
 legend-leader = The leader is filled. The color shows the term, and repeats after eight terms.
 legend-candidate = A candidate is dashed.
 legend-votes = Its votes: granted, open and denied. The bar marks a majority.
+legend-copies = The copies of an entry that the leader knows of, including its own. It commits the entry when they reach the bar.
+legend-copies-earlier-term = An entry from an earlier term. However many copies it has, it is committed only together with an entry from the leader’s term.
+legend-card-log = The end of a server’s log. All servers show the same indexes, and an empty place shows its index.
 legend-crashed = A crashed server. It keeps its term, vote and log.
 legend-focused = The narration is about this server.
 legend-unwritten = Not on disk yet, so a crash would lose it.
@@ -258,7 +247,7 @@ legend-conflict = The logs have different terms at this index.
 legend-no-op = A new leader’s no-op entry.
 legend-configuration = A configuration entry. C± is the joint configuration C-old,new.
 legend-snapshot = Compacted into a snapshot.
-legend-band = The green band: the cluster has committed these indexes, whether or not a server knows that yet.
+legend-band = The green band, or a green outline on a card: the cluster has committed these entries, whether or not a server knows that yet.
 legend-appended = Just appended.
 legend-advanced = This server’s commitIndex has just advanced.
 legend-election = An election is in progress.

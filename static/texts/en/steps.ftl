@@ -30,6 +30,13 @@ narration-voters =
         [new] voters in C-new
        *[only] voters
     }
+narration-of-set =
+    { $set ->
+        [old] { " " }of C-old
+        [new] { " " }of C-new
+        [both] { " " }of both C-old and C-new
+       *[only] { "" }
+    }
 narration-split-vote =
     Split vote { $tally }: { $reply ->
         [vote] despite { $voter }’s vote for { $server }, nobody
@@ -50,8 +57,8 @@ narration-too-few-up = No leader can be elected: { $have } of { $members } { nar
         [1] is
        *[other] are
     } running, and a majority is still { $needed }.
-narration-no-side = No leader can be elected: no side of the partition has a running majority.
-narration-cut-links = No leader can be elected: cut links keep every server from exchanging messages with a majority.
+narration-no-side = No leader can be elected: no side of the partition has a running majority{ narration-of-set }.
+narration-cut-links = No leader can be elected: cut links keep every server from exchanging messages with a majority{ narration-of-set }.
 narration-no-candidate = No leader can be elected: each server lacks a majority in its configuration, has an outdated log or is not a voter.
 narration-election =
     An election is in progress: { $servers } { $count ->
@@ -71,10 +78,10 @@ narration-replicating = { $server } is replicating index { $index }: it commits 
         [only] a majority stores
        *[other] majorities of both C-old and C-new store
     } it.
-narration-cut-off = Leader { $server } cannot reach a majority: it still accepts commands, but cannot commit them.
-narration-cut-off-read = Leader { $server } cannot answer the read: no majority confirms that it is still the leader, so its data may be stale.
-narration-unanswered = Leader { $server } cannot commit: too few replies reach it. Its heartbeats still get through, so those followers start no election.
-narration-all-cut-off = Leader { $server } cannot reach a majority: it cannot commit new commands, and no other server can be elected.
+narration-cut-off = Leader { $server } cannot reach a majority{ narration-of-set }: it still accepts commands, but cannot commit them.
+narration-cut-off-read = Leader { $server } cannot answer the read: no majority{ narration-of-set } confirms that it is still the leader, so its data may be stale.
+narration-unanswered = Leader { $server } cannot commit: too few replies{ narration-of-set } reach it. Its heartbeats still get through, so those followers start no election.
+narration-all-cut-off = Leader { $server } cannot reach a majority{ narration-of-set }: it cannot commit new commands, and no other server can be elected.
 narration-outdated = { $server } still acts as the leader: it has not heard that term { $term } has begun.
 narration-two-leaders = { $server } is the leader of term { $term }. Unaware of that, { $other } still acts as leader of term { $old }.
 narration-still-leads = { $other } still acts as leader of term { $old }.
@@ -113,6 +120,7 @@ narration-remedy-wipe = Erase its disk.
 narration-remedy-loss = Lower the message loss.
 narration-timeouts = { $cause ->
         [timer] { $servers } time out and start elections for term { $term }: they heard from no leader.
+        [loss] { $servers } time out and start elections for term { $term }: leader { $leader }’s heartbeats to them were lost.
        *[message] { $servers } start elections for term { $term }: each votes for itself and requests votes.
     }
 narration-pre-votes = { $servers } start pre-votes for term { $term }: a pre-vote changes no server’s term.
@@ -155,6 +163,7 @@ narration-overwrites =
 step-inspector = Inspector
 step-tab = This step
 step-tab-clients = Clients
+step-details = Details
 step-empty = Press Step to see the checks that a server makes. Click a log entry to learn whether it can be lost.
 step-in-flight = in flight
 step-not-delivered = Deliver this message to see how { $server } handles it.
@@ -298,6 +307,9 @@ step-result-client = Replies to the client
 step-result-likewise = { $first } · Likewise for { $servers }
 step-result-skips = Skips the duplicate at index { $index }
 step-result-no-op = Appends a no-op
+step-timer-reset = Election timer reset
+step-timer-kept = Election timer not reset
+step-timer-started = Election timer started
 step-result-redirects = Redirects the client to { $leader }
 step-result-retry = The client must retry
 step-result-ignored = The message is ignored

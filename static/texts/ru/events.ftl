@@ -60,14 +60,18 @@ figure-disabled = { $condition } (правило отключено)
 
 ## Elections
 
-event-campaigns = { $server } начинает выборы в терме { $term }: таймаут истёк, а лидера не слышно.
+event-timeout-cause = { $cause ->
+        [loss] таймаут истёк, потому что heartbeat лидера { $leader } потерялись
+       *[timer] таймаут истёк, а лидера не слышно
+    }
+event-campaigns = { $server } начинает выборы в терме { $term }: { event-timeout-cause }.
 event-campaigns-untimed = { $server } начинает выборы в терме { $term } по таймауту: голосует за себя и запрашивает голоса.
 event-campaigns-again = { $server } повторяет выборы в терме { $term }: таймаут истёк, а победитель неизвестен.
 event-campaigns-alone = { $server } избран лидером терма { $term }: его собственный голос — уже большинство.
 event-retry-votes = { $server } повторяет RequestVote: нет ответа от { $silent }.
 event-retry-pre-votes = { $server } повторяет PreVote: нет ответа от { $silent }.
 event-retry-nobody = { $server } ничего не отправляет повторно.
-event-starts-pre-vote = { $server } начинает pre-vote для терма { $term }: таймаут истёк, а лидера не слышно.
+event-starts-pre-vote = { $server } начинает pre-vote для терма { $term }: { event-timeout-cause }.
 event-starts-pre-vote-untimed = { $server } начинает pre-vote для терма { $term } по таймауту: он не повысит терм, пока не узнает, что может победить.
 event-repeats-pre-vote = { $server } повторяет pre-vote для терма { $term }: за время таймаута он не набрал большинства.
 event-pre-votes =
@@ -94,6 +98,11 @@ event-sticks-to-leader =
         [request-vote] Верность лидеру — исключение из правила большего терма.
        *[other] Это исключение из правила о термах.
     }
+event-request-early =
+    { $server } пока не { $subjects ->
+        [several] поддерживают
+       *[single] поддерживает
+    } { $from }: запрос доставлен вручную, быстрее сети, поэтому лидер { $leader } ещё кажется живым.
 event-whose-pre-vote = pre-vote от { $voter }
 event-counts-pre-vote = { $server } получает { event-whose-pre-vote }: голосов теперь { $votes }, а нужно { $majority }.
 event-counts-pre-vote-joint = { $server } получает { event-whose-pre-vote }: голосов теперь { $votes } в C-old (нужно { $majority }) и { $newvotes } в C-new (нужно { $newmajority }).

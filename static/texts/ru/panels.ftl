@@ -57,7 +57,7 @@ split-cut-partitioned = { $from } и { $to } находятся в разных 
 ## New cluster
 
 new-title = Новый кластер
-new-servers = Серверов (от 3 до 9)
+new-servers = Серверов (от 1 до 9)
 new-seed = Seed генератора
 new-timeout-min = Мин. таймаут выборов, мс
 new-timeout-max = Макс. таймаут выборов, мс

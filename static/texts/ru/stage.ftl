@@ -129,13 +129,13 @@ card-label = { $server }, { $state }, терм { $term }
 card-term = терм
 card-voted = голос за { $server }
 card-voted-nobody = не голосовал
-card-votes =
-    { $count ->
-        [one] { $count } голос
-        [few] { $count } голоса
-       *[many] { $count } голосов
-    }
 card-tally = Голосов: { $count } из { $all }, нужно { $needed }
+card-copies = Копий: { $count } из { $all }, нужно { $needed }
+card-copies-missing = нужно ещё { $count } ✓
+card-copies-committed = зафиксирована
+card-copies-earlier-term = нужна новая запись
+card-overwrote = перезаписал
+card-uses = по { $set }
 card-you = вы
 timer-label = Время до таймаута выборов
 timer-ms = { $ms } мс
@@ -148,7 +148,7 @@ message-waiting = ждёт
 overflow-messages = +{ $count } не показано
 message-is-duplicate = дубль
 
-## The sides of a partition, and the quorums of a membership change
+## The sides of a partition
 
 group-majority = Большинство: { group-count }
 group-enough = Достаточно: { group-count }
@@ -159,18 +159,6 @@ group-count =
         [old] { $count } из { $all } в C-old
         [new] { $count } из { $all } в C-new
        *[only] { $count } из { $all }
-    }
-ring-label = Кворумы
-ring-members = голосуют { $all }, нужно { $needed }
-ring-old =
-    { $enough ->
-        [yes] ✓ C-old: { $have } из { $all }
-       *[no] C-old: { $have } из { $all }, нужно { $needed }
-    }
-ring-new =
-    { $enough ->
-        [yes] ✓ C-new: { $have } из { $all }
-       *[no] C-new: { $have } из { $all }, нужно { $needed }
     }
 
 ## The clients
@@ -232,6 +220,9 @@ legend-timer-next = Этот таймер истечёт первым. Если 
 legend-leader = Лидер залит цветом. Цвет обозначает терм и повторяется через восемь термов.
 legend-candidate = Кандидат обведён штрихами.
 legend-votes = Его голоса: полученные, ожидаемые и отказы. Черта отмечает большинство.
+legend-copies = Известные лидеру копии записи, включая его собственную. Когда они доходят до черты, лидер фиксирует запись.
+legend-copies-earlier-term = Запись из прошлого терма. Сколько бы копий у неё ни было, она фиксируется только вместе с записью из терма лидера.
+legend-card-log = Конец журнала сервера. У всех серверов показаны одни и те же индексы, а на пустом месте стоит его индекс.
 legend-crashed = Упавший сервер. Терм, голос и журнал сохраняются.
 legend-focused = О нём говорится в строке под кластером.
 legend-unwritten = Ещё не на диске: при сбое пропадёт.
@@ -251,7 +242,7 @@ legend-conflict = По этому индексу в журналах разны�
 legend-no-op = Пустая запись (no-op) нового лидера.
 legend-configuration = Запись конфигурации. C± — совместная конфигурация C-old,new.
 legend-snapshot = Вошла в снапшот.
-legend-band = Зелёная полоса: эти индексы зафиксированы в кластере, даже если сервер ещё не знает об этом.
+legend-band = Зелёная полоса или зелёная рамка на карточке: эти записи зафиксированы в кластере, даже если сервер ещё не знает об этом.
 legend-appended = Только что добавлена.
 legend-advanced = commitIndex этого сервера только что вырос.
 legend-election = Идут выборы.

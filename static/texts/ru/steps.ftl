@@ -28,6 +28,13 @@ narration-voters =
         [new] голосующих в C-new
        *[only] голосующих
     }
+narration-of-set =
+    { $set ->
+        [old] { " " }в C-old
+        [new] { " " }в C-new
+        [both] { " " }и в C-old, и в C-new
+       *[only] { "" }
+    }
 narration-split-vote =
     Голоса разделились { $tally }: { $reply ->
         [vote] даже с голосом { $voter } за { $server } никто
@@ -45,8 +52,8 @@ narration-split-vote =
 narration-no-leader = Лидера нет. Выборы начнутся с первым таймаутом.
 narration-paused = Лидер { $server } приостановлен: он не шлёт heartbeat, и остальные могут избрать нового лидера.
 narration-too-few-up = Избрать лидера невозможно: из { $members } { narration-voters } в строю { $have }, а нужно по-прежнему { $needed }.
-narration-no-side = Избрать лидера невозможно: ни в одной из частей сети нет работающего большинства.
-narration-cut-links = Избрать лидера невозможно: из-за обрывов ни у одного сервера нет двусторонней связи с большинством.
+narration-no-side = Избрать лидера невозможно: ни в одной из частей сети нет работающего большинства{ narration-of-set }.
+narration-cut-links = Избрать лидера невозможно: из-за обрывов ни у одного сервера нет двусторонней связи с большинством{ narration-of-set }.
 narration-no-candidate = Лидера не выбрать: каждому серверу не хватает большинства в его конфигурации, актуального журнала или права голоса.
 narration-election =
     Идут выборы: { $servers } { $count ->
@@ -66,10 +73,10 @@ narration-replicating = { $server } реплицирует запись { $index
         [only] большинства
        *[other] большинства и в C-old, и в C-new
     }.
-narration-cut-off = Лидеру { $server } недоступно большинство: команды он принимает, но зафиксировать их не может.
-narration-cut-off-read = Лидер { $server } не может ответить на чтение: большинство не подтверждает его лидерство, и его данные могли устареть.
-narration-unanswered = Лидер { $server } не может фиксировать записи: до него доходит мало ответов. Его heartbeat доходят, и эти фолловеры не начинают выборы.
-narration-all-cut-off = Лидеру { $server } недоступно большинство: он не может фиксировать новые команды, а другого лидера не избрать.
+narration-cut-off = Лидеру { $server } недоступно большинство{ narration-of-set }: команды он принимает, но зафиксировать их не может.
+narration-cut-off-read = Лидер { $server } не может ответить на чтение: большинство{ narration-of-set } не подтверждает его лидерство, и его данные могли устареть.
+narration-unanswered = Лидер { $server } не может фиксировать записи: до него доходит мало ответов{ narration-of-set }. Его heartbeat доходят, и эти фолловеры не начинают выборы.
+narration-all-cut-off = Лидеру { $server } недоступно большинство{ narration-of-set }: он не может фиксировать новые команды, а другого лидера не избрать.
 narration-outdated = { $server } всё ещё считает себя лидером: он не знает, что начался терм { $term }.
 narration-two-leaders = { $server } — лидер терма { $term }. Не зная этого, { $other } считает себя лидером терма { $old }.
 narration-still-leads = { $other } всё ещё считает себя лидером терма { $old }.
@@ -105,6 +112,7 @@ narration-remedy-wipe = Сотрите его диск.
 narration-remedy-loss = Уменьшите долю потерь.
 narration-timeouts = { $servers } начинают выборы в терме { $term }: { $cause ->
         [timer] таймаут истёк, а лидера не слышно
+        [loss] таймаут истёк, потому что heartbeat лидера { $leader } потерялись
        *[message] каждый голосует за себя и запрашивает голоса
     }.
 narration-pre-votes = { $servers } начинают pre-vote для терма { $term }: pre-vote не меняет термы серверов.
@@ -144,6 +152,7 @@ narration-overwrites =
 step-inspector = Инспектор
 step-tab = Этот шаг
 step-tab-clients = Клиенты
+step-details = Подробно
 step-empty = Нажмите «Шаг», чтобы увидеть проверки сервера, или запись в журнале, чтобы узнать, может ли она пропасть.
 step-in-flight = в пути
 step-not-delivered = Доставьте сообщение, чтобы увидеть, как его обработает { $server }.
@@ -287,6 +296,9 @@ step-result-client = Отвечает клиенту
 step-result-likewise = { $first } · То же для { $servers }
 step-result-skips = Пропускает дубликат по индексу { $index }
 step-result-no-op = Добавляет пустую запись
+step-timer-reset = Таймер выборов сброшен
+step-timer-kept = Таймер выборов не сброшен
+step-timer-started = Таймер выборов запущен
 step-result-redirects = Перенаправляет клиента к { $leader }
 step-result-retry = Клиенту нужно повторить запрос
 step-result-ignored = Сообщение проигнорировано

@@ -60,14 +60,18 @@ figure-disabled = { $condition }（规则已关闭）
 
 ## Elections
 
-event-campaigns = { $server } 超时，发起任期 { $term } 的选举：它没有收到领导者的消息。
+event-timeout-cause = { $cause ->
+        [loss] 领导者 { $leader } 发给它的心跳丢失了
+       *[timer] 它没有收到领导者的消息
+    }
+event-campaigns = { $server } 超时，发起任期 { $term } 的选举：{ event-timeout-cause }。
 event-campaigns-untimed = { $server } 超时，发起任期 { $term } 的选举：它投票给自己并请求投票。
 event-campaigns-again = { $server } 超时，在任期 { $term } 重新竞选：它没有收到有人当选的消息。
 event-campaigns-alone = { $server } 当选任期 { $term } 的领导者：它自己的一票就是多数。
 event-retry-votes = { $server } 重发 RequestVote：尚未收到 { $silent } 的回复。
 event-retry-pre-votes = { $server } 重发 PreVote：尚未收到 { $silent } 的回复。
 event-retry-nobody = { $server } 此刻没有需要重发的消息。
-event-starts-pre-vote = { $server } 超时，发起任期 { $term } 的预投票：它没有收到领导者的消息。
+event-starts-pre-vote = { $server } 超时，发起任期 { $term } 的预投票：{ event-timeout-cause }。
 event-starts-pre-vote-untimed = { $server } 超时，发起任期 { $term } 的预投票：确认能当选之前，它不增加任期。
 event-repeats-pre-vote = { $server } 再次发起任期 { $term } 的预投票：它在超时前没有获得多数票。
 event-pre-votes =
@@ -94,6 +98,7 @@ event-sticks-to-leader =
         [request-vote] 领导者粘性是“采用更高任期”规则的例外。
        *[other] 这是任期规则的例外。
     }
+event-request-early = { $server } 暂不支持 { $from }：请求是手动投递的，比网络更快，所以领导者 { $leader } 看起来仍然活跃。
 event-whose-pre-vote = { $voter } 的预投票
 event-counts-pre-vote = { $server } 收到 { event-whose-pre-vote }：现有 { $votes } 票，需要 { $majority } 票。
 event-counts-pre-vote-joint = { $server } 收到 { event-whose-pre-vote }：C-old 中有 { $votes } 票（需要 { $majority }），C-new 中有 { $newvotes } 票（需要 { $newmajority }）。

@@ -51,7 +51,7 @@ split-cut-partitioned = { $from } 和 { $to } 位于不同的网络分区。
 ## New cluster
 
 new-title = 新建集群
-new-servers = 服务器数（3 到 9）
+new-servers = 服务器数（1 到 9）
 new-seed = 随机种子
 new-timeout-min = 最小选举超时（毫秒）
 new-timeout-max = 最大选举超时（毫秒）

@@ -125,8 +125,13 @@ card-label = { $server }，{ $state }，任期 { $term }
 card-term = 任期
 card-voted = 投给 { $server }
 card-voted-nobody = 未投票
-card-votes = { $count } 票
 card-tally = 得票 { $count }/{ $all }，需要 { $needed } 票
+card-copies = 副本 { $count }/{ $all }，需要 { $needed } 份
+card-copies-missing = 还差 { $count } 个 ✓
+card-copies-committed = 已提交
+card-copies-earlier-term = 需要任期 { $term } 的条目
+card-overwrote = 已覆盖
+card-uses = 使用 { $set }
 card-you = 你
 timer-label = 距选举超时的时间
 timer-ms = { $ms } ms
@@ -139,7 +144,7 @@ message-waiting = 暂扣
 overflow-messages = 另有 { $count } 条未显示
 message-is-duplicate = 副本
 
-## The sides of a partition, and the quorums of a membership change
+## The sides of a partition
 
 group-majority = 多数派：{ group-count }
 group-enough = 已足够：{ group-count }
@@ -150,18 +155,6 @@ group-count =
         [old] { $count }/{ $all }（C-old）
         [new] { $count }/{ $all }（C-new）
        *[only] { $count }/{ $all }
-    }
-ring-label = 法定人数
-ring-members = { $all } 个投票成员，需要 { $needed } 个
-ring-old =
-    { $enough ->
-        [yes] ✓ C-old：{ $have }/{ $all }
-       *[no] C-old：{ $have }/{ $all }，需要 { $needed }
-    }
-ring-new =
-    { $enough ->
-        [yes] ✓ C-new：{ $have }/{ $all }
-       *[no] C-new：{ $have }/{ $all }，需要 { $needed }
     }
 
 ## The clients
@@ -223,6 +216,9 @@ legend-timer-next = 这个计时器最先超时。等不到心跳时，计时器
 legend-leader = 实心卡片表示领导者。颜色表示任期，每八个任期循环一次。
 legend-candidate = 虚线框表示候选人。
 legend-votes = 得票情况：同意、未回复、拒绝。竖线为当选所需票数。
+legend-copies = 领导者已知的条目副本，包括它自己的。副本数达到竖线时，领导者提交该条目。
+legend-copies-earlier-term = 来自较早任期的条目。无论有多少副本，它都只能随领导者当前任期的条目一起提交。
+legend-card-log = 服务器日志的末尾。所有服务器显示相同的索引，空位上标出它的索引。
 legend-crashed = 已崩溃的服务器。任期、投票和日志仍然保留。
 legend-focused = 解说所指的服务器。
 legend-unwritten = 尚未写盘，崩溃后会丢失。
@@ -242,7 +238,7 @@ legend-conflict = 各日志在该索引处的任期不同。
 legend-no-op = 新领导者的空操作条目。
 legend-configuration = 配置条目。C± 表示联合配置 C-old,new。
 legend-snapshot = 已压缩进快照。
-legend-band = 绿色区域：集群已提交这些索引，无论服务器是否已经得知。
+legend-band = 绿色区域或卡片上的绿色边框：集群已提交这些条目，无论服务器是否已经得知。
 legend-appended = 刚刚追加。
 legend-advanced = 该服务器的 commitIndex 刚刚前进。
 legend-election = 正在选举。

@@ -25,6 +25,13 @@ narration-voters =
         [new] 个投票成员（C-new）
        *[only] 个投票成员
     }
+narration-of-set =
+    { $set ->
+        [old] （C-old）
+        [new] （C-new）
+        [both] （C-old 和 C-new 两者）
+       *[only] { "" }
+    }
 narration-split-vote =
     选票瓜分 { $tally }：{ $reply ->
         [vote] 即使算上 { $voter } 投给 { $server } 的票，也没有
@@ -42,8 +49,8 @@ narration-split-vote =
 narration-no-leader = 目前没有领导者。谁先超时，谁就发起选举。
 narration-paused = 领导者 { $server } 已暂停：它不再发送心跳，其他服务器可以选出新的领导者。
 narration-too-few-up = 无法选出领导者：{ $members } { narration-voters }中有 { $have } 个在运行，而多数派仍然需要 { $needed } 个。
-narration-no-side = 无法选出领导者：分区的任何一侧都没有正常运行的多数派。
-narration-cut-links = 无法选出领导者：链路中断，没有服务器能与多数派双向通信。
+narration-no-side = 无法选出领导者：分区的任何一侧都没有正常运行的多数派{ narration-of-set }。
+narration-cut-links = 无法选出领导者：链路中断，没有服务器能与多数派{ narration-of-set }双向通信。
 narration-no-candidate = 无法选出领导者：每台服务器或在自己的配置中凑不齐多数派，或日志过旧，或没有投票权。
 narration-election = 选举进行中：{ $servers } 正在请求投票，当选要获得{ narration-needed }。
 narration-pre-vote = 预投票进行中：{ $servers } 要先获得{ narration-needed }的承诺，才能发起选举。
@@ -59,10 +66,10 @@ narration-replicating = { $server } 正在复制索引 { $index }：{ $set ->
         [only] 多数派
        *[other] C-old 和 C-new 各自的多数派
     }存下之后就会提交。
-narration-cut-off = 领导者 { $server } 联系不上多数派：它仍接受命令，但无法提交。
-narration-cut-off-read = 领导者 { $server } 无法回答读请求：没有多数派确认它仍是领导者，它的数据可能已过期。
-narration-unanswered = 领导者 { $server } 无法提交：它收到的回复太少。它的心跳仍能送达，所以这些跟随者不会发起选举。
-narration-all-cut-off = 领导者 { $server } 联系不上多数派：它无法提交新命令，其他服务器也无法当选。
+narration-cut-off = 领导者 { $server } 联系不上多数派{ narration-of-set }：它仍接受命令，但无法提交。
+narration-cut-off-read = 领导者 { $server } 无法回答读请求：没有多数派{ narration-of-set }确认它仍是领导者，它的数据可能已过期。
+narration-unanswered = 领导者 { $server } 无法提交：它收到的回复{ narration-of-set }太少。它的心跳仍能送达，所以这些跟随者不会发起选举。
+narration-all-cut-off = 领导者 { $server } 联系不上多数派{ narration-of-set }：它无法提交新命令，其他服务器也无法当选。
 narration-outdated = { $server } 仍以领导者自居：它还不知道任期 { $term } 已经开始。
 narration-two-leaders = { $server } 是任期 { $term } 的领导者。{ $other } 并不知情，仍以任期 { $old } 的领导者自居。
 narration-still-leads = { $other } 仍自认为是任期 { $old } 的领导者。
@@ -98,6 +105,7 @@ narration-remedy-wipe = 请清空它的磁盘。
 narration-remedy-loss = 请降低丢包率。
 narration-timeouts = { $cause ->
         [timer] { $servers } 超时，发起任期 { $term } 的选举：它们没有收到领导者的消息。
+        [loss] { $servers } 超时，发起任期 { $term } 的选举：领导者 { $leader } 发给它们的心跳丢失了。
        *[message] { $servers } 发起任期 { $term } 的选举：各自投票给自己并请求选票。
     }
 narration-pre-votes = { $servers } 发起任期 { $term } 的预投票：预投票不会改变任何服务器的任期。
@@ -120,6 +128,7 @@ narration-overwrites =
 step-inspector = 检查器
 step-tab = 当前步骤
 step-tab-clients = 客户端
+step-details = 详情
 step-empty = 点击“单步”查看服务器所做的检查。点击日志条目，了解它是否会丢失。
 step-in-flight = 传输中
 step-not-delivered = 投递这条消息，查看 { $server } 如何处理。
@@ -263,6 +272,9 @@ step-result-client = 回复客户端
 step-result-likewise = { $first } · { $servers } 同样如此
 step-result-skips = 跳过索引 { $index } 的重复命令
 step-result-no-op = 追加空操作条目
+step-timer-reset = 选举计时器已重置
+step-timer-kept = 选举计时器未重置
+step-timer-started = 选举计时器已启动
 step-result-redirects = 把客户端重定向到 { $leader }
 step-result-retry = 客户端需要重试
 step-result-ignored = 消息被忽略

@@ -20,7 +20,7 @@ const checkApart = (elements) => {
 };
 checkApart(shown(".header, .above, .stage, .logs, .narration-strip, .side, .timeline, .actions, .trace .message, .trace-logs, .trace-side"));
 const fixed = shown(
-  ".stage .card, .card-tags, .card-shortcuts .button, .client li, .clock-sign, .quorums, .group > b, .legend-button .button-name",
+  ".stage .card, .card-tags, .card-shortcuts .button, .client li, .clock-sign, .group > b, .legend-button .button-name",
 );
 checkApart(fixed);
 const stage = root.querySelector(".stage")?.getBoundingClientRect();

@@ -151,6 +151,12 @@ impl Timeline {
         })
     }
 
+    /// Returns the commands that led to the current position.
+    pub(crate) fn commands_so_far(&self) -> &[TimedCommand] {
+        let all = self.history.branch().commands();
+        &all[..all.partition_point(|timed| timed.after < self.position)]
+    }
+
     pub(crate) fn commands_in(
         &self,
         positions: Range<u64>,

@@ -69,10 +69,23 @@ impl Reading {
     /// the start, so that the log table keeps its columns.
     #[must_use]
     pub fn is_about_follower_progress(&self) -> bool {
+        self.names_variable("matchIndex") || self.names_variable("nextIndex")
+    }
+
+    /// Returns whether the page or its explanation points at a server's vote or names `votedFor`.
+    #[must_use]
+    pub fn is_about_votes(&self) -> bool {
+        let page = self.current_page();
+        let mut targets = page.targets().into_iter().chain(page.explanation_targets());
+        targets.any(|target| matches!(target, Target::Server(_, Some(CardPart::Vote))))
+            || self.names_variable("votedFor")
+    }
+
+    fn names_variable(&self, name: &str) -> bool {
         let page = self.current_page();
         page.body.iter().chain(page.explanation()).any(|block| match block {
-            Block::Paragraph(line) => names_progress(line),
-            Block::Choices(choices) => choices.iter().any(|it| names_progress(&it.answer)),
+            Block::Paragraph(line) => has_code(line, name),
+            Block::Choices(choices) => choices.iter().any(|it| has_code(&it.answer, name)),
             _ => false,
         })
     }
@@ -123,11 +136,11 @@ fn names(target: &Target, envelope: &Envelope) -> bool {
     }
 }
 
-fn names_progress(line: &[Inline]) -> bool {
+fn has_code(line: &[Inline], prefix: &str) -> bool {
     line.iter().any(|part| match part {
-        Inline::Code(code) => code.starts_with("matchIndex") || code.starts_with("nextIndex"),
+        Inline::Code(code) => code.starts_with(prefix),
         Inline::Strong(inner) | Inline::Emphasis(inner) | Inline::Link(_, inner) => {
-            names_progress(inner)
+            has_code(inner, prefix)
         }
         Inline::Text(_) | Inline::Break => false,
     })

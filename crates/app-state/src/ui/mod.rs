@@ -261,13 +261,14 @@ impl Ui {
     }
 
     /// Prepares for the next request after one has been sent. Clears the typed value, or moves on
-    /// to the next letter if the user had not typed anything.
-    pub(crate) fn consume_request_value(&mut self) {
+    /// to the next letter if the user had not typed anything. `commands` led to the cluster on screen.
+    pub(crate) fn consume_request_value(&mut self, commands: &[TimedCommand]) {
         let inputs = self.inputs_mut();
         if inputs.typed_value.trim().is_empty() {
             inputs.letters_used += 1;
         }
         inputs.typed_value.clear();
+        self.skip_requested_letters(commands);
     }
 
     pub(crate) fn set_next_letter(&mut self, letter: u8) {
@@ -276,15 +277,17 @@ impl Ui {
 
     /// Continues the default values after the last letter that these commands have requested.
     pub(crate) fn continue_letters(&mut self, commands: &[TimedCommand]) {
-        self.inputs_mut().letters_used = 0;
-        for recorded in commands.iter().rev() {
-            if let Command::Request(_, value) = &recorded.command
-                && let [letter @ b'a'..=b'z'] = value.as_str().as_bytes()
-            {
-                self.inputs_mut().letters_used = usize::from(letter - b'a') + 1;
-                return;
-            }
-        }
+        let last = requested_letters(commands).next_back();
+        self.inputs_mut().letters_used = last.map_or(0, |letter| letter + 1);
+        self.skip_requested_letters(commands);
+    }
+
+    /// Moves on to the next letter that these commands have not requested, if one is left.
+    fn skip_requested_letters(&mut self, commands: &[TimedCommand]) {
+        let requested: Vec<usize> = requested_letters(commands).collect();
+        let next = self.inputs.letters_used;
+        let unused = (next..next + 26).find(|count| !requested.contains(&(count % 26)));
+        self.inputs_mut().letters_used = unused.unwrap_or(next);
     }
 
     pub(crate) fn toggle_member(&mut self, server: ServerId, cluster: &Cluster) {
@@ -379,4 +382,13 @@ fn current_sides(cluster: &Cluster) -> Vec<usize> {
 
 fn first_server() -> ServerId {
     ServerId::new(1).expect("1 is a valid server number")
+}
+
+/// Iterates over the requested values that are single letters, as positions in the alphabet.
+fn requested_letters(commands: &[TimedCommand]) -> impl DoubleEndedIterator<Item = usize> {
+    commands.iter().filter_map(|recorded| {
+        let Command::Request(_, value) = &recorded.command else { return None };
+        let [letter @ b'a'..=b'z'] = value.as_str().as_bytes() else { return None };
+        Some(usize::from(letter - b'a'))
+    })
 }

@@ -4,6 +4,7 @@
 use std::rc::Rc;
 
 use cluster::{Command, EnvelopeId, Mode, Rejection, Settings};
+use diagnosis::stickiness_ends_in_flight;
 use lesson::seat::Turn;
 use raft::Micros;
 use script::AppliedChange;
@@ -65,10 +66,24 @@ pub(super) fn execute(state: &mut AppState, command: &Command) -> Outcome {
 /// Executes a command and records it for undo.
 pub(super) fn execute_undoable(state: &mut AppState, command: &Command) -> Outcome {
     let cursor = state.timeline.cursor();
+    if let Command::Deliver(message) = command {
+        outwait_stickiness(state, *message);
+    }
     execute(state, command)?;
     state.timeline.mark_batch(cursor.position);
     state.undo.record_move(cursor, UndoLabel::Command(command.clone().into()));
     Ok(())
+}
+
+/// Lets the clock run before a delivery by hand, if the receiver would otherwise ignore a vote
+/// request only because it took no time to arrive. The clock never passes an event, and a lesson
+/// keeps the times of its script.
+fn outwait_stickiness(state: &mut AppState, message: EnvelopeId) {
+    let cluster = state.cluster();
+    let envelope = cluster.network().envelope(message).filter(|_| !state.is_following_lesson());
+    if let Some(at) = envelope.and_then(|request| stickiness_ends_in_flight(cluster, request)) {
+        state.timeline.idle_until(at);
+    }
 }
 
 /// Executes the commands that a script produced.

@@ -123,7 +123,7 @@ fn in_flight(state: &AppState) -> Vec<EnvelopeId> {
 fn request(state: &mut AppState, server: Option<ServerId>) -> Outcome {
     let value = state.ui.request_value()?;
     perform(state, &ClusterAction::Execute(Command::Request(server, value)))?;
-    state.ui.consume_request_value();
+    state.ui.consume_request_value(state.timeline.commands_so_far());
     Ok(())
 }
 

@@ -49,9 +49,7 @@ fn settle_at(state: &mut AppState, moment: Moment) {
 
 /// Makes the next request's default value the one that followed the position on screen.
 pub(super) fn continue_letters(state: &mut AppState) {
-    let commands = state.timeline.history().branch().commands();
-    let earlier = commands.partition_point(|command| command.after < state.timeline.position());
-    state.ui.continue_letters(&commands[..earlier]);
+    state.ui.continue_letters(state.timeline.commands_so_far());
 }
 
 /// Decides where the clock that is being started pauses: where it was heading, or else at the take's end.

@@ -129,3 +129,15 @@ fn the_letters_continue_after_a_reload_and_in_a_shared_run() {
         }
     }
 }
+
+#[test]
+fn the_next_letter_skips_those_that_were_typed() {
+    let (mut app, _) = TestApp::with_leader(3);
+    let mut all = String::new();
+    for typed in ["r", "a", "", "d", "c", "", "a", ""].into_iter().chain([""; 13]) {
+        app.apply(UiAction::SetRequestValue(typed.to_owned()));
+        app.apply(ClusterAction::Request(None));
+        all += &last_request(&app);
+    }
+    assert_eq!(all, "rabdceafghijklmnopqst");
+}

@@ -23,6 +23,7 @@ use text::Texts;
 use super::experiments::{
     IMPOSSIBLE_US, POSSIBLE_US, after, commits_unless, commits_within, has_leader_within, within,
 };
+use super::presses::shown_votes;
 use super::verdict::{Checked, Wrong, forecast, require, worst};
 
 fn card(cluster: &Cluster, id: ServerId) -> ServerView {
@@ -291,7 +292,7 @@ fn split_vote(cluster: &Cluster, claim: &SplitVote) -> Checked {
     let votes = |cluster: &Cluster, id| {
         let card = card(cluster, id);
         (card.role == RoleKind::Candidate && card.term == claim.term)
-            .then(|| card.votes.map(|it| it.granted))
+            .then(|| shown_votes(cluster, id))
     };
     require!(claim.candidates.len() > 1, claim);
     require!(claim.candidates.iter().all(|id| votes(cluster, id).is_some()), claim);

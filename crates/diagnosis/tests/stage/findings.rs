@@ -90,7 +90,9 @@ fn healing_names_the_deposed_leader_and_the_lost_entry() {
         demo.play(span_ms);
     }
     demo.press(ClusterAction::Execute(Command::Heal));
-    demo.play(600);
+    demo.play(300);
+    let state = demo.audience.state.clone();
+    demo.play(300);
     demo.assert_lines(&expect![[r#"
         The network is partitioned: only a majority can elect or commit.
         S1 appends “a” at index 1. Leader S1 cannot reach a majority: it still accepts commands, but cannot commit them.
@@ -115,7 +117,6 @@ fn healing_names_the_deposed_leader_and_the_lost_entry() {
         S2 overwrites the uncommitted “a” with “b”: the leader’s log wins.
         Leader S1 steps down: it must follow S5, which leads the higher term 5. S1 overwrites the uncommitted “a” with “b”: the leader’s log wins.
     "#]]);
-    let state = &demo.audience.state;
     let outcome = layout::latest_client_activity(state.past(), state.cluster());
     assert_eq!(outcome.map(|it| it.message), Some(ClientRpc::Lost("a".to_owned())));
 }

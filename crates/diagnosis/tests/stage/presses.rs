@@ -7,8 +7,8 @@ use app_state::{AppState, ClockAction, ClusterAction, Preset, TravelAction, UiAc
 use cluster::history::RecordedStep;
 use cluster::{Cluster, Command, Envelope, EventKind, NetworkEvent, Settings};
 use diagnosis::message_of;
-use layout::{Flight, Form, LabeledMessage, Layout, Scene, ServerView, Space, Traffic};
-use raft::ServerSet;
+use layout::{CardDetail, Flight, Form, LabeledMessage, Layout, Scene, ServerView, Space, Traffic};
+use raft::{ServerId, ServerSet};
 use text::Texts;
 
 use super::navigation::{branches, explore};
@@ -54,12 +54,20 @@ pub fn drawn(state: &AppState) -> Vec<Flight> {
     traffic.flights().to_vec()
 }
 
+/// Returns the votes in the tallies on a server's card.
+pub fn shown_votes(cluster: &Cluster, id: ServerId) -> Option<Vec<usize>> {
+    match CardDetail::of(cluster, cluster.node(id)?, false) {
+        CardDetail::Votes(tallies) => Some(tallies.iter().map(|tally| tally.count.have).collect()),
+        _ => None,
+    }
+}
+
 /// Returns what the cards and the log table show, apart from the timers, the denials and the
 /// votes for a candidate whose rival has won.
 pub fn cards(cluster: &Cluster) -> Vec<impl PartialEq + use<>> {
     let card = |view: ServerView| {
         let is_won = cluster.leaders().any(|leader| leader.current_term() == view.term);
-        let votes = view.votes.filter(|_| !is_won).map(|votes| votes.granted);
+        let votes = shown_votes(cluster, view.id).filter(|_| !is_won);
         (view.role, view.term, view.voted_for, votes, view.commit, view.log.last())
     };
     cluster.nodes().iter().map(|node| card(ServerView::new(cluster, node))).collect()

@@ -63,6 +63,7 @@ pub(crate) struct Effects<'a> {
     pub(crate) voted_for: Option<ServerId>,
     pub(crate) vote_count: Option<VoteCount>,
     pub(crate) counted_denial: bool,
+    pub(crate) restarted_timer: bool,
     pub(crate) appended: Vec<(EntryId, Payload)>,
     pub(crate) truncated: Option<(EntryId, EntryId)>,
     /// The commit index before and after the reaction.
@@ -300,8 +301,7 @@ impl<'a> Effects<'a> {
                 self.vote_count = Some(VoteCount { voter, tallies: tallies.clone() });
             }
             Effect::RejectionCounted { .. } => self.counted_denial = true,
-            // No explanation is based on this event.
-            Effect::TimerStarted { .. } => {}
+            Effect::TimerStarted { .. } => self.restarted_timer = true,
             Effect::Appended { id, payload } => self.appended.push((id, payload)),
             Effect::Truncated { first, last } => self.truncated = Some((first, last)),
             Effect::CommitAdvanced { from, to } => {

@@ -1,7 +1,8 @@
 //! The step inspector's summary of how a server reacted to an input: the messages that it sent and
 //! the variables that changed.
 
-use raft::{Message, Payload, RoleKind, Rule};
+use cluster::Envelope;
+use raft::{Message, Payload, RoleKind, Rule, Server};
 use text::{Texts, key};
 
 use super::fields::{fields, name};
@@ -81,6 +82,20 @@ fn client_result(texts: &Texts, reaction: &Reaction<'_>) -> Option<String> {
     } else {
         None
     }
+}
+
+/// Says whether a vote request has reset the receiver's election timer, if it has one (Figure 2).
+pub(super) fn timer(texts: &Texts, reaction: &Reaction<'_>, receiver: &Server) -> Option<String> {
+    let Cause::Envelope(Envelope { message: Message::RequestVote(_), .. }) = reaction.cause else {
+        return None;
+    };
+    let key = match (diagnosis::election_timer(receiver), reaction.effects.restarted_timer) {
+        (Some(_), true) => key!("step-timer-reset"),
+        (Some(_), false) => key!("step-timer-kept"),
+        (None, true) if receiver.is_leader() => key!("step-timer-started"),
+        (None, _) => return None,
+    };
+    Some(texts.get(key))
 }
 
 /// Returns the variables from Figure 2 that changed when the server handled the input.

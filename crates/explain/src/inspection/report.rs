@@ -20,6 +20,8 @@ pub struct Inspection {
     pub checks: Vec<Check>,
     /// What the server did as a result. Empty for a message that is still in flight.
     pub result: String,
+    /// What a vote request did to the election timer. Empty for any other input.
+    pub timer: String,
     /// The variables that changed, with their new values.
     pub changes: Vec<Field>,
     /// A sentence with information that the checks do not show, such as the effect of a crash.

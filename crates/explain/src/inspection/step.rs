@@ -177,6 +177,7 @@ fn reaction_inspection(
                 _ => list.add_command(),
             }
             inspection.checks = list.finish();
+            inspection.timer = outcome::timer(narrator.texts, reaction, server).unwrap_or_default();
         }
         None => {
             inspection.checks = vec![failure(narrator.texts, Condition::Available, String::new())]

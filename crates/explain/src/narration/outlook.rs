@@ -2,10 +2,10 @@
 
 use cluster::{Cluster, Envelope, Node};
 use diagnosis::{
-    Count, Isolation, Obstacle, Outlook, ShortTimeout, SlowHeartbeat, SplitVote, Stall, Votes,
-    narrow_timeout,
+    Count, Isolation, Obstacle, Outlook, ShortTimeout, SlowHeartbeat, SplitVote, Stall,
+    narrow_timeout, received_votes, support,
 };
-use raft::{BreakableRule, Message, RoleKind, ServerSet};
+use raft::{BreakableRule, Message, RoleKind, Server, ServerSet};
 use text::{Arg, Texts, key};
 
 use super::stall::stall_text;
@@ -14,6 +14,8 @@ use crate::protocol::timing::range;
 
 /// Returns the sentence for an outlook.
 pub(super) fn outlook_text(texts: &Texts, cluster: &Cluster, outlook: &Outlook) -> String {
+    let sets =
+        || vec![("set", if cluster.configuration().is_joint() { "both" } else { "only" }.into())];
     let (key, mut args, count) = match *outlook {
         // A second leader is more important than an entry that waits for the next write.
         Outlook::Leads { leader, term, stall: Some(stall), stale, .. }
@@ -45,7 +47,8 @@ pub(super) fn outlook_text(texts: &Texts, cluster: &Cluster, outlook: &Outlook) 
                 (Isolation::Unheard, None) => key!("narration-cut-off"),
                 (Isolation::Unheard, Some(_)) => key!("narration-all-cut-off"),
             };
-            (key, vec![("server", id.into())], None)
+            let count = cluster.node(id).and_then(Node::up).map(|leader| support(cluster, leader));
+            (key, vec![("server", id.into())], count)
         }
         Outlook::Outdated(id, term) => {
             (key!("narration-outdated"), vec![("server", id.into()), ("term", term.into())], None)
@@ -67,8 +70,8 @@ pub(super) fn outlook_text(texts: &Texts, cluster: &Cluster, outlook: &Outlook) 
         Outlook::Blocked(Obstacle::TooFewUp(count)) => {
             (key!("narration-too-few-up"), Vec::new(), Some(count))
         }
-        Outlook::Blocked(Obstacle::Partition) => (key!("narration-no-side"), Vec::new(), None),
-        Outlook::Blocked(Obstacle::CutLinks) => (key!("narration-cut-links"), Vec::new(), None),
+        Outlook::Blocked(Obstacle::Partition) => (key!("narration-no-side"), sets(), None),
+        Outlook::Blocked(Obstacle::CutLinks) => (key!("narration-cut-links"), sets(), None),
         Outlook::Blocked(Obstacle::NoEligibleCandidate) => {
             (key!("narration-no-candidate"), Vec::new(), None)
         }
@@ -108,8 +111,9 @@ pub(super) fn split_vote_text(
     last: Option<&Envelope>,
 ) -> String {
     let candidates = split.candidates.iter().filter_map(|id| cluster.node(id).and_then(Node::up));
-    let mut votes: Vec<usize> =
-        candidates.filter_map(|it| Some(Votes::of(cluster, it)?.granted)).collect();
+    let voters =
+        |rival: &Server| received_votes(rival).intersection(rival.configuration().voters());
+    let mut votes: Vec<usize> = candidates.map(|rival| voters(rival).len()).collect();
     cluster::sort_by_key(&mut votes, |count| std::cmp::Reverse(*count));
     let tally: Vec<String> = votes.iter().map(ToString::to_string).collect();
     let (mut reply, mut candidate, mut voter) = ("none", String::new(), String::new());

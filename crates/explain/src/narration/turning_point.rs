@@ -126,9 +126,18 @@ fn timeouts_line(
         RoleKind::PreCandidate => (key!("narration-pre-votes"), term + 1),
         _ => (key!("narration-timeouts"), term),
     };
-    let cause = if message_of(step).is_some() { "message" } else { "timer" };
-    let args =
-        [("servers", servers(texts, set).into()), ("term", term.into()), ("cause", cause.into())];
+    let leader = diagnosis::missed_leader(&step.before, set, term);
+    let cause = match (message_of(step), leader) {
+        (Some(_), _) => "message",
+        (None, Some(_)) => "loss",
+        (None, None) => "timer",
+    };
+    let args = [
+        ("servers", servers(texts, set).into()),
+        ("term", term.into()),
+        ("cause", cause.into()),
+        ("leader", leader.map_or_default(|id| id.to_string()).into()),
+    ];
     Explanation::new(texts.with(key, &args))
 }
 

@@ -2,8 +2,9 @@
 //! everything that one server did in response to one input.
 
 use cluster::Envelope;
-use raft::{BreakableRule, Message, Reason, RoleKind, Rule, Term};
-use text::key;
+use diagnosis::missed_leader;
+use raft::{BreakableRule, Message, Reason, RoleKind, Rule, ServerId, ServerSet, Term};
+use text::{Arg, key};
 
 use super::rejection;
 use crate::context::narrator::Narrator;
@@ -21,7 +22,6 @@ pub(crate) fn timeout(narrator: &Narrator<'_>, reaction: &Reaction<'_>) -> Vec<E
         return lines;
     }
     let Some(term) = reaction.effects.candidate_term else { return Vec::new() };
-    let args = [("server", reaction.server.into()), ("term", term.into())];
     if reaction.effects.won.is_some() {
         return won_alone(narrator, reaction, term);
     }
@@ -31,8 +31,20 @@ pub(crate) fn timeout(narrator: &Narrator<'_>, reaction: &Reaction<'_>) -> Vec<E
         true => key!("event-campaigns"),
         false => key!("event-campaigns-untimed"),
     };
-    let text = narrator.texts.with(key, &args);
+    let text = narrator.texts.with(key, &timeout_args(narrator, reaction.server, term));
     vec![Explanation::for_rule(Rule::ElectionTimeout, text).notable()]
+}
+
+/// Returns the arguments of a sentence about a timeout, which names a leader whose heartbeats were lost.
+fn timeout_args(narrator: &Narrator<'_>, server: ServerId, term: Term) -> [(&'static str, Arg); 4] {
+    let servers = ServerSet::default().with(server);
+    let leader = narrator.before.and_then(|before| missed_leader(before, servers, term));
+    [
+        ("server", server.into()),
+        ("term", term.into()),
+        ("cause", if leader.is_some() { "loss" } else { "timer" }.into()),
+        ("leader", leader.map_or_default(|id| id.to_string()).into()),
+    ]
 }
 
 /// Explains an election that the candidate won with only its own vote.
@@ -66,13 +78,12 @@ fn has_waited(narrator: &Narrator<'_>, reaction: &Reaction<'_>) -> bool {
 /// Explains the start of a pre-vote, in which a server asks whether it could win an election.
 fn pre_vote_started(narrator: &Narrator<'_>, reaction: &Reaction<'_>, term: Term) -> Explanation {
     let was_pre_candidate = narrator.role_of(reaction.server) == Some(RoleKind::PreCandidate);
-    let server = ("server", reaction.server.into());
     let key = match has_waited(narrator, reaction) {
         true if was_pre_candidate => key!("event-repeats-pre-vote"),
         true => key!("event-starts-pre-vote"),
         false => key!("event-starts-pre-vote-untimed"),
     };
-    let text = narrator.texts.with(key, &[server, ("term", term.into())]);
+    let text = narrator.texts.with(key, &timeout_args(narrator, reaction.server, term));
     Explanation::for_rule(Rule::PreVote, text).notable()
 }
 

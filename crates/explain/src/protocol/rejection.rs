@@ -183,11 +183,13 @@ fn leader_alive(
         ("term", envelope.message.term().into()),
         ("kind", kind(&envelope.message).into()),
     ];
-    let (rule, key) = if is_pre_vote {
-        (Rule::DenyPreVote, key!("event-rejects-leader-alive"))
-    } else {
-        (Rule::StickToLeader, key!("event-sticks-to-leader"))
+    let is_early = |before| diagnosis::stickiness_ends_in_flight(before, envelope).is_some();
+    let key = match is_pre_vote {
+        _ if narrator.before.is_some_and(is_early) => key!("event-request-early"),
+        true => key!("event-rejects-leader-alive"),
+        false => key!("event-sticks-to-leader"),
     };
+    let rule = if is_pre_vote { Rule::DenyPreVote } else { Rule::StickToLeader };
     let line = Explanation::for_rule(rule, narrator.for_receivers(key, &args));
     if is_own_rule(envelope, Reason::LeaderAlive(leader)) { line.section("cf. §6") } else { line }
 }

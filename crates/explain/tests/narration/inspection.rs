@@ -1,7 +1,14 @@
 //! The checks, values and results that the step inspector shows.
 
+use std::collections::BTreeSet;
+
+use cluster::{Cluster, Command, EventKind, NetworkEvent, Settings};
 use expect_test::{Expect, expect};
 use explain::{Condition, Field, Inspection, Verdict, inspect_message, inspect_step};
+use raft::Message;
+use test_support::cases::seeds;
+use test_support::harness::TestCluster;
+use test_support::s;
 use text::Texts;
 
 use super::support::{assert_lines, explanations, marked_steps, where_s1_leads};
@@ -15,7 +22,7 @@ fn describe(inspection: &Inspection) -> Vec<String> {
     let list = |fields: &[Field]| {
         fields.iter().map(|it| format!(" [{} {}]", it.name, it.value)).collect::<String>()
     };
-    let Inspection { title, section, fields, checks, result, changes, remark } = inspection;
+    let Inspection { title, section, fields, checks, result, timer, changes, remark } = inspection;
     let checks = checks.iter().map(|check| {
         let mark = if check.is_deciding { '>' } else { ' ' };
         let name = &check.finding;
@@ -23,7 +30,9 @@ fn describe(inspection: &Inspection) -> Vec<String> {
     });
     let header = format!("{title}{} {section}", list(fields));
     let footer = format!("= {result}{} {remark}", list(changes));
-    [header].into_iter().chain(checks).chain([footer]).map(|it| it.trim_end().to_owned()).collect()
+    let timer = (!timer.is_empty()).then(|| format!("  {timer}"));
+    let lines = [header].into_iter().chain(checks).chain([footer]).chain(timer);
+    lines.map(|line| line.trim_end().to_owned()).collect()
 }
 
 #[track_caller]
@@ -46,10 +55,12 @@ fn an_election() {
               Passed: No other vote in this term | votedFor = null
             > Passed: Candidate’s log is up to date | same term, last index 0 = 0
             = Reply: voteGranted = true, term = 1 [currentTerm 1] [votedFor S1]
+              Election timer reset
             S2 → S3 RequestVote [term 1] [lastLogIndex 0] [lastLogTerm 0] §5.2
               Passed: Term is not stale | 1 = 1
             > Failed: Already voted in this term | votedFor = S1
             = Reply: voteGranted = false, term = 1
+              Election timer not reset
             S3 → S1 RequestVote reply [term 1] [voteGranted true] §5.2
               Passed: Term is not stale | 1 = 1
               Passed: Election is still open | candidate
@@ -125,6 +136,7 @@ fn a_stale_log_is_denied_a_vote_and_then_overwritten() {
               Passed: No other vote in this term | votedFor = null
               Failed: Candidate’s log is behind | last term 0 < 1
             = Steps down to follower · Reply: voteGranted = false, term = 2 [currentTerm 2] [votedFor null] A forced election overrides leader stickiness, so this request is not ignored.
+              Election timer started
             S2 → S1 AppendEntries [term 2] [prevLogIndex 0] [prevLogTerm 0] [entries [b]] [leaderCommit 0] §5.3
               Passed: Term is not stale | 2 = 2
               Passed: Log matches at prevLogIndex | start of the log
@@ -211,9 +223,11 @@ fn a_forced_denial_is_not_explained_as_a_vote() {
             S1 → S2 RequestVote [term 1] [lastLogIndex 0] [lastLogTerm 0]
             > Bypassed: Server deviates from Raft | overridden
             = Reply: voteGranted = false, term = 1
+              Election timer not reset
             S1 → S3 RequestVote [term 1] [lastLogIndex 0] [lastLogTerm 0]
             > Bypassed: Server deviates from Raft | overridden
             = Nothing is sent
+              Election timer not reset
         "#]],
     );
 }
@@ -247,4 +261,36 @@ fn a_removed_candidate_has_its_majority_but_is_not_a_voter() {
             = Steps down to follower
         "#]],
     );
+}
+
+#[test]
+fn a_vote_request_says_what_became_of_the_election_timer() {
+    let (texts, mut seen) = (Texts::english(), BTreeSet::new());
+    for seed in seeds(0..20) {
+        let mut sim = TestCluster::with(Settings { seed, ..Settings::default() });
+        for nth in 0..300 {
+            let server = s(nth % 5 + 1);
+            let command = if nth % 37 < 2 { Command::Timeout(server) } else { Command::Step };
+            let (before, mut events) = (sim.cluster.clone(), Vec::new());
+            // A leader cannot time out.
+            let _ = sim.cluster.apply(&command, &mut events);
+            let said = inspect_step(&texts, &before, &events).timer;
+            let voter = events.first().and_then(|event| match &event.kind {
+                EventKind::Network(NetworkEvent::Delivered(request)) => {
+                    matches!(request.message, Message::RequestVote(_)).then_some(request.to)
+                }
+                _ => None,
+            });
+            let timer = |cluster: &Cluster| cluster.node(voter?)?.up()?.role().election_timer();
+            let expected = match (timer(&before), timer(&sim.cluster)) {
+                (_, None) => "",
+                (None, _) => "Election timer started",
+                (old, new) if old == new => "Election timer not reset",
+                _ => "Election timer reset",
+            };
+            assert_eq!(said, expected, "seed {seed}: {events:?}");
+            seen.insert(expected);
+        }
+    }
+    assert_eq!(seen.len(), 4, "{seen:?}");
 }

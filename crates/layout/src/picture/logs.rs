@@ -7,6 +7,7 @@ use text::key;
 
 use super::canvas::{Align, Canvas, Font, REM, WIDTH};
 use super::subject::Subject;
+use crate::cell::CellText;
 use crate::diagram::{Color, Stroke};
 use crate::geometry::{Point, Rect};
 use crate::logs::{CellStatus, LogRow, LogWindow, Logs};
@@ -45,7 +46,7 @@ pub(super) fn draw(canvas: &mut Canvas<'_>, subject: Subject<'_>) {
         labels(canvas, subject, row);
         for (index, status) in &row.cells {
             let center = Point { x: center(*index), y: ROW / 2.0 };
-            cell(canvas, subject, Rect::around(center, (width - 6.0, ROW - 8.0)), *status);
+            cell(canvas, Rect::around(center, (width - 6.0, ROW - 8.0)), *status, usize::MAX);
         }
         canvas.advance(ROW);
     }
@@ -74,7 +75,7 @@ fn labels(canvas: &mut Canvas<'_>, subject: Subject<'_>, LogRow { server, .. }: 
 
 /// Draws an entry with its term in the corner. A committed entry is filled, and an entry that was
 /// compacted into the snapshot is gray.
-fn cell(canvas: &mut Canvas<'_>, subject: Subject<'_>, rect: Rect, status: CellStatus) {
+pub(super) fn cell(canvas: &mut Canvas<'_>, rect: Rect, status: CellStatus, max_length: usize) {
     let (value, term, fill, border, ink) = match status {
         CellStatus::Empty | CellStatus::Truncated(..) => {
             return canvas.rect(
@@ -91,7 +92,7 @@ fn cell(canvas: &mut Canvas<'_>, subject: Subject<'_>, rect: Rect, status: CellS
             } else {
                 (Color::Background, color)
             };
-            ((subject.value)(&entry.payload), Some(entry.term), fill, color, ink)
+            (CellText::new(&entry.payload, max_length).text, Some(entry.term), fill, color, ink)
         }
     };
     canvas.rect(rect, fill, Stroke::new(border, 2.0));

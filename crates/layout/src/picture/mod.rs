@@ -1,6 +1,7 @@
 //! Draws the cluster, its logs, its roles or its terms as a standalone SVG image, from the same layout as the page.
 
 mod canvas;
+mod card;
 mod logs;
 mod roles;
 mod stage;

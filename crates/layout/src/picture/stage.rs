@@ -1,14 +1,14 @@
 //! Draws the servers, the network and the messages in flight.
 
-use std::f64::consts::TAU;
 use std::rc::Rc;
 
-use cluster::{Envelope, NodeState};
-use diagnosis::{Side, Votes};
-use raft::{Entry, RoleKind, ServerSet};
+use cluster::Envelope;
+use diagnosis::Side;
+use raft::{Entry, ServerSet};
 use text::{Texts, key};
 
 use super::canvas::{Align, Canvas, Font, REM, WIDTH, text_width};
+use super::card::card;
 use super::subject::Subject;
 use crate::cell::{CellText, USUAL_LENGTH};
 use crate::diagram::{Color, Shape, Stroke};
@@ -20,7 +20,7 @@ use crate::stage::quorum::{quorums, side_label};
 use crate::stage::ring::{Group, Layout, sides};
 use crate::stage::server::ServerView;
 use crate::stage::tags::state_tags;
-use crate::stage::timers::{TimerDetail, TimerLabel, TimerView, time_left_text};
+use crate::stage::timers::{TimerDetail, TimerLabel, TimerView};
 use crate::stage::traffic::{Scene, Traffic};
 
 /// The height of the stage in pixels.
@@ -29,15 +29,12 @@ const HEIGHT: f64 = 720.0;
 /// The font size of a message, as a multiple of the stage's.
 const MESSAGE_EM: f64 = 0.8;
 
-/// The number of straight lines that make up the arc of a timer.
-const ARC_SEGMENTS: u32 = 48;
-
 pub(super) fn draw(canvas: &mut Canvas<'_>, subject: Subject<'_>) {
     let Subject { cluster, texts, .. } = subject;
     let space = Space { width: WIDTH, height: HEIGHT, rem: REM, is_touch: false };
     let describe = |node| {
         let server = ServerView::new(cluster, node);
-        let labels = state_tags(texts, cluster, &server, true);
+        let labels = state_tags(texts, cluster, &quorums(cluster), &server, true);
         (server, labels)
     };
     let servers: Vec<(ServerView, Vec<String>)> = cluster.nodes().iter().map(describe).collect();
@@ -75,7 +72,7 @@ pub(super) fn draw(canvas: &mut Canvas<'_>, subject: Subject<'_>) {
     }
     let timers = TimerView::all(cluster, TimerDetail::Countdowns(cluster.servers()));
     for (((server, labels), rect), timer) in servers.iter().zip(&layout.cards).zip(timers) {
-        card(canvas, subject, server, timer, *rect, layout.em);
+        card(canvas, subject, server, timer, &layout);
         // As on the page, tags take the place of the label of the next timeout.
         if labels.is_empty() && timer.is_some_and(|timer| timer.label == TimerLabel::Next) {
             let font = Font::new(layout.em * 0.85, Color::Text).bold().aligned(Align::Start);
@@ -129,83 +126,6 @@ fn tags(canvas: &mut Canvas<'_>, tags: &[String], card: Rect, em: f64) {
         canvas.rect(area, Color::Text, Stroke::new(Color::Background, 1.0));
         canvas.text(area.center, tag, Font::new(size, Color::Background).bold(), width - padding);
         right = right.offset(-width, 0.0);
-    }
-}
-
-/// Draws a server's card as the page does: a leader is filled, a candidate is dashed, and a server
-/// that is down is dotted and gray.
-fn card(
-    canvas: &mut Canvas<'_>,
-    subject: Subject<'_>,
-    server: &ServerView,
-    timer: Option<TimerView>,
-    rect: Rect,
-    em: f64,
-) {
-    let (texts, is_up) = (subject.texts, server.state == NodeState::Up);
-    let color = if is_up { Color::Term(server.term) } else { Color::Muted };
-    let (fill, ink, border) = match server.role {
-        _ if !is_up => (Color::Background, color, Stroke::new(color, 2.5).dashed(2.5, 4.0)),
-        RoleKind::Leader => (color, Color::Background, Stroke::new(color, 3.0)),
-        RoleKind::Follower => (Color::Background, Color::Text, Stroke::new(color, 2.0)),
-        _ => (Color::Background, Color::Text, Stroke::new(color, 4.5).dashed(13.0, 8.0)),
-    };
-    let alarm = Stroke { color: Color::Error, width: 7.0, ..border };
-    canvas.rect(rect, fill, if server.violated.is_some() { alarm } else { border });
-    let status_ink = if server.state == NodeState::Crashed { Color::Error } else { ink };
-    let term_ink = if fill == color { ink } else { color };
-    let name_width = (rect.width * 0.4).min(rect.height);
-    let left = rect.center.offset(-rect.width / 2.0, 0.0);
-    let (center, radius) = (left.offset(name_width / 2.0, 0.0), name_width * 0.4);
-    let has_time_left = timer.is_some_and(|timer| timer.label != TimerLabel::Quiet);
-    let name_at = center.offset(0.0, if has_time_left { -0.25 * radius } else { 0.0 });
-    canvas.text(name_at, &server.id.to_string(), Font::new(em * 1.4, ink).bold(), radius * 1.2);
-    if let Some(timer) = timer {
-        ring(canvas, subject, &timer, (center, radius), color);
-    }
-    let lines = [
-        ((subject.status)(texts, server), Font::new(em * 1.05, status_ink).bold()),
-        (format!("{} {}", texts.get(key!("card-term")), server.term), Font::new(em, term_ink)),
-        (vote(texts, server), Font::new(em * 0.85, ink)),
-    ];
-    for ((text, font), row) in lines.iter().zip([-1.0, 0.0, 1.0]) {
-        let at = left.offset(name_width, row * rect.height * 0.28);
-        canvas.text(at, text, font.aligned(Align::Start), rect.width - name_width - 0.3 * em);
-    }
-}
-
-/// Draws an election timer as a ring with this center and radius, around the time left.
-fn ring(
-    canvas: &mut Canvas<'_>,
-    subject: Subject<'_>,
-    timer: &TimerView,
-    (center, radius): (Point, f64),
-    color: Color,
-) {
-    let now = subject.cluster.now();
-    for (fraction, color) in [(1.0, Color::Grid), (timer.fraction(now), color)] {
-        let point = |nth: u32| {
-            let (sin, cos) = (TAU * fraction * f64::from(nth) / f64::from(ARC_SEGMENTS)).sin_cos();
-            center.offset(radius * sin, -radius * cos)
-        };
-        let points = (0..=ARC_SEGMENTS).map(point).collect();
-        canvas.shape(&Shape::Line(points, Stroke::new(color, radius * 0.22)));
-    }
-    if timer.label != TimerLabel::Quiet {
-        let text = time_left_text(subject.texts, timer.left_ms(now));
-        let font = Font::new(radius * 0.42, Color::Text).bold();
-        canvas.text(center.offset(0.0, 0.32 * radius), &text, font, radius * 1.35);
-    }
-}
-
-/// Returns the number of votes that a server has received, or else the candidate that it voted for.
-fn vote(texts: &Texts, server: &ServerView) -> String {
-    match (server.votes.filter(|_| server.role != RoleKind::Leader), server.voted_for) {
-        (Some(Votes { granted, .. }), _) => {
-            texts.with(key!("card-votes"), &[("count", granted.into())])
-        }
-        (None, Some(candidate)) => texts.with(key!("card-voted"), &[("server", candidate.into())]),
-        (None, None) => texts.get(key!("card-voted-nobody")),
     }
 }
 

@@ -2,12 +2,11 @@
 
 use cluster::Cluster;
 use cluster::history::Branch;
-use raft::Payload;
 use text::Texts;
 
 use crate::stage::server::ServerView;
 
-/// The subject of an image, and the functions that word it as the page does.
+/// The subject of an image, and the function that words it as the page does.
 #[derive(Clone, Copy)]
 pub struct Subject<'a> {
     /// The cluster.
@@ -18,6 +17,4 @@ pub struct Subject<'a> {
     pub texts: &'a Texts,
     /// The function that returns a server's role or status.
     pub status: fn(&Texts, &ServerView) -> String,
-    /// The function that returns the short form of a log entry's value.
-    pub value: fn(&Payload) -> String,
 }

@@ -5,12 +5,17 @@ use std::collections::VecDeque;
 use std::rc::Rc;
 
 use cluster::history::RecordedStep;
-use cluster::{ClientEvent, Cluster, EventKind, Node, ReadEvent, Request, RequestId, WriteFate};
+use cluster::{
+    ClientEvent, Cluster, Event, EventKind, Node, ReadEvent, Request, RequestId, WriteFate,
+};
 use explain::Values;
 use raft::{ClientSession, Micros, ServerId};
 
 /// How long a request or reply counts as new, in virtual time.
 const MAX_NEW_AGE_US: Micros = 60_000;
+
+/// How long the warning about a missing reply lasts, in virtual time, unless its outcome is open.
+const MAX_WARNING_AGE_US: Micros = 500_000;
 
 /// A client's request, or the reply to it.
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -105,6 +110,17 @@ pub fn latest_client_activity(
         |cluster: &Cluster| cluster.nodes().iter().map(|node| node.persistent().current_term).max();
     let is_overruled = matches!(fate, Some(WriteFate::Lost | WriteFate::Superseded));
     if is_overruled && newest_term(cluster) > newest_term(&step.before) {
+        return None;
+    }
+    // So would any warning about a missing reply, once the talk has moved on from its outcome.
+    let moves_on = |later: &Rc<RecordedStep>| {
+        let is_command = |event: &Event| matches!(event.kind, EventKind::Operator(_));
+        (later.events.iter().any(is_command) || later.before.now() > event.at + MAX_WARNING_AGE_US)
+            && write.and_then(|write| later.before.write_fate(write)) == fate
+    };
+    let mut later = past.iter().rev().take_while(|later| later.position > step.position);
+    let is_settled = message == ClientRpc::Unanswered && fate != Some(WriteFate::Undecided);
+    if is_settled && later.any(moves_on) {
         return None;
     }
     let lost = write.filter(|_| fate == Some(WriteFate::Lost));

@@ -2,11 +2,11 @@
 //! that have been replaced.
 
 use cluster::{Cluster, Node};
+use diagnosis::received_votes;
 use raft::{Server, ServerId, ServerSet, Term};
 
 use super::lane::Lane;
 use super::ring::Layout;
-use super::server::supporters;
 
 /// An election with several candidates and no winner yet.
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -34,8 +34,8 @@ impl Contest {
         }
         let mut votes = Vec::new();
         for server in in_term().filter_map(Node::up) {
-            let voters = supporters(server).iter().filter(|voter| *voter != server.id());
-            votes.extend(voters.map(|voter| (voter, server.id())));
+            let voters = received_votes(server).intersection(server.configuration().voters());
+            votes.extend(voters.without(server.id()).iter().map(|voter| (voter, server.id())));
         }
         Some(Self { term, candidates, votes })
     }

@@ -19,8 +19,11 @@ use crate::geometry::Rect;
 /// The maximum number of cards, which is enough for a broadcast in the largest cluster.
 const MAX_CARDS: usize = 8;
 
-/// The maximum number of cards in a contested election, and between compact server cards.
+/// The maximum number of cards in a contested election, and on a small stage.
 const FEW_CARDS: usize = 4;
+
+/// The width below which a stage with compact servers is small, in em.
+const MIN_WIDTH_EM: f64 = 46.0;
 
 /// The number of markers that a lane has room for.
 const MARKERS_PER_LANE: usize = 2;
@@ -81,7 +84,8 @@ impl Traffic {
 
     /// Decides which messages may be cards. A crowded lane gets one, besides the highlighted ones.
     fn choose_cards(&mut self, scene: &Scene<'_>) {
-        let is_few = scene.layout.is_compact || Contest::of(scene.cluster).is_some();
+        let is_narrow = scene.layout.space.width < MIN_WIDTH_EM * scene.layout.em;
+        let is_few = (scene.layout.is_compact && is_narrow) || Contest::of(scene.cluster).is_some();
         let mut cards_left = if is_few { FEW_CARDS } else { MAX_CARDS };
         for &nth in &self.by_priority {
             let flight = &self.flights[nth];

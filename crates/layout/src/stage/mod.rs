@@ -1,6 +1,7 @@
 //! The stage, which is the main drawing of the cluster: the server cards, the links between them,
 //! the messages in flight and the clients.
 
+pub(crate) mod card_log;
 pub(crate) mod client;
 pub(crate) mod contest;
 pub(crate) mod crowd;
@@ -16,6 +17,7 @@ pub(crate) mod rest;
 pub(crate) mod ring;
 pub(crate) mod server;
 pub(crate) mod tags;
+pub(crate) mod tally;
 pub(crate) mod timers;
 pub(crate) mod traffic;
 pub(crate) mod weight;

@@ -1,13 +1,8 @@
-//! Decides which quorums to display (§6 of the paper). Here, a quorum is a group of servers in
-//! which a majority must agree. It comes with the servers that use it, and possibly with a count of
-//! the voters that have agreed so far.
-//!
-//! While the servers disagree about the membership, there is one quorum for each set of voters that is
-//! in use. Otherwise there is one, which is displayed only if some server is not a voter.
+//! Finds the sets of voters that are in use while the servers disagree about the membership (§6).
 
 use cluster::{Cluster, Node};
 use diagnosis::{Count, Side, VoterSet};
-use raft::{Configuration, Index, Role, Server, ServerSet, Tally};
+use raft::{Configuration, Index, Server, ServerId, ServerSet};
 use text::{Texts, key};
 
 /// The largest number of voters that the label of a side has room to name.
@@ -16,27 +11,12 @@ const MAX_NAMED_VOTERS: usize = 4;
 /// The configuration that a quorum belongs to.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum QuorumKind {
-    /// The only configuration, when no membership change is in progress.
-    Members,
     /// C-old.
     Old,
     /// C-new.
     New,
     /// One of several configurations that are not the two sides of one change.
     Competing,
-}
-
-impl QuorumKind {
-    /// Returns the value of the `data-quorum` attribute.
-    #[must_use]
-    pub fn name(self) -> &'static str {
-        match self {
-            Self::Members => "members",
-            Self::Old => "old",
-            Self::New => "new",
-            Self::Competing => "competing",
-        }
-    }
 }
 
 /// A group of servers in which a majority must agree.
@@ -49,53 +29,52 @@ pub struct Quorum {
     /// The running servers that need a majority of these voters, according to their own logs. A
     /// server that uses C-old,new is a user of both quorums.
     pub users: ServerSet,
-    /// The voters that agree so far, if a decision depends on them. During an election, these are the
-    /// voters that granted their vote. Under a leader, they are normally the voters that have stored
-    /// its latest configuration entry.
-    pub tally: Option<Tally>,
+    /// Whether it is one half of C-old,new.
+    pub is_joint: bool,
 }
 
 impl Quorum {
     /// Returns its voters as a set, such as `{S1 S2 S3}`.
-    #[must_use]
-    pub fn voter_names(&self) -> String {
+    fn voter_names(&self) -> String {
         let names: Vec<String> = self.members.iter().map(|id| id.to_string()).collect();
         format!("{{{}}}", names.join(" "))
     }
 }
 
-/// Returns the quorums to display. The list is empty if every server is a voter and no membership
-/// change is in progress.
+/// Returns the quorums that are in use, or none if the servers agree on a single one.
 #[must_use]
 pub fn quorums(cluster: &Cluster) -> Vec<Quorum> {
     let (current, servers) = (cluster.configuration(), servers_with_a_say(cluster));
     let sets = sets_in_use(current, &servers);
+    let is_joint =
+        current.is_joint() || servers.iter().any(|server| server.configuration().is_joint());
     let quorum = |&(kind, members): &(QuorumKind, ServerSet)| {
         let uses = |server: &&Server| match server.configuration() {
             joint if joint.is_joint() => joint.parts().eq(sets.iter().map(|(_, set)| *set)),
             simple => simple.old() == members,
         };
         let users = servers.iter().copied().filter(uses).map(Server::id).collect();
-        Quorum { kind, members, users, tally: None }
+        Quorum { kind, members, users, is_joint }
     };
-    let mut quorums: Vec<Quorum> = sets.iter().map(quorum).collect();
-    let disabled = cluster.settings().raft.broken;
-    for (configuration, supporters) in decisions(cluster) {
-        for (members, tally) in
-            configuration.parts().zip(configuration.tallies(supporters, disabled))
-        {
-            let counted = quorums.iter_mut().filter(|quorum| quorum.members == members);
-            counted.for_each(|quorum| quorum.tally = Some(tally));
+    sets.iter().map(quorum).collect()
+}
+
+/// Returns a server's tags during a membership change. Under joint consensus, they name the sets that
+/// it belongs to. Otherwise each server counts only one set, and its tag says which.
+pub(super) fn quorum_tags(texts: &Texts, quorums: &[Quorum], server: ServerId) -> Vec<String> {
+    let tag = |quorum: &Quorum| {
+        let name = match quorum.kind {
+            QuorumKind::Old => "C-old".to_owned(),
+            QuorumKind::New => "C-new".to_owned(),
+            QuorumKind::Competing => quorum.voter_names(),
+        };
+        if quorum.is_joint {
+            return quorum.members.contains(server).then_some(name);
         }
-    }
-    let has_outsiders = !current.voters().is_empty() && cluster.servers() != current.voters();
-    // Each side of a partition has its own count, which may be under another configuration.
-    let is_disputed = !sets.is_empty() && !cluster.network().sides().is_empty();
-    if has_outsiders && !is_disputed && quorums.iter().all(|quorum| quorum.tally.is_none()) {
-        let tally = current.tallies(supporters(cluster), disabled).first().copied();
-        quorums.push(Quorum { tally, ..quorum(&(QuorumKind::Members, current.old())) });
-    }
-    quorums
+        let uses = || texts.with(key!("card-uses"), &[("set", name.into())]);
+        quorum.users.contains(server).then(uses)
+    };
+    quorums.iter().filter_map(tag).collect()
 }
 
 /// Returns the label that says whether a side of a partition has a majority. The short form has only
@@ -164,52 +143,6 @@ fn sets_in_use(current: Configuration, servers: &[&Server]) -> Vec<(QuorumKind, 
         None if sets.len() == 1 => Vec::new(),
         None => sets.into_iter().map(|set| (QuorumKind::Competing, set)).collect(),
     }
-}
-
-/// Returns the decisions that need more than one count, each with its configuration and its
-/// supporters: one under joint consensus, or two rival elections (Figure 10).
-fn decisions(cluster: &Cluster) -> Vec<(Configuration, ServerSet)> {
-    let current = cluster.configuration();
-    if current.is_joint() {
-        return vec![(current, supporters(cluster))];
-    }
-    let term = leaders_and_candidates(cluster).map(Server::current_term).max();
-    let newest =
-        leaders_and_candidates(cluster).filter(|server| Some(server.current_term()) == term);
-    let elections: Vec<_> =
-        newest.map(|server| (server.configuration(), votes_for(cluster, server))).collect();
-    match elections.iter().find(|(configuration, _)| configuration.is_joint()) {
-        Some(joint) => vec![*joint],
-        None if elections.windows(2).any(|pair| pair[0].0.old() != pair[1].0.old()) => elections,
-        None => Vec::new(),
-    }
-}
-
-/// Returns the running servers that are leaders or are campaigning.
-fn leaders_and_candidates(cluster: &Cluster) -> impl Iterator<Item = &Server> {
-    let servers = cluster.nodes().iter().filter_map(|node| node.up());
-    servers.filter(|server| !matches!(server.role(), Role::Follower { .. }))
-}
-
-/// Returns the votes that a candidate has received, or that were cast for a leader.
-fn votes_for(cluster: &Cluster, server: &Server) -> ServerSet {
-    let voters = cluster.nodes().iter().filter(|node| {
-        let state = node.persistent();
-        (state.current_term, state.voted_for) == (server.current_term(), Some(server.id()))
-    });
-    let received = server.role().as_campaigning().map(|campaign| campaign.votes);
-    received.unwrap_or_else(|| voters.map(Node::id).collect())
-}
-
-/// Returns the servers that count toward the quorum. During an election, these are the servers that
-/// voted for the newest candidate. Under a leader, they are the servers that have stored the
-/// leader's latest configuration entry.
-fn supporters(cluster: &Cluster) -> ServerSet {
-    let newest = leaders_and_candidates(cluster).max_by_key(|server| server.current_term());
-    newest.map_or_else(ServerSet::default, |server| match server.role().as_campaigning() {
-        Some(campaign) => campaign.votes,
-        None => server.replicas(configuration_index(server)),
-    })
 }
 
 fn configuration_index(server: &Server) -> Index {

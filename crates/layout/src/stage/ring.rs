@@ -9,10 +9,23 @@ use raft::{ServerId, ServerSet};
 
 use crate::geometry::{Point, Rect, Space};
 
-/// The width and height of a full-size card, in em. They must match `stage.css`.
-const CARD_EM: (f64, f64) = (11.2, 4.7);
-/// The width and height of a compact card, in em. They must match `stage.css`.
-const COMPACT_CARD_EM: (f64, f64) = (7.6, 4.3);
+/// A form of a server's card.
+#[derive(Clone, Copy)]
+struct CardForm {
+    /// The width and height, in em. They must match `stage.css`.
+    size: (f64, f64),
+    is_compact: bool,
+    is_low: bool,
+    /// The largest fraction of the stage that the cards may cover. The rest is for the messages.
+    max_coverage: f64,
+}
+
+const FULL: CardForm =
+    CardForm { size: (11.2, 5.6), is_compact: false, is_low: false, max_coverage: 0.23 };
+const COMPACT: CardForm =
+    CardForm { size: (7.6, 5.15), is_compact: true, is_low: false, max_coverage: 0.2 };
+const LOW: CardForm =
+    CardForm { size: (7.6, 4.3), is_compact: true, is_low: true, max_coverage: 0.23 };
 
 /// The smallest font size for a full-size card, in CSS pixels.
 const MIN_EM: f64 = 14.5;
@@ -36,15 +49,12 @@ const AMPLE_ROOM: f64 = 1.5;
 /// The largest font size for a card, as a multiple of the page's font size.
 const MAX_REM: f64 = 1.3;
 
-/// The largest fraction of the stage that the cards may cover. The rest is for the messages.
-const MAX_COVERAGE: f64 = 0.23;
-
 /// The height of the strip along the top of the stage, in em. The strip holds the clients and the
 /// status indicators.
 const STRIP_EM: f64 = 2.1;
 
 /// The space above a card for its tags, in em.
-const TOP_EM: f64 = 0.95;
+const TOP_EM: f64 = 1.0;
 /// The space below a card for its buttons, in em.
 const BOTTOM_EM: f64 = 1.25;
 
@@ -65,6 +75,10 @@ const FRAME_BOTTOM_EM: f64 = 1.15;
 /// The extra space below a group's label for the tags of full-size cards, in em.
 const LABEL_GAP_EM: f64 = 0.4;
 
+/// The height of the second and fifth of five servers on the unit circle. It is below that in a regular
+/// pentagon, which would leave a message too little room under the top server.
+const PENTAGON_SIDE_Y: f64 = -0.24;
+
 /// The maximum number of groups side by side.
 const GROUPS_PER_ROW: usize = 3;
 
@@ -77,6 +91,8 @@ pub struct Layout {
     pub em: f64,
     /// Whether the cards use their compact form.
     pub is_compact: bool,
+    /// Whether the cards are so low that a vote or a tally takes the place of the log.
+    pub is_low: bool,
     /// Whether the cards leave the whole top strip free, rather than only its corners.
     pub has_strip: bool,
     /// The card of each server, S1 first.
@@ -127,7 +143,7 @@ impl Layout {
         }
         // In a partition, the servers give up a little of their size if every link then has room
         // for a message's card, and preferably for some of its arrow too.
-        let arrange = |em| Self::arrange(space, servers, sides, em, largest.is_compact).turned();
+        let arrange = |em| Self::arrange(space, servers, sides, em, largest.form()).turned();
         let smaller = [0.96, 0.92, 0.88, 0.85].map(|it| it * largest.em);
         let smaller = smaller.into_iter().filter(|em| *em >= MIN_EM * scale(space)).map(arrange);
         let mut options = vec![arrange(largest.em)];
@@ -139,6 +155,20 @@ impl Layout {
         };
         let chosen = first_with(AMPLE_ROOM).or_else(|| first_with(1.0));
         options.swap_remove(chosen.unwrap_or(0)).padded()
+    }
+
+    /// Returns whether the cards are large enough for the ends of their logs.
+    #[must_use]
+    pub fn has_logs(&self) -> bool {
+        self.em >= MIN_FONT_PX
+    }
+
+    fn form(&self) -> CardForm {
+        match (self.is_compact, self.is_low) {
+            (false, _) => FULL,
+            (true, false) => COMPACT,
+            (true, true) => LOW,
+        }
     }
 
     /// Extends each group's frame into the space below it, so that the frame has room for the buttons
@@ -162,7 +192,7 @@ impl Layout {
             let largest = Some((space.rem * MAX_REM).max(min));
             std::iter::successors(largest, move |em| (*em > min).then(|| (em * 0.96).max(min)))
         };
-        let arrange = |em, is_compact| Self::arrange(space, servers, sides, em, is_compact);
+        let arrange = |em, form| Self::arrange(space, servers, sides, em, form);
         // Require wide gaps between the cards only in a small cluster without a partition. The gap
         // between full-size cards is wide enough for a message's card.
         let gap_em = |it: &Self| match (servers <= 5 && sides.is_empty(), it.is_compact) {
@@ -170,22 +200,23 @@ impl Layout {
             (true, true) => (3.0, 3.0),
             (false, _) => (1.6, 1.6),
         };
-        let full =
-            sizes((MIN_EM * scale(space)).max(space.rem * 0.85)).map(|em| arrange(em, false));
+        let full = sizes((MIN_EM * scale(space)).max(space.rem * 0.85)).map(|em| arrange(em, FULL));
         let min = MIN_COMPACT_EM * scale(space);
-        let compact = sizes(min).map(|em| arrange(em, true));
-        let has_enough_room = |it: &Self| it.coverage() <= MAX_COVERAGE && it.has_gaps(gap_em(it));
-        full.chain(compact).find(has_enough_room).unwrap_or_else(|| {
+        let compact = |form| sizes(min).map(move |em| arrange(em, form));
+        let has_enough_room =
+            |it: &Self| it.coverage() <= it.form().max_coverage && it.has_gaps(gap_em(it));
+        let mut options = full.chain(compact(COMPACT)).chain(compact(LOW));
+        options.find(has_enough_room).unwrap_or_else(|| {
             // No size leaves enough room. Shrink the text below the minimum, which is still better
             // than overlapping cards.
             let tight = sizes(min / 2.0).filter(|em| *em < min);
-            let mut tight = [min].into_iter().chain(tight).map(|em| arrange(em, true));
-            tight.find(|it| it.has_gaps((0.1, 0.1))).unwrap_or_else(|| arrange(min, true))
+            let mut tight = [min].into_iter().chain(tight).map(|em| arrange(em, LOW));
+            tight.find(|it| it.has_gaps((0.1, 0.1))).unwrap_or_else(|| arrange(min, LOW))
         })
     }
 
-    fn arrange(space: Space, servers: usize, sides: &[ServerSet], em: f64, compact: bool) -> Self {
-        let (width, height) = if compact { COMPACT_CARD_EM } else { CARD_EM };
+    fn arrange(space: Space, servers: usize, sides: &[ServerSet], em: f64, form: CardForm) -> Self {
+        let CardForm { size: (width, height), is_compact: compact, is_low, .. } = form;
         let card = Rect { center: Point::default(), width: width * em, height: height * em };
         let margin = margin(em, compact);
         let area = |top: f64| {
@@ -196,6 +227,7 @@ impl Layout {
             space,
             em,
             is_compact: compact,
+            is_low,
             has_strip: false,
             cards: vec![card; servers],
             groups: Vec::new(),
@@ -291,9 +323,11 @@ impl Layout {
         let count = servers.len();
         let is_column = count == 2 && area.width < area.height * 1.3;
         let first = if count % 2 == 1 || is_column { 0.0 } else { -PI / count as f64 };
+        let is_pentagon = count == 5 && self.cards.len() == 5;
         let unit = |nth: usize| {
             let (sin, cos) = (first + TAU * (nth as f64 + turn) / count as f64).sin_cos();
-            Point { x: sin, y: -cos }
+            let is_side = is_pentagon && (nth == 1 || nth == 4);
+            Point { x: sin, y: if is_side { PENTAGON_SIDE_Y } else { -cos } }
         };
         let extent = |coordinate: fn(Point) -> f64| {
             let values = (0..count).map(|nth| coordinate(unit(nth)));

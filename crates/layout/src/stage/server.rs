@@ -2,7 +2,6 @@
 //! [`ServerView`] changes.
 
 use cluster::{Cluster, Node, NodeState, Violation};
-use diagnosis::Votes;
 use raft::{EntryId, Index, Log, RoleKind, Server, ServerId, ServerSet, Term};
 
 use super::quorum::{Quorum, QuorumKind, quorums};
@@ -31,10 +30,6 @@ pub struct ServerView {
     /// Whether its election timer is running. The remaining time is painted separately in every
     /// frame.
     pub has_timer: bool,
-    /// The votes that it has received, or `None` if it is a follower.
-    pub votes: Option<Votes>,
-    /// The servers whose votes it has received, if it is a candidate.
-    pub supporters: ServerSet,
     /// `Some` if it is involved in a safety violation. The inner value is the log index of the
     /// violation, if there is one.
     pub violated: Option<Option<Index>>,
@@ -85,8 +80,6 @@ impl ServerView {
             log: persistent.log.clone(),
             commit: server.map(|server| server.volatile().commit_index),
             has_timer: server.and_then(diagnosis::election_timer).is_some(),
-            votes: server.and_then(|server| Votes::of(cluster, server)),
-            supporters: server.map_or_default(supporters),
             violated: cluster.violation().and_then(|violation| involvement(violation, node.id())),
             unwritten: Unwritten::of(cluster, node),
             deviates: cluster.deviators().contains(node.id()),
@@ -99,12 +92,6 @@ impl ServerView {
         let entries: Vec<String> = self.log.entries().map(ToString::to_string).collect();
         entries.join(" ")
     }
-}
-
-/// Returns the voters whose votes a candidate has received.
-pub(super) fn supporters(server: &Server) -> ServerSet {
-    let votes = server.role().as_candidate().map(|candidate| candidate.votes);
-    votes.unwrap_or_default().intersection(server.configuration().voters())
 }
 
 /// Returns a server's membership according to its own configuration or the leader's, whichever is

@@ -5,6 +5,7 @@ use raft::RoleKind;
 use text::{Texts, key};
 
 use super::contest::outdated_leaders;
+use super::quorum::{Quorum, quorum_tags};
 use super::server::{Membership, ServerView};
 
 /// Returns the tags that describe a server's state. "Out of date" is something that the server does
@@ -13,6 +14,7 @@ use super::server::{Membership, ServerView};
 pub fn state_tags(
     texts: &Texts,
     cluster: &Cluster,
+    quorums: &[Quorum],
     server: &ServerView,
     may_disclose: bool,
 ) -> Vec<String> {
@@ -29,5 +31,6 @@ pub fn state_tags(
     if let Some(latency) = cluster.settings().server_latencies.of(server.id) {
         tags.push(explain::latency_tag(texts, latency));
     }
+    tags.extend(quorum_tags(texts, quorums, server.id));
     tags
 }

@@ -49,7 +49,6 @@ fn subject<'a>(run: &'a History, texts: &'a Texts) -> Subject<'a> {
         branch: run.branch(),
         texts,
         status: |_, server| server.role.name().to_owned(),
-        value: |payload| payload.value().map_or_default(|value| value.to_string()),
     }
 }
 
@@ -72,8 +71,9 @@ fn each_part_shows_its_share_of_the_cluster() {
     let texts = Texts::english();
     let message =
         explain::message_label(&texts, &recorded.branch().tip().network().envelopes()[0]).title;
+    // The stage has the value in two logs, beside the tally and in a message.
     for (parts, names, values, messages) in
-        [(Parts::Both, 2, 3, 1), (Parts::Cluster, 1, 1, 1), (Parts::Logs, 1, 2, 0)]
+        [(Parts::Both, 2, 6, 1), (Parts::Cluster, 1, 4, 1), (Parts::Logs, 1, 2, 0)]
     {
         let shown = texts_of(&recorded, parts);
         let counts = ["S3", "leader", "<b>&", &message].map(|text| count(&shown, text));
@@ -119,7 +119,8 @@ fn a_candidate_is_dashed_and_a_crashed_server_is_dotted() {
 fn a_dot_shows_its_entry_or_its_request() {
     let script = "cluster 2\nhold\ntimeout S1\nsettle\nsplit S1 | S2\nrequest \"x\"\ntimeout S2";
     let shown = texts_of(&run(script), Parts::Cluster);
-    assert_eq!(["x", "→S2", "Vote? →S1"].map(|it| count(&shown, it)), [1; 3], "{shown:?}");
+    // The leader's log and its tally have the entry too.
+    assert_eq!(["x", "→S2", "Vote? →S1"].map(|it| count(&shown, it)), [3, 1, 1], "{shown:?}");
 }
 
 #[test]

@@ -4,9 +4,7 @@ use std::rc::Rc;
 
 use cluster::Command;
 use cluster::history::RecordedStep;
-use layout::{
-    ClientRpc, Membership, Quorum, QuorumKind, ServerView, latest_client_activity, quorums,
-};
+use layout::{ClientRpc, Membership, ServerView, latest_client_activity, quorums, state_tags};
 use proptest::strategy::{Strategy, ValueTree};
 use proptest::test_runner::TestRunner;
 use raft::BreakableRule;
@@ -14,32 +12,40 @@ use test_support::cases::cases;
 use test_support::harness::TestCluster;
 use test_support::schedule::membership_changes;
 use test_support::{s, servers, value};
+use text::Texts;
+
+use super::cards::counts;
 
 fn membership(sim: &TestCluster, number: usize) -> Membership {
     ServerView::new(&sim.cluster, sim.node(number)).membership
 }
 
-/// Returns the kind, the size and the tally of each quorum that is being counted.
-fn counts(sim: &TestCluster) -> Vec<(QuorumKind, usize, usize, usize)> {
-    let count = |quorum: &Quorum| {
-        quorum.tally.map(|tally| (quorum.kind, quorum.members.len(), tally.have, tally.needed))
+fn tags(sim: &TestCluster) -> Vec<String> {
+    let (texts, quorums) = (Texts::english(), quorums(&sim.cluster));
+    let tags = |node| {
+        state_tags(&texts, &sim.cluster, &quorums, &ServerView::new(&sim.cluster, node), false)
+            .join("+")
     };
-    quorums(&sim.cluster).iter().filter_map(count).collect()
+    sim.cluster.nodes().iter().map(tags).collect()
 }
 
 #[test]
-fn joint_consensus_has_one_quorum_per_configuration() {
+fn under_joint_consensus_a_tag_names_the_sets_that_its_server_is_in() {
     let mut sim = TestCluster::in_hold_mode(5);
     sim.elect_manually(1);
-    assert_eq!(quorums(&sim.cluster), [], "every server votes");
     sim.apply(Command::ChangeMembers(servers(&[1, 2, 3])));
-    assert_eq!(counts(&sim), [(QuorumKind::Old, 5, 1, 3), (QuorumKind::New, 3, 1, 2)]);
     sim.settle();
-    assert_eq!(counts(&sim), [(QuorumKind::Members, 3, 3, 2)]);
+    assert_eq!(tags(&sim), [""; 5]);
+    sim.apply(Command::ChangeMembers(servers(&[1, 2, 4])));
+    while !sim.cluster.configuration().is_joint() {
+        sim.apply(Command::Step);
+    }
+    assert_eq!(tags(&sim), ["C-old+C-new", "C-old+C-new", "C-old", "C-new", ""]);
+    assert_eq!(counts(&sim, 1), [(1, 0, 2, 3), (1, 0, 2, 3)]);
 }
 
 #[test]
-fn quorums_count_votes_during_an_election() {
+fn a_candidate_counts_votes_under_its_own_configuration() {
     let mut sim = TestCluster::in_hold_mode(3);
     sim.elect_manually(1);
     sim.apply(Command::ChangeMembers(servers(&[1, 2, 3, 4])));
@@ -48,7 +54,7 @@ fn quorums_count_votes_during_an_election() {
     sim.apply(Command::Crash(s(1)));
     sim.apply(Command::Timeout(s(2)));
     // S2 has not received the change, so only the old members vote.
-    assert_eq!(counts(&sim)[0], (QuorumKind::Old, 3, 1, 2));
+    assert_eq!(counts(&sim, 2), [(1, 0, 2, 3)]);
 }
 
 /// Figure 10: three servers become five in one step. S1 and S2 still have the old configuration
@@ -75,10 +81,15 @@ fn rival_candidates_count_votes_under_their_own_configurations() {
     }
     assert_eq!([1, 2, 3, 4, 5].map(|it| membership(&sim, it)), [Membership::Member; 5]);
     // S3 votes for S5, but the vote does not count until it arrives.
-    sim.deliver(5, 3);
-    assert_eq!(counts(&sim), [(QuorumKind::Old, 3, 2, 2), (QuorumKind::New, 5, 2, 3)]);
-    let users: Vec<_> = quorums(&sim.cluster).iter().map(|quorum| quorum.users).collect();
-    assert_eq!(users, [servers(&[1, 2]), servers(&[3, 4, 5])]);
+    while sim.term(3) == 1 {
+        sim.deliver(5, 3);
+    }
+    assert_eq!(counts(&sim, 5), [(2, 0, 3, 5)]);
+    assert_eq!(tags(&sim), ["uses C-old", "uses C-old", "uses C-new", "uses C-new", "uses C-new"]);
+    while !sim.server(5).is_leader() {
+        sim.deliver(3, 5);
+    }
+    assert_eq!([1, 5].map(|leader| counts(&sim, leader)), [[(2, 0, 2, 3)], [(3, 0, 3, 5)]]);
 }
 
 #[test]
@@ -93,8 +104,7 @@ fn a_label_is_always_the_configuration_that_its_server_uses() {
                 // A random command may be rejected.
                 let _ = cluster.apply(&command, &mut Vec::new());
             }
-            let mut quorums = quorums(&cluster);
-            quorums.retain(|quorum| quorum.kind != QuorumKind::Members);
+            let quorums = quorums(&cluster);
             for node in cluster.nodes() {
                 let used = quorums.iter().filter(|quorum| quorum.users.contains(node.id()));
                 let label: Vec<_> = used.map(|quorum| quorum.members).collect();

@@ -1,10 +1,10 @@
 //! Tests the state that a server's card displays.
 
 use cluster::{Command, NodeState, Settings};
-use layout::{ServerView, Unwritten, Votes};
+use layout::{ServerView, Unwritten};
 use raft::RoleKind;
 use test_support::harness::TestCluster;
-use test_support::{granted, request, s, servers};
+use test_support::{granted, request, s};
 
 fn view(sim: &TestCluster, number: usize) -> ServerView {
     ServerView::new(&sim.cluster, sim.node(number))
@@ -14,7 +14,7 @@ fn view(sim: &TestCluster, number: usize) -> ServerView {
 fn a_new_server_is_a_follower_with_a_timer() {
     let view = view(&TestCluster::new(3), 2);
     assert_eq!((view.id, view.state, view.role), (s(2), NodeState::Up, RoleKind::Follower));
-    assert_eq!((view.term, view.voted_for, view.commit, view.votes), (0, None, Some(0), None));
+    assert_eq!((view.term, view.voted_for, view.commit), (0, None, Some(0)));
     assert!(view.has_timer && view.log_text().is_empty());
 }
 
@@ -31,7 +31,7 @@ fn a_crash_clears_only_the_volatile_state() {
     );
     sim.crash(&[1]);
     let (state, role) = (NodeState::Crashed, RoleKind::Follower);
-    assert_eq!(view(&sim, 1), ServerView { state, role, commit: None, votes: None, ..before });
+    assert_eq!(view(&sim, 1), ServerView { state, role, commit: None, ..before });
     sim.apply(Command::Restart(s(1)));
     assert_eq!((view(&sim, 1).commit, view(&sim, 1).has_timer), (Some(0), true));
 }
@@ -43,36 +43,6 @@ fn a_paused_server_keeps_its_state() {
     let before = view(&sim, 1);
     sim.apply(Command::Pause(s(1)));
     assert_eq!(view(&sim, 1), ServerView { state: NodeState::Paused, ..before });
-}
-
-#[test]
-fn a_candidate_counts_the_replies_that_have_arrived() {
-    let mut sim = TestCluster::in_hold_mode(5);
-    sim.apply(Command::Timeout(s(5)));
-    sim.apply(Command::Timeout(s(1)));
-    let votes = |granted, denied| Some(Votes { granted, denied, voters: 5, needed: Some(3) });
-    sim.deliver(1, 2);
-    assert_eq!(view(&sim, 1).votes, votes(1, 0), "S2's vote is still in flight");
-    sim.deliver(2, 1);
-    assert_eq!(view(&sim, 1).votes, votes(2, 0));
-    // S5 is a candidate too. Its own request arrives before its denial.
-    sim.deliver(1, 5);
-    sim.deliver(5, 1);
-    sim.deliver(5, 1);
-    assert_eq!(view(&sim, 1).votes, votes(2, 1));
-    sim.deliver(1, 3);
-    sim.deliver(3, 1);
-    assert_eq!((view(&sim, 1).role, view(&sim, 1).votes), (RoleKind::Leader, votes(3, 0)));
-}
-
-#[test]
-fn joint_consensus_has_no_single_vote_threshold() {
-    let mut sim = TestCluster::in_hold_mode(5);
-    sim.elect_manually(1);
-    sim.apply(Command::ChangeMembers(servers(&[1, 2, 3])));
-    sim.deliver(1, 2);
-    sim.apply(Command::Timeout(s(2)));
-    assert_eq!(view(&sim, 2).votes, Some(Votes { granted: 1, denied: 0, voters: 5, needed: None }));
 }
 
 #[test]

@@ -1,0 +1,160 @@
+//! Decides what a card shows below its role and term: the votes or the copies that its server is
+//! waiting for, or else its own vote while that matters.
+
+use cluster::{Cluster, Node, Violation};
+use diagnosis::Count;
+use raft::{BreakableRule, Entry, Index, Payload, Role, Server, ServerId, ServerSet, Term};
+use text::{Texts, key};
+
+/// The part of a card that depends on what its server is doing.
+#[derive(Clone, PartialEq, Debug, Default)]
+pub enum CardDetail {
+    /// Nothing is being decided.
+    #[default]
+    Nothing,
+    /// The server's `votedFor`.
+    Vote(Option<ServerId>),
+    /// The votes that the server has received, with one tally for each set of voters.
+    Votes(Vec<Tally>),
+    /// The copies of one of the leader's entries.
+    Copies(Copies),
+}
+
+/// The progress toward a majority of one set of voters.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub struct Tally {
+    /// The numbers.
+    pub count: Count,
+    /// The voters that are counted.
+    pub agreed: ServerSet,
+    /// The number of voters that have denied their vote.
+    pub denied: usize,
+}
+
+/// The copies of an entry that a leader knows of (§5.3).
+#[derive(Clone, PartialEq, Debug)]
+pub struct Copies {
+    /// The entry's index.
+    pub index: Index,
+    /// The entry.
+    pub entry: Entry,
+    /// What the copies amount to.
+    pub state: CopiesState,
+    /// One tally for each set of voters.
+    pub tallies: Vec<Tally>,
+}
+
+/// What the copies of an entry amount to.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum CopiesState {
+    /// A majority will commit the entry.
+    Pending,
+    /// The leader has committed the entry.
+    Committed,
+    /// No number of copies commits the entry, because it is older than this term (§5.4.2).
+    EarlierThan(Term),
+}
+
+impl CardDetail {
+    /// Returns the detail of a server's card. `shows_vote` asks for its vote in any state.
+    #[must_use]
+    pub fn of(cluster: &Cluster, node: &Node, shows_vote: bool) -> Self {
+        let is_disputed = matches!(cluster.violation(), Some(Violation::TwoLeaders { .. }));
+        let vote = Self::Vote(node.persistent().voted_for);
+        match node.server().map(|server| (server, server.role())) {
+            Some((server, Role::PreCandidate(campaign) | Role::Candidate(campaign))) => {
+                Self::Votes(tallies(cluster, server, campaign.votes, campaign.rejections))
+            }
+            Some((server, Role::Leader(leader))) if is_disputed => {
+                Self::Votes(tallies(cluster, server, leader.votes, ServerSet::default()))
+            }
+            _ if shows_vote || is_disputed => vote,
+            Some((server, Role::Leader(_))) => {
+                Copies::of(cluster, server).map_or_default(Self::Copies)
+            }
+            _ if is_in_election(cluster, node) => vote,
+            _ => Self::Nothing,
+        }
+    }
+}
+
+/// Returns the text of a server's vote.
+#[must_use]
+pub fn vote_text(texts: &Texts, candidate: Option<ServerId>) -> String {
+    match candidate {
+        Some(candidate) => texts.with(key!("card-voted"), &[("server", candidate.into())]),
+        None => texts.get(key!("card-voted-nobody")),
+    }
+}
+
+/// Returns whether the election of a server's term is still open. For those who voted for the winner,
+/// it lasts until they hear from it, or until it gets a request.
+fn is_in_election(cluster: &Cluster, node: &Node) -> bool {
+    let term = node.persistent().current_term;
+    let is_waiting = node.up().is_some_and(|server| server.known_leader().is_none());
+    match cluster.safety().and_then(|safety| safety.leader_of(term)) {
+        Some(winner) => {
+            let leader = cluster.node(winner).and_then(Node::up);
+            let is_new = |leader: &Server| {
+                let last = leader.persistent().log.iter().next_back();
+                let has_served = last
+                    .is_some_and(|(id, entry)| id.term == term && entry.payload != Payload::NoOp);
+                leader.is_leader() && leader.current_term() == term && !has_served
+            };
+            is_waiting && node.persistent().voted_for == Some(winner) && leader.is_some_and(is_new)
+        }
+        None => {
+            let is_rival = |other: &Node| other.persistent().current_term == term;
+            cluster.nodes().iter().filter(|other| other.is_candidate()).any(is_rival)
+        }
+    }
+}
+
+fn tallies(cluster: &Cluster, server: &Server, agreed: ServerSet, denied: ServerSet) -> Vec<Tally> {
+    let configuration = server.configuration();
+    let tally = |(count, voters): (Count, ServerSet)| Tally {
+        count,
+        agreed: agreed.intersection(voters),
+        denied: denied.intersection(voters).difference(agreed).len(),
+    };
+    Count::per_set(cluster, configuration, agreed).zip(configuration.parts()).map(tally).collect()
+}
+
+impl Copies {
+    /// Counts the copies of the first entry that a majority would commit, or else of the last entry.
+    /// Returns `None` if that one was committed by an earlier leader, or is in a snapshot.
+    fn of(cluster: &Cluster, leader: &Server) -> Option<Self> {
+        let (log, term) = (&leader.persistent().log, leader.current_term());
+        let commit = leader.volatile().commit_index;
+        let counts_any_term = leader.config().broken.contains(BreakableRule::CurrentTermCommit);
+        let is_countable = |index: &Index| counts_any_term || log.term_at(*index) == Some(term);
+        let last = log.last_index();
+        let (index, state) = match (commit + 1..=last).find(is_countable) {
+            Some(index) => (index, CopiesState::Pending),
+            None if commit < last => (last, CopiesState::EarlierThan(term)),
+            None => (last, CopiesState::Committed),
+        };
+        let replicas = leader.replicas(index);
+        let is_counted = leader.configuration().has_quorum(replicas, leader.config().broken);
+        if state == CopiesState::Committed && !(is_countable(&index) && is_counted) {
+            return None;
+        }
+        let tallies = tallies(cluster, leader, replicas, ServerSet::default());
+        Some(Self { index, entry: *log.get(index)?, state, tallies })
+    }
+
+    /// Returns the words below the tally. Two tallies take their place.
+    #[must_use]
+    pub fn remark(&self, texts: &Texts) -> Option<String> {
+        let [Tally { count, .. }] = self.tallies[..] else { return None };
+        let missing = count.needed.saturating_sub(count.have);
+        match self.state {
+            CopiesState::Pending => (missing > 0)
+                .then(|| texts.with(key!("card-copies-missing"), &[("count", missing.into())])),
+            CopiesState::Committed => Some(texts.get(key!("card-copies-committed"))),
+            CopiesState::EarlierThan(term) => {
+                Some(texts.with(key!("card-copies-earlier-term"), &[("term", term.into())]))
+            }
+        }
+    }
+}
