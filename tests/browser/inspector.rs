@@ -44,3 +44,28 @@ fn a_request_is_pending_in_the_clients_tab_until_it_is_committed() {
         page.find("tabpanel", t!("step-tab-clients")).text().contains(t!("step-client-committed"))
     );
 }
+
+#[test]
+fn the_projector_shows_the_deciding_check_and_one_message_until_details_are_chosen() {
+    let page = Page::open_with(PROJECTOR, REDUCED_MOTION, "seed=3&speed=1000");
+    page.press(&["Space", "ArrowRight", "ArrowRight"]);
+    page.click(t!("button-present"));
+    let shown = || -> [usize; 3] {
+        let count = "return arguments[0].map((part) =>
+            [...document.querySelectorAll(part)].filter((found) => found.checkVisibility()).length);";
+        page.script(
+            count,
+            &[vec![".step-check", ".flight-rows li", "[data-action=deliver-all]"].into()],
+        )
+    };
+    page.until("the column is brief", |_| shown() == [1, 1, 1]);
+    assert!(page.body().contains(t!("step-timer-reset")));
+    accessibility::check_now(&page, "with the brief inspector");
+    page.find("switch", t!("step-details")).click();
+    let is_whole = || matches!(shown(), [(2..), 4, 1]);
+    page.until("the column is whole", |_| is_whole());
+    page.reload();
+    page.until("the choice is remembered", |page| {
+        page.count(".presented [data-action=details][aria-checked=true]") == 1 && is_whole()
+    });
+}

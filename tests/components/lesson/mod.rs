@@ -217,3 +217,24 @@ fn the_majority_labels_are_hidden_until_the_question_is_answered() {
     assert_eq!(labels(&asked), [2, 2]);
     assert_eq!(labels(&apply(asked, [LessonAction::Forward])), [2, 0]);
 }
+
+#[test]
+fn an_open_question_hides_the_copies_and_a_page_about_votes_shows_them() {
+    let setup =
+        "```raft\ncluster 3\nhold\ntimeout S1\nsettle\nrequest \"a\"\nyou deliver S1->S2\n```\n";
+    let open = |text: &str| {
+        let source = lesson_file(&[&format!("{text}\n\n{setup}")]);
+        let lesson = Rc::new(lesson::read("t", &source).expect("the lesson is valid"));
+        apply(apply(fresh(3), [ClockAction::Animate(false)]), [LessonAction::Open(lesson, 0)])
+    };
+    let shown = |state: &AppState| {
+        let rendered = render::page(state);
+        [".card-copies", ".card-vote.current", ".card-log"].map(|part| rendered.all(part).len())
+    };
+    let asked = open("Will it commit?\n\n- [ ] Yes\n  Not yet.\n- [x] No\n  Not yet.");
+    assert_eq!(shown(&asked), [0, 0, 3]);
+    assert_eq!(shown(&apply(asked, [LessonAction::Forward])), [1, 0, 3]);
+    for text in ["See [its vote](#S2-vote).", "S2 keeps `votedFor`."] {
+        assert_eq!(shown(&open(text)), [0, 3, 3], "{text}");
+    }
+}
