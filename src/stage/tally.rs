@@ -2,7 +2,7 @@
 //! after the circle that completes a majority.
 
 use diagnosis::{Count, VoterSet};
-use layout::{Copies, CopiesState, Tally};
+use layout::{Copies, CopiesState, Tally, short_value, text_length};
 use raft::ServerId;
 use text::{Key, Texts, key};
 use yew::prelude::*;
@@ -15,7 +15,7 @@ const MAX_NAMED_VOTERS: usize = 5;
 /// The largest number of voters for which a tally has room for check marks and crosses.
 const MAX_MARKED_VOTERS: usize = 6;
 
-/// The length to which the value beside a tally is cut.
+/// The length of the longest value that has room beside a tally.
 const MAX_VALUE_LENGTH: usize = 5;
 
 /// Renders the votes that a server has received. The tally of a `rival` in a contested election names
@@ -35,7 +35,8 @@ pub(crate) fn votes(texts: &Texts, tallies: &[Tally], rival: Option<ServerId>) -
     }
 }
 
-/// Renders the copies that a leader knows of, after their entry. Two tallies leave no room for it.
+/// Renders the copies that a leader knows of, after their entry. The entry is left out if it is long, or if
+/// there are two tallies.
 pub(crate) fn copies(texts: &Texts, copies: &Copies) -> Html {
     let Copies { index, entry, state, tallies } = copies;
     let name = match state {
@@ -44,11 +45,13 @@ pub(crate) fn copies(texts: &Texts, copies: &Copies) -> Html {
         CopiesState::EarlierThan(_) => "earlier-term",
     };
     let class = classes!((*state == CopiesState::Committed).then_some("committed"));
+    let has_room =
+        tallies.len() == 1 && text_length(&short_value(&entry.payload)) <= MAX_VALUE_LENGTH;
     html! {
         <>
             <span class={classes!("card-copies", "tallies", (tallies.len() > 1).then_some("joint"))}
                 data-copies={name} data-copies-of={index.to_string()}>
-                if tallies.len() == 1 { { payload_entry(&entry.payload, entry.term, MAX_VALUE_LENGTH, class) } }
+                if has_room { { payload_entry(&entry.payload, entry.term, MAX_VALUE_LENGTH, class) } }
                 { for tallies.iter().map(|tally| circles(texts, key!("card-copies"), tally, &[])) }
             </span>
             if let Some(remark) = copies.remark(texts) {

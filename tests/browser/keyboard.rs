@@ -129,8 +129,8 @@ fn rejected_text_keeps_the_focus_and_accepted_text_hands_the_keys_back() {
     servers.type_text("３");
     page.press(&["ArrowUp"]);
     assert_eq!(servers.property("value"), "4");
-    page.press(&["ArrowDown", "ArrowDown", "Enter"]);
-    page.wait_until("a new cluster", |state| state.servers.len() == 3);
+    page.press(&["ArrowDown", "ArrowDown", "ArrowDown", "ArrowDown", "Enter"]);
+    page.wait_until("a new cluster", |state| state.servers.len() == 1);
     page.wait_for_leader();
     space_plays(false);
 

@@ -76,6 +76,7 @@ fn the_clicker_skips_routine_messages_until_the_switch_is_turned_off() {
     });
     page.press(&["PageDown"]);
     page.until("a server times out", |page| page.count("[data-narration=timeout]") == 1);
+    page.find("switch", t!("step-details")).click();
     page.find("switch", t!("flight-skip")).click();
     page.click(t!("present-exit"));
     page.reload();

@@ -42,11 +42,13 @@ fn an_overwritten_word_is_shown_only_where_it_leaves_its_replacement_readable() 
                   timeout S1\n";
     drop_file(&page, script);
     let step = || page.press(&["ArrowRight"]);
-    page.repeat_until(step, "S2 overwrites its entry", |page| page.count(".entry + .removed") == 1);
+    page.repeat_until(step, "S2 overwrites its entry", |page| {
+        page.count("td .entry + .removed") == 1
+    });
     // Whether the old value is on top at its own center, and at the center of the new term.
     let old_value_on_top = || -> [bool; 2] {
         page.state();
-        let script = "const old = document.querySelector('.entry + .removed');
+        let script = "const old = document.querySelector('td .entry + .removed');
             return [old, old.previousElementSibling.querySelector('sub')].map((element) => {
               const { x, y, width, height } = element.getBoundingClientRect();
               return old.contains(document.elementFromPoint(x + width / 2, y + height / 2));

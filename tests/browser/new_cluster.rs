@@ -14,7 +14,7 @@ fn invalid_settings_are_rejected_with_a_message() {
     let page = Page::open("seed=42&speed=1000");
     page.state();
     page.click_in_menu(t!("button-new"));
-    let servers = t!("new-error", field = t!("new-servers"), min = 3, max = 9);
+    let servers = t!("new-error", field = t!("new-servers"), min = 1, max = 9);
     let reversed = t!("rejection-settings-election-timeout-reversed");
     // A field's own error takes precedence, so the first case's values can stay in the form.
     let cases: [(&[(&str, &str)], &str); 2] = [

@@ -5,7 +5,7 @@ const ESSENTIAL = `:is(.narration, .step-title h2, .step-check.deciding, .step-r
 const FRAMES = ".card, .message, .message-tag, .entry, .group, th, td, .button, .choice, .flight, .why, .lesson";
 const ON_EDGE = ".card-tags, .timer-next, .compact .timer-ms, .entry.compacted";
 // Names from a trace have any length, and the timeline and the diagram are windows onto a longer drawing.
-const EXEMPT = ".card-timer.long b, .card-timer.long ~ .card-vote, .timeline-strip, .diagram-scroll, select, textarea, [inert]";
+const EXEMPT = ".card-timer.long b, .card-timer.long ~ .card-lines .card-vote, .timeline-strip, .diagram-scroll, select, textarea, [inert]";
 // The user opens these on top of the page.
 const OVERLAYS = ":popover-open, .server-menu, .lessons, .lobby, .timeline-actions, .timeline-tip";
 // `covered.js` checks these, which pass under labels while they fly.

@@ -16,8 +16,8 @@ const HEIGHT_EM: f64 = 1.7;
 /// The font size of a term and of a value with several characters, in em. It must match `card.css`.
 const SMALL_FONT_EM: f64 = 0.85;
 
-/// The fewest indexes on a card. Values that are too long for them are cut.
-const MIN_COLUMNS: usize = 2;
+/// The number of indexes that a card keeps by cutting their values, as far as that helps.
+const FEW_COLUMNS: usize = 2;
 
 /// The length to which a value may be cut, which leaves its first and last character.
 const MIN_LENGTH: usize = 4;
@@ -61,10 +61,12 @@ impl CardColumns {
             let mut logs = cluster.nodes().iter().map(|node| &node.persistent().log);
             logs.all(|log| window.indexes().filter_map(|index| log.get(index)).all(fits_cell))
         };
-        let whole = (MIN_COLUMNS..=most).rev().map(|count| columns(count, usize::MAX));
-        let cut =
-            (MIN_LENGTH..raft::MAX_VALUE_BYTES).rev().map(|length| columns(MIN_COLUMNS, length));
-        Some(whole.chain(cut).find(fits).unwrap_or_else(|| columns(MIN_COLUMNS, MIN_LENGTH)))
+        let whole = (FEW_COLUMNS..=most).rev().map(|count| columns(count, usize::MAX));
+        let cut = |count| {
+            (MIN_LENGTH..raft::MAX_VALUE_BYTES).rev().map(move |length| columns(count, length))
+        };
+        let mut options = whole.chain(cut(FEW_COLUMNS)).chain(cut(1));
+        Some(options.find(fits).unwrap_or_else(|| columns(1, MIN_LENGTH)))
     }
 
     /// Returns the log of a server. Its changes since the cluster `before` are marked.
