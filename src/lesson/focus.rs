@@ -58,7 +58,8 @@ impl Concept {
         match self {
             Self::Role => {
                 hide("[data-alive=up] .card-role")
-                    + ".app .stage .card[data-alive=up] { justify-content: center; grid-template-columns: 4em 0; }"
+                    + ".app .stage .card[data-alive=up] { grid-template-columns: 1fr 0; column-gap: 0; } \
+                       .app .card[data-alive=up] .card-timer { height: min(100%, 3.5em); justify-self: center; }"
             }
             Self::Timer => hide(".card-timer svg"),
             Self::Vote => hide(".card-vote"),

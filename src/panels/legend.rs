@@ -63,7 +63,7 @@ fn tallies(shared: &Shared) -> [(Html, Key); 4] {
         (copies(CopiesState::Pending, short), key!("legend-copies")),
         (copies(CopiesState::EarlierThan(2), full), key!("legend-copies-earlier-term")),
         (
-            html! { <>{ entry("a", Some(1), classes!()) }<span class="entry gap">{ "2" }</span></> },
+            html! { <>{ entry("a", Some(1), classes!()) }<span class="entry gap">{ "#2" }</span></> },
             key!("legend-card-log"),
         ),
     ]

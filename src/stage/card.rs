@@ -241,7 +241,8 @@ fn detail(texts: &Texts, props: &ServerCardProps) -> Html {
             html! { <span {class}>{ vote_text(texts, *candidate) }</span> }
         }
         CardDetail::Votes(tallies) => {
-            tally::votes(texts, tallies, is_in_contest.then_some(server.id))
+            let is_rival = *is_in_contest || server.role == RoleKind::Leader;
+            tally::votes(texts, tallies, is_rival.then_some(server.id))
         }
         CardDetail::Copies(copies) => tally::copies(texts, copies),
     }

@@ -1,11 +1,14 @@
 //! Renders the end of a server's log on its card, in the notation of the log table.
 
-use layout::{CardLog, CellStatus, Point, ServerView};
+use layout::{CardLog, CellStatus, Point, ServerView, short_value, text_length};
 use raft::Index;
 use text::{Texts, key};
 use yew::prelude::*;
 
 use super::entry::{payload_entry, stored_entry};
+
+/// The length of the longest overwritten value that a card has room to name.
+const MAX_OVERWRITTEN_LENGTH: usize = 3;
 
 /// A card's log, with what the stage knows beyond its server.
 #[derive(Clone, PartialEq)]
@@ -19,29 +22,33 @@ pub struct ShownLog {
 }
 
 impl ShownLog {
-    /// Names the entries that the server has just overwritten, if there are any.
+    /// Names the entry that the server has just overwritten, or counts the entries that have no room.
     pub(super) fn overwritten(&self, texts: &Texts) -> Option<Html> {
-        let replaced = |(_, status): &(Index, CellStatus)| match status {
-            CellStatus::Entry(entry) => entry.replaced,
-            _ => None,
+        let content = match self.log.overwritten[..] {
+            [] => return None,
+            [entry] if text_length(&short_value(&entry.payload)) <= MAX_OVERWRITTEN_LENGTH => {
+                html! {
+                    <>
+                        <b>{ texts.get(key!("card-overwrote")) }</b>
+                        { payload_entry(&entry.payload, entry.term, usize::MAX, classes!("removed")) }
+                    </>
+                }
+            }
+            ref all => {
+                html! { <b>{ texts.with(key!("card-overwrote-many"), &[("count", all.len().into())]) }</b> }
+            }
         };
-        let entry = |(term, payload)| {
-            payload_entry(&payload, term, layout::USUAL_LENGTH, classes!("removed"))
-        };
-        let entries: Vec<Html> = self.log.cells.iter().filter_map(replaced).map(entry).collect();
-        (!entries.is_empty()).then(|| html! {
-            <span class="card-overwritten"><b>{ texts.get(key!("card-overwrote")) }</b>{ for entries }</span>
-        })
+        Some(html! { <span class="card-overwritten">{ content }</span> })
     }
 
     pub(super) fn render(&self, texts: &Texts, server: &ServerView) -> Html {
-        let CardLog { columns, cells } = &self.log;
+        let CardLog { columns, cells, .. } = &self.log;
         let (window, last) = (columns.window, server.log.last_index());
         let compacted = server.log.start().index.min(window.end).saturating_sub(window.earlier());
         let ends_earlier = last > 0 && cells.iter().all(|(_, status)| *status == CellStatus::Empty);
         let cell = |&(index, status): &(Index, CellStatus)| {
             let content = match status {
-                CellStatus::Empty if index <= window.longest => index.into(),
+                CellStatus::Empty => columns.gap_label(index).into_iter().collect(),
                 _ => stored_entry(server, index, status, columns.max_length, None),
             };
             let is_committed = index <= self.committed

@@ -18,8 +18,10 @@ pub(super) struct CardOptions {
     marked_steps: Option<usize>,
     /// The index up to which the cluster's log is shown as committed.
     committed: Index,
-    /// Whether every server shows its vote, even outside an election.
-    shows_votes: bool,
+    /// The servers that show their vote even outside an election.
+    shows_vote: ServerSet,
+    /// Whether the reader of a lesson is to predict what its page's first step does.
+    awaits_prediction: bool,
 }
 
 impl CardOptions {
@@ -31,19 +33,27 @@ impl CardOptions {
                 false => Some(0),
             },
             committed: state.committed_index().unwrap_or(0),
-            shows_votes: reading.is_some_and(Reading::is_about_votes),
+            shows_vote: match reading.is_some_and(Reading::is_about_votes) {
+                true => state.cluster().servers(),
+                false => state.seats().taken(),
+            },
+            awaits_prediction: reading
+                .is_some_and(|reading| reading.awaits_prediction(state.cluster())),
         }
     }
 
-    /// Returns a server's vote or tally. The copies of an `undisclosed` leader would give away its response.
+    /// Returns a server's vote or tally. A leader's copies could give away a prediction, or the
+    /// response of an `undisclosed` server.
     pub(super) fn detail(
         self,
         cluster: &Cluster,
         node: &Node,
         undisclosed: ServerSet,
     ) -> CardDetail {
-        match CardDetail::of(cluster, node, self.shows_votes) {
-            CardDetail::Copies(_) if undisclosed.contains(node.id()) => CardDetail::Nothing,
+        match CardDetail::of(cluster, node, self.shows_vote.contains(node.id())) {
+            CardDetail::Copies(_) if self.awaits_prediction || undisclosed.contains(node.id()) => {
+                CardDetail::Nothing
+            }
             detail => detail,
         }
     }

@@ -1,7 +1,7 @@
 //! Renders the tallies on a card. Votes and copies are counted alike: one circle per voter, and a bar
 //! after the circle that completes a majority.
 
-use diagnosis::{Count, VoterSet};
+use diagnosis::Count;
 use layout::{Copies, CopiesState, Tally, short_value, text_length};
 use raft::ServerId;
 use text::{Key, Texts, key};
@@ -40,7 +40,7 @@ pub(crate) fn votes(texts: &Texts, tallies: &[Tally], rival: Option<ServerId>) -
 pub(crate) fn copies(texts: &Texts, copies: &Copies) -> Html {
     let Copies { index, entry, state, tallies } = copies;
     let name = match state {
-        CopiesState::Pending => "pending",
+        CopiesState::Pending | CopiesState::Superseded => "pending",
         CopiesState::Committed => "committed",
         CopiesState::EarlierThan(_) => "earlier-term",
     };
@@ -65,8 +65,8 @@ pub(crate) fn copies(texts: &Texts, copies: &Copies) -> Html {
 fn circles(texts: &Texts, description: Key, tally: &Tally, names: &[ServerId]) -> Html {
     let Tally { count: Count { set, have, needed, all }, denied, .. } = *tally;
     let args = [("count", have.into()), ("all", all.into()), ("needed", needed.into())];
-    let set = (set != VoterSet::Only).then(|| format!("C-{}", set.name()));
-    let label = set.iter().cloned().chain([texts.with(description, &args)]).collect::<Vec<_>>();
+    let label =
+        set.label().map_or_default(|set| format!("{set}. ")) + &texts.with(description, &args);
     let circle = |nth: usize| {
         let name = names.get(nth - 1).map(ToString::to_string);
         let (class, symbol) = match &name {
@@ -78,8 +78,8 @@ fn circles(texts: &Texts, description: Key, tally: &Tally, names: &[ServerId]) -
         html! { <i class={classes!(class, (nth == needed).then_some("majority"))}>{ symbol.to_owned() }</i> }
     };
     html! {
-        <span class={classes!("pips", (all > MAX_MARKED_VOTERS).then_some("many"))} role="img" aria-label={label.join(". ")}>
-            if let Some(set) = set { <b>{ set }</b> }
+        <span class={classes!("pips", (all > MAX_MARKED_VOTERS).then_some("many"))} role="img" aria-label={label}>
+            if let Some(set) = set.label() { <b>{ set }</b> }
             { for (1..=all).map(circle) }
         </span>
     }

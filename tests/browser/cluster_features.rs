@@ -54,7 +54,7 @@ fn adding_a_server_goes_through_joint_consensus() {
         page.count(".joint .pips") >= 2
     });
     assert_eq!(page.texts("[data-role=leader] .pips > b"), ["C-old", "C-new"]);
-    assert_eq!(page.texts("[data-server=S4] .card-tags"), ["C-new"]);
+    assert_eq!(page.texts("[data-server=S4] .card-tags"), [t!("card-member-of", set = "C-new")]);
     let reason = page.button(t!("members-apply")).description();
     let reasons =
         [pattern!("rejection-change-catching-up"), pattern!("rejection-change-not-committed")];

@@ -38,7 +38,7 @@ fn joint_consensus_shows_two_tallies_and_the_members_of_each_set() {
     let new = en!("card-copies", count = 1_u64, all = 4_u64, needed = 3_u64);
     let tallies: Vec<_> = rendered.all("[data-role=leader] .pips").into_iter().map(name).collect();
     assert_eq!(tallies, [format!("C-old. {old}"), format!("C-new. {new}")]);
-    let tagged = |set| rendered.all(&format!("[data-tag={set}]")).len();
+    let tagged = |set| rendered.all(&format!("[data-tag$={set}]")).len();
     assert_eq!(["C-old", "C-new"].map(tagged), [3, 4]);
     assert!(!page(&step(joint(), 40)).has(".card-tags, .joint"), "the change is complete");
 }

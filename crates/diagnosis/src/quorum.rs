@@ -31,6 +31,16 @@ impl VoterSet {
             Self::New => "new",
         }
     }
+
+    /// Returns the paper's name for one half of a joint configuration.
+    #[must_use]
+    pub fn label(self) -> Option<&'static str> {
+        match self {
+            Self::Only => None,
+            Self::Old => Some("C-old"),
+            Self::New => Some("C-new"),
+        }
+    }
 }
 
 /// Progress toward a majority. Under joint consensus, it describes the set of voters that is

@@ -1,7 +1,7 @@
 //! Finds the turning points of a step: the events that the audience must have time to read about.
 
 use cluster::history::RecordedStep;
-use cluster::{Cluster, EventKind, NetworkEvent, Node, ServerEvent};
+use cluster::{Cluster, Event, EventKind, NetworkEvent, Node, ServerEvent};
 use raft::{
     Effect, Index, Micros, Payload, Reason, RoleKind, Rule, Server, ServerId, ServerSet, StepEvent,
     Term,
@@ -10,7 +10,6 @@ use raft::{
 use crate::durability::Survivor;
 use crate::election::{SplitVote, is_ignored};
 use crate::milestone::Milestone;
-use crate::outcome::message_of;
 use crate::protection::committed_term;
 use crate::quorum::{Count, reaches_majority};
 use crate::reach::{commit_index, may_win, reached};
@@ -121,9 +120,9 @@ impl TurningPoint {
                 };
                 let survivor = Survivor::of_failover(after, server).filter(is_in_doubt);
                 // The cluster's clock may have run on, but the events have the step's time.
-                let elected_at = step.events.first()?.at;
-                let is_on_time = message_of(step).is_none_or(|vote| vote.arrives_at <= elected_at);
-                let since = step.before.leaderless_since().filter(|_| is_on_time);
+                let Event { at: elected_at, kind: cause, .. } = step.events.first()?;
+                let is_early = matches!(cause, EventKind::Network(NetworkEvent::Delivered(vote)) if *elected_at < vote.arrives_at);
+                let since = step.before.leaderless_since().filter(|_| !is_early);
                 let vacancy = since.map(|since| elected_at - since);
                 Self::Elected(id, term, survivor, vacancy)
             }

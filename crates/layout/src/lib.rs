@@ -4,6 +4,7 @@
 //! (the area where the cluster is drawn), a message's position also depends on where it was in the
 //! previous frame. This keeps messages from jumping.
 
+mod card_log;
 mod cell;
 pub mod diagram;
 mod geometry;
@@ -15,11 +16,11 @@ mod roles;
 mod stage;
 pub mod timeline;
 
+pub use card_log::{CardColumns, CardLog};
 pub use cell::{CellText, USUAL_LENGTH, short_value, shortened, text_length, value_width};
 pub use geometry::{Point, Rect, Size, Space};
 pub use logs::{CellStatus, Column, LogEntry, LogRow, LogWindow, Logs};
 pub use roles::{ROLES_WIDTH, RoleArrow, Roles, Transition, last_transition, role_members};
-pub use stage::card_log::{CardColumns, CardLog};
 pub use stage::client::{ClientActivity, ClientRpc, latest_client_activity};
 pub use stage::contest::{Contest, outdated_leaders};
 pub use stage::face::{

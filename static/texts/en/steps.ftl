@@ -34,8 +34,8 @@ narration-of-set =
     { $set ->
         [old] { " " }of C-old
         [new] { " " }of C-new
-        [both] { " " }of both C-old and C-new
-       *[only] { "" }
+        [only] { "" }
+       *[both] { " " }of both C-old and C-new
     }
 narration-split-vote =
     Split vote { $tally }: { $reply ->

@@ -32,8 +32,8 @@ narration-of-set =
     { $set ->
         [old] { " " }в C-old
         [new] { " " }в C-new
-        [both] { " " }и в C-old, и в C-new
-       *[only] { "" }
+        [only] { "" }
+       *[both] { " " }и в C-old, и в C-new
     }
 narration-split-vote =
     Голоса разделились { $tally }: { $reply ->

@@ -29,8 +29,8 @@ narration-of-set =
     { $set ->
         [old] （C-old）
         [new] （C-new）
-        [both] （C-old 和 C-new 两者）
-       *[only] { "" }
+        [only] { "" }
+       *[both] （C-old 和 C-new 两者）
     }
 narration-split-vote =
     选票瓜分 { $tally }：{ $reply ->

@@ -234,6 +234,9 @@ fn an_open_question_hides_the_copies_and_a_page_about_votes_shows_them() {
     let asked = open("Will it commit?\n\n- [ ] Yes\n  Not yet.\n- [x] No\n  Not yet.");
     assert_eq!(shown(&asked), [0, 0, 3]);
     assert_eq!(shown(&apply(asked, [LessonAction::Forward])), [1, 0, 3]);
+    let predicted = open("What happens?\n\n> [!EXPLANATION]\n> S2 stores it.");
+    assert_eq!([shown(&predicted), shown(&open("Deliver it."))], [[0, 0, 3], [1, 0, 3]]);
+    assert_eq!(shown(&apply(predicted, [LessonAction::Forward])), [1, 0, 3]);
     for text in ["See [its vote](#S2-vote).", "S2 keeps `votedFor`."] {
         assert_eq!(shown(&open(text)), [0, 3, 3], "{text}");
     }

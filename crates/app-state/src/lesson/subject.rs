@@ -81,6 +81,14 @@ impl Reading {
             || self.names_variable("votedFor")
     }
 
+    /// Returns whether the page still withholds its explanation, and nothing has happened on it yet.
+    #[must_use]
+    pub fn awaits_prediction(&self, cluster: &Cluster) -> bool {
+        let is_untouched =
+            self.opening_cluster().is_some_and(|opening| opening.steps() == cluster.steps());
+        is_untouched && !self.is_explained() && !self.current_page().explanation().is_empty()
+    }
+
     fn names_variable(&self, name: &str) -> bool {
         let page = self.current_page();
         page.body.iter().chain(page.explanation()).any(|block| match block {

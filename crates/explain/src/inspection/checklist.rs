@@ -3,6 +3,7 @@
 
 use std::cmp::Ordering;
 
+use diagnosis::VoterSet;
 use raft::{BreakableRule, BrokenRules, EntryId, Index, RoleKind, Rule, Server, ServerSet};
 use text::{Arg, Key, key};
 
@@ -128,13 +129,17 @@ impl<'a> Checklist<'a> {
     pub(super) fn tally(&self, agreed: ServerSet) -> String {
         let members = self.server.configuration();
         let tallies = members.parts().zip(members.tallies(agreed, BrokenRules::default()));
-        let counts = tallies.map(|(part, tally)| {
+        let counts = tallies.zip([VoterSet::Old, VoterSet::New]).map(|((part, tally), set)| {
             let args = [
                 ("have", tally.have.into()),
                 ("members", part.len().into()),
                 ("needed", tally.needed.into()),
             ];
-            self.text(key!("step-value-count"), &args)
+            let count = self.text(key!("step-value-count"), &args);
+            match set.label().filter(|_| members.is_joint()) {
+                Some(set) => format!("{set}: {count}"),
+                None => count,
+            }
         });
         counts.collect::<Vec<_>>().join("; ")
     }

@@ -3,18 +3,18 @@
 use std::f64::consts::TAU;
 
 use cluster::{Cluster, NodeState};
-use diagnosis::VoterSet;
+use diagnosis::committed_term;
 use raft::RoleKind;
 use text::key;
 
 use super::canvas::{Align, Canvas, Font};
 use super::logs::cell;
 use super::subject::Subject;
+use crate::card_log::CardColumns;
 use crate::cell::CellText;
 use crate::diagram::{Color, Shape, Stroke};
 use crate::geometry::{Point, Rect};
 use crate::logs::CellStatus;
-use crate::stage::card_log::CardColumns;
 use crate::stage::ring::Layout;
 use crate::stage::server::ServerView;
 use crate::stage::tally::{CardDetail, CopiesState, Tally, vote_text};
@@ -84,10 +84,7 @@ enum Line {
 fn detail(subject: Subject<'_>, server: &ServerView, font: Font) -> Vec<Line> {
     let Subject { cluster, texts, .. } = subject;
     let rows = |tallies: &[Tally], entry: &str, has_bar: bool| -> Vec<Line> {
-        let label = |tally: &Tally| match tally.count.set {
-            VoterSet::Only => entry.to_owned(),
-            set => format!("C-{}", set.name()),
-        };
+        let label = |tally: &Tally| tally.count.set.label().unwrap_or(entry).to_owned();
         tallies.iter().map(|tally| Line::Tally(label(tally), *tally, has_bar)).collect()
     };
     match cluster.node(server.id).map_or_default(|node| CardDetail::of(cluster, node, false)) {
@@ -123,7 +120,11 @@ impl Line {
             if nth + denied >= count.all {
                 canvas.text(center, "✕", Font::new(pitch * 0.7, Color::Error).bold(), pitch);
             } else if nth < count.have {
-                canvas.shape(&Shape::Polygon(circle, ink, stroke));
+                canvas.shape(&Shape::Polygon(
+                    circle,
+                    if has_bar { ink } else { Color::Muted },
+                    stroke,
+                ));
             } else {
                 canvas.shape(&Shape::Line(circle, stroke));
             }
@@ -155,8 +156,18 @@ fn log(
     for (index, status) in columns.log(cluster, cluster, server).cells {
         let rect = area(index).expanded(-5.0, -10.0);
         cell(canvas, rect, status, columns.max_length);
-        if status == CellStatus::Empty && index <= columns.window.longest {
-            canvas.text(rect.center, &index.to_string(), font, rect.width);
+        match (status, columns.gap_label(index)) {
+            (CellStatus::Empty, Some(label)) => canvas.text(rect.center, &label, font, rect.width),
+            (CellStatus::Entry(entry), _)
+                if !entry.is_committed && committed_term(cluster, index) == Some(entry.term) =>
+            {
+                let corners =
+                    [(0.0, 0.0), (1.0, 0.0), (1.0, 1.0), (0.0, 1.0), (0.0, 0.0), (1.0, 0.0)];
+                let outline =
+                    corners.map(|(x, y)| rect.top_left().offset(x * rect.width, y * rect.height));
+                canvas.shape(&Shape::Line(outline.to_vec(), Stroke::new(Color::Success, 4.0)));
+            }
+            _ => {}
         }
     }
 }

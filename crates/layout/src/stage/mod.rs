@@ -1,7 +1,6 @@
 //! The stage, which is the main drawing of the cluster: the server cards, the links between them,
 //! the messages in flight and the clients.
 
-pub(crate) mod card_log;
 pub(crate) mod client;
 pub(crate) mod contest;
 pub(crate) mod crowd;

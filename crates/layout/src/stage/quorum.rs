@@ -63,16 +63,17 @@ pub fn quorums(cluster: &Cluster) -> Vec<Quorum> {
 /// it belongs to. Otherwise each server counts only one set, and its tag says which.
 pub(super) fn quorum_tags(texts: &Texts, quorums: &[Quorum], server: ServerId) -> Vec<String> {
     let tag = |quorum: &Quorum| {
-        let name = match quorum.kind {
-            QuorumKind::Old => "C-old".to_owned(),
-            QuorumKind::New => "C-new".to_owned(),
-            QuorumKind::Competing => quorum.voter_names(),
+        let set = match quorum.kind {
+            QuorumKind::Old => VoterSet::Old,
+            QuorumKind::New => VoterSet::New,
+            QuorumKind::Competing => VoterSet::Only,
         };
-        if quorum.is_joint {
-            return quorum.members.contains(server).then_some(name);
-        }
-        let uses = || texts.with(key!("card-uses"), &[("set", name.into())]);
-        quorum.users.contains(server).then(uses)
+        let name = set.label().map_or_else(|| quorum.voter_names(), str::to_owned);
+        let (key, servers) = match quorum.is_joint {
+            true => (key!("card-member-of"), quorum.members),
+            false => (key!("card-uses"), quorum.users),
+        };
+        servers.contains(server).then(|| texts.with(key, &[("set", name.into())]))
     };
     quorums.iter().filter_map(tag).collect()
 }

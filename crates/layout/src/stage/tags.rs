@@ -18,9 +18,11 @@ pub fn state_tags(
     server: &ServerView,
     may_disclose: bool,
 ) -> Vec<String> {
-    // A server that has not learned of its removal may still be a candidate or the leader.
-    let is_removed =
-        server.membership == Membership::NonMember && server.role != RoleKind::Follower;
+    // A server that has not learned of its removal may still be a candidate or the leader. Under
+    // joint consensus, its other tags say which set it is in.
+    let is_removed = server.membership == Membership::NonMember
+        && server.role != RoleKind::Follower
+        && !quorums.iter().any(|quorum| quorum.is_joint && quorum.members.contains(server.id));
     let is_outdated = may_disclose && outdated_leaders(cluster).contains(server.id);
     let keys = [
         is_removed.then_some(key!("state-outsider")),

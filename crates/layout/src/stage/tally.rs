@@ -2,7 +2,7 @@
 //! waiting for, or else its own vote while that matters.
 
 use cluster::{Cluster, Node, Violation};
-use diagnosis::Count;
+use diagnosis::{Count, committed_term};
 use raft::{BreakableRule, Entry, Index, Payload, Role, Server, ServerId, ServerSet, Term};
 use text::{Texts, key};
 
@@ -49,6 +49,8 @@ pub struct Copies {
 pub enum CopiesState {
     /// A majority will commit the entry.
     Pending,
+    /// A later leader has committed another entry at its index.
+    Superseded,
     /// The leader has committed the entry.
     Committed,
     /// No number of copies commits the entry, because it is older than this term (§5.4.2).
@@ -65,7 +67,9 @@ impl CardDetail {
             Some((server, Role::PreCandidate(campaign) | Role::Candidate(campaign))) => {
                 Self::Votes(tallies(cluster, server, campaign.votes, campaign.rejections))
             }
-            Some((server, Role::Leader(leader))) if is_disputed => {
+            Some((server, Role::Leader(leader)))
+                if is_disputed && vote == Self::Vote(Some(node.id())) =>
+            {
                 Self::Votes(tallies(cluster, server, leader.votes, ServerSet::default()))
             }
             _ if shows_vote || is_disputed => vote,
@@ -87,27 +91,31 @@ pub fn vote_text(texts: &Texts, candidate: Option<ServerId>) -> String {
     }
 }
 
-/// Returns whether the election of a server's term is still open. For those who voted for the winner,
-/// it lasts until they hear from it, or until it gets a request.
+/// Returns whether the election of a server's term is open. It ends for all servers together, when
+/// the winner's first message arrives or it gets a request.
 fn is_in_election(cluster: &Cluster, node: &Node) -> bool {
     let term = node.persistent().current_term;
-    let is_waiting = node.up().is_some_and(|server| server.known_leader().is_none());
-    match cluster.safety().and_then(|safety| safety.leader_of(term)) {
-        Some(winner) => {
-            let leader = cluster.node(winner).and_then(Node::up);
-            let is_new = |leader: &Server| {
-                let last = leader.persistent().log.iter().next_back();
-                let has_served = last
-                    .is_some_and(|(id, entry)| id.term == term && entry.payload != Payload::NoOp);
-                leader.is_leader() && leader.current_term() == term && !has_served
-            };
-            is_waiting && node.persistent().voted_for == Some(winner) && leader.is_some_and(is_new)
-        }
-        None => {
-            let is_rival = |other: &Node| other.persistent().current_term == term;
-            cluster.nodes().iter().filter(|other| other.is_candidate()).any(is_rival)
-        }
-    }
+    let mut in_term =
+        cluster.nodes().iter().filter(|other| other.persistent().current_term == term);
+    let Some(winner) = cluster.safety().and_then(|safety| safety.leader_of(term)) else {
+        return in_term.any(Node::is_candidate);
+    };
+    let Some(leader) =
+        cluster.leaders().find(|leader| (leader.id(), leader.current_term()) == (winner, term))
+    else {
+        return false;
+    };
+    let last = leader.persistent().log.iter().next_back();
+    let has_request =
+        last.is_some_and(|(id, entry)| id.term == term && entry.payload != Payload::NoOp);
+    let has_reply = leader
+        .role()
+        .as_leader()
+        .is_some_and(|role| role.progress.iter().any(|follower| follower.match_index > 0));
+    let is_heard = in_term
+        .filter_map(Node::server)
+        .any(|other| other.id() != winner && other.known_leader().is_some());
+    !(has_request || has_reply || is_heard)
 }
 
 fn tallies(cluster: &Cluster, server: &Server, agreed: ServerSet, denied: ServerSet) -> Vec<Tally> {
@@ -122,28 +130,32 @@ fn tallies(cluster: &Cluster, server: &Server, agreed: ServerSet, denied: Server
 
 impl Copies {
     /// Counts the copies of the first entry that a majority would commit, or else of the last entry.
-    /// Returns `None` if that one was committed by an earlier leader, or is in a snapshot.
+    /// Returns `None` if the count would be beside the point: an earlier leader has committed that
+    /// entry, a snapshot holds it, or a read has followed its commit.
     fn of(cluster: &Cluster, leader: &Server) -> Option<Self> {
         let (log, term) = (&leader.persistent().log, leader.current_term());
         let commit = leader.volatile().commit_index;
         let counts_any_term = leader.config().broken.contains(BreakableRule::CurrentTermCommit);
         let is_countable = |index: &Index| counts_any_term || log.term_at(*index) == Some(term);
         let last = log.last_index();
-        let (index, state) = match (commit + 1..=last).find(is_countable) {
-            Some(index) => (index, CopiesState::Pending),
-            None if commit < last => (last, CopiesState::EarlierThan(term)),
-            None => (last, CopiesState::Committed),
-        };
-        let replicas = leader.replicas(index);
+        let index = (commit + 1..=last).find(is_countable).unwrap_or(last);
+        let (entry, replicas) = (*log.get(index)?, leader.replicas(index));
         let is_counted = leader.configuration().has_quorum(replicas, leader.config().broken);
-        if state == CopiesState::Committed && !(is_countable(&index) && is_counted) {
-            return None;
-        }
+        let is_reading =
+            || cluster.clients().requests().next().is_some_and(|request| request.value.is_none());
+        let state = match (is_countable(&index), index <= commit, committed_term(cluster, index)) {
+            (true, true, _) if is_counted && !is_reading() => CopiesState::Committed,
+            (_, true, _) => return None,
+            (false, false, Some(committed)) if committed == entry.term => return None,
+            (false, false, _) => CopiesState::EarlierThan(term),
+            (true, false, Some(committed)) if committed != entry.term => CopiesState::Superseded,
+            (true, false, _) => CopiesState::Pending,
+        };
         let tallies = tallies(cluster, leader, replicas, ServerSet::default());
-        Some(Self { index, entry: *log.get(index)?, state, tallies })
+        Some(Self { index, entry, state, tallies })
     }
 
-    /// Returns the words below the tally. Two tallies take their place.
+    /// Returns the words below the tally, which say what the commit still needs. Two tallies take their place.
     #[must_use]
     pub fn remark(&self, texts: &Texts) -> Option<String> {
         let [Tally { count, .. }] = self.tallies[..] else { return None };
@@ -152,9 +164,9 @@ impl Copies {
             CopiesState::Pending => (missing > 0)
                 .then(|| texts.with(key!("card-copies-missing"), &[("count", missing.into())])),
             CopiesState::Committed => Some(texts.get(key!("card-copies-committed"))),
-            CopiesState::EarlierThan(term) => {
-                Some(texts.with(key!("card-copies-earlier-term"), &[("term", term.into())]))
-            }
+            CopiesState::EarlierThan(term) => (missing == 0)
+                .then(|| texts.with(key!("card-copies-earlier-term"), &[("term", term.into())])),
+            CopiesState::Superseded => None,
         }
     }
 }

@@ -4,12 +4,12 @@ use std::collections::BTreeMap;
 
 use cluster::{Cluster, Command, EventKind, NetworkEvent, Node, Settings};
 use layout::{CardColumns, CardDetail, CellStatus, CopiesState, Layout, ServerView};
-use raft::{Index, Message, RoleKind, ServerId, ServerSet, Term};
+use raft::{Index, Message, RoleKind, Server, ServerId, ServerSet, Term};
 use rand_pcg::Pcg32;
 use rand_pcg::rand_core::Rng;
 use test_support::cases::seeds;
 use test_support::harness::TestCluster;
-use test_support::{request, s, servers, typed_value};
+use test_support::{persistent_state, request, s, servers, typed_value};
 
 use super::fixtures::{LAPTOP, PHONE, PRESENTED, PROJECTOR, STAGES, TABLET, partitions};
 
@@ -36,7 +36,7 @@ type Acknowledged = BTreeMap<(Term, ServerId), Index>;
 /// Runs a cluster with writes, faults and membership changes, and calls `check` after every command.
 fn run(seed: u64, mut check: impl FnMut(&Cluster, &Acknowledged)) {
     let mut settings = Settings { seed, servers: 3 + seed as usize % 3, ..Settings::default() };
-    settings.raft.no_op = seed % 4 == 0;
+    settings.raft.no_op = seed.is_multiple_of(4);
     settings.raft.max_entries = [1, 100][seed as usize % 2];
     let mut cluster = Cluster::new(settings).expect("the settings are valid");
     let (mut random, mut acknowledged) = (Pcg32::new(seed, 0), Acknowledged::new());
@@ -48,10 +48,12 @@ fn run(seed: u64, mut check: impl FnMut(&Cluster, &Acknowledged)) {
             1 => Command::Split(vec![servers(&[leader.number(), server.number()])]),
             2 => Command::Timeout(server),
             3 => Command::Heal,
-            4 if seed % 5 == 0 => Command::ChangeMembers(cluster.members().without(server)),
+            4 if seed.is_multiple_of(5) => {
+                Command::ChangeMembers(cluster.members().without(server))
+            }
             5 => Command::TakeSnapshot(server),
             6..=9 => Command::Restart(server),
-            10 if seed % 3 == 0 => {
+            10 if seed.is_multiple_of(3) => {
                 Command::Request(None, typed_value(random.next_u32() as usize % 9))
             }
             11..=17 => request("x"),
@@ -80,17 +82,21 @@ fn run(seed: u64, mut check: impl FnMut(&Cluster, &Acknowledged)) {
 fn a_leaders_tally_counts_acknowledgments_and_reaches_its_bar_only_with_the_commit() {
     let mut seen = [0; 4];
     for seed in seeds(0..60) {
+        let mut committed = BTreeMap::new();
         run(seed, |cluster, acknowledged| {
+            for server in cluster.nodes().iter().filter_map(Node::server) {
+                let known = server.persistent().log.iter().map(|(id, _)| (id.index, id.term));
+                committed
+                    .extend(known.filter(|(index, _)| *index <= server.volatile().commit_index));
+            }
             for leader in cluster.leaders() {
                 let (log, term) = (&leader.persistent().log, leader.current_term());
                 let commit = leader.volatile().commit_index;
                 let node = cluster.node(leader.id()).expect("the leader exists");
                 let CardDetail::Copies(copies) = CardDetail::of(cluster, node, false) else {
-                    assert_eq!(
-                        commit,
-                        log.last_index(),
-                        "seed {seed}: an entry waits without a tally"
-                    );
+                    let is_known = committed.get(&log.last_index()) == Some(&log.last().term)
+                        || commit == log.last_index();
+                    assert!(is_known, "seed {seed}: an entry waits without a tally");
                     continue;
                 };
                 let context = format!("seed {seed}: {copies:?}");
@@ -111,8 +117,18 @@ fn a_leaders_tally_counts_acknowledgments_and_reaches_its_bar_only_with_the_comm
                 assert_eq!(log.get(copies.index), Some(&copies.entry), "{context}");
                 let is_full = shown.iter().all(|(have, needed, _)| have >= needed);
                 let is_own = |index| log.term_at(index) == Some(term);
+                let winner = committed.get(&copies.index);
+                let is_superseded = winner.is_some_and(|winner| *winner != copies.entry.term);
+                assert!(
+                    copies.index <= commit
+                        || winner.is_none()
+                        || is_superseded
+                        || copies.entry.term == term,
+                    "{context}"
+                );
                 let state = match (copies.entry.term == term, is_full) {
                     (false, _) => CopiesState::EarlierThan(term),
+                    (true, false) if is_superseded => CopiesState::Superseded,
                     (true, false) => CopiesState::Pending,
                     (true, true) => CopiesState::Committed,
                 };
@@ -123,7 +139,7 @@ fn a_leaders_tally_counts_acknowledgments_and_reaches_its_bar_only_with_the_comm
                     "{context} is not the next to commit"
                 );
                 assert!(
-                    state == CopiesState::Pending || copies.index == log.last_index(),
+                    (!is_full && is_own(copies.index)) || copies.index == log.last_index(),
                     "{context}"
                 );
                 seen[usize::from(copies.entry.term == term) * 2 + usize::from(is_full)] += 1;
@@ -134,7 +150,7 @@ fn a_leaders_tally_counts_acknowledgments_and_reaches_its_bar_only_with_the_comm
 }
 
 #[test]
-fn a_vote_is_shown_in_its_election_and_never_contradicts_the_leader() {
+fn a_vote_is_shown_in_its_election_and_not_once_the_winner_has_a_follower() {
     for seed in seeds(0..60) {
         let mut winners = BTreeMap::new();
         run(seed, |cluster, _| {
@@ -148,8 +164,14 @@ fn a_vote_is_shown_in_its_election_and_never_contradicts_the_leader() {
                 let shown = CardDetail::of(cluster, node, false);
                 let expected = match winners.get(&term) {
                     None => Some(cluster.nodes().iter().any(campaigns)),
-                    Some(winner) if vote != Some(*winner) => Some(false),
-                    Some(_) => node.up().and_then(|server| server.known_leader()).map(|_| false),
+                    Some(winner) => {
+                        let follows = |server: &Server| {
+                            server.id() != *winner
+                                && server.current_term() == term
+                                && server.known_leader().is_some()
+                        };
+                        cluster.nodes().iter().filter_map(Node::up).any(follows).then_some(false)
+                    }
                 };
                 let is_shown = shown == CardDetail::Vote(vote);
                 assert!(is_shown || shown == CardDetail::Nothing, "seed {seed}: {shown:?}");
@@ -172,14 +194,44 @@ fn the_votes_for_a_new_leader_stay_until_its_first_heartbeat_or_request() {
         sim.deliver(from, to);
     }
     let vote = CardDetail::Vote(Some(s(1)));
-    assert_eq!(
-        [1, 2, 3].map(|id| detail(&sim, id)),
-        [CardDetail::Nothing, vote.clone(), vote.clone()]
-    );
+    assert_eq!([1, 2, 3].map(|id| detail(&sim, id)), [CardDetail::Nothing, vote.clone(), vote]);
+    let mut asked = TestCluster::new(3);
+    asked.cluster = sim.cluster.clone();
+    asked.apply(request("x"));
     sim.deliver(1, 2);
-    assert_eq!([2, 3].map(|id| detail(&sim, id)), [CardDetail::Nothing, vote]);
+    assert_eq!([detail(&sim, 3), detail(&asked, 3)], [CardDetail::Nothing, CardDetail::Nothing]);
+}
+
+#[test]
+fn a_read_ends_the_tally_of_a_committed_entry() {
+    let mut sim = TestCluster::in_hold_mode(3);
+    sim.elect_manually(1);
     sim.apply(request("x"));
-    assert_eq!(detail(&sim, 3), CardDetail::Nothing);
+    sim.settle();
+    assert_eq!(counts(&sim, 1), [(3, 0, 2, 3)]);
+    sim.apply(Command::Read(None));
+    assert_eq!(detail(&sim, 1), CardDetail::Nothing);
+}
+
+#[test]
+fn a_card_counts_every_overwritten_entry_even_beyond_its_indexes() {
+    let mut sim = TestCluster::booted(&[
+        persistent_state(3, None, &[1, 3]),
+        persistent_state(3, None, &[1, 2, 2, 2, 2, 2, 2, 2]),
+        persistent_state(3, None, &[1]),
+    ]);
+    sim.apply(Command::Timeout(s(1)));
+    let (layout, mut counts) = (Layout::new(PROJECTOR, 3, &[]), Vec::new());
+    while sim.log(2) != [1, 3] {
+        let before = sim.cluster.clone();
+        sim.apply(Command::Step);
+        let columns = CardColumns::new(&sim.cluster, &layout).expect("the cards have room");
+        for node in sim.cluster.nodes() {
+            let log = columns.log(&sim.cluster, &before, &ServerView::new(&sim.cluster, node));
+            counts.extend(Some(log.overwritten.len()).filter(|count| *count > 0));
+        }
+    }
+    assert_eq!(counts, [7]);
 }
 
 #[test]
@@ -225,7 +277,7 @@ fn all_cards_show_the_same_indexes_up_to_the_end_of_the_longest_log() {
             let count = columns.window.columns;
             let end = longest.unwrap_or(0).max(count);
             assert!(
-                count >= if seed % 3 == 0 || layout.is_compact { 1 } else { 5 },
+                count >= if seed.is_multiple_of(3) || layout.is_compact { 1 } else { 5 },
                 "seed {seed}: {columns:?}"
             );
             for node in cluster.nodes() {

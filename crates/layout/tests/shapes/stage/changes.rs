@@ -40,7 +40,7 @@ fn under_joint_consensus_a_tag_names_the_sets_that_its_server_is_in() {
     while !sim.cluster.configuration().is_joint() {
         sim.apply(Command::Step);
     }
-    assert_eq!(tags(&sim), ["C-old+C-new", "C-old+C-new", "C-old", "C-new", ""]);
+    assert_eq!(tags(&sim), ["in C-old+in C-new", "in C-old+in C-new", "in C-old", "in C-new", ""]);
     assert_eq!(counts(&sim, 1), [(1, 0, 2, 3), (1, 0, 2, 3)]);
 }
 

@@ -1,13 +1,13 @@
 //! The end of each server's log, as its card shows it. All cards show the same indexes.
 
 use cluster::{Cluster, Node};
-use raft::{Entry, Index};
+use raft::{Entry, EntryId, Index};
 
-use super::ring::Layout;
-use super::server::ServerView;
 use crate::cell::{CellText, value_width};
 use crate::geometry::{Point, Rect};
 use crate::logs::{CellStatus, LogWindow, Logs, cells};
+use crate::stage::ring::Layout;
+use crate::stage::server::ServerView;
 
 /// The space that a card's padding and the mark for earlier entries take from its width, in em.
 const MARGINS_EM: f64 = 1.0;
@@ -38,9 +38,18 @@ pub struct CardLog {
     pub columns: CardColumns,
     /// Their contents.
     pub cells: Vec<(Index, CellStatus)>,
+    /// The entries that the server has just given up for a leader's, at any index.
+    pub overwritten: Vec<Entry>,
 }
 
 impl CardColumns {
+    /// Returns the label of an empty place: its index, if another server has an entry there and the
+    /// number has room. No value contains `#`.
+    #[must_use]
+    pub fn gap_label(self, index: Index) -> Option<String> {
+        (index <= self.window.longest.min(99)).then(|| format!("#{index}"))
+    }
+
     /// Shows as many of the latest indexes as have room for their values. Returns `None` if the cards
     /// have no room for logs.
     #[must_use]
@@ -74,7 +83,15 @@ impl CardColumns {
     pub fn log(self, cluster: &Cluster, before: &Cluster, server: &ServerView) -> CardLog {
         let earlier = before.node(server.id).map(Node::persistent);
         let earlier = earlier.map_or(&server.log, |persistent| &persistent.log);
-        CardLog { columns: self, cells: cells(cluster, server, earlier, self.window) }
+        let is_gone = |(id, entry): &(EntryId, &Entry)| {
+            id.index > server.log.start().index && server.log.get(id.index) != Some(entry)
+        };
+        let gone: Vec<_> = earlier.iter().rev().take_while(is_gone).collect();
+        // Without a successor, the entries were lost in some other way, such as with a disk.
+        let is_replaced =
+            gone.last().is_some_and(|(first, _)| first.index <= server.log.last_index());
+        let overwritten = gone.iter().filter(|_| is_replaced).map(|(_, entry)| **entry).collect();
+        CardLog { columns: self, cells: cells(cluster, server, earlier, self.window), overwritten }
     }
 
     /// Returns the area of an index on a full-size card.
