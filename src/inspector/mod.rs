@@ -101,7 +101,7 @@ fn Inspector(InspectorProps { state, history }: &InspectorProps) -> Html {
             if !is_brief {
                 <div class="step-tabs" role="tablist">{ for TABS.into_iter().enumerate().map(tab) }</div>
             }
-            if may_be_brief {
+            if may_be_brief && open_tab == Tab::Step {
                 <Toggle name={shared.text(key!("step-details"))} on={!is_brief} action="details" onclick={toggle_details} />
             }
             <div class={classes!("step-panel", is_brief.then_some("brief"))} id="step-panel" ref={panel} tabindex="0"

@@ -29,6 +29,8 @@ pub struct CardColumns {
     pub window: LogWindow,
     /// The length to which values are cut.
     pub max_length: usize,
+    /// The index up to which every log should reach: the end of the leader's, or else of the longest.
+    expected_end: Index,
 }
 
 /// The end of one server's log.
@@ -43,11 +45,11 @@ pub struct CardLog {
 }
 
 impl CardColumns {
-    /// Returns the label of an empty place: its index, if another server has an entry there and the
-    /// number has room. No value contains `#`.
+    /// Returns the label of an empty place: its index, if an entry is missing there and the number has
+    /// room. No value contains `#`.
     #[must_use]
     pub fn gap_label(self, index: Index) -> Option<String> {
-        (index <= self.window.longest.min(99)).then(|| format!("#{index}"))
+        (index <= self.expected_end.min(99)).then(|| format!("#{index}"))
     }
 
     /// Shows as many of the latest indexes as have room for their values. Returns `None` if the cards
@@ -59,11 +61,14 @@ impl CardColumns {
         let most = if layout.is_compact { 4 } else { 5 };
         let (longest, font) =
             (Logs::longest(cluster), layout.small_font(SMALL_FONT_EM) / layout.em);
+        let leader = cluster.leaders().next();
+        let expected_end = leader.map_or(longest, |leader| leader.persistent().log.last_index());
         let columns = |count: usize, max_length: usize| Self {
             window: LogWindow::new(None, count, longest),
             max_length,
+            expected_end,
         };
-        let fits = |Self { window, max_length }: &Self| {
+        let fits = |Self { window, max_length, .. }: &Self| {
             let fits_cell = |entry: &Entry| {
                 cell_width(entry, *max_length, font) <= width / window.columns as f64
             };

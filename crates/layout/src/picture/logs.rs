@@ -96,11 +96,12 @@ pub(super) fn cell(canvas: &mut Canvas<'_>, rect: Rect, status: CellStatus, max_
         }
     };
     canvas.rect(rect, fill, Stroke::new(border, 2.0));
-    let font = Font::new(REM, ink).bold();
-    canvas.text(rect.center.offset(0.0, -REM * 0.25), &value, font, rect.width - 4.0);
+    let size = REM.min(rect.height * 0.66);
+    let font = Font::new(size, ink).bold();
+    canvas.text(rect.center.offset(0.0, -size * 0.25), &value, font, rect.width - 4.0);
     if let Some(term) = term {
-        let corner = rect.center.offset(rect.width / 2.0 - 4.0, rect.height / 2.0 - REM * 0.45);
-        let font = Font::new(REM * 0.68, ink).aligned(Align::End);
+        let corner = rect.center.offset(rect.width / 2.0 - 4.0, rect.height / 2.0 - size * 0.45);
+        let font = Font::new(size * 0.68, ink).aligned(Align::End);
         canvas.text(corner, &term.to_string(), font, rect.width - 8.0);
     }
 }

@@ -130,7 +130,7 @@ fn tallies(cluster: &Cluster, server: &Server, agreed: ServerSet, denied: Server
 
 impl Copies {
     /// Counts the copies of the first entry that a majority would commit, or else of the last entry.
-    /// Returns `None` if the count would be beside the point: an earlier leader has committed that
+    /// Returns `None` if the count would be beside the point: another leader has committed that
     /// entry, a snapshot holds it, or a read has followed its commit.
     fn of(cluster: &Cluster, leader: &Server) -> Option<Self> {
         let (log, term) = (&leader.persistent().log, leader.current_term());
@@ -138,18 +138,23 @@ impl Copies {
         let counts_any_term = leader.config().broken.contains(BreakableRule::CurrentTermCommit);
         let is_countable = |index: &Index| counts_any_term || log.term_at(*index) == Some(term);
         let last = log.last_index();
-        let index = (commit + 1..=last).find(is_countable).unwrap_or(last);
+        let is_uncommitted = |index: &Index| {
+            *index > commit && committed_term(cluster, *index) != log.term_at(*index)
+        };
+        let index = (commit + 1..=last).filter(is_countable).find(is_uncommitted).unwrap_or(last);
         let (entry, replicas) = (*log.get(index)?, leader.replicas(index));
-        let is_counted = leader.configuration().has_quorum(replicas, leader.config().broken);
-        let is_reading =
-            || cluster.clients().requests().next().is_some_and(|request| request.value.is_none());
-        let state = match (is_countable(&index), index <= commit, committed_term(cluster, index)) {
-            (true, true, _) if is_counted && !is_reading() => CopiesState::Committed,
-            (_, true, _) => return None,
-            (false, false, Some(committed)) if committed == entry.term => return None,
-            (false, false, _) => CopiesState::EarlierThan(term),
-            (true, false, Some(committed)) if committed != entry.term => CopiesState::Superseded,
-            (true, false, _) => CopiesState::Pending,
+        let state = if !is_uncommitted(&index) {
+            let is_counted = is_countable(&index)
+                && leader.configuration().has_quorum(replicas, leader.config().broken);
+            let latest = cluster.clients().requests().next();
+            let is_reading = latest.is_some_and(|request| request.value.is_none());
+            (index == commit && is_counted && !is_reading).then_some(CopiesState::Committed)?
+        } else if !is_countable(&index) {
+            CopiesState::EarlierThan(term)
+        } else if committed_term(cluster, index).is_some() {
+            CopiesState::Superseded
+        } else {
+            CopiesState::Pending
         };
         let tallies = tallies(cluster, leader, replicas, ServerSet::default());
         Some(Self { index, entry, state, tallies })

@@ -119,13 +119,7 @@ fn a_leaders_tally_counts_acknowledgments_and_reaches_its_bar_only_with_the_comm
                 let is_own = |index| log.term_at(index) == Some(term);
                 let winner = committed.get(&copies.index);
                 let is_superseded = winner.is_some_and(|winner| *winner != copies.entry.term);
-                assert!(
-                    copies.index <= commit
-                        || winner.is_none()
-                        || is_superseded
-                        || copies.entry.term == term,
-                    "{context}"
-                );
+                assert!(copies.index <= commit || winner.is_none() || is_superseded, "{context}");
                 let state = match (copies.entry.term == term, is_full) {
                     (false, _) => CopiesState::EarlierThan(term),
                     (true, false) if is_superseded => CopiesState::Superseded,
@@ -135,7 +129,8 @@ fn a_leaders_tally_counts_acknowledgments_and_reaches_its_bar_only_with_the_comm
                 assert_eq!(copies.state, state, "{context}");
                 assert_eq!(state == CopiesState::Committed, copies.index <= commit, "{context}");
                 assert!(
-                    !(commit + 1..copies.index).any(is_own),
+                    !(commit + 1..copies.index)
+                        .any(|index| is_own(index) && committed.get(&index) != Some(&term)),
                     "{context} is not the next to commit"
                 );
                 assert!(
@@ -232,6 +227,21 @@ fn a_card_counts_every_overwritten_entry_even_beyond_its_indexes() {
         }
     }
     assert_eq!(counts, [7]);
+}
+
+#[test]
+fn only_an_entry_that_the_leader_has_is_marked_as_missing() {
+    let logs = [&[1, 3][..], &[1, 2, 2, 2], &[1]];
+    let mut sim = TestCluster::booted(&logs.map(|terms| persistent_state(3, None, terms)));
+    let labels = |sim: &TestCluster| {
+        let columns = CardColumns::new(&sim.cluster, &Layout::new(PROJECTOR, 3, &[]));
+        (1..=5).filter_map(|index| columns?.gap_label(index)).collect::<String>()
+    };
+    assert_eq!(labels(&sim), "#1#2#3#4");
+    sim.apply(Command::Timeout(s(1)));
+    sim.deliver(1, 3);
+    sim.deliver(3, 1);
+    assert_eq!(labels(&sim), "#1#2");
 }
 
 #[test]
