@@ -56,7 +56,7 @@ fn all_text_on_the_stage_is_legible() {
             let check = |when: &str| {
                 page.state();
                 let all: Vec<TextSize> = page.script(include_str!("../scripts/lettering.js"), &[]);
-                assert!(all.len() >= 20, "{when}: {all:?}");
+                assert!(all.len() >= 3 * servers, "{when}: {all:?}");
                 let small: Vec<&TextSize> =
                     all.iter().filter(|item| item.size < min - 0.01).collect();
                 assert!(small.is_empty(), "{when} at {screen:?}: {small:#?}");
