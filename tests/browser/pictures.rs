@@ -76,7 +76,7 @@ fn presenting() {
         [".stage", "Stage", 0, 70],
         [".narration-strip", "Narration", 0, 0],
         [".logs", "Logs", 100, 100],
-        ["[data-inspector]", "Inspector", 100, 0],
+        ["[data-inspector]", "Inspector", 100, 100],
         [".flight", "Messages", 100, 100],
         [".timeline", "Timeline", 87, 100],
     ]);
