@@ -156,3 +156,17 @@ fn a_retried_read_is_called_a_retry() {
     "#]],
     );
 }
+
+#[test]
+fn a_vote_request_is_called_early_only_if_it_would_have_been_answered_on_schedule() {
+    for (timeout, is_early) in [("145ms", true), ("100ms", false)] {
+        let setup = format!("crash S1; timer S2 {timeout}; step");
+        let (before, _) = play(&setup);
+        let (_, events) = play(&format!("{setup}; deliver S2->S3"));
+        let step = before.steps() + 1;
+        let events: Vec<Event> = events.into_iter().filter(|event| event.step == step).collect();
+        let line = &explain::explain_step_with_state(&Texts::english(), &before, &events)[0].text;
+        assert_eq!(line.contains("delivered by hand"), is_early, "{line}");
+        assert_eq!(line.contains("recently heard"), !is_early, "{line}");
+    }
+}
